@@ -75,6 +75,19 @@ static bool restore_value(const struct hazard_context *context, const struct haz
     return false;
 }
 
+void recommend_place_option(const struct hazard_context *context, struct hazard_fix *fix,
+                            const struct hazard_option *stored)
+{
+    struct hazard_option option = *stored;
+    if (scenario_flink_has_xrs(option.value) &&
+        !restore_value(context, hazard_find("STOP"), &option) &&
+        hazard_lookup(context, CONFIG_MASTER, option.key).text[0] != '\0') {
+        fix->options[fix->n_options++] = option; // without a place, it is printed to be appended
+    } else {
+        hazard_fix_set(context, fix, option.processes, option.key, option.value);
+    }
+}
+
 // `fix` tells the findings apart. Returns false when out of memory.
 static bool add_option(struct reader *r, int64_t fix, const struct hazard_finding *empty,
                        struct hazard_option *option)
@@ -101,13 +114,8 @@ static bool add_option(struct reader *r, int64_t fix, const struct hazard_findin
     context.applied = &earlier;
     if (is_redacted) {
         (void)restore_value(&context, empty->hazard, option);
-    } else if (scenario_flink_has_xrs(option->value) &&
-               !restore_value(&context, hazard_find("STOP"), option) &&
-               hazard_lookup(&context, CONFIG_MASTER, option->key).text[0] != '\0') {
-        last->options[last->n_options++] = *option; // without a place, it is printed to be appended
-        return true;
     }
-    hazard_fix_set(&context, last, option->processes, option->key, option->value);
+    recommend_place_option(&context, last, option);
     return true;
 }
 

@@ -11,6 +11,7 @@
 #include "results/recommend/parts.h"
 #include "results/recommend/tradeoff.h"
 #include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/loader.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/names.h"
 
@@ -46,7 +47,7 @@ static bool add_option(const struct hazard_context *context, struct hazard_repor
     bool extends = last != NULL && last->hazard == rule &&
                    last->fix.n_options + PLACES_MAX <= HAZARD_OPTIONS_MAX;
     struct hazard_fix *fix = extends ? &last->fix : &added.fix;
-    hazard_fix_set(context, fix, option->processes, option->key, option->value);
+    recommend_place_option(context, fix, option);
     (void)snprintf(fix->cost, sizeof(fix->cost), "%s", cost);
     if (!extends && fix->n_options > 0) {
         hazard_report_add(plan, &added);
@@ -87,7 +88,7 @@ static int add_companions(const struct tradeoff *t, const struct hazard_context 
 const char *tradeoff_option_of(const char *path, const char *value)
 {
     const char *key = scenario_flink_key_of_path(path);
-    if (key == NULL && scenario_path_is_setting(path)) {
+    if (key == NULL && scenario_path_is_setting(path) && !scenario_path_is_secret(path)) {
         key = util_starts_with(path, "config.") ? path + strlen("config.") : path;
     }
     return strlen(value) < RECOMMEND_TEXT ? key : NULL;
