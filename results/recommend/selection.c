@@ -4,10 +4,11 @@
 //
 //   1. A candidate has no value that `lint` rejects, fits the JobManager's heap and, with `tune`,
 //      does not slow down a run without a failure.
-//   2. Candidates are equally good if they add no bad outcome and lose at most 10% more work than
-//      the best one.
-//   3. The choice is the equally good point with the fewest changes, so the current values if they
-//      are among them, and then the one with the least I/O.
+//   2. Candidates are equally good if they add neither bad outcomes nor wrong output, and lose at
+//      most 10% more work than the best one.
+//   3. The current values stay if they are among these. Otherwise the choice has the fewest
+//   changes,
+//      unless those take over twice the bytes, and then the least I/O.
 //   4. A choice is close if moving the 10% by two standard errors would change it. With `tune`, it
 //      is then made again with twice the runs: once in a grid, and up to twice in a step.
 //   5. With `tune`, seeds that did not choose test the choice. It stands unless they show that it
@@ -26,11 +27,13 @@
 #define IO_MARGIN 0.05      // bytes or requests within this share of the fewest count as equal
 #define INTERVAL_ERRORS 4.0 // standard errors in the width of a 95% interval
 #define CLOSE_ERRORS 2.0
+#define BYTES_FACTOR_MAX 2.0 // that saving a change may cost
 
 struct choice {    // both are SURVEY_NONE without a candidate
     uint32_t best; // the point with which the others are compared
     uint32_t chosen;
     double bad_max; // the share of bad outcomes that a good point may have
+    double wrong_max; // the same for wrong output
 };
 
 // --- candidates ----------------------------------------------------------------------------------
@@ -98,15 +101,19 @@ static struct selection_score score_of(const struct survey_point *point, uint32_
         const struct survey_run *run = &point->runs[i];
         if (run->replication < runs) {
             sum.bad += run->outcome != MODEL_OUTCOME_FINISHED ? 1 : 0;
+            sum.wrong += run->outcome == MODEL_OUTCOME_WRONG_OUTPUT ? 1 : 0;
             sum.lost_ns += run->values[SURVEY_LOST_WORK];
             sum.bytes += run->values[SURVEY_BYTES];
             sum.requests += run->values[SURVEY_REQUESTS];
             n++;
         }
     }
-    return n > 0 ? (struct selection_score){sum.bad / n, sum.lost_ns / n, sum.bytes / n,
+    return n > 0 ? (struct selection_score){sum.bad / n,
+                                            sum.lost_ns / n,
+                                            sum.bytes / n,
                                             sum.requests / n,
-                                            !point->is_stopped && !point->is_excluded}
+                                            !point->is_stopped && !point->is_excluded,
+                                            sum.wrong / n}
                  : sum;
 }
 
@@ -220,12 +227,18 @@ static void find_best(const struct selection *s, const uint32_t *points, uint32_
                       struct choice *choice)
 {
     uint32_t safest = SURVEY_NONE;
+    // Wrong output is worse than a failure, so it is never accepted in exchange for one.
+    double wrong_max =
+        s->survey->selection >= 3 && kept != SURVEY_NONE && s->scores[kept].is_candidate
+            ? s->scores[kept].wrong
+            : 1;
     for (uint32_t i = 0; i < n; i++) {
-        if (s->scores[points[i]].is_candidate && selection_ranks_before(s, points[i], safest)) {
+        if (s->scores[points[i]].is_candidate && s->scores[points[i]].wrong <= wrong_max &&
+            selection_ranks_before(s, points[i], safest)) {
             safest = points[i];
         }
     }
-    *choice = (struct choice){safest, safest, 0};
+    *choice = (struct choice){safest, safest, 0, wrong_max};
     if (safest == SURVEY_NONE) {
         return;
     }
@@ -238,7 +251,7 @@ static void find_best(const struct selection *s, const uint32_t *points, uint32_
     }
     for (uint32_t i = 0; i < n; i++) {
         const struct selection_score *score = &s->scores[points[i]];
-        if (score->is_candidate && score->bad <= choice->bad_max &&
+        if (score->is_candidate && score->bad <= choice->bad_max && score->wrong <= wrong_max &&
             score->lost_ns < s->scores[choice->best].lost_ns) {
             choice->best = points[i];
         }
@@ -249,7 +262,7 @@ static bool is_good(const struct selection *s, const struct choice *choice, uint
 {
     const struct selection_score *score = &s->scores[point];
     if (choice->best == SURVEY_NONE || !score->is_candidate || score->bad > choice->bad_max ||
-        selection_is_flagged(s, &s->survey->points[point])) {
+        score->wrong > choice->wrong_max || selection_is_flagged(s, &s->survey->points[point])) {
         return false;
     }
     double excess_ns = score->lost_ns - s->scores[choice->best].lost_ns;
@@ -266,7 +279,7 @@ static bool is_good(const struct selection *s, const struct choice *choice, uint
 
 // --- the choice ----------------------------------------------------------------------------------
 
-enum criterion { CHANGES, BYTES, REQUESTS, STEPS, LOST_WORK, CRITERIA };
+enum criterion { IS_CHANGED, EXCESS_BYTES, CHANGES, BYTES, REQUESTS, STEPS, LOST_WORK, CRITERIA };
 
 // How far the numeric values of two points are apart, in places on their axes.
 static double count_steps(const struct survey *survey, uint32_t a, uint32_t b)
@@ -285,6 +298,8 @@ static double measure(const struct selection *s, enum criterion criterion, uint3
 {
     const struct survey *survey = s->survey;
     const double values[CRITERIA] = {
+        [IS_CHANGED] = point != kept,
+        [EXCESS_BYTES] = survey->selection >= 3 ? s->scores[point].bytes : 0,
         [CHANGES] = kept != SURVEY_NONE
                         ? survey_distance(survey, &survey->points[point], &survey->points[kept])
                         : 0,
@@ -304,7 +319,9 @@ static uint32_t pick(const struct selection *s, uint32_t *good, uint32_t n, uint
         for (uint32_t i = 0; i < n; i++) {
             least = fmin(least, measure(s, criterion, good[i], kept));
         }
-        least *= criterion == BYTES || criterion == REQUESTS ? 1 + IO_MARGIN : 1;
+        least *= criterion == BYTES || criterion == REQUESTS ? 1 + IO_MARGIN
+                 : criterion == EXCESS_BYTES                 ? BYTES_FACTOR_MAX
+                                                             : 1;
         for (uint32_t i = 0; i < n; i++) {
             // A value that is not known rules nothing out.
             if (!(measure(s, criterion, good[i], kept) > least)) {
@@ -424,7 +441,7 @@ static int follow_path(struct selection *s, struct tradeoff_path *path)
     }
     for (uint32_t axis = survey->n_axes;
          code == SQLITE_OK && path->end != SURVEY_NONE && axis-- > 0;) {
-        struct choice choice = {SURVEY_NONE, SURVEY_NONE, 0};
+        struct choice choice = {.best = SURVEY_NONE, .chosen = SURVEY_NONE};
         uint32_t n = list_row(survey, path->end, axis, row);
         path->centers[axis] = path->end;
         code = choose_with_enough_runs(s, row, n, path->end, &choice);
@@ -456,7 +473,7 @@ int selection_choose(struct selection *s, struct tradeoff *t)
 {
     const struct survey *survey = s->survey;
     uint32_t fallback = find_least(s);
-    struct choice choice = {SURVEY_NONE, SURVEY_NONE, 0};
+    struct choice choice = {.best = SURVEY_NONE, .chosen = SURVEY_NONE};
     int code = choose_in_grid(s, &choice);
     t->balanced = choice.chosen;
     t->least = find_least(s);

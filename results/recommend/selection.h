@@ -12,6 +12,7 @@
 struct selection_score { // means over the selecting runs
     double bad, lost_ns, bytes, requests;
     bool is_candidate;
+    double wrong; // the share of runs with wrong output
 };
 
 struct selection {

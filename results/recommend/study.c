@@ -12,7 +12,7 @@ bool study_has_runs(const struct study *study, uint32_t condition)
     return study->survey->conditions[condition].survey->n_runs > 0;
 }
 
-static bool varies_a_setting(const struct survey *survey)
+bool study_varies_a_setting(const struct survey *survey)
 {
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         if (!tradeoff_is_given(&survey->axes[a]) && survey->axes[a].n_values > 1) {
@@ -40,7 +40,7 @@ static void begin(struct study *study, const struct survey *survey)
         if (study_has_runs(study, c)) {
             study->n_with_runs++;
             study->shown = study->shown == SURVEY_NONE || condition->is_own ? c : study->shown;
-            study->has_choice = study->has_choice || varies_a_setting(condition->survey);
+            study->has_choice = study->has_choice || study_varies_a_setting(condition->survey);
         }
     }
     SIM_ASSERT(study->shown != SURVEY_NONE);

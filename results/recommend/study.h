@@ -27,6 +27,8 @@ int study_init_chosen(struct study *study, const struct survey *survey, uint32_t
 // Frees a study. Accepts a zeroed one.
 void study_release(struct study *study);
 
+// Whether a setting has several values in a survey.
+bool study_varies_a_setting(const struct survey *survey);
 // Whether a condition has runs, and so a trade-off.
 bool study_has_runs(const struct study *study, uint32_t condition);
 // Whether runs are missing, so that nothing is recommended.

@@ -53,9 +53,9 @@ void results_describe_assumed_assignment(const struct scenario *scenario, struct
     uint64_t slots = (uint64_t)config->cluster.workers * config->cluster.slots;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
-        // With a single wave, the subtasks run until the end of the stage in any case.
+        // With less than two waves, the subtasks run for most of the stage in any case.
         if (stage->source.present && stage->source.assignment == MODEL_ASSIGNMENT_PULL &&
-            stage->parallelism > slots && stage->source.splits > slots &&
+            stage->parallelism >= 2 * slots && stage->source.splits > slots &&
             !is_given(scenario, stage)) {
             results_text_format(text, "%s" RESULTS_PULLED_SPLITS ".", text->size > 0 ? " " : "",
                                 stage->name);

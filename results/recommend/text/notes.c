@@ -133,7 +133,9 @@ static const char *find_log_reason(const struct table_builder *b, bool is_pause,
                                    const struct table_losses *losses)
 {
     const double share = RESULTS_CLEAR_SHARE;
-    if (b->setup.is_durable_at_close && losses->least[MODEL_CAUSE_NOT_RECORDED] >= share) {
+    // The hardened profile closes its files more often.
+    if (b->setup.is_durable_at_close && strcmp(b->center->profile, "hardened") != 0 &&
+        losses->least[MODEL_CAUSE_NOT_RECORDED] >= share) {
         return "On this storage, only a stage's end is durable.";
     }
     // With a long pause, the same work counts as not snapshotted.
@@ -150,7 +152,7 @@ static const char *find_log_reason(const struct table_builder *b, bool is_pause,
 }
 
 void table_explain_flat(const struct table_builder *b, const struct survey_axis *axis,
-                        const struct table_losses *losses, bool has_range,
+                        const struct table_losses *losses, bool has_range, const char *earlier,
                         struct results_text *text)
 {
     const struct survey_setup *c = &b->setup;
@@ -171,7 +173,7 @@ void table_explain_flat(const struct table_builder *b, const struct survey_axis 
         table_begin_sentence(text);
         results_text_add(text, "No clear effect on failures, lost work or delay.");
     }
-    if (reason != NULL) {
+    if (reason != NULL && strstr(earlier, reason) == NULL) {
         results_text_format(text, " %s", reason);
     }
 }

@@ -79,9 +79,10 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
 // Accounts for the points of a row.
 void table_losses_add(struct table_losses *losses, struct row row);
 // Appends a sentence that an axis changes neither failures, lost work nor delay, unless its range
-// implies that. It gives a reason only if the causes of the lost work show one.
+// implies that. It gives a reason only if the causes of the lost work show one, and the `earlier`
+// notes lack it.
 void table_explain_flat(const struct table_builder *b, const struct survey_axis *axis,
-                        const struct table_losses *losses, bool has_range,
+                        const struct table_losses *losses, bool has_range, const char *earlier,
                         struct results_text *text);
 // Appends a sentence with the equally good values of an axis. Returns false if it has none.
 bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text);

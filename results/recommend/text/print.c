@@ -109,22 +109,28 @@ static uint32_t measure_values(const struct util_table *cells, size_t column)
 }
 
 // Narrows the columns of labels until the table fits. The last one has the marks, and its labels
-// may take a line of their own. Sets `breaks` to where each heading is broken, or 0.
+// may take a line of their own. Only if that is not enough are headings broken, at `breaks`.
 static void narrow_labels(struct sweep_table *table, const struct results_style *style,
                           size_t breaks[UTIL_TABLE_COLUMNS_MAX])
 {
     size_t last = strspn(table->alignment, "l") - 1;
     uint32_t *widths = table->cells.widths;
-    const char *heading = table->cells.cells.data;
-    for (size_t c = 0; c <= last; heading += strlen(heading) + 1, c++) {
+    const char *headings[UTIL_TABLE_COLUMNS_MAX] = {table->cells.cells.data};
+    for (size_t c = 1; c <= last; c++) {
+        headings[c] = headings[c - 1] + strlen(headings[c - 1]) + 1;
+    }
+    bool must_break =
+        last > 0 && find_excess(table, style) > widths[last] - results_columns_of(headings[last]);
+    for (size_t c = 0; c <= last; c++) {
         uint32_t excess = find_excess(table, style);
-        uint32_t least = c < last ? measure_values(&table->cells, c) : 0;
-        uint32_t whole = results_columns_of(heading);
-        size_t at = last > 0 && widths[c] < whole + excess ? find_break(heading) : 0;
-        uint32_t needed = at == 0 ? whole : (uint32_t)(at > whole - at ? at : whole - at);
-        needed = needed > least ? needed : least;
-        if (excess > 0 && needed < widths[c]) {
-            widths[c] = widths[c] - needed > excess && c == last ? widths[c] - excess : needed;
+        uint32_t whole = results_columns_of(headings[c]);
+        uint32_t at = must_break ? (uint32_t)find_break(headings[c]) : 0;
+        uint32_t least = at == 0 ? whole : at > whole - at ? at : whole - at;
+        uint32_t wanted = c < last             ? measure_values(&table->cells, c)
+                          : widths[c] > excess ? widths[c] - excess
+                                               : 0;
+        if (excess > 0 && (must_break || c == last)) {
+            widths[c] = wanted > least ? wanted : least;
             breaks[c] = widths[c] < whole ? at : 0;
         }
     }

@@ -204,9 +204,15 @@ static void describe_verdict(const struct survey_point *recommended, struct row 
     struct results_outcomes usual =
         table_count_outcomes((struct row){row.survey, &index, 1, row.runs});
     struct results_outcomes outcomes = table_count_outcomes(row);
-    if (fails_more(&usual, &outcomes) || rule != NULL) {
-        results_text_format(text, "%s %s", text->size > 0 ? "," : "",
-                            fails_more(&usual, &outcomes) ? "fails" : "avoid");
+    // A row can exchange failures for wrong output, which its count of bad outcomes does not show.
+    bool adds_wrong = (uint64_t)outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] * usual.runs >
+                      (uint64_t)usual.counts[MODEL_OUTCOME_WRONG_OUTPUT] * outcomes.runs;
+    const char *word = fails_more(&usual, &outcomes) ? "fails"
+                       : rule != NULL                ? "avoid"
+                       : adds_wrong                  ? "wrong output"
+                                                     : NULL;
+    if (word != NULL) {
+        results_text_format(text, "%s %s", text->size > 0 ? "," : "", word);
     }
 }
 
@@ -282,7 +288,7 @@ static void add_axis(struct table_builder *b, uint32_t a, bool is_grid, struct s
     // A value that a rule rejects has an effect, even if these runs do not show it.
     if (is_flat && b->tradeoff->verdict != TRADEOFF_INCOMPLETE &&
         (is_grid || table->notes.size == 0 || tradeoff_is_log_setting(axis))) {
-        table_explain_flat(b, axis, &losses, has_range, &notes);
+        table_explain_flat(b, axis, &losses, has_range, results_text_string(&table->notes), &notes);
     }
     table_note_other_side(b, axis, &notes);
     // The first table has the further paths once for all conditions.

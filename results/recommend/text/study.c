@@ -12,10 +12,13 @@
 #include "util/allocate.h"
 #include "util/shown.h"
 
+#define OWN_LEAD "For the scenario's "
+
 // --- the headline --------------------------------------------------------------------------------
 
 // Appends "size" or "size and storage": the conditions that have several values.
-static void name_conditions(const struct survey *survey, struct results_text *text)
+static void name_conditions(const struct survey *survey, const char *last_separator,
+                            struct results_text *text)
 {
     uint32_t left = 0;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
@@ -25,7 +28,7 @@ static void name_conditions(const struct survey *survey, struct results_text *te
         if (survey->axes[a].is_condition && survey->axes[a].n_values > 1) {
             results_shown(text, survey_axis_title(&survey->axes[a]));
             left--;
-            results_text_add(text, left > 1 ? ", " : left == 1 ? " and " : "");
+            results_text_add(text, left > 1 ? ", " : left == 1 ? last_separator : "");
         }
     }
 }
@@ -38,8 +41,10 @@ static void add_about_shown(const struct study *study, struct results_text *sent
     if (sentences->size > 0) {
         table_begin_sentence(text);
     }
-    if (sentences->size > 0 && condition->label[0] != '\0') {
-        results_text_add(text, condition->is_own ? "For the scenario's " : "For ");
+    // The sentences on failures may have named it already.
+    bool is_named = strstr(results_text_string(text), OWN_LEAD) != NULL;
+    if (sentences->size > 0 && condition->label[0] != '\0' && !is_named) {
+        results_text_add(text, condition->is_own ? OWN_LEAD : "For ");
         results_shown(text, condition->label);
         results_text_add(text, condition->is_own ? ": " : ", which the scenario does not have: ");
         sentences->data[0] = (char)tolower((unsigned char)sentences->data[0]);
@@ -129,7 +134,7 @@ static void describe_dependence(const struct study *study, struct results_text *
     if (n > 1) {
         results_text_add(text, study->agrees ? "The recommended setting does not depend on "
                                              : "The recommended setting depends on ");
-        name_conditions(study->survey, text);
+        name_conditions(study->survey, study->agrees ? " or " : " and ", text);
         results_text_add(text, study->agrees ? ": " : ".");
     }
     if (n > 1 && study->agrees) {
@@ -177,6 +182,13 @@ void study_describe_headline(const struct study *study, struct results_text *tex
     if (!study->has_choice) {
         describe_extremes(study, text);
     }
+    if (!study->has_choice && !study_is_incomplete(study) &&
+        study_varies_a_setting(study->survey)) {
+        // As in a sample of both settings and conditions.
+        table_begin_sentence(text);
+        results_text_add(text, "Each condition has only one setting, so nothing is recommended.");
+        return;
+    }
     if (!study->has_choice || study_is_incomplete(study)) {
         tradeoff_describe_headline(shown, text);
         return;
@@ -218,7 +230,7 @@ void study_describe_notes(const struct study *study, struct results_text *text)
         table_begin_sentence(text);
         results_text_add(text, "No options are printed, because the sweep lacks the scenario's own "
                                "value of ");
-        name_conditions(survey, text);
+        name_conditions(survey, " and ", text);
         results_text_add(text, ". To select a condition, add --where to `recoup recommend`.");
     }
 }
