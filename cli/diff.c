@@ -83,11 +83,12 @@ static bool rejects_configurations(const struct cli_arguments *arguments)
     struct results_text text = {0};
 
     if (is_a && is_b && arguments->n_words == 2) {
-        results_text_add(&text,
-                         "  recoup bless JOB --runs 200 --why 'Before the change.' --config ");
-        results_shell_word(&text, a);
-        results_text_add(&text, "\n  recoup check JOB --config ");
-        results_shell_word(&text, b);
+        struct results_text axis = {0};
+
+        results_text_format(&axis, "config-file=%s,%s", a, b);
+        results_text_add(&text, "  recoup sweep JOB --vary ");
+        results_shell_word(&text, results_text_string(&axis));
+        results_text_release(&axis);
         cli_complain("both files are Flink configurations. To compare them for a scenario or a "
                      "recorded job, run:\n%s",
                      results_text_string(&text));
@@ -231,8 +232,8 @@ const struct cli_command cli_diff = {
     .about =
         "Prints the first event that differs and the events that caused it. A and B are scenarios, "
         "recorded jobs, or trails from `recoup run --trail FILE`. A trail can come from another "
-        "build or machine. To compare two Flink configurations, use `recoup bless --config` and "
-        "`recoup check --config`.\n\n"
+        "build or machine. To compare two Flink configurations, use "
+        "`recoup sweep JOB --vary config-file=A,B`.\n\n"
         "The exit code is 0 if the runs are equal and 1 if they differ. It is 5 if they differ "
         "although the scenario, settings, seed and version are the same.\n\n",
     .options = diff_options,

@@ -378,7 +378,7 @@ class Statistical(unittest.TestCase):
         self.configure(FIXED, 'before.yaml')
         self.configure({**FIXED, LEASE: '15 s'}, 'after it.yaml')
         self.configure({LEASE: '75 s'}, 'overlay.yaml')
-        self.assertIn("recoup check JOB --config 'after it.yaml'",
+        self.assertIn("recoup sweep JOB --vary 'config-file=before.yaml,after it.yaml'",
                       self.recoup('diff', 'before.yaml', 'after it.yaml', code=2))
         archive = shutil.copy(SOURCE / 'docs/examples/nightly-etl.json', self.folder)
         for job in ('ci', 'ci/job.yaml', archive):
