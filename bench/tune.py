@@ -4,14 +4,16 @@
 
     tune.py --recoup BINARY [--beside BINARY] [--first-job N] [--workers 2] [--quick] [PART]...
 
-stability  For ten generated jobs: the settings that ten sets of seeds recommend, and the largest
-           distance between two of them, in rows of their table.
+stability  For ten generated jobs on HDFS: the settings that ten sets of seeds recommend, and the
+           largest distance between two of them, in rows of their table. Jobs on object stores
+           are skipped, because the pause has no effect there.
 quality    For the same jobs: lost work of the recommended setting, divided by that of the best of
-           19 pauses. Both use seeds that the default sweep has not seen.
+           19 pauses, over 800 runs with seeds that the default sweep has not seen.
 cost       CPU time and memory for 1,600 and 20,000 subtasks, in turns with the program of --beside.
 """
 import argparse
 import contextlib
+import itertools
 import json
 import pathlib
 import re
@@ -33,7 +35,9 @@ class Bench:
     def __init__(self, given: argparse.Namespace, folder: pathlib.Path) -> None:
         self.given, self.folder = given, folder
         self.few = ['--runs', '2'] if given.quick else []
-        self.jobs = range(given.first_job, given.first_job + (1 if given.quick else 10))
+        on_hdfs = (number for number in itertools.count(given.first_job)
+                   if 'storage: hdfs' in generate_job(number))
+        self.jobs = list(itertools.islice(on_hdfs, 1 if given.quick else 10))
 
     def write(self, name: str, text: str) -> str:
         (self.folder / name).write_text(text, encoding='ascii')
@@ -78,7 +82,7 @@ class Bench:
                       flags=re.MULTILINE)
         pauses = ', '.join(dict.fromkeys([*DENSE.split(', '), values['min-pause']]))
         dense = self.write(f'{number}-dense.yaml', text + (
-            f'replications: {2 if self.given.quick else 120}\nseed: 99\naxes:\n'
+            f'replications: {2 if self.given.quick else 800}\nseed: 99\naxes:\n'
             f'  - {{path: min-pause, values: [{pauses}]}}\n'
             f'  - {{path: flush-interval, values: [{values["flush-interval"]}]}}\n'
             f'  - {{path: buffer-size, values: [{values["buffer-size"]}]}}\n'))
