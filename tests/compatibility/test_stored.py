@@ -237,11 +237,14 @@ class Stored(unittest.TestCase):
         self.assertEqual(self.ask("SELECT label FROM v_setting JOIN point ON id = point_id WHERE"
                                   " is_recommended AND sweep = 'tuned'", 'merged.db'),
                          [(then['balanced']['point'],)])
-        # Repeating the command must leave the stored sweep alone.
+        # Repeating the command keeps the stored runs, and adds some only under the same model.
+        stored = set(self.ask('SELECT run_key, fingerprint FROM run', 'tuned.db'))
         self.expect(0 if self.same_model else 2, 'sweep', 'tuned.yaml', '--runs', str(runs),
                     '--db', 'tuned.db')
-        self.assert_same_recommendation('tuned')
+        self.assertLessEqual(stored, set(self.ask('SELECT run_key, fingerprint FROM run',
+                                                  'tuned.db')))
         if not self.same_model:
+            self.assert_same_recommendation('tuned')
             self.assert_old('tuned.db')
 
     def test_a_printed_sweep_file_runs(self):

@@ -12,7 +12,7 @@ set(release_tests
 # Shorter tests run the same commands there.
 set(optimized_tests
     advice.luck advice.cases advice.failures advice.monthly advice.resources advice.tuning
-    advice.one_plan advice.tables advice.first_use agreement.commands
+    advice.one_plan advice.tables advice.first_use advice.choice agreement.commands
     cli.front_door cli.statistical docs.commands fleet.folders flink.blind_sweep flink.effects
     flink.large_jobs flink.observations flink.rules import.sql_runs import.variation report.image
     validation.targets)

@@ -28,3 +28,10 @@ add_test(NAME sweep.elsewhere COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_elsewhere.py --recoup $<TARGET_FILE:recoup>
     --source ${PROJECT_SOURCE_DIR})
 set_tests_properties(sweep.elsewhere PROPERTIES SKIP_RETURN_CODE 77)
+
+add_test(NAME sweep.conditions COMMAND ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/test_conditions.py)
+add_test(NAME sweep.conditions_property COMMAND ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/conditions_property.py $<IF:$<BOOL:${RECOUP_SMALL_SAMPLES}>,6,60>)
+set_tests_properties(sweep.conditions sweep.conditions_property
+    PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)

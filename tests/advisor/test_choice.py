@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The default sweep of long jobs: its choice of the pause, and what its screen explains."""
+import pathlib
+import re
+import shutil
+import sys
+import tempfile
+import unittest
+
+from user import User
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.append(str(ROOT / 'bench'))
+
+from generated_jobs import generate_job  # noqa: E402 - found through the line above
+
+SHARED = ROOT.parent / 'shared'
+
+
+def prose(text):
+    return ' '.join(text.split())
+
+
+class Choice(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+
+    def test_a_close_choice_gets_more_runs_and_stands(self):
+        self.user.write('job.yaml', generate_job(116))
+        screen = self.user.run('sweep', 'job.yaml').stdout
+        result = self.user.json('recommend', 'job.db')
+        self.assertIn(result['balanced']['values']['min-pause'], ('20 s', '30 s'))
+        self.assertIn(result['balanced']['values']['min-pause'], result['equally_good']['min-pause'])
+        # Within a table, all rows have the same runs, also the point that the tables share.
+        tables = re.split(r'\n(?:min-pause|flush-interval|buffer-size) +Failed.*', screen)[1:4]
+        runs = [set(re.findall(r' \d+/(\d+) ', table.split('\n\n')[0])) for table in tables]
+        self.assertEqual(runs[1:], [{'40'}, {'40'}])
+        self.assertIn(runs[0], ({'80'}, {'160'}))
+        self.assertIn(f'min-pause: {result["balanced"]["values"]["min-pause"]}\n',
+                      self.user.run('advise', 'job.yaml').stdout)
+
+    def test_an_unfinished_close_step_recommends_nothing(self):
+        self.user.write('job.yaml', generate_job(116))
+        self.user.run('sweep', 'job.yaml', '--runs', '10')
+        whole = self.user.run('sweep', '--hash', 'job.db').stdout
+        for table in 'lost_work', 'failover', 'finding', 'execution':
+            self.user.sql('job.db', f'DELETE FROM {table} WHERE run_id IN'
+                          ' (SELECT id FROM run WHERE replication >= 15)')
+        self.user.sql('job.db', 'DELETE FROM run WHERE replication >= 15')
+        self.user.sql('job.db', "UPDATE plan SET state = 'planned' WHERE replication >= 15")
+        self.assertIn('incomplete', self.user.run('recommend', 'job.db', codes=(4,)).stdout)
+        self.user.run('sweep', 'job.yaml', '--runs', '10')
+        self.assertEqual(self.user.run('sweep', '--hash', 'job.db').stdout, whole)
+
+    @unittest.skipUnless(SHARED.is_dir(), 'the shared cases are absent')
+    def test_real_archives_are_swept_and_get_no_more_wrong_output(self):
+        runs = SHARED / 'data' / 'flink-runs'
+        archives = sorted([*runs.glob('**/job.json.gz'), *runs.glob('**/archive.json.gz')])
+        screens = ''
+        for number, archive in enumerate(archives):
+            screens += self.user.run('sweep', archive, '--runs', '20', '--db', f'{number}.db').stdout
+            result = self.user.json('recommend', f'{number}.db')
+            self.assertIn(result['balanced']['values']['min-pause'],
+                          result['equally_good']['min-pause'], archive)
+            if 'fixed' not in result:
+                self.assertLessEqual(*(result[role]['outcomes']['wrong-output'] / result[role]['runs']
+                                       for role in ('balanced', 'current')), archive)
+        self.assertRegex(screens, r'\n0 s wrong output ')
+
+    @unittest.skipUnless(SHARED.is_dir(), 'the shared cases are absent')
+    def test_the_screen_of_a_long_job_explains_its_figures(self):
+        shutil.copytree(SHARED / 'cases/first-use/study', self.user.folder, dirs_exist_ok=True)
+        screen = prose(self.user.run('sweep', 'long.yaml', '--runs', '6').stdout)
+        pulls = ('The subtasks of read request splits until none is left, so all finish at the end '
+                 'of the stage (source.assignment: pull).')
+        self.assertIn('Assumed ' + pulls, screen)
+        self.assertRegex(screen, r'45 s also sets heartbeat.timeout=20 s, .*renew-deadline=30 s\.')
+        self.assertRegex(screen, r'With 15 s, \d of 6 runs failed \(K8S-RACE\) only after a mean of '
+                         r'\d\d\.\d h, because the restart strategy kept retrying')
+        advice = self.user.run('advise', 'long.yaml', '--no-tune').stdout
+        self.assertIn(pulls, prose(advice.split('\nAssumed')[1]))
+        self.user.write('long.yaml', self.user.read('long.yaml').replace(
+            'splits: 8000', 'splits: 8000, assignment: pull'))
+        self.assertNotIn('request splits', prose(self.user.run(
+            'sweep', 'long.yaml', '--vary', 'min-pause=1min', '--runs', '1').stdout))
+
+
+if __name__ == '__main__':
+    unittest.main()
