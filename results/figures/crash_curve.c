@@ -215,7 +215,8 @@ static void draw_variant(struct picture *p)
 void results_crash_curve_svg(const struct results_crash_curve *curve,
                              const struct stage_band *stages, struct results_text *text)
 {
-    struct picture p = {.curve = curve, .stages = stages, .drawing = {text, DRAWING_WIDE, true}};
+    struct picture p = {
+        .curve = curve, .stages = stages, .drawing = {text, DRAWING_WIDE, true, NULL}};
     struct results_text label = {0};
 
     results_text_format(&label,
