@@ -7,8 +7,7 @@
 //   2. Candidates are equally good if they add neither bad outcomes nor wrong output, and lose at
 //      most 10% more work than the best one.
 //   3. The current values stay if they are among these. Otherwise the choice has the fewest
-//   changes,
-//      unless those take over twice the bytes, and then the least I/O.
+//      changes, unless those take over twice the bytes, and then the least I/O.
 //   4. A choice is close if moving the 10% by two standard errors would change it. With `tune`, it
 //      is then made again with twice the runs: once in a grid, and up to twice in a step.
 //   5. With `tune`, seeds that did not choose test the choice. It stands unless they show that it
