@@ -42,6 +42,14 @@ class Choice(unittest.TestCase):
         self.assertIn(f'min-pause: {result["balanced"]["values"]["min-pause"]}\n',
                       self.user.run('advise', 'job.yaml').stdout)
 
+    def test_a_chart_compares_equal_numbers_of_runs(self):
+        self.user.write('job.yaml', generate_job(116))
+        self.assertIn('Close choices', self.user.run('sweep', 'job.yaml', '--runs', '10').stdout)
+        page = self.user.run('report', 'job.db', '-o', '-').stdout
+        # The flush interval has no effect here, but its current value also has the pause's runs.
+        lost = dict(re.findall(r'<title>flush-interval=([^:]*): (\S+) slot-h', page))
+        self.assertEqual(lost['1 s'], lost['100 ms'])
+
     def test_an_unfinished_close_step_recommends_nothing(self):
         self.user.write('job.yaml', generate_job(116))
         self.user.run('sweep', 'job.yaml', '--runs', '10')
