@@ -75,7 +75,8 @@ class Conditions(Case):
                              ' ORDER BY 1')
 
     def test_options_are_those_of_the_own_condition(self):
-        self.user.write('job.yaml', JOB.replace('{lognormal: {median: 1 min, sigma: 0.3}}', '1 min'))
+        self.user.write('job.yaml',
+                        JOB.replace('{lognormal: {median: 1 min, sigma: 0.3}}', '1 min'))
         screen = self.sweep(DURATIONS % '4 h, 1 min', PAUSES)
         self.assertIn("depends on task. 10 s is among the equally good values in all of them. For "
                       "the scenario's task=1 min:", prose(screen))
@@ -86,7 +87,8 @@ class Conditions(Case):
         self.assertTrue(result['depends_on_condition'])
         self.assertEqual([(each['values'], each['is_own'], each['verdict'])
                           for each in result['conditions']],
-                         [({'task': '1 min'}, True, 'unconfirmed'), ({'task': '4 h'}, False, 'keep')])
+                         [({'task': '1 min'}, True, 'unconfirmed'),
+                          ({'task': '4 h'}, False, 'keep')])
         self.assertEqual(self.recommended('task_s, min_pause_s'), [(60, 10), (14400, 180)])
 
     def test_no_options_unless_all_other_conditions_agree(self):

@@ -100,6 +100,9 @@ static uint32_t measure_values(const struct util_table *cells, size_t column)
 {
     size_t n = strlen(cells->alignment);
     uint32_t width = 0;
+    if (column >= n) {
+        return 0;
+    }
     for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
         uint32_t own = i >= n && i % n == column ? results_columns_of(cells->cells.data + at) : 0;
         width = own > width ? own : width;
@@ -162,6 +165,9 @@ static void print_cells(const struct util_table *cells, const size_t *breaks,
     size_t n = strlen(cells->alignment);
     struct results_text line = {0};
     uint32_t end = 0; // of the current column
+    if (n == 0) {
+        return;
+    }
     for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
         const char *cell = cells->cells.data + at + (i < n ? breaks[i] : 0);
         uint32_t c = (uint32_t)(i++ % n);

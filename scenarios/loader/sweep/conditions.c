@@ -70,8 +70,8 @@ static void grow(struct sweep_reader *reader)
 {
     struct sweep_conditions *table = &reader->conditions;
     table->n_buckets = table->n_buckets == 0 ? 16 : 2 * table->n_buckets;
-    table->buckets =
-        scenario_allocate_array(&reader->loader.memory, table->n_buckets, sizeof(*table->buckets));
+    table->buckets = scenario_allocate_array(&reader->loader.memory, table->n_buckets,
+                                             sizeof(struct sweep_condition *));
     for (struct sweep_condition *c = table->first; c != NULL; c = c->next) {
         *find_bucket(reader, c->values) = c;
     }
