@@ -32,15 +32,15 @@ class Choice(unittest.TestCase):
         self.user.write('job.yaml', generate_job(116))
         screen = self.user.run('sweep', 'job.yaml').stdout
         result = self.user.json('recommend', 'job.db')
-        self.assertIn(result['balanced']['values']['min-pause'], ('20 s', '30 s'))
-        self.assertIn(result['balanced']['values']['min-pause'], result['equally_good']['min-pause'])
+        pause = result['balanced']['values']['min-pause']
+        self.assertIn(pause, ('20 s', '30 s'))
+        self.assertIn(pause, result['equally_good']['min-pause'])
         # Within a table, all rows have the same runs, also the point that the tables share.
         tables = re.split(r'\n(?:min-pause|flush-interval|buffer-size) +Failed.*', screen)[1:4]
         runs = [set(re.findall(r' \d+/(\d+) ', table.split('\n\n')[0])) for table in tables]
         self.assertEqual(runs[1:], [{'40'}, {'40'}])
         self.assertIn(runs[0], ({'80'}, {'160'}))
-        self.assertIn(f'min-pause: {result["balanced"]["values"]["min-pause"]}\n',
-                      self.user.run('advise', 'job.yaml').stdout)
+        self.assertIn(f'min-pause: {pause}\n', self.user.run('advise', 'job.yaml').stdout)
 
     def test_a_chart_compares_equal_numbers_of_runs(self):
         self.user.write('job.yaml', generate_job(116))
@@ -69,13 +69,15 @@ class Choice(unittest.TestCase):
         archives = sorted([*runs.glob('**/job.json.gz'), *runs.glob('**/archive.json.gz')])
         screens = ''
         for number, archive in enumerate(archives):
-            screens += self.user.run('sweep', archive, '--runs', '20', '--db', f'{number}.db').stdout
-            result = self.user.json('recommend', f'{number}.db')
+            database = f'{number}.db'
+            screens += self.user.run('sweep', archive, '--runs', '20', '--db', database).stdout
+            result = self.user.json('recommend', database)
             self.assertIn(result['balanced']['values']['min-pause'],
                           result['equally_good']['min-pause'], archive)
             if 'fixed' not in result:
-                self.assertLessEqual(*(result[role]['outcomes']['wrong-output'] / result[role]['runs']
-                                       for role in ('balanced', 'current')), archive)
+                shares = [result[role]['outcomes']['wrong-output'] / result[role]['runs']
+                          for role in ('balanced', 'current')]
+                self.assertLessEqual(*shares, archive)
         self.assertRegex(screens, r'\n0 s wrong output ')
 
     @unittest.skipUnless(SHARED.is_dir(), 'the shared cases are absent')
@@ -86,8 +88,8 @@ class Choice(unittest.TestCase):
                  'of the stage (source.assignment: pull).')
         self.assertIn('Assumed ' + pulls, screen)
         self.assertRegex(screen, r'45 s also sets heartbeat.timeout=20 s, .*renew-deadline=30 s\.')
-        self.assertRegex(screen, r'With 15 s, \d of 6 runs failed \(K8S-RACE\) only after a mean of '
-                         r'\d\d\.\d h, because the restart strategy kept retrying')
+        self.assertRegex(screen, r'With 15 s, \d of 6 runs failed \(K8S-RACE\) only after a '
+                         r'mean of \d\d\.\d h of running and restarting')
         advice = self.user.run('advise', 'long.yaml', '--no-tune').stdout
         self.assertIn(pulls, prose(advice.split('\nAssumed')[1]))
         self.user.write('long.yaml', self.user.read('long.yaml').replace(

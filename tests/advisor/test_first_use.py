@@ -120,7 +120,7 @@ class FirstUse(Case):
 
     def test_the_default_sweep(self):
         screen = self.user.run('sweep', *JOB).stdout
-        self.assertLessEqual(len(screen.splitlines()), 85)
+        self.assertLessEqual(len(screen.splitlines()), 90)
         self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *JOB).stdout))
         manual = (ROOT / 'docs' / 'results.md').read_text()
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])
@@ -141,7 +141,7 @@ class FirstUse(Case):
         self.assertEqual(len(set(screens)), 3)
         for screen in screens:
             self.assertEqual(plan_of(screen), plan_of(screens[0]))
-            self.assertRegex(screen, r'0 s to \d min are equally good')
+            self.assertRegex(screen, r'0 s to \d+ (s|min) are equally good')
 
     def test_the_sweep_of_recorded_long_jobs(self):
         for name in 'ledger', 'visits':

@@ -272,6 +272,6 @@ void table_note_slow_failures(struct table_builder *b, struct row row, const cha
     results_text_format(
         text, " only after a mean of %s%s; the job takes %s.",
         util_estimate_in(NULL, b->delay_unit, elapsed_ns / failed.bad, (double)NAN).text,
-        setup.restarts ? ", because the restart strategy kept retrying" : "",
+        setup.restarts ? " of running and restarting" : "",
         util_estimate_in(NULL, b->delay_unit, normal_ns, (double)NAN).text);
 }
