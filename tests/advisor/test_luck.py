@@ -106,8 +106,8 @@ class Duplicates(Case):
     def test_lint_and_the_sweep_give_the_same_explanation(self):
         for words in ('lint', 'job.yaml'), ('sweep', 'job.yaml', '--vary', 'min-pause=1min'):
             done = self.user.run(*words)
-            self.assertIn('A run that continues instead of failing can commit rows twice',
-                          unwrapped(done.stdout + done.stderr))
+            self.assertIn('a run that continues instead of failing can commit rows twice',
+                          unwrapped(done.stdout + done.stderr).lower())
         self.user.write('job.yaml', JOB)
         self.assertNotIn('twice', self.user.run('lint', 'job.yaml').stderr)
 

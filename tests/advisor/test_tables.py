@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tables of a sweep, and the view v_setting."""
+import contextlib
 import os
 import pathlib
 import re
@@ -63,7 +64,7 @@ class StoredSweep:
     """The rows of v_setting, to be compared with the cells of a screen."""
 
     def __init__(self, case, screen, database):
-        self.case, self.screen = case, screen
+        self.case, self.screen, self.database = case, screen, database
         names = [row[1] for row in case.user.sql(database, 'PRAGMA table_info(v_setting)')]
         self.points = [dict(zip(names, row))
                        for row in case.user.sql(database, 'SELECT * FROM v_setting')]
@@ -95,6 +96,14 @@ class StoredSweep:
         self.same(number, point['bytes_written'] / UNITS[unit])
         self.same(cells[4], point['requests'])
 
+    def first_runs(self, point, runs):
+        """The row of a point, had it only its first runs."""
+        with contextlib.closing(sqlite3.connect(self.case.user.folder / self.database)) as db:
+            db.row_factory = sqlite3.Row
+            db.execute('DELETE FROM run WHERE replication >= ?', (runs,))  # never committed
+            return dict(db.execute('SELECT * FROM v_setting WHERE point_id = ?',
+                                   (point['point_id'],)).fetchone())
+
     def only(self, **values):
         (point,) = (each for each in self.points if values.items() <= each.items())
         return point
@@ -117,8 +126,13 @@ def assert_screen_equals_sql(case, screen, database):
                                       other[3] == '-' for other in table(screen, title))))
             for title, column in SETTINGS} | ({'fixes': 'applied'} if 'fixes' in main[0] else {})
     for title, column in SETTINGS:
-        for row in table(screen, title):
-            point = stored.only(sweep=name, **{**held, column: quantity(row[0])})
+        rows = table(screen, title)
+        shown = [stored.only(sweep=name, **{**held, column: quantity(row[0])}) for row in rows]
+        # The point that the tables share also has the runs of a close choice in another table.
+        runs = min(point['runs'] for point in shown)
+        case.assertLessEqual(sum(point['runs'] > runs for point in shown), 1)
+        for row, whole in zip(rows, shown):
+            point = whole if whole['runs'] == runs else stored.first_runs(whole, runs)
             stored.same_costs([*row[1:3], *row[4:]], point)
             stored.same('0' if row[3] == '-' else row[3],
                         point['lost_change_percent'], point['lost_change_margin_percent'])
@@ -133,7 +147,6 @@ def assert_screen_equals_sql(case, screen, database):
             for cells, point in zip((row[1:4], row[4:7]), sides, strict=True):
                 stored.same_losses(cells, point)
     case.assertEqual(stored.unseen, set(), 'these points ran, but no table shows them')
-    case.assertEqual(len({each['runs'] for each in main}), 1)
     case.assertLessEqual(len(screen.splitlines()), 85)
     case.assertLessEqual(max(len(line) for line in screen.splitlines() if '/' in line[:40]), 80)
 
