@@ -100,7 +100,7 @@ static uint32_t measure_values(const struct util_table *cells, size_t column)
 {
     size_t n = strlen(cells->alignment);
     uint32_t width = 0;
-    if (column >= n) {
+    if (n == 0) {
         return 0;
     }
     for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
