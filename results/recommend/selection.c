@@ -12,6 +12,8 @@
 //      is then made again with twice the runs: once in a grid, and up to twice in a step.
 //   5. With `tune`, seeds that did not choose test the choice. It stands unless they show that it
 //      is clearly worse than the current values.
+//   6. If the current values are no candidate and the choice clearly has more bad outcomes than
+//      they have, nothing is recommended.
 //
 // A grid is one choice among all points. A stepwise sweep makes one for each axis, from the last to
 // the first, and each keeps the values that were chosen before it.
@@ -578,7 +580,11 @@ void selection_confirm(const struct selection *s, struct tradeoff *t)
     survey_compare(&survey->points[survey->fixed], &survey->points[t->balanced], 0,
                    SELECTION_ALL_RUNS, &t->change);
     bool may_stay = s->scores[survey->fixed].is_candidate;
-    if (!may_stay || (test.pairs > 0 && is_improvement(&test))) {
+    if (!may_stay && survey->selection >= 3 &&
+        results_judge_outcomes(&t->change) == RESULTS_CLEARLY_WORSE) {
+        t->verdict = TRADEOFF_HARMFUL;
+        t->balanced = survey->fixed;
+    } else if (!may_stay || (test.pairs > 0 && is_improvement(&test))) {
         t->verdict = t->n_new_seeds > 0 ? TRADEOFF_CONFIRMED : TRADEOFF_UNCONFIRMED;
     } else if (survey->selection < 3) {
         selection_fall_back_version_2(&test, t);

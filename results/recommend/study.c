@@ -133,7 +133,9 @@ bool study_has_options(const struct study *study)
     }
     // A condition in which every value is rejected has not agreed to anything.
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        if (study_has_runs(study, c) && study->tradeoffs[c].verdict == TRADEOFF_ALL_FLAGGED) {
+        enum tradeoff_verdict verdict = study->tradeoffs[c].verdict;
+        if (study_has_runs(study, c) &&
+            (verdict == TRADEOFF_ALL_FLAGGED || verdict == TRADEOFF_HARMFUL)) {
             return false;
         }
     }

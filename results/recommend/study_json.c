@@ -66,6 +66,7 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
                                            [TRADEOFF_INCOMPLETE] = "incomplete",
                                            [TRADEOFF_NO_FAILOVER] = "no-failover",
                                            [TRADEOFF_ALL_FLAGGED] = "all-flagged",
+                                           [TRADEOFF_HARMFUL] = "harmful",
                                            [TRADEOFF_NO_CHOICE] = "no-settings"};
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];

@@ -24,6 +24,7 @@ enum tradeoff_verdict {
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
     TRADEOFF_ALL_FLAGGED,
+    TRADEOFF_HARMFUL,  // the current values are flagged, but the best others fail more often
     TRADEOFF_NO_CHOICE // the sweep varies only conditions, or an objective chose another one
 };
 

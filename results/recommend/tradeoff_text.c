@@ -243,6 +243,10 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
         results_text_add(text, "Every setting has a value that `recoup lint` rejects, so nothing "
                                "is recommended.");
         break;
+    case TRADEOFF_HARMFUL:
+        results_text_add(text, "The current values have a known issue, but the others make more "
+                               "runs end badly, so none is recommended.");
+        break;
     case TRADEOFF_NO_CHOICE:
         results_text_add(text, "The sweep varies only conditions, so nothing is recommended.");
         break;

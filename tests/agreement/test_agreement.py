@@ -186,9 +186,9 @@ class Agreement(unittest.TestCase):
         report = self.call('report', 'sweep.db', '--format', 'md')
         cells = [line[2:-2].split(' | ') for line in report.splitlines()
                  if re.search(r' \| \d+/\d+ \| ', line)]
-        self.assertEqual(len(rows), 4)
+        self.assertEqual(len(rows), 5)  # the choice for HDFS, and two rows for each storage
         self.assertEqual([[re.sub(' +', ' ', cell) for cell in row] for row in rows], cells)
-        self.assertCountEqual([row[2] for row in rows], [
+        self.assertCountEqual([row[1] for row in rows[1:]], [
             f'{failed}/{runs}'
             for failed, runs in self.sql('sweep.db', 'SELECT failed, runs FROM v_setting')])
 
@@ -196,9 +196,20 @@ class Agreement(unittest.TestCase):
         report = self.json('report', 'sweep.db')
         answer = self.json('recommend', 'sweep.db', '--minimize', 'lost-work')
         chosen = answer['best'] or answer['nearest']
-        self.assertEqual(report['points'][report['best'] - 1]['axes'], chosen['axes'])
+        best = {each['condition']: each['best'] for each in report['conditions']}
+        self.assertEqual(report['points'][best['storage=hdfs'] - 1]['axes'], chosen['axes'])
+        self.assertEqual(report['best'], best['storage=s3'])
         self.assertEqual(chosen['outcomes']['finished'],
                          max(point['outcomes']['finished'] for point in report['points']))
+
+    def test_a_value_that_fails_more_often_is_recommended_nowhere(self):
+        # On S3, the lease that `lint` accepts runs into two other known issues.
+        self.assertIn('so none is recommended', ' '.join(self.table.split()))
+        self.assertNotIn(f'{LEASE}: 2 min', self.table)
+        answer = self.json('recommend', 'sweep.db')
+        self.assertEqual((answer['verdict'], answer['lines']), ('harmful', []))
+        self.assertEqual(self.sql('sweep.db', 'SELECT storage FROM v_setting WHERE is_recommended'),
+                         [('hdfs',)])
 
     def test_every_screen_names_the_same_rules_and_remedies(self):
         findings = self.many['summary']['findings']

@@ -40,6 +40,7 @@ static const char *explain_no_choice(const struct tradeoff *t)
 {
     return t->verdict == TRADEOFF_NO_FAILOVER   ? "no loss"
            : t->verdict == TRADEOFF_ALL_FLAGGED ? "avoid all"
+           : t->verdict == TRADEOFF_HARMFUL     ? "avoid all"
                                                 : "incomplete";
 }
 
