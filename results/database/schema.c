@@ -259,7 +259,7 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
     results_text_add(
         sql,
         "CREATE VIEW v_pareto AS"
-        "  WITH mean AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
+        "  WITH finished AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
         "      avg(run.job_lost_work_ns) AS lost_work_ns,"
         "      avg(run.io_event_store_bytes) AS event_store_bytes,"
         "      (SELECT group_concat(part, char(31)) FROM (SELECT text || coalesce("
@@ -272,7 +272,13 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
         "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
         // The mean of a point with only some of a tuning sweep's runs is too rough.
         "      AND count(*) > (SELECT coalesce(" RESULTS_SWEEP_TUNING_SQL ", 0)"
-        "        - (" RESULTS_SWEEP_IS_STEPWISE_SQL ") FROM sweep WHERE sweep.id = point.sweep_id))"
+        "        - (" RESULTS_SWEEP_IS_STEPWISE_SQL
+        ") FROM sweep WHERE sweep.id = point.sweep_id)),"
+        // A close choice doubles the runs of its points, and the others cannot be ranked with them.
+        "    mean AS (SELECT * FROM (SELECT *, max(n) OVER (PARTITION BY sweep_id, conditions)"
+        "      AS most FROM finished) WHERE 2 * n > most"
+        "      OR NOT (SELECT " RESULTS_SWEEP_IS_STEPWISE_SQL
+        " FROM sweep WHERE sweep.id = sweep_id))"
         "  SELECT v_point.sweep, v_point.point, mean.point_id, mean.n, mean.lost_work_ns,"
         "    mean.event_store_bytes"
         "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"

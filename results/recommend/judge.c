@@ -111,12 +111,39 @@ static uint32_t count_changes(const struct survey *survey, const struct survey_p
     return n;
 }
 
+// The mean goal of a point. After a close choice, points differ in their runs, and only those that
+// the other point has too can be compared. Both lists are sorted by seed.
+static double goal_beside(const struct recommendation *r, const struct recommend_point *point,
+                          const struct recommend_point *other)
+{
+    uint32_t n_others = other->source->n_runs;
+    double sum = 0;
+    uint32_t n = 0;
+
+    if (!r->survey->has_close_runs || point->source->n_runs <= n_others) {
+        return point->goal.value;
+    }
+    for (uint32_t i = 0, j = 0; i < point->source->n_runs; i++) {
+        while (j < n_others && other->seeds[j] < point->seeds[i]) {
+            j++;
+        }
+        if (j < n_others && other->seeds[j] == point->seeds[i]) {
+            sum += (double)point->goal_values[i];
+            n++;
+        }
+    }
+    return n > 0 ? sum / n : point->goal.value;
+}
+
 // Of equal points, the one that needs fewer changes, so that no option without an effect is pasted.
 static bool is_better(const struct recommendation *r, const struct recommend_point *a,
                       const struct recommend_point *b)
 {
-    return survey_ranks_before(a->source, a->goal.value, b->source, b->goal.value) ||
-           (!survey_ranks_before(b->source, b->goal.value, a->source, a->goal.value) &&
+    double goal_a = goal_beside(r, a, b);
+    double goal_b = goal_beside(r, b, a);
+
+    return survey_ranks_before(a->source, goal_a, b->source, goal_b) ||
+           (!survey_ranks_before(b->source, goal_b, a->source, goal_a) &&
             count_changes(r->survey, a->source) < count_changes(r->survey, b->source));
 }
 

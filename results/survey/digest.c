@@ -280,6 +280,27 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
 
 // --- the front -----------------------------------------------------------------------------------
 
+// Means over different failure times cannot be ranked. After a close choice, which doubles the runs
+// of its points, only the points with more runs than this are compared.
+static uint32_t count_too_few_runs(const struct survey *survey, bool among_sound)
+{
+    uint32_t most = 0;
+
+    for (uint32_t i = 0; survey->has_close_runs && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+
+        if (point->n_runs > most && (!among_sound || survey_is_sound(point))) {
+            most = point->n_runs;
+        }
+    }
+    return most / 2;
+}
+
+static bool is_eligible(const struct survey_point *point, uint32_t too_few_runs)
+{
+    return survey_is_sound(point) && point->n_runs > too_few_runs;
+}
+
 static bool dominates(const struct survey_point *a, const struct survey_point *b,
                       enum survey_metric io)
 {
@@ -332,7 +353,7 @@ static bool is_near(const struct survey *survey, uint32_t point, const uint32_t 
     return true;
 }
 
-static void mark_near(struct survey *survey, enum survey_metric io)
+static void mark_near(struct survey *survey, enum survey_metric io, uint32_t too_few_runs)
 {
     uint32_t *front = util_malloc(((size_t)survey->n_points + 1) * sizeof(*front));
     uint32_t n = 0;
@@ -345,8 +366,8 @@ static void mark_near(struct survey *survey, enum survey_metric io)
     for (uint32_t i = 0; i < survey->n_points; i++) {
         struct survey_point *point = &survey->points[i];
 
-        point->near[io] =
-            !point->front[io] && survey_is_sound(point) && is_near(survey, i, front, n, io);
+        point->near[io] = !point->front[io] && is_eligible(point, too_few_runs) &&
+                          is_near(survey, i, front, n, io);
     }
     free(front);
 }
@@ -366,6 +387,7 @@ void survey_mark_front(struct survey *survey, enum survey_metric io)
         cost[i] = survey->points[i].all[io].mean;
     }
     double least = (double)INFINITY; // lost work of the cheaper ones
+    uint32_t too_few_runs = count_too_few_runs(survey, true);
     uint32_t i = 0;
 
     gsl_sort_index(order, cost, 1, survey->n_points);
@@ -377,21 +399,21 @@ void survey_mark_front(struct survey *survey, enum survey_metric io)
         for (; end < survey->n_points && cost[order[end]] <= level; end++) {
             const struct survey_point *point = &survey->points[order[end]];
 
-            if (survey_is_sound(point) && point->all[SURVEY_LOST_WORK].mean < here) {
+            if (is_eligible(point, too_few_runs) && point->all[SURVEY_LOST_WORK].mean < here) {
                 here = point->all[SURVEY_LOST_WORK].mean;
             }
         }
         for (; i < end; i++) {
             struct survey_point *point = &survey->points[order[i]];
 
-            point->front[io] =
-                survey_is_sound(point) && here < least && point->all[SURVEY_LOST_WORK].mean <= here;
+            point->front[io] = is_eligible(point, too_few_runs) && here < least &&
+                               point->all[SURVEY_LOST_WORK].mean <= here;
         }
         least = here < least ? here : least;
     }
     free(cost);
     free(order);
-    mark_near(survey, io);
+    mark_near(survey, io, too_few_runs);
 }
 
 // --- all of it -----------------------------------------------------------------------------------
@@ -416,6 +438,7 @@ static bool loses_less(const struct survey_point *a, const struct survey_point *
 
 static int find_best(struct survey *survey)
 {
+    uint32_t too_few_runs = count_too_few_runs(survey, false);
     int code = SQLITE_OK;
 
     while (code == SQLITE_OK) {
@@ -423,7 +446,7 @@ static int find_best(struct survey *survey)
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
 
-            if (point->n_runs > 0 && !point->is_stopped &&
+            if (point->n_runs > too_few_runs && !point->is_stopped &&
                 (survey->best == SURVEY_NONE || loses_less(point, &survey->points[survey->best]))) {
                 survey->best = i;
             }

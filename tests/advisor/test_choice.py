@@ -40,15 +40,24 @@ class Choice(unittest.TestCase):
         runs = [set(re.findall(r' \d+/(\d+) ', table.split('\n\n')[0])) for table in tables]
         self.assertEqual(runs[1:], [{'40'}, {'40'}])
         self.assertIn(runs[0], ({'80'}, {'160'}))
-        self.assertIn(f'min-pause: {pause}\n', self.user.run('advise', 'job.yaml').stdout)
+        self.assertIn(f'min-pause: "{pause}"', self.user.run('advise', 'job.yaml').stdout)
 
-    def test_a_chart_compares_equal_numbers_of_runs(self):
+    def test_charts_and_rankings_compare_equal_numbers_of_runs(self):
         self.user.write('job.yaml', generate_job(116))
         self.assertIn('Close choices', self.user.run('sweep', 'job.yaml', '--runs', '10').stdout)
         page = self.user.run('report', 'job.db', '-o', '-').stdout
         # The flush interval has no effect here, but its current value also has the pause's runs.
         lost = dict(re.findall(r'<title>flush-interval=([^:]*): (\S+) slot-h', page))
         self.assertEqual(lost['1 s'], lost['100 ms'])
+        # If the further runs happen to be costly, the points without them only seem better.
+        self.user.sql('job.db', 'UPDATE run SET job_lost_work_ns = 9 * job_lost_work_ns'
+                      ' WHERE replication >= 10')
+        least = self.user.json('recommend', 'job.db', '--minimize', 'lost-work')['best']['axes']
+        report = self.user.json('report', 'job.db')
+        for axes in least, report['points'][report['best'] - 1]['axes']:
+            self.assertEqual(axes['flush-interval'], '1 s')
+            self.assertIn(axes['min-pause'], ('0 s', '2 s'))
+        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(40,)])
 
     def test_an_unfinished_close_step_recommends_nothing(self):
         self.user.write('job.yaml', generate_job(116))

@@ -150,7 +150,7 @@ class Tuning(unittest.TestCase):
         user.write('flink.yaml', CLUSTER)
         screen = user.run('sweep', 'job.yaml').stdout
         self.assertRegex(prose(screen),
-                         r'^With the current settings, \d+ of [48]0 runs failed.*K8S-RACE')
+                         r'^With the current settings, \d+ of \d+ runs failed.*K8S-RACE')
         self.assertIn('confirmed with 40 new seeds',
                       prose(user.run('recommend', 'job.db', '--verbose').stdout))
         self.assertIn('Little lost work was waiting in the buffer', screen)
@@ -278,12 +278,17 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertIn('faults.disk.when.finished = 50%', scenario)
         self.assertNotIn('terminate', scenario)
 
-    def test_a_gain_that_new_seeds_do_not_confirm_changes_nothing(self):
+    def test_a_choice_stands_unless_new_seeds_show_harm(self):
         self.user.write('wave.yaml', ONE_WAVE)
         self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '0 s'))
         self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1 WHERE replication >= 40')
+        result = self.user.json('recommend', 'wave.db')
+        self.assertEqual((result['verdict'], PAUSE in options(result)), ('unconfirmed', True))
+        self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1000000000000 WHERE'
+                      ' replication >= 40 AND point_id IN'
+                      ' (SELECT point_id FROM v_setting WHERE min_pause_s = 0)')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], PAUSE in options(result)), ('refuted', False))
 
@@ -335,7 +340,8 @@ expect: {lost-work: {at-most: 1 s}}
         result = user.json('recommend', 'sweep.db')
         self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
                          ('unconfirmed', '3 min'))
-        self.assertEqual(options(result), {PAUSE: '20 s'})
+        # 20 s writes less, but loses 11% more work, which is not equally good.
+        self.assertEqual(options(result), {PAUSE: '0 s'})
         least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
         self.assertIn(f'{PAUSE}: 0 s', least)
         self.assertRegex(least, r'\n0 s +30 s recommended ')
