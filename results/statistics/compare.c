@@ -135,14 +135,14 @@ void results_difference_of(const int64_t *baseline, const int64_t *candidate,
                            const uint32_t *positions, size_t n,
                            struct results_difference *difference)
 {
-    struct results_pairs pairs;
+    struct results_sample differences;
     struct results_spread base;
     struct results_spread change;
-    results_pairs_init(&pairs, candidate, baseline, n);
+    results_differences_init(&differences, candidate, baseline, n);
     results_spread_of(baseline, NULL, n, &base);
 
-    pairs.differences.positions = positions;
-    results_sample_spread(&pairs.differences, &change);
+    differences.positions = positions;
+    results_sample_spread(&differences, &change);
     *difference = (struct results_difference){.n = n,
                                               .baseline_mean = base.mean,
                                               .mean = change.mean,
@@ -151,7 +151,7 @@ void results_difference_of(const int64_t *baseline, const int64_t *candidate,
                                               .interval = {change.low_95, change.high_95},
                                               .any = change.min != 0 || change.max != 0};
     difference->clear = results_is_clear(change.mean, difference->interval, base.mean);
-    results_pairs_release(&pairs);
+    results_sample_release(&differences);
 }
 
 // --- two sets of runs ----------------------------------------------------------------------------

@@ -51,23 +51,30 @@ static void compare_variances(struct results_pairs *pairs, const struct results_
     pairs->runs_independent = (double)n * pairs->variance_ratio;
 }
 
+void results_differences_init(struct results_sample *sample, const int64_t *a, const int64_t *b,
+                              size_t n)
+{
+    int64_t *differences = util_calloc(n, sizeof(*differences));
+
+    for (size_t i = 0; i < n; i++) {
+        differences[i] = difference(a[i], b[i]);
+    }
+    results_sample_init(sample, differences, n);
+    free(differences);
+}
+
 void results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n)
 {
     struct results_sample sample_a = {0};
     struct results_sample sample_b = {0};
-    int64_t *differences = util_calloc(n, sizeof(*differences));
 
     memset(pairs, 0, sizeof(*pairs));
-    for (size_t i = 0; i < n; i++) {
-        differences[i] = difference(a[i], b[i]);
-    }
-    results_sample_init(&pairs->differences, differences, n);
+    results_differences_init(&pairs->differences, a, b, n);
     results_sample_init(&sample_a, a, n);
     results_sample_init(&sample_b, b, n);
     compare_variances(pairs, &sample_a, &sample_b);
     results_sample_release(&sample_a);
     results_sample_release(&sample_b);
-    free(differences);
 }
 
 void results_pairs_release(struct results_pairs *pairs)

@@ -84,8 +84,11 @@ struct results_pairs {
                              // n times the ratio; INFINITY when the difference never varies
 };
 
-// n pairs. To be released. A difference that does not fit
-// 64 bits is cut to the nearest that does.
+// The sample of a - b, run by run, which is to be released. A difference that does not fit 64 bits
+// is cut to the nearest that does.
+void results_differences_init(struct results_sample *sample, const int64_t *a, const int64_t *b,
+                              size_t n);
+// The same differences, and what pairing gained. To be released.
 void results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n);
 void results_pairs_release(struct results_pairs *pairs); // accepts a zeroed one
 

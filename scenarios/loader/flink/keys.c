@@ -416,7 +416,8 @@ const struct scenario_flink_key *scenario_flink_keys_at(uint32_t index)
 const struct scenario_flink_key *scenario_flink_keys_find(const char *key)
 {
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
-        if (strcmp(rows[i].option.key, key) == 0) {
+        // The rules look up hundreds of keys per point, and the first letter excludes most rows.
+        if (rows[i].option.key[0] == key[0] && strcmp(rows[i].option.key, key) == 0) {
             return &rows[i];
         }
     }
