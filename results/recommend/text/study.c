@@ -53,12 +53,35 @@ static void add_about_shown(const struct study *study, struct results_text *sent
     results_text_release(sentences);
 }
 
+// The column "Failed" does not tell wrong output from a failure, so the worst case is named.
+static void describe_wrong_output(const struct survey *survey, struct results_text *text)
+{
+    const struct survey_point *worst = NULL;
+    uint64_t most = 0;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (survey->points[i].outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > most) {
+            worst = &survey->points[i];
+            most = worst->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+        }
+    }
+    if (worst != NULL) {
+        table_begin_sentence(text);
+        results_text_add(text, "With ");
+        results_shown(text, survey->conditions[worst->condition].label);
+        results_text_add(text, ", ");
+        results_outcomes_explain(&worst->outcomes, text);
+        results_text_char(text, '.');
+    }
+}
+
 void study_describe_failures(const struct study *study, struct results_text *text)
 {
     struct results_text failures = {0};
     // The table of a sweep without settings has one row for each condition, with its failures.
     if (study->has_choice) {
         tradeoff_describe_failures(&study->tradeoffs[study->shown], &failures);
+    } else if (study->survey->n_conditions > 1) {
+        describe_wrong_output(study->survey, text);
     }
     add_about_shown(study, &failures, text);
     if (study->survey->has_held_fixes) {
