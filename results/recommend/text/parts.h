@@ -62,7 +62,7 @@ bool table_has_changes(const struct survey *survey);
 // Adds the tables of the builder's condition. Returns the index of the first one with settings.
 // `holds_others` tells whether these vary one of several settings at a time.
 uint32_t table_add_settings(struct table_builder *b, bool *holds_others);
-// Adds the table with the rows of all conditions, or only its caption if there are too many.
+// Adds the table with the rows of all conditions, or only the shown one if there are too many.
 struct sweep_table *table_add_conditions(struct table_builder *b);
 // Adds a table for each sensitivity sweep.
 void table_add_sensitivities(struct table_builder *b);
