@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `recoup diff`: where two runs part.
-#include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "campaigns/regression/diff.h"
 #include "campaigns/scenario_files.h"
@@ -13,6 +11,7 @@
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "results/database/merge.h"
+#include "util/output_file.h"
 #include "util/shell.h"
 
 static const struct cli_option diff_options[] = {
@@ -45,26 +44,11 @@ static bool is_configuration(const char *path)
     return found;
 }
 
-static bool is_database(const char *path)
-{
-    static const char magic[] = "SQLite format 3";
-    char head[sizeof(magic)];
-    struct stat status;
-    // Reading a pipe would take the bytes from the run.
-    bool is_file = !cli_pipes_is(path) && stat(path, &status) == 0 && S_ISREG(status.st_mode);
-    FILE *file = is_file ? fopen(path, "rb") : NULL;
-    bool has_head = file != NULL && fread(head, 1, sizeof(head), file) == sizeof(head);
-
-    if (file != NULL) {
-        (void)fclose(file);
-    }
-    return has_head && memcmp(head, magic, sizeof(magic)) == 0;
-}
-
 static bool rejects_databases(const struct cli_arguments *arguments)
 {
     for (uint32_t i = 0; i < arguments->n_words; i++) {
-        if (is_database(arguments->words[i])) {
+        if (!cli_pipes_is(arguments->words[i]) &&
+            results_output_is(arguments->words[i], RESULTS_OUTPUT_DATABASE)) {
             cli_complain("%s is a database, but diff compares two runs. " RESULTS_COMPARE_HINT,
                          arguments->words[i]);
             return true;

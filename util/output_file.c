@@ -88,6 +88,15 @@ static ssize_t read_head(const char *path, char head[HEAD_BYTES + 1])
     return got < 0 ? -1 : (ssize_t)size;
 }
 
+bool results_output_is(const char *path, enum results_output kind)
+{
+    char head[HEAD_BYTES + 1];
+    struct stat status;
+
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode) && read_head(path, head) >= 0 &&
+           matches(kind, head);
+}
+
 bool results_output_allowed(const char *path, enum results_output kind,
                             struct results_text *message)
 {

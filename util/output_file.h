@@ -26,6 +26,8 @@ enum results_output {
 // line feed: what stands there, and what to do. To be asked before anything runs.
 bool results_output_allowed(const char *path, enum results_output kind,
                             struct results_text *message);
+// Whether `path` is a regular file with an output of this kind. A pipe is not read.
+bool results_output_is(const char *path, enum results_output kind);
 // Appends ".html" to the default name of a page of this kind, HTML or PLAY. If a page of the other
 // kind has that name, appends "-report.html" or "-play.html" instead.
 void results_output_name_page(struct results_text *name, enum results_output kind);
