@@ -330,12 +330,20 @@ static void query_front(const struct survey *survey, struct results_text *text)
 {
     bool has_conditions = survey->n_conditions > 1;
     uint32_t stopped_runs = 0; // the most of a point that stopped early
+    uint32_t front_runs = 0;   // the fewest of a point on the front
 
     for (uint32_t i = 0; i < survey->n_points; i++) {
         if (survey->points[i].is_stopped && survey->points[i].n_runs > stopped_runs) {
             stopped_runs = survey->points[i].n_runs;
         }
+        if (survey->points[i].front[SURVEY_BYTES] &&
+            (front_runs == 0 || survey->points[i].n_runs < front_runs)) {
+            front_runs = survey->points[i].n_runs;
+        }
     }
+    // After a close choice, the page ranks only the points with the most runs.
+    uint32_t too_few_runs = survey->has_close_runs ? front_runs / 2 : stopped_runs;
+
     results_text_format(text,
                         "WITH mean AS (SELECT point_id, avg(job_lost_work_ns) AS lost_work_ns,\n"
                         "    avg(%s) AS cost",
@@ -349,7 +357,7 @@ static void query_front(const struct survey *survey, struct results_text *text)
         "    WHERE %sb.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
         "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
         "  ORDER BY %scost;",
-        survey->where, stopped_runs, has_conditions ? "b.condition = a.condition AND " : "",
+        survey->where, too_few_runs, has_conditions ? "b.condition = a.condition AND " : "",
         has_conditions ? "condition, " : "");
 }
 

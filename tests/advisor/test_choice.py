@@ -58,6 +58,7 @@ class Choice(unittest.TestCase):
             self.assertEqual(axes['flush-interval'], '1 s')
             self.assertIn(axes['min-pause'], ('0 s', '2 s'))
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(40,)])
+        self.assertIn('count(*) &gt; 20)', page, 'the SQL of the front omits the same points')
 
     def test_an_unfinished_close_step_recommends_nothing(self):
         self.user.write('job.yaml', generate_job(116))
