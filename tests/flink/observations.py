@@ -46,7 +46,8 @@ def main():
                   for line in campaign.complaints]
         found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
                   for path in folder.iterdir() if path.name not in complete]
-    sweep = list(campaigns.values())[-1].sweep
+    newest = {type(campaign.sweep): campaign.sweep for campaign in campaigns.values()}
+    sweep = newest[sweep_targets.Sweep]
     tables = {f'Blind campaign {name}': campaign.results for name, campaign in campaigns.items()}
     tables |= {f'Control {name}': control.results for name, control in controls.items()}
     pages = {'README.md': filled('README.md', accuracy=sweep_targets.headline(sweep)),

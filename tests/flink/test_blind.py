@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The blind campaigns, on made-up logs and records. It starts no cluster."""
 import collections
-import importlib.util
 import json
 import pathlib
 import sys
@@ -12,11 +11,11 @@ import unittest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
 import published  # noqa: E402
+import setting_targets  # noqa: E402
 import sweep_targets  # noqa: E402
 import targets  # noqa: E402
 from attempts import JobHistory  # noqa: E402
-
-needs_yaml = unittest.skipUnless(importlib.util.find_spec('yaml'), 'PyYAML is not installed')
+from designs import DESIGNS, PAUSES, draw_cases  # noqa: E402
 
 
 def run(number=1, outcomes=None, job='a', advised=True, **seen):
@@ -152,6 +151,31 @@ class SweepScoring(unittest.TestCase):
         self.assertIn('duration of 67% and the lost work of 100%', sweep_targets.headline(sweep))
 
 
+class SettingScoring(unittest.TestCase):
+    def score(self, *runs):
+        return setting_targets.Settings({}, [
+            sweep_targets.SweepRun({'run': n, 'family': 'crash'} | case, seen)
+            for n, (case, seen) in enumerate(runs)], [])
+
+    def test_only_settings_that_are_predicted_apart_need_the_right_order(self):
+        for predicted_s, misses in ((125, []), (126, ['order of a, short and a, long'])):
+            self.assertEqual(self.score(swept('short', 100, lost_work_s=115),
+                                        swept('long', predicted_s, lost_work_s=110)).misses(),
+                             misses)
+
+    def test_settings_with_other_failures_are_not_ranked(self):
+        case, seen = swept('long', 126, lost_work_s=110)
+        self.assertEqual(self.score(swept('short', 100, lost_work_s=115),
+                                    (case | {'family': 'drain'}, seen)).misses(), [])
+
+    def test_a_run_is_predicted_bad_from_90_percent_of_the_seeds(self):
+        runs = [swept('a', 100, outcome=outcome) for outcome in ('failed', 'finished', 'finished')]
+        for (case, _), hung in zip(runs, (180, 200, 179)):
+            case['predicted']['outcomes'] = {'hung': hung, 'finished': 200 - hung}
+        self.assertIn('and ended badly | **1 of 2 (50%)** |',
+                      setting_targets.target_table(self.score(*runs)))
+
+
 class LostWork(unittest.TestCase):
     def setUp(self):
         self.history = JobHistory()
@@ -198,29 +222,45 @@ class LostWork(unittest.TestCase):
         self.assertEqual(self.end(15, 'FINISHED'), 2)
 
 
+class Progress(unittest.TestCase):
+    def test_a_subtask_that_finished_twice_counts_once(self):
+        history = JobHistory()
+        for vertex, attempt in (('b', '0_0'), ('b', '0_1'), ('c', '1_0')):
+            for state in ('DEPLOYING', 'FINISHED'):
+                history.read(1, 'worker-1', 'Task', f'Map (1/4)#0 ({"a" * 32}_{vertex * 32}_'
+                             f'{attempt}) switched from X to {state}')
+        self.assertEqual([history.finished_share(name * 32) for name in 'bcd'], [0.25, 0.25, 0])
+
+
 class Design(unittest.TestCase):
-    @needs_yaml
     def test_each_pause_gets_the_same_crashes_across_the_job(self):
-        from campaign import PAUSES, draw_cases
-        cases = draw_cases(1, {'sensors': 600, 'tolls': 900})
-        for job, sixth_s in (('sensors', 100), ('tolls', 150)):
-            times = [sorted(case['failures'][0]['at_s'] for case in cases
-                            if (case['job'], case['setting']) == (job, pause)) for pause in PAUSES]
+        cases = draw_cases(DESIGNS['pauses'], 1, {'sensors': 600, 'tolls': 900})
+        for name, sixth_s in (('sensors', 100), ('tolls', 150)):
+            times = [sorted(case.failures[0]['at_s'] for job, case in cases
+                            if (job, case.setting) == (name, pause)) for pause in PAUSES]
             self.assertEqual(times, [times[0]] * 3)
             self.assertEqual([at_s // sixth_s for at_s in times[0]], list(range(6)))
 
-    @needs_yaml
     def test_twelve_runs_use_the_advice(self):
-        from campaign import draw_cases
         durations = {'sensors': 600, 'tolls': 600}
-        cases = draw_cases(1, durations)
-        self.assertEqual([case['run'] for case in cases], list(range(1, 49)))
-        self.assertEqual(collections.Counter(' '.join(one['type'] for one in case['failures'])
-                                             for case in cases if case['setting'] == 'advised'),
+        cases = draw_cases(DESIGNS['pauses'], 1, durations)
+        self.assertEqual(len(cases), 48)
+        self.assertEqual(collections.Counter(' '.join(one['type'] for one in case.failures)
+                                             for _, case in cases if case.setting == 'advised'),
                          {'worker-lost': 4, 'drained': 4, 'worker-lost killed': 2,
                           'killed worker-lost': 2})
-        self.assertEqual(cases, draw_cases(1, durations))
-        self.assertNotEqual(cases, draw_cases(2, durations))
+        self.assertEqual(cases, draw_cases(DESIGNS['pauses'], 1, durations))
+        self.assertNotEqual(cases, draw_cases(DESIGNS['pauses'], 2, durations))
+
+    def test_the_settings_of_a_family_meet_the_same_failures(self):
+        design = DESIGNS['settings']
+        families = collections.defaultdict(lambda: collections.defaultdict(set))
+        for job, case in draw_cases(design, 1, dict.fromkeys(design.versions, 200)):
+            if case.family:
+                families[job, case.family][case.setting].add(json.dumps(case.failures))
+        self.assertEqual(len(families['small-tolls', 'crash']), 4)
+        for settings in families.values():
+            self.assertEqual(len(set(map(frozenset, settings.values()))), 1)
 
 
 if __name__ == '__main__':

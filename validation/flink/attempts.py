@@ -8,7 +8,8 @@ import re
 JOB = re.compile(r'Job .* \(\w+\) switched from state \w+ to (\w+)')
 # A job whose JobMaster cannot be created has no execution graph that would report its end.
 TERMINAL = re.compile(r'Job \w+ reached terminal state (FAILED)')
-TRANSITION = re.compile(r'.* \((\w{32}_(\w{32}_\d+)_\d+)\) switched from \w+ to (\w+)')
+TRANSITION = re.compile(r'.* \(\d+/(\d+)\)(?:#\d+)? \((\w{32}_(\w{32}_\d+)_\d+)\) '
+                        r'switched from \w+ to (\w+)')
 ENDS = ('FINISHED', 'FAILED', 'CANCELED')
 
 
@@ -35,6 +36,7 @@ class JobHistory:
         self.active: set[str] = set()  # attempts that the leader has scheduled and not ended
         self.attempts: dict[str, Attempt] = {}
         self.exits_ms: dict[str, int] = {}
+        self.parallelisms: dict[str, int] = {}  # by vertex ID
 
     def read(self, at_ms: int, process: str, logger: str, text: str) -> None:
         """Takes the next line of any log."""
@@ -46,7 +48,8 @@ class JobHistory:
             if job[1] == 'SUSPENDED':
                 self.active.clear()
         elif logger in ('ExecutionGraph', 'Task') and (step := TRANSITION.match(text)):
-            name, subtask, state = step.groups()
+            parallelism, name, subtask, state = step.groups()
+            self.parallelisms[subtask.partition('_')[0]] = int(parallelism)
             if logger == 'ExecutionGraph':
                 self.changed_ms, self.leader = at_ms, process
                 if state in ENDS or process in self.exits_ms:
@@ -64,6 +67,11 @@ class JobHistory:
                 attempt = self.attempts[name]
                 attempt.stop_ms = min(attempt.stop_ms or at_ms, at_ms)
                 attempt.finished |= state == 'FINISHED'
+
+    def finished_share(self, vertex: str) -> float:
+        finished = {one.subtask for one in self.attempts.values()
+                    if one.finished and one.subtask.startswith(vertex)}
+        return len(finished) / self.parallelisms.get(vertex, 1)
 
     def exited(self, process: str, at_ms: int) -> None:
         """Takes the end of a process."""

@@ -10,7 +10,6 @@ import hashlib
 import json
 import os
 import pathlib
-import random
 import shutil
 import tempfile
 import threading
@@ -19,28 +18,23 @@ import traceback
 from collections.abc import Callable, Iterator, Sequence
 
 import install
-import sweep_targets
+import published
 from advice import Recoup, config_name, settings
 from blind import CAMPAIGNS, Record, is_complete, read_records
+from designs import CLUSTERS, DESIGNS, draw_cases
 from job_run import ROLES, JobCluster, JobRun
 from jobs import JOBS
-from plan import read_config
+from plan import read_config, read_yaml
 from services import Services
 
 SPDX = '# SPDX-License-Identifier: GPL-3.0-or-later\n'
 CONFIGS = install.HERE / 'campaign-configs'
-VERSIONS = {'sensors': '1.20.5', 'tolls': '2.3.0'}
-RECORDINGS = 3  # of each job
-CLUSTERS = RECORDINGS * len(VERSIONS)  # at once, so the recordings have the load of the later runs
-PAUSES, CRASHES = ('0 s', '1 min', '3 min'), 6
-# The failures in each further run of a job, which has the advised configuration.
-ADVISED = (('worker-lost',), ('worker-lost',), ('drained',), ('drained',),
-           ('worker-lost', 'killed'), ('killed', 'worker-lost'))
-DEFAULTS: Record = {'seed': 1, 'size': 1}
+RECORDINGS = 3  # of each job; two jobs then fill all clusters, and have the load of the later runs
+DEFAULTS: Record = {'design': 'settings', 'seed': 1, 'size': 1}
 # What the harness does, and Recoup is told. A restart time lasts from a process's exit to the start
 # of the next one. boot_s is the time that a process then needs: measured, with class data sharing.
-ENVIRONMENT = {'master_restart_s': 5, 'worker_restart_s': 5, 'grace_s': 30, 'boot_s': [2, 5]}
-MINIMUM_S = 600  # of a job in a published campaign
+ENVIRONMENT = {'master_restart_s': 5, 'master_replace_s': 15, 'worker_restart_s': 5, 'grace_s': 30,
+               'boot_s': [2, 5]}
 ERRORS_IN_A_ROW = 3  # more would use up the campaign's runs on a broken machine
 
 
@@ -52,31 +46,6 @@ def stamped(record: Record) -> str:
 def append(path: pathlib.Path, record: Record) -> None:
     with path.open('a', encoding='utf-8') as stream:
         stream.write(stamped(record))
-
-
-def draw_failures(generator: random.Random, job: str, kinds: Sequence[str],
-                  duration_s: float) -> list[Record]:
-    """One failure in each equal part of the job, at a random time of that part."""
-    return [{'type': kind, 'worker': generator.randrange(JOBS[job].workers),
-             'at_s': round((part + generator.uniform(0.1, 0.9)) / len(kinds) * duration_s, 3)}
-            for part, kind in enumerate(kinds)]
-
-
-def draw_cases(seed: int, durations_s: dict[str, float]) -> list[Record]:
-    """All runs of a campaign. The random order spreads changes of the load over the settings."""
-    generator, swept, advised = random.Random(seed), [], []
-    for job, duration_s in sorted(durations_s.items()):
-        crashes = draw_failures(generator, job, ['killed'] * CRASHES, duration_s)
-        swept += [(job, pause, [crash]) for pause in PAUSES for crash in crashes]
-        advised += [(job, 'advised', draw_failures(generator, job, kinds, duration_s))
-                    for kinds in ADVISED]
-    # The longer runs with the advice stay out of the last rounds, which would wait for them.
-    generator.shuffle(swept)
-    early = advised + swept[2 * CLUSTERS:]
-    generator.shuffle(early)
-    return [{'run': number, 'job': job, 'flink': VERSIONS[job], 'setting': setting,
-             'config': config_name(job, setting), 'failures': failures}
-            for number, (job, setting, failures) in enumerate(early + swept[:2 * CLUSTERS], 1)]
 
 
 def machine_cpu_s() -> float:
@@ -91,10 +60,11 @@ class Campaign:
     def __init__(self, recoup: pathlib.Path, folder: pathlib.Path, given: Record) -> None:
         self.folder = folder
         self.setup = self.open(given)
+        self.design = DESIGNS[self.setup['design']]
         self.recoup = Recoup(recoup, folder, self.setup)
         self.work = install.BUILD / 'blind' / f'{folder.name}-{self.setup["written"]}'.replace(
             ':', '').partition('+')[0]
-        self.flinks = {job: install.Flink(version) for job, version in VERSIONS.items()}
+        self.flinks = {job: install.Flink(version) for job, version in self.design.versions.items()}
         self.starting, self.storing = threading.Lock(), threading.Lock()
         self.cancelled = threading.Event()
         self.errors = 0  # in a row
@@ -104,18 +74,20 @@ class Campaign:
         path = self.folder / 'setup.jsonl'
         if not path.exists():
             setup = DEFAULTS | given
+            design = DESIGNS[setup['design']]
             if self.folder.exists() and any(self.folder.iterdir()):
                 raise RuntimeError(f'{self.folder} has other files; specify a new folder')
             self.folder.mkdir(parents=True, exist_ok=True)
-            for job in VERSIONS:
+            for job in design.versions:
                 shutil.copyfile(CONFIGS / f'{job}.yaml',
                                 self.folder / config_name(job, 'unchanged'))
-            append(path, {**setup, 'pauses': PAUSES, 'clusters': CLUSTERS,
+            append(path, {**setup, **design.setup, 'sizes': design.sizes, 'clusters': CLUSTERS,
                           'environment': ENVIRONMENT, 'set': settings(ENVIRONMENT),
-                          'jobs': {job: JOBS[job].about for job in VERSIONS}})
+                          'jobs': {job: JOBS[job].about for job in design.versions}})
         setup = read_records(path)[0]
-        if setup['jobs'].keys() != VERSIONS.keys():
-            raise RuntimeError(f'{self.folder} has a campaign of other jobs; specify a new folder')
+        if 'design' not in setup:
+            raise RuntimeError(f'{self.folder} has a campaign of an earlier harness; specify a new '
+                               'folder')
         for name, value in given.items():
             if setup[name] != value:
                 raise RuntimeError(f'{self.folder} was started with --{name} {setup[name]}; '
@@ -131,13 +103,16 @@ class Campaign:
                 stack.callback(shutil.rmtree, work / part, ignore_errors=True)
             services = stack.enter_context(contextlib.closing(Services(self.flinks[job], work)))
             yield stack.enter_context(contextlib.closing(JobCluster(
-                job, self.setup['size'], read_config(self.folder / config), work, services)))
+                job, self.setup['size'] * self.setup['sizes'][job],
+                read_config(self.folder / config), work, services)))
 
     def observe(self, cluster: JobCluster, failures: Sequence[Record] = ()) -> Record:
         """Warms the cluster up and runs the job."""
         with self.starting:  # a start needs all processors
             if self.cancelled.is_set():
                 raise InterruptedError('interrupted')
+            if any(failure['type'].startswith('storage') for failure in failures):
+                cluster.mount_volume()
             cluster.start()
             cluster.warm_up()
         cluster.start_job()
@@ -148,12 +123,15 @@ class Campaign:
                                            2)}
 
     def concurrently(self, function: Callable[[Record], None], cases: Sequence[Record]) -> None:
-        with concurrent.futures.ThreadPoolExecutor(CLUSTERS) as pool:
-            try:
-                list(pool.map(function, cases))
-            finally:
-                self.cancelled.set()  # after an error or a signal, each thread closes its cluster
-        self.cancelled.clear()
+        """A job that computes needs all processors, so its runs come last, one at a time."""
+        for computes, clusters in ((False, CLUSTERS), (True, 1)):
+            with concurrent.futures.ThreadPoolExecutor(clusters) as pool:
+                try:
+                    list(pool.map(function, [case for case in cases
+                                             if JOBS[case['job']].computes == computes]))
+                finally:
+                    self.cancelled.set()  # after an error or a signal, each thread ends its cluster
+            self.cancelled.clear()
 
     def prepare(self, job: str) -> None:
         """Installs and compiles, and writes the class data archives that boot_s relies on."""
@@ -171,7 +149,7 @@ class Campaign:
         """Runs a job without a fault, and keeps its archive."""
         job = case['job']
         # The name is as long as that of a later run, because each logged split contains its path.
-        name = f'rec-{job[0]}{case["recording"]}'
+        name = f'rec-{list(self.flinks).index(job)}{case["recording"]}'
         with self.cluster(name, job, config_name(job, 'unchanged')) as cluster:
             seen = self.observe(cluster)
             if seen['outcome'] != 'finished':
@@ -187,8 +165,7 @@ class Campaign:
 
     def import_job(self, job: str, recordings: Sequence[Record]) -> None:
         """Each recording becomes a scenario with the variation of all. The median one is kept."""
-        table = next(iter(JOBS[job].data(0)[0]))
-        example = self.work / 'run-01' / 'input' / table / f'{JOBS[job].splits // 2}.csv'
+        example = self.work / 'run-01' / 'input' / JOBS[job].table / f'{JOBS[job].splits // 2}.csv'
         archives = [self.archive(job, one['recording'])
                     for one in sorted(recordings, key=lambda one: float(one['duration_s']))]
         with tempfile.TemporaryDirectory() as folder:
@@ -198,24 +175,46 @@ class Campaign:
                 encoding='utf-8')
         (self.folder / f'{job}.yaml').write_text(SPDX + text, encoding='utf-8')
 
+    def aim(self, job: str, failure: Record) -> Record:
+        """Replaces the index of a stage by its name in Recoup and its vertex ID in Flink."""
+        if 'stage' not in failure:
+            return failure
+        stages = read_yaml(self.folder / f'{job}.yaml')['job']['stages']
+        answers = (json.loads(one['json']) for one in json.loads(
+            self.archive(job, 1).read_text(encoding='utf-8'))['archive'])
+        vertices = next(one['vertices'] for one in answers if 'vertices' in one)
+        assert len(stages) == len(vertices), 'the importer keeps the vertices and their order'
+        return failure | {'stage': stages[failure['stage']]['name'],
+                          'vertex': vertices[failure['stage']]['id']}
+
+    def cases(self, durations_s: dict[str, float]) -> Iterator[Record]:
+        """Writes the configuration of each run, and yields the run."""
+        drawn = draw_cases(self.design, self.setup['seed'], durations_s)
+        for number, (job, case) in enumerate(drawn, 1):
+            yield {'run': number, 'job': job, 'flink': self.flinks[job].version,
+                   'setting': case.setting, 'family': case.family,
+                   'config': self.recoup.configure(job, case.setting, case.options),
+                   'failures': [self.aim(job, failure) for failure in case.failures]}
+
     def predict(self) -> None:
         """Stores all advice and predictions in one step, so that one model makes them all."""
         recoup, recordings = self.recoup, read_records(self.folder / 'fault-free.jsonl')
         durations_s = {job: min(one['duration_s'] for one in recordings if one['job'] == job)
-                       for job in VERSIONS}
-        if self.folder.parent == CAMPAIGNS and min(durations_s.values()) < MINIMUM_S:
-            raise RuntimeError(f'a published job must take {MINIMUM_S} s, but the recordings took '
+                       for job in self.flinks}
+        minimum_s = self.design.minimum_s
+        if self.folder.parent == CAMPAIGNS and min(durations_s.values()) < minimum_s:
+            raise RuntimeError(f'a published job must take {minimum_s} s, but the recordings took '
                                f'{durations_s}; start a new campaign with a larger --size')
         model = {'version': ', '.join(recoup.call('--version').splitlines()[:3]),
                  'sha256': hashlib.sha256(recoup.binary.read_bytes()).hexdigest()}
-        for job in VERSIONS:
+        for job in self.flinks:
             self.import_job(job, [one for one in recordings if one['job'] == job])
-            recoup.advise(job, PAUSES)
+            recoup.advise(job)
         partial = self.folder / 'predictions.partial'
         partial.write_text(''.join(
             stamped({**case, 'recoup': model, 'predicted': recoup.predict(case),
                      'options': read_config(self.folder / case['config'])})
-            for case in draw_cases(self.setup['seed'], durations_s)), encoding='utf-8')
+            for case in self.cases(durations_s)), encoding='utf-8')
         partial.rename(self.folder / 'predictions.jsonl')
 
     def run(self, case: Record) -> None:
@@ -242,14 +241,14 @@ class Campaign:
 
     def complete(self) -> None:
         """Does what is not stored yet."""
-        for job in VERSIONS:
+        for job in self.flinks:
             self.prepare(job)
         if not (self.folder / 'predictions.jsonl').exists():
             stored = {(one['job'], one['recording'])
                       for one in read_records(self.folder / 'fault-free.jsonl')}
             self.concurrently(self.record, [
-                {'job': job, 'flink': VERSIONS[job], 'recording': number}
-                for number in range(1, RECORDINGS + 1) for job in VERSIONS
+                {'job': job, 'flink': self.flinks[job].version, 'recording': number}
+                for number in range(1, RECORDINGS + 1) for job in self.flinks
                 if (job, number) not in stored])
             self.predict()
             print(f'Stored the predictions. Commit {self.folder}, and repeat the command to make '
@@ -262,7 +261,7 @@ class Campaign:
         if not is_complete(self.folder):
             raise RuntimeError(f'the campaign is incomplete; fix any error above, and repeat the '
                                f'command. The logs are in {self.work}')
-        print(sweep_targets.summary(sweep_targets.read(self.folder)))
+        print(published.read(self.folder).summary)
 
     def advance(self) -> None:
         """Continues the campaign to its end."""

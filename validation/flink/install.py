@@ -51,6 +51,12 @@ def server(name: str) -> pathlib.Path:
         'etcd', 'minio-server')) / 'bin' / name
 
 
+def tpch_generator() -> pathlib.Path:
+    return once(BUILD / 'tpchgen', lambda folder: call(
+        sys.executable, '-m', 'pip', 'install', '--no-deps', '--target', folder,
+        'tpchgen-cli==4.0.0')) / 'bin' / 'tpchgen-cli'
+
+
 def hdfs_servers() -> pathlib.Path:
     return once(BUILD / 'hdfs-servers', lambda folder: call(
         'mvn', '-q', '-B', '-f', HERE / 'hdfs-pom.xml', f'-Dhadoop.version={HADOOP}',

@@ -11,21 +11,22 @@ from collections.abc import Sequence
 from attempts import ENDS, JobHistory
 from blind import Record
 from cluster import Process, Processes, now_ms
-from jobs import JOBS, check_output, write_input
+from jobs import JOBS, check_output
 from observe import RECOVERY_TIMEOUT, EventLog
 from plan import Plan, seconds
 from services import START_LIMIT_S, Services
+from volume import Volume
 
 POLL_S = 0.1
 HANG_S = 45  # beyond the recovery timeout, in state RUNNING without a scheduled or running subtask
+SUSPENDED_S = 120  # twice the longest session and the start of another JobManager
 LIMIT_S = 2400  # a job that starts over twice still ends within it
 ADDRESSES = ('high-availability.storageDir', 'high-availability.zookeeper.quorum',
              'kubernetes.cluster-id')
 ROLES = ('master', 'worker', 'client')
-# A job with few rows, and one subtask of each stage for each slot.
-WARM_UP_SIZE, WARM_UP_SPLITS = 0, 12
-WARM_UP_OPTIONS = ('-Dparallelism.default=12',
-                   '-Dexecution.batch.adaptive.auto-parallelism.max-parallelism=12')
+WARM_UP_SIZE, WARM_UP_SPLITS = 0, 12  # few rows
+PARALLELISM_OPTIONS = ('parallelism.default',
+                       'execution.batch.adaptive.auto-parallelism.max-parallelism')
 
 
 class JobCluster(Processes):
@@ -40,6 +41,7 @@ class JobCluster(Processes):
         super().__init__(Plan(work, {}, config, (), values), work, services)
         self.size = size
         self.dump_classes = False
+        self.volume: Volume | None = None
         self.config |= {'high-availability.storageDir': f'file://{work}/ha',
                         'jobmanager.archive.fs.dir': f'file://{work}/archive',
                         'taskmanager.memory.managed.size': '256m',
@@ -57,9 +59,8 @@ class JobCluster(Processes):
 
     def start_client(self, folder: pathlib.Path, size: float, splits: int, *options: str) -> None:
         """Writes the input, and starts a client that prepares the job and waits for `submit`."""
-        tables, self.expected = self.program.data(size)
+        self.expected = self.program.write_input(folder / 'input', size, splits)
         self.output = folder / 'output'
-        write_input(folder / 'input', tables, splits)
         self.client = self.java(
             'client', 'org.apache.flink.client.cli.CliFrontend', 'run', '-d', *options, '-c',
             f'recoup.flink.{self.program.main}', str(self.flink.jar), self.program.argument,
@@ -71,7 +72,9 @@ class JobCluster(Processes):
 
     def warm_up(self) -> None:
         """Runs a small version of the job, so that the JVMs have loaded their classes."""
-        self.start_client(self.work / 'warm-up', WARM_UP_SIZE, WARM_UP_SPLITS, *WARM_UP_OPTIONS)
+        slots = self.program.workers * self.plan.count('cluster.slots')
+        self.start_client(self.work / 'warm-up', WARM_UP_SIZE, WARM_UP_SPLITS,
+                          *(f'-D{option}={slots}' for option in PARALLELISM_OPTIONS))
         self.submit()
         if (outcome := JobRun(self).observe()['outcome']) != 'finished':
             raise RuntimeError(f'the warm-up ended as {outcome}; see {self.work / "log"}')
@@ -80,12 +83,23 @@ class JobCluster(Processes):
         self.archive().unlink()
         # A JobManager that crashed before the clean-up would leave this job to its successor.
         self.await_that(lambda: not self.event_files(), 'the clean-up of the warm-up')
-        self.await_slots(self.masters[0], self.program.workers * self.plan.count('cluster.slots'))
+        self.await_slots(self.masters[0], slots)
         self.new_lines()
 
     def start_job(self) -> None:
         self.start_client(self.work, self.size, self.program.splits)
         self.submit()
+
+    def mount_volume(self) -> None:
+        """Gives the high availability folder its own file system. Call it before `start`."""
+        self.volume = Volume(self.work / 'ha')
+
+    def close(self) -> None:
+        if self.volume:
+            self.volume.repair()  # a process that waits for a frozen file system cannot exit
+        super().close()
+        if self.volume:
+            self.volume.close()
 
     def dump(self) -> None:
         """Lets one JVM of each kind exit normally, which writes its class data archive."""
@@ -113,25 +127,44 @@ class Platform:
         self.cluster, self.history, self.environment = cluster, history, environment
 
     def inject(self, failure: Record) -> None:
-        cluster = self.cluster
-        workers = [worker for worker in cluster.workers if worker.alive]
+        cluster, kind = self.cluster, failure['type']
+        workers = [one for one in cluster.workers if one.name not in self.history.exits_ms]
         master, worker = cluster.masters[-1], workers[failure['worker'] % len(workers)]
-        if failure['type'] == 'drained':
-            for process in (master, worker):
+        if kind in ('drained', 'stopped'):
+            for process in (master, worker) if kind == 'drained' else (master,):
                 process.send(signal.SIGTERM)
                 cluster.later(self.environment['grace_s'], process.end)
+        elif kind == 'paused':
+            master.send(signal.SIGSTOP)
+            cluster.later(failure['for_s'], lambda: master.send(signal.SIGCONT))
+        elif kind == 'node-lost':
+            self.lose_node(master, worker)
+        elif kind in ('storage-full', 'storage-frozen'):
+            assert cluster.volume
+            (cluster.volume.fill if kind == 'storage-full' else cluster.volume.freeze)()
+            cluster.later(failure['for_s'], cluster.volume.repair)
         else:
-            process = {'killed': master, 'worker-lost': worker}[failure['type']]
+            process = {'killed': master, 'worker-lost': worker}[kind]
             process.send(signal.SIGKILL)
             # Its attempts end now. Waiting for the exit would add a tenth of a second to each.
             self.replace(process)
 
-    def replace(self, process: Process) -> None:
+    def lose_node(self, master: Process, worker: Process) -> None:
+        """A stopped process closes no connection, as on a node that has vanished."""
+        for process in (master, worker):
+            process.send(signal.SIGSTOP)
+        heartbeat_s = seconds(self.cluster.config.get('heartbeat.timeout', '50 s'))
+        self.replace(master, self.environment['master_replace_s'])
+        self.replace(worker, heartbeat_s + self.environment['worker_restart_s'])
+
+    def replace(self, process: Process, after_s: float | None = None) -> None:
         self.history.exited(process.name, now_ms())
         if process in self.cluster.workers:
-            self.cluster.later(self.environment['worker_restart_s'], self.cluster.start_worker)
+            self.cluster.later(after_s or self.environment['worker_restart_s'],
+                               self.cluster.start_worker)
         else:
-            self.cluster.later(self.environment['master_restart_s'], self.cluster.start_master)
+            self.cluster.later(after_s or self.environment['master_restart_s'],
+                               self.cluster.start_master)
 
     def replace_ended(self) -> None:
         for process in (*self.cluster.masters, *self.cluster.workers):
@@ -159,9 +192,15 @@ class JobRun:
 
     def is_over(self) -> bool:
         history = self.history
+        patience_ms = {'RUNNING': self.hang_ms, 'SUSPENDED': 1000 * SUSPENDED_S}.get(history.state)
         return (history.state in ENDS or self.seconds(now_ms()) > LIMIT_S
-                or (history.state == 'RUNNING' and not history.active
-                    and now_ms() - history.changed_ms > self.hang_ms))
+                or (patience_ms is not None and not history.active
+                    and now_ms() - history.changed_ms > patience_ms))
+
+    def is_due(self, failure: Record) -> bool:
+        if 'vertex' in failure:
+            return bool(self.history.finished_share(failure['vertex']) >= failure['finished'])
+        return bool(self.seconds(now_ms()) >= failure['at_s'])
 
     def await_start(self) -> None:
         limit = time.monotonic() + START_LIMIT_S
@@ -178,7 +217,7 @@ class JobRun:
         injected_s: list[float] = []
         while not self.is_over():
             pending = failures[len(injected_s):]
-            if platform and pending and self.seconds(now_ms()) >= pending[0]['at_s']:
+            if platform and pending and self.is_due(pending[0]):
                 injected_s.append(self.seconds(now_ms()))
                 platform.inject(pending[0])
             self.follow()
@@ -196,8 +235,10 @@ class JobRun:
 
     def observe(self, failures: Sequence[Record] = (), environment: Record | None = None) -> Record:
         """Follows the job that was submitted last to its end. The caller closes the cluster."""
-        folder = self.cluster.output.with_name('events')
-        log = EventLog(self.cluster, folder, POLL_S)
+        cluster = self.cluster
+        # The folder holds hard links, so it must be on the file system of the event log.
+        home = cluster.volume.folder if cluster.volume else cluster.work
+        log = EventLog(cluster, home / f'events-{cluster.output.parent.name}', POLL_S)
         log.start()
         try:
             self.await_start()

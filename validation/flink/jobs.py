@@ -10,11 +10,15 @@ import dataclasses
 import pathlib
 from collections.abc import Callable, Iterable
 
+import tpch
+
 HERE = pathlib.Path(__file__).resolve().parent
 SITES, REGIONS = 2400, 1200  # as in SensorsJob.java
 DISTRICTS = 1200  # as in tolls.sql
 Rows = list[tuple[int, ...]]
 Data = tuple[dict[str, Rows], list[str]]  # the input tables by name, and the expected output
+# Writes the input of a size to a folder, in so many files per table. Returns the expected output.
+Writer = Callable[[pathlib.Path, float, int], list[str]]
 
 
 def sums(rows: Iterable[tuple[int, int]]) -> list[str]:
@@ -50,36 +54,49 @@ def sensors(size: float) -> Data:
     return {'readings': rows}, sums((sensor % SITES % REGIONS, value) for sensor, value in rows)
 
 
+def from_rows(data: Callable[[float], Data]) -> Writer:
+    def write(folder: pathlib.Path, size: float, splits: int) -> list[str]:
+        tables, expected = data(size)
+        for name, rows in tables.items():
+            (folder / name).mkdir(parents=True)
+            for split in range(splits):
+                part = rows[len(rows) * split // splits:len(rows) * (split + 1) // splits]
+                (folder / name / f'{split}.csv').write_text(
+                    ''.join(','.join(map(str, row)) + '\n' for row in part), encoding='utf-8')
+        return expected
+
+    return write
+
+
 @dataclasses.dataclass(frozen=True)
 class Job:
     """A program for `flink run`, and the TaskManagers that it gets."""
 
     main: str
     argument: str
-    data: Callable[[float], Data]
+    write_input: Writer
+    table: str  # the largest
     splits: int  # files of each table
     workers: int
     about: str
+    computes: bool = False  # it needs all processors; the other jobs mostly sleep
 
 
 JOBS = {
-    'invoices': Job('SqlJob', str(HERE / 'invoices.sql'), invoices, 16, 2,
+    'invoices': Job('SqlJob', str(HERE / 'invoices.sql'), from_rows(invoices), 'orders', 16, 2,
                     'SQL: two file scans, a join, two aggregations and a filesystem sink'),
-    'tolls': Job('SqlJob', str(HERE / 'tolls.sql'), tolls, 300, 4,
+    'tolls': Job('SqlJob', str(HERE / 'tolls.sql'), from_rows(tolls), 'passages', 300, 4,
                  'SQL with adaptive parallelism: two file scans, a join and two aggregations'),
-    'sensors': Job('SensorsJob', 'sensors', sensors, 500, 4,
+    'sensors': Job('SensorsJob', 'sensors', from_rows(sensors), 'readings', 500, 4,
                    'DataStream with fixed parallelism: FileSource, a rebalanced map, three keyed '
                    'sums and FileSink'),
+    'shipping': Job('SqlJob', str(HERE / 'shipping.sql'), tpch.write, 'lineitem', 32, 2,
+                    'SQL that computes on TPC-H data: three file scans, two joins and two '
+                    'aggregations', computes=True),
 }
-
-
-def write_input(folder: pathlib.Path, tables: dict[str, Rows], splits: int) -> None:
-    for name, rows in tables.items():
-        (folder / name).mkdir(parents=True)
-        for split in range(splits):
-            part = rows[len(rows) * split // splits:len(rows) * (split + 1) // splits]
-            (folder / name / f'{split}.csv').write_text(
-                ''.join(','.join(map(str, row)) + '\n' for row in part), encoding='utf-8')
+# The start of a cluster takes most of a short run's CPU time, so these have fewer TaskManagers.
+JOBS |= {f'small-{name}': dataclasses.replace(JOBS[name], splits=90, workers=2)
+         for name in ('sensors', 'tolls')}
 
 
 def check_output(folder: pathlib.Path, expected: list[str]) -> dict[str, int]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import collections
 import dataclasses
+import errno
 import os
 import pathlib
 import re
@@ -118,6 +119,9 @@ class EventLog(threading.Thread):
                         self.links[number] = link
                 except FileNotFoundError:
                     pass  # just removed
+                except OSError as error:
+                    if error.errno != errno.ENOSPC:  # the next round repeats it
+                        raise
 
     def sizes(self) -> dict[str, int]:
         """Files, records and bytes of all that was ever written."""

@@ -133,14 +133,19 @@ def flattened(options: dict[str, Any], prefix: str = '') -> dict[str, str]:
     return found
 
 
+def read_yaml(path: pathlib.Path) -> Any:
+    """A YAML file with every scalar as text."""
+    return yaml.load(path.read_text(encoding='utf-8'), yaml.BaseLoader)
+
+
 def read_config(path: pathlib.Path) -> dict[str, str]:
     """The options of a Flink configuration file."""
-    return flattened(yaml.load(path.read_text(encoding='utf-8'), yaml.BaseLoader))
+    return flattened(read_yaml(path))
 
 
 def written_config(scenario: pathlib.Path) -> dict[str, str]:
     """The Flink options of a scenario and its bases, including those that Recoup ignores."""
-    document = yaml.load(scenario.read_text(encoding='utf-8'), yaml.BaseLoader)
+    document = read_yaml(scenario)
     if 'config-file' in document:
         raise PlanError(f'{scenario}: config-file may point Flink at real services; copy the '
                         'options for the experiment into config')

@@ -7,6 +7,7 @@ import pathlib
 from collections.abc import Sequence
 
 import page
+import setting_targets
 import sweep_targets
 import targets
 from blind import is_complete, read_campaign, read_records
@@ -14,9 +15,10 @@ from blind import is_complete, read_campaign, read_records
 
 @dataclasses.dataclass(frozen=True)
 class Figures:
-    """`results` is a section of results.md. The manual shows the scores of the newest sweep."""
+    """`results` is a section of results.md. The manual shows the newest sweep of each design."""
 
     results: str
+    summary: str = ''
     complaints: Sequence[str] = ()
     sweep: sweep_targets.Sweep | None = None
 
@@ -27,10 +29,15 @@ def read(folder: pathlib.Path) -> Figures:
         return Figures(page.blind_table(read_campaign(folder)))
     if 'pauses' in setups[0]:
         sweep = sweep_targets.read(folder)
-        return Figures(sweep_targets.run_tables(sweep), sweep.complaints(), sweep)
+        return Figures(sweep_targets.run_tables(sweep), sweep_targets.summary(sweep),
+                       sweep.complaints(), sweep)
+    if setups[0].get('design') == 'settings':
+        settings = setting_targets.read(folder)
+        return Figures(setting_targets.results(settings), setting_targets.target_table(settings),
+                       settings.complaints(), settings)
     scored = targets.read(folder)
     return Figures(f'{targets.run_table(scored)}{targets.miss_table(scored)}\n\n'
-                   f'{targets.summary(scored)}', scored.complaints())
+                   f'{targets.summary(scored)}', '', scored.complaints())
 
 
 def figures(campaigns: pathlib.Path) -> dict[str, Figures]:

@@ -100,12 +100,16 @@ def job_row(sweep: Sweep, job: str) -> tuple[object, ...]:
             f'{min(durations_s):.0f} to {max(durations_s):.0f}')
 
 
+def job_table(sweep: Sweep) -> str:
+    return table('Job | Description | Flink | Subtasks | Recorded duration, s',
+                 [job_row(sweep, job) for job in sweep.setup['jobs']])
+
+
 def summary(sweep: Sweep) -> str:
     """The block of the manual: jobs, targets and means."""
     jobs = sweep.setup['jobs']
     return '\n\n'.join([
-        table('Job | Description | Flink | Subtasks | Recorded duration, s',
-              [job_row(sweep, job) for job in jobs]),
+        job_table(sweep),
         'A run is predicted safe if every seed finishes with the right output. The 90% range '
         'contains 90% of the seeds. Misses are bold.',
         targets.target_table(
@@ -118,12 +122,17 @@ def summary(sweep: Sweep) -> str:
                            'Duration, s | Log, KiB')])
 
 
+def failure_text(failure: Record) -> str:
+    if 'stage' in failure:
+        return f'{failure["type"]} at {failure["finished"]:.0%} of {failure["stage"]}'
+    return f'{failure["type"]} at {failure["at_s"]:.0f} s'
+
+
 def run_table(runs: Sequence[AdviceRun]) -> str:
     return table(
         'Run | Job and configuration | Failures | Outcome | Predicted | Lost work, slot-s | '
         'Duration, s | Log bytes (predicted mean) | Load, cores',
-        [(run.case['run'], run.group,
-          ', '.join(f'{one["type"]} at {one["at_s"]:.0f} s' for one in run.case['failures']),
+        [(run.case['run'], run.group, ', '.join(map(failure_text, run.case['failures'])),
           *run.cells(Sweep.RANGES), run.seen.get('busy_cores', '-')) for run in runs])
 
 

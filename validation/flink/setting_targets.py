@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Scores a blind campaign of flush intervals, timeouts, storage faults and bad outcomes."""
+from __future__ import annotations
+
+import collections
+import dataclasses
+import itertools
+import pathlib
+import statistics
+from collections.abc import Sequence
+from typing import ClassVar
+
+import sweep_targets
+from page import marked, share, table
+from targets import AdviceRun, Mean, rate
+
+TOLERANCE = 0.25
+LIKELY = 0.9  # of the seeds, from which a run is predicted bad
+BAD_TARGET = 0.85
+
+
+def is_predicted_bad(run: AdviceRun) -> bool:
+    counts = run.case['predicted']['outcomes']
+    return bool(1 - counts.get('finished', 0) / sum(counts.values()) >= LIKELY)
+
+
+@dataclasses.dataclass(frozen=True)
+class Settings(sweep_targets.Sweep):
+    """Only the outcome and the mean lost work have targets."""
+
+    TOLERANCES: ClassVar[dict[str, float]] = {'lost_work_s': TOLERANCE}
+    OUTCOME_TARGET: ClassVar[float] = 0.9
+
+    def pairs(self) -> list[tuple[Mean, Mean]]:
+        """Settings that met the same failures, and differ by more than the tolerance in Recoup."""
+        families = {run.group: (run.case['job'], run.case['family']) for run in self.runs}
+        means = sorted(self.means('lost_work_s'), key=lambda mean: mean.predicted)
+        return [(low, high) for low, high in itertools.combinations(means, 2)
+                if families[low.group] == families[high.group] and families[low.group][1]
+                and high.predicted > (1 + TOLERANCE) * low.predicted]
+
+    def misses(self) -> list[str]:
+        return [*(f'outcome of run {run.case["run"]}' for run in self.runs if not run.most_likely),
+                *(f'lost work of {mean.group}' for mean in self.means('lost_work_s')
+                  if not mean.hit),
+                *(f'order of {low.group} and {high.group}' for low, high in self.pairs()
+                  if low.observed >= high.observed)]
+
+
+def read(folder: pathlib.Path) -> Settings:
+    return Settings(**vars(sweep_targets.read(folder)))
+
+
+def target_table(scored: Settings) -> str:
+    runs = scored.runs
+    safe = [run.ended_badly for run in runs if run.predicted_safe]
+    return table('Measure | Result | Target', [
+        rate('Most likely outcome is right', [run.most_likely for run in runs],
+             scored.OUTCOME_TARGET),
+        ('Predicted safe, but ended badly', marked(f'{sum(safe)} of {len(safe)}', not any(safe)),
+         0),
+        rate(f'Predicted bad by {LIKELY:.0%} of the seeds, and ended badly',
+             [run.ended_badly for run in runs if is_predicted_bad(run)], BAD_TARGET),
+        rate(f'Mean lost work within {TOLERANCE:.0%}, per job and setting',
+             [mean.hit for mean in scored.means('lost_work_s')], 1),
+        rate(f'Settings in the right order, if predicted over {TOLERANCE:.0%} apart',
+             [low.observed < high.observed for low, high in scored.pairs()], 1),
+        *((f'{name} inside the 90% range', share(run.in_range(key) for run in among), '')
+          for name, key, among in (('Lost work', 'lost_work_s', runs),
+                                   ('Duration of completed jobs', 'duration_s',
+                                    [run for run in runs if run.completed]))),
+        ('Runs that ended before their failure, not scored', len(scored.early), ''),
+        ('Harness errors, counted as wrong outcomes', sum(not run.measured for run in runs), '')])
+
+
+def durations(runs: Sequence[AdviceRun]) -> str:
+    completed = [run for run in runs if run.completed]
+    if not completed:
+        return '-'
+    predicted = statistics.mean(run.case['predicted']['duration_s']['mean'] for run in completed)
+    return f'{statistics.mean(run.value("duration_s") for run in completed):.0f} ({predicted:.0f})'
+
+
+def mean_table(scored: Settings) -> str:
+    rows = []
+    for mean in scored.means('lost_work_s'):
+        runs = [run for run in scored.runs if run.group == mean.group]
+        outcomes = collections.Counter(run.seen['outcome'] for run in runs).most_common()
+        rows.append((mean.group, marked(', '.join(f'{n} {name}' for name, n in outcomes),
+                                        all(run.most_likely for run in runs)),
+                     mean.text(), durations(runs)))
+    return table('Job, failure and setting | Outcomes | Lost work, slot-s | Duration, s', rows)
+
+
+def results(scored: Settings) -> str:
+    """The section of results.md: the jobs, the means and all runs."""
+    return '\n\n'.join([
+        sweep_targets.job_table(scored),
+        'These are the measured means, with the predicted means in parentheses. The duration is '
+        'that of completed jobs.', mean_table(scored), sweep_targets.run_tables(scored)])
