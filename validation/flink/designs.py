@@ -79,20 +79,24 @@ def aimed(setting: str, options: Options, kind: str, *places: tuple[int, float],
                                      **more}]) for stage, share in places]
 
 
+KEEPS_HOOKS: Options = {**NO_RESTART, 'env.java.opts.jobmanager': None}
+SHORT_TIMER: Options = {**NO_RESTART, PAUSE: None, 'taskmanager.registration.timeout': '1 min'}
+# Runs without one of the fixes. Recoup expects most of them to end badly.
 HARMFUL = {
     'small-sensors': [
         *aimed('TaskManager loss, no restart strategy', NO_RESTART, 'worker-lost', (2, 0.4)),
-        *aimed('shutdown, no -Xrs or restart strategy',
-               {**NO_RESTART, 'env.java.opts.jobmanager': None}, 'stopped', (1, 0.5)),
-        *aimed('crash among commits, default pause', {PAUSE: None}, 'killed', (4, 0.4), (4, 0.7)),
-        *aimed('early crash, registration 1 min, no restart strategy',
-               {**NO_RESTART, PAUSE: None, 'taskmanager.registration.timeout': '1 min'}, 'killed',
-               (0, 0.1))],
+        *aimed('shutdown, no -Xrs or restart strategy', KEEPS_HOOKS, 'stopped', (1, 0.5)),
+        *aimed('early crash, registration 1 min', SHORT_TIMER, 'killed', (0, 0.05)),
+        *aimed('crash among commits, default pause', {PAUSE: None}, 'killed', (4, 0.7), (4, 0.8),
+               (4, 0.9)),
+        *aimed('TaskManager loss among commits', {}, 'worker-lost', (4, 0.8))],
     'small-tolls': [
         *aimed('TaskManager loss, no restart strategy', NO_RESTART, 'worker-lost', (3, 0.3)),
-        *aimed('shutdown, no -Xrs or restart strategy',
-               {**NO_RESTART, 'env.java.opts.jobmanager': None}, 'stopped', (2, 0.5), (4, 0.3)),
-        *aimed('early crash in a stage, flush 2 min', {FLUSH: '2 min'}, 'killed', (2, 0.05),
+        *aimed('TaskManager loss, one restart',
+               {**NO_RESTART, 'restart-strategy.type': 'fixed-delay'}, 'worker-lost', (2, 0.5)),
+        *aimed('shutdown, no -Xrs or restart strategy', KEEPS_HOOKS, 'stopped', (2, 0.5)),
+        *aimed('early crash, registration 1 min', SHORT_TIMER, 'killed', (0, 0.05)),
+        *aimed('crash early in a stage, flush 2 min', {FLUSH: '2 min'}, 'killed', (2, 0.05),
                (3, 0.05), (4, 0.05)),
         *aimed('pause of 110 s', {}, 'paused', (2, 0.3), (3, 0.5), for_s=110)]}
 # The advice can change any timeout, so each family resets those that it compares.
