@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# The user's configuration of the job `small-tolls`. The harness replaces the quorum and the folder.
+execution.runtime-mode: BATCH
+execution.batch.job-recovery.enabled: true
+# About 68% less lost work; 0 s to 1 s are equally good.
+# Cost: 18% more bytes. (TUNING)
+execution.batch.job-recovery.snapshot.min-pause: 1 s
+taskmanager.numberOfTaskSlots: 3
+taskmanager.memory.managed.size: 128m
+# Keeps TaskManagers from dropping partitions after a recovery.
+# Cost: unused partitions and TaskManagers can stay for 1 d. (WORKER-TIMER)
+taskmanager.registration.timeout: 1 d
+resourcemanager.taskmanager-registration.timeout: 5 min
+high-availability.type: zookeeper
+high-availability.zookeeper.quorum: 127.0.0.1:2181
+high-availability.storageDir: file:///flink/ha
+# Lets the job continue after it loses a TaskManager.
+# Cost: sinks must tolerate retries. (NO-RESTART)
+restart-strategy.type: exponential-delay
+restart-strategy.exponential-delay.attempts-before-reset-backoff: 30
+restart-strategy.exponential-delay.initial-backoff: 10 s
+
+# The inputs are small. These options give them the job graph of large ones.
+execution.batch.adaptive.auto-parallelism.max-parallelism: 18
+execution.batch.adaptive.auto-parallelism.avg-data-volume-per-task: 128 b
+table.optimizer.join.broadcast-threshold: -1
+
+# Keeps finished work when the JobManager is shut down.
+# Cost: no shutdown hooks or thread dumps on signals. Up to ten flushes per
+# second keep hangs rare. (STOP)
+env.java.opts.jobmanager: -Xrs
+# Keeps a new JobManager from deleting recovered partitions.
+# Cost: a lost registration is retried after 10 s. (REG-TWICE)
+cluster.registration.initial-timeout: 10 s
+job-event.store.write-buffer.flush-interval: 100 ms
