@@ -19,9 +19,11 @@ import blind  # noqa: E402 - found through the line above
 import figure  # noqa: E402
 import fitted  # noqa: E402
 import ledger  # noqa: E402
+import overview  # noqa: E402
 import page  # noqa: E402
 import published  # noqa: E402
 import replay  # noqa: E402
+import setting_targets  # noqa: E402
 import sweep_targets  # noqa: E402
 
 
@@ -46,12 +48,14 @@ def main():
                   for line in campaign.complaints]
         found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
                   for path in folder.iterdir() if path.name not in complete]
-    newest = {type(campaign.sweep): campaign.sweep for campaign in campaigns.values()}
-    sweep = newest[sweep_targets.Sweep]
+    newest = {type(campaign.sweep): campaign for campaign in campaigns.values()}
+    pauses, settings = newest[sweep_targets.Sweep], newest[setting_targets.Settings]
+    sweep, runs = pauses.sweep, pauses.sweep.runs + settings.sweep.runs
     tables = {f'Blind campaign {name}': campaign.results for name, campaign in campaigns.items()}
     tables |= {f'Control {name}': control.results for name, control in controls.items()}
-    pages = {'README.md': filled('README.md', accuracy=sweep_targets.headline(sweep)),
-             'docs/accuracy.md': filled('docs/accuracy.md', blind=sweep_targets.summary(sweep)),
+    pages = {'README.md': filled('README.md', accuracy=overview.headline(runs)),
+             'docs/accuracy.md': filled('docs/accuracy.md', evidence=overview.evidence_table(runs),
+                                        settings=settings.summary, pauses=pauses.summary),
              'validation/experiments.md': filled(
                  'validation/experiments.md',
                  fitted=page.fitted_summary(scores, replayed, outages)),

@@ -10,6 +10,7 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
+import overview  # noqa: E402
 import published  # noqa: E402
 import setting_targets  # noqa: E402
 import sweep_targets  # noqa: E402
@@ -139,16 +140,14 @@ class SweepScoring(unittest.TestCase):
         sweep = self.read(swept('0 s', 100), swept('1 min', 200),
                           swept('1 min', 200, failures_s=[], lost_work_s=0))
         self.assertEqual((len(sweep.runs), len(sweep.early), sweep.misses()), (2, 1, []))
-        self.assertIn('not scored | 1 |', sweep_targets.summary(sweep))
+        self.assertIn('not scored | 1 |', sweep_targets.target_table(sweep))
         self.assertIn('ended before their last failure', sweep_targets.run_tables(sweep))
 
     def test_a_job_that_fails_before_its_failure_is_scored(self):
         sweep = self.read(swept('0 s', 100), swept('1 min', 200),
                           swept('1 min', 200, failures_s=[], outcome='failed'))
         self.assertEqual(sweep.misses(), ['outcome of run 2', 'ranges of duration'])
-        self.assertIn('Of the 3 runs that were predicted safe, 1 failed',
-                      sweep_targets.headline(sweep))
-        self.assertIn('duration of 67% and the lost work of 100%', sweep_targets.headline(sweep))
+        self.assertIn('in 1 of the 3 that it predicted safe', overview.headline(sweep.runs))
 
 
 class SettingScoring(unittest.TestCase):

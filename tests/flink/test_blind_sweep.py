@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Today's model against the stored runs of the blind sweep on real Flink."""
+"""Today's model against the stored runs of the blind campaigns on real Flink."""
 import dataclasses
 import os
 import pathlib
@@ -10,11 +10,9 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
-import sweep_targets  # noqa: E402
+import published  # noqa: E402
 from advice import Recoup  # noqa: E402
 from blind import CAMPAIGNS  # noqa: E402
-
-FOLDER = CAMPAIGNS / '2026-12-29'
 
 
 def model(version):
@@ -22,10 +20,13 @@ def model(version):
 
 
 class BlindSweep(unittest.TestCase):
+    FOLDER = CAMPAIGNS / '2026-12-29'
+
     @classmethod
     def setUpClass(cls):
-        cls.stored = sweep_targets.read(FOLDER)
-        cls.recoup = Recoup(pathlib.Path(os.environ['RECOUP']).resolve(), FOLDER, cls.stored.setup)
+        cls.stored = published.read(cls.FOLDER).sweep
+        cls.recoup = Recoup(pathlib.Path(os.environ['RECOUP']).resolve(), cls.FOLDER,
+                            cls.stored.setup)
         cls.today = dataclasses.replace(cls.stored, runs=[
             dataclasses.replace(run, case=run.case | {'predicted': cls.recoup.predict(run.case)})
             for run in cls.stored.runs])
@@ -38,6 +39,10 @@ class BlindSweep(unittest.TestCase):
         if model(self.recoup.call('--version')) != frozen:
             self.skipTest(f'the predictions are those of model {frozen}')
         self.assertEqual(self.today.runs, self.stored.runs)
+
+
+class BlindSettings(BlindSweep):
+    FOLDER = CAMPAIGNS / '2026-12-30'
 
 
 if __name__ == '__main__':

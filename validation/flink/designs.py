@@ -10,7 +10,7 @@ from blind import Record
 from jobs import JOBS
 
 CLUSTERS = 6  # at once, of the jobs that sleep
-Options = Mapping[str, 'str | None']  # changes of the advised configuration; None removes an option
+Options = dict[str, 'str | None']  # changes of the advised configuration; None removes an option
 Draw = Callable[[random.Random, str, float], list['Case']]
 
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
@@ -101,8 +101,8 @@ HARMFUL = {
         *aimed('pause of 110 s', {}, 'paused', (2, 0.3), (3, 0.5), for_s=110)]}
 # The advice can change any timeout, so each family resets those that it compares.
 DEFAULTS: Options = dict.fromkeys((SESSION, RECOVERY, 'heartbeat.timeout', 'heartbeat.interval'))
-FLUSHES = {f'flush {interval}': {**DEFAULTS, FLUSH: interval}
-           for interval in ('100 ms', '5 s', '30 s')}
+FLUSHES: dict[str, Options] = {f'flush {interval}': {**DEFAULTS, FLUSH: interval}
+                               for interval in ('100 ms', '5 s', '30 s')}
 STORAGE_FAULT_S, CRASH_AFTER_S = 20, 45
 
 
@@ -121,8 +121,8 @@ def draw_settings(generator: random.Random, job: str, duration_s: float) -> list
                         failures('killed', 2)),
                 *family('TaskManager loss', {'advised': {}}, failures('worker-lost', 2)),
                 *family('drain', {'advised': {}}, failures('drained', 2))]
-    session = {'session 10 s': {**DEFAULTS, FLUSH: '100 ms', SESSION: '10 s'}}
-    heartbeat = {**DEFAULTS, 'heartbeat.timeout': '10 s', 'heartbeat.interval': '2 s'}
+    session: dict[str, Options] = {'session 10 s': {**DEFAULTS, FLUSH: '100 ms', SESSION: '10 s'}}
+    heartbeat: Options = {**DEFAULTS, 'heartbeat.timeout': '10 s', 'heartbeat.interval': '2 s'}
     return [*family('crash', {**FLUSHES, **session}, failures('killed', 3)),
             *family('pause of 13 s', {'default timeouts': DEFAULTS, 'heartbeat 10 s': heartbeat,
                                       **session}, failures('paused', 2, for_s=13)),

@@ -29,12 +29,12 @@ def read(folder: pathlib.Path) -> Figures:
         return Figures(page.blind_table(read_campaign(folder)))
     if 'pauses' in setups[0]:
         sweep = sweep_targets.read(folder)
-        return Figures(sweep_targets.run_tables(sweep), sweep_targets.summary(sweep),
-                       sweep.complaints(), sweep)
+        return Figures(sweep_targets.results(sweep, sweep_targets.mean_table(sweep)),
+                       sweep_targets.target_table(sweep), sweep.complaints(), sweep)
     if setups[0].get('design') == 'settings':
         settings = setting_targets.read(folder)
-        return Figures(setting_targets.results(settings), setting_targets.target_table(settings),
-                       settings.complaints(), settings)
+        return Figures(sweep_targets.results(settings, setting_targets.mean_table(settings)),
+                       setting_targets.target_table(settings), settings.complaints(), settings)
     scored = targets.read(folder)
     return Figures(f'{targets.run_table(scored)}{targets.miss_table(scored)}\n\n'
                    f'{targets.summary(scored)}', '', scored.complaints())

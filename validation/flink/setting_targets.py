@@ -90,11 +90,3 @@ def mean_table(scored: Settings) -> str:
                                         all(run.most_likely for run in runs)),
                      mean.text(), durations(runs)))
     return table('Job, failure and setting | Outcomes | Lost work, slot-s | Duration, s', rows)
-
-
-def results(scored: Settings) -> str:
-    """The section of results.md: the jobs, the means and all runs."""
-    return '\n\n'.join([
-        sweep_targets.job_table(scored),
-        'These are the measured means, with the predicted means in parentheses. The duration is '
-        'that of completed jobs.', mean_table(scored), sweep_targets.run_tables(scored)])

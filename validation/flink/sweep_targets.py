@@ -74,24 +74,6 @@ def read(folder: pathlib.Path) -> Sweep:
                  read_records(folder / 'fault-free.jsonl'))
 
 
-def headline(sweep: Sweep) -> str:
-    """The figures of the README."""
-    runs = sweep.runs
-    safe = [run for run in runs if run.predicted_safe]
-    errors = {name: max(abs(mean.predicted / mean.observed - 1) for mean in sweep.means(name))
-              for name in sweep.TOLERANCES}
-    held = {name: statistics.mean(run.in_range(name) for run in runs) for name in sweep.RANGES}
-    return '\n'.join([
-        f'- The most likely outcome was right in {sum(run.most_likely for run in runs)} of '
-        f'{len(runs)} runs. Of the {len(safe)} runs that were predicted safe, '
-        f'{sum(run.ended_badly for run in safe)} failed, hung or wrote wrong output.',
-        f'- For each job and setting, the mean duration was off by at most '
-        f'{errors["duration_s"]:.0%}, the lost work by {errors["lost_work_s"]:.0%} and the bytes '
-        f'by {errors["log_bytes"]:.0%}.',
-        f'- The range that should contain 90% of the runs contained the duration of '
-        f'{held["duration_s"]:.0%} and the lost work of {held["lost_work_s"]:.0%}.'])
-
-
 def job_row(sweep: Sweep, job: str) -> tuple[object, ...]:
     recordings = [one for one in sweep.recordings if one['job'] == job]
     durations_s = [one['duration_s'] for one in recordings]
@@ -105,21 +87,11 @@ def job_table(sweep: Sweep) -> str:
                  [job_row(sweep, job) for job in sweep.setup['jobs']])
 
 
-def summary(sweep: Sweep) -> str:
-    """The block of the manual: jobs, targets and means."""
-    jobs = sweep.setup['jobs']
-    return '\n\n'.join([
-        job_table(sweep),
-        'A run is predicted safe if every seed finishes with the right output. The 90% range '
-        'contains 90% of the seeds. Misses are bold.',
-        targets.target_table(
-            sweep, targets.rate('Jobs whose pauses are in the right order of lost work',
-                                list(map(sweep.is_ordered, jobs)), 1),
-            ('Runs that ended before their failure, not scored', len(sweep.early), '')),
-        'These are the measured means, with the predicted means in parentheses. The duration and '
-        'the log are those of completed jobs.',
-        targets.mean_table(sweep, 'Job and configuration | Runs | Lost work, slot-s | '
-                           'Duration, s | Log, KiB')])
+def target_table(sweep: Sweep) -> str:
+    return targets.target_table(
+        sweep, targets.rate('Jobs whose pauses are in the right order of lost work',
+                            list(map(sweep.is_ordered, sweep.setup['jobs'])), 1),
+        ('Runs that ended before their failure, not scored', len(sweep.early), ''))
 
 
 def failure_text(failure: Record) -> str:
@@ -139,3 +111,15 @@ def run_table(runs: Sequence[AdviceRun]) -> str:
 def run_tables(sweep: Sweep) -> str:
     early = f'\n\nThese runs ended before their last failure:\n\n{run_table(sweep.early)}'
     return run_table(sweep.runs) + (early if sweep.early else '') + targets.miss_table(sweep)
+
+
+def results(sweep: Sweep, means: str) -> str:
+    """A section of results.md: the jobs, a table of means, and all runs."""
+    return '\n\n'.join([
+        job_table(sweep), 'These are the measured means, with the predicted means in parentheses. '
+        'Only completed jobs count, except for lost work.', means, run_tables(sweep)])
+
+
+def mean_table(sweep: Sweep) -> str:
+    return targets.mean_table(sweep, 'Job and configuration | Runs | Lost work, slot-s | '
+                              'Duration, s | Log, KiB')
