@@ -12,7 +12,7 @@ from typing import ClassVar
 
 import sweep_targets
 from page import marked, share, table
-from targets import AdviceRun, Mean, rate
+from targets import AdviceRun, Mean, outcome_rows, rate
 
 TOLERANCE = 0.25
 LIKELY = 0.9  # of the seeds, from which a run is predicted bad
@@ -53,12 +53,8 @@ def read(folder: pathlib.Path) -> Settings:
 
 def target_table(scored: Settings) -> str:
     runs = scored.runs
-    safe = [run.ended_badly for run in runs if run.predicted_safe]
     return table('Measure | Result | Target', [
-        rate('Most likely outcome is right', [run.most_likely for run in runs],
-             scored.OUTCOME_TARGET),
-        ('Predicted safe, but ended badly', marked(f'{sum(safe)} of {len(safe)}', not any(safe)),
-         0),
+        *outcome_rows(scored),
         rate(f'Predicted bad by {LIKELY:.0%} of the seeds, and ended badly',
              [run.ended_badly for run in runs if is_predicted_bad(run)], BAD_TARGET),
         rate(f'Mean lost work within {TOLERANCE:.0%}, per job and setting',

@@ -142,15 +142,19 @@ def rate(label: str, hits: list[bool], target: float) -> tuple[str, str, str]:
             f'{target:.0%}')
 
 
+def outcome_rows(scored: Scored) -> list[tuple[str, object, object]]:
+    safe = [run.ended_badly for run in scored.runs if run.predicted_safe]
+    return [rate('Most likely outcome is right', [run.most_likely for run in scored.runs],
+                 scored.OUTCOME_TARGET),
+            ('Predicted safe, but ended badly',
+             marked(f'{sum(safe)} of {len(safe)}', not any(safe)), 0)]
+
+
 def target_table(scored: Scored, *more: tuple[str, object, str]) -> str:
     runs = scored.runs
-    safe = [run.ended_badly for run in runs if run.predicted_safe]
     work_s, time_s = map(scored.median_width, scored.RANGES)
     return table('Measure | Result | Target', [
-        rate('Most likely outcome is right', [run.most_likely for run in runs],
-             scored.OUTCOME_TARGET),
-        ('Predicted safe, but ended badly', marked(f'{sum(safe)} of {len(safe)}', not any(safe)),
-         0),
+        *outcome_rows(scored),
         *(rate(f'Mean {NAMES[name]} within {tolerance:.0%}, per job and configuration',
                [mean.hit for mean in scored.means(name)], 1)
           for name, tolerance in scored.TOLERANCES.items()),
