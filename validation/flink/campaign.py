@@ -30,7 +30,7 @@ from services import Services
 SPDX = '# SPDX-License-Identifier: GPL-3.0-or-later\n'
 CONFIGS = install.HERE / 'campaign-configs'
 RECORDINGS = 3  # of each job; two jobs then fill all clusters, and have the load of the later runs
-DEFAULTS: Record = {'design': 'settings', 'seed': 1, 'size': 1}
+DEFAULTS: Record = {'design': 'pauses', 'seed': 1, 'size': 1}
 # What the harness does, and Recoup is told. A restart time lasts from a process's exit to the start
 # of the next one. boot_s is the time that a process then needs: measured, with class data sharing.
 ENVIRONMENT = {'master_restart_s': 5, 'master_replace_s': 15, 'worker_restart_s': 5, 'grace_s': 30,
@@ -75,6 +75,9 @@ class Campaign:
         if not path.exists():
             setup = DEFAULTS | given
             design = DESIGNS[setup['design']]
+            if design.needs_root and os.geteuid():
+                raise RuntimeError(f'the design {setup["design"]} mounts a volume for its storage '
+                                   'faults; run it as root')
             if self.folder.exists() and any(self.folder.iterdir()):
                 raise RuntimeError(f'{self.folder} has other files; specify a new folder')
             self.folder.mkdir(parents=True, exist_ok=True)

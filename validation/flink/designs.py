@@ -40,6 +40,7 @@ class Design:
     minimum_s: float  # of a job in a published campaign
     draw: Draw
     setup: Record = dataclasses.field(default_factory=dict)
+    needs_root: bool = False
 
 
 def draw_failures(generator: random.Random, job: str, kinds: Sequence[str], duration_s: float,
@@ -139,7 +140,7 @@ DESIGNS = {
                      draw_pauses, {'pauses': PAUSES}),
     'settings': Design({'small-sensors': '2.3.0', 'small-tolls': '1.20.5', 'shipping': '1.20.5'},
                        {'small-sensors': 0.1, 'small-tolls': 0.15, 'shipping': 1}, 60,
-                       draw_settings)}
+                       draw_settings, needs_root=True)}
 
 
 def draw_cases(design: Design, seed: int, durations_s: dict[str, float]) -> list[tuple[str, Case]]:
