@@ -53,7 +53,7 @@ def main():
     sweep, runs = pauses.sweep, pauses.sweep.runs + settings.sweep.runs
     tables = {f'Blind campaign {name}': campaign.results for name, campaign in campaigns.items()}
     tables |= {f'Control {name}': control.results for name, control in controls.items()}
-    pages = {'README.md': filled('README.md', accuracy=overview.headline(runs)),
+    pages = {'README.md': filled('README.md', accuracy=overview.headline(settings.sweep)),
              'docs/accuracy.md': filled('docs/accuracy.md', evidence=overview.evidence_table(runs),
                                         settings=settings.summary, pauses=pauses.summary),
              'validation/experiments.md': filled(

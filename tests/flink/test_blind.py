@@ -147,7 +147,7 @@ class SweepScoring(unittest.TestCase):
         sweep = self.read(swept('0 s', 100), swept('1 min', 200),
                           swept('1 min', 200, failures_s=[], outcome='failed'))
         self.assertEqual(sweep.misses(), ['outcome of run 2', 'ranges of duration'])
-        self.assertIn('in 1 of the 3 that it predicted safe', overview.headline(sweep.runs))
+        self.assertIn('| The job is safe | 2 of 3 runs |', overview.headline(sweep))
 
 
 class SettingScoring(unittest.TestCase):
@@ -161,6 +161,11 @@ class SettingScoring(unittest.TestCase):
             self.assertEqual(self.score(swept('short', 100, lost_work_s=115),
                                         swept('long', predicted_s, lost_work_s=110)).misses(),
                              misses)
+
+    def test_only_completed_jobs_count_for_the_size_of_the_log(self):
+        scored = self.score(swept('a', 100, log_bytes=910), swept('a', 100, log_bytes=909),
+                            swept('a', 100, outcome='hung'))
+        self.assertEqual(setting_targets.log_hits(scored.runs), [True, False])
 
     def test_settings_with_other_failures_are_not_ranked(self):
         case, seen = swept('long', 126, lost_work_s=110)

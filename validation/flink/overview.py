@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from page import marked, table
-from setting_targets import Settings, is_predicted_bad
+from setting_targets import Settings, is_predicted_bad, log_hits
+from sweep_targets import Sweep
 from targets import AdviceRun
 
 Selects = Callable[[AdviceRun], bool]
@@ -52,9 +53,9 @@ ROWS: dict[str, dict[str, Selects | str]] = {
         'Other storage errors': fitted('storage-faults', '; slow storage was not run')},
     'Platform': {
         'Flink 1.20, standalone, ZooKeeper': begins('flink', '1.20'),
-        'Flink 2.3, the same': begins('flink', '2.3'),
+        'Flink 2.3, standalone, ZooKeeper': begins('flink', '2.3'),
         'A job that computes': begins('job', 'shipping'),
-        'Kubernetes HA, HDFS, MinIO': fitted('fitted-runs', ': 3 of 4 results with Kubernetes'),
+        'Kubernetes HA, HDFS, MinIO': fitted('fitted-runs', ', mostly with substitutes for them'),
         'YARN': fitted('timeouts-and-yarn', ', on one host'),
         'Flink 2.0 to 2.2': 'Read; one run of 2.2',
         'Native Kubernetes, the operator, Amazon S3, GCS, remote shuffle': 'Read'}}
@@ -81,15 +82,16 @@ def evidence_table(runs: Sequence[AdviceRun]) -> str:
                   for number, (subject, evidence) in enumerate(rows.items())])
 
 
-def headline(runs: Sequence[AdviceRun]) -> str:
-    """The figures of the README."""
+def headline(scored: Sweep) -> str:
+    """The figures of the README. The easier runs of the pause campaign would dilute the misses."""
+    runs = scored.runs
     safe = [run.ended_badly for run in runs if run.predicted_safe]
     bad = [run.ended_badly for run in runs if is_predicted_bad(run)]
-    means = [mean.hit for mean in Settings({}, list(runs), []).means('lost_work_s')]
-    return '\n'.join([
-        f'- The most likely outcome was right in {sum(run.most_likely for run in runs)} of '
-        f'{len(runs)} runs.',
-        f'- A job failed, hung or wrote wrong output in {sum(bad)} of the {len(bad)} runs in which '
-        f'Recoup expected it, and in {sum(safe)} of the {len(safe)} that it predicted safe.',
-        f'- The mean lost work was within 25% for {sum(means)} of {len(means)} combinations of '
-        'job and setting.'])
+    means = [mean.hit for mean in scored.means('lost_work_s')]
+    logs = log_hits(runs)
+    return table('Prediction | Right in', [
+        ('The most likely outcome', f'{sum(run.most_likely for run in runs)} of {len(runs)} runs'),
+        ('The job is safe', f'{safe.count(False)} of {len(safe)} runs'),
+        ('The job fails, hangs or writes wrong output', f'{sum(bad)} of {len(bad)} runs'),
+        ('The mean lost work, within 25%', f'{sum(means)} of {len(means)} settings'),
+        ('The size of the event log, within 10%', f'{sum(logs)} of {len(logs)} completed runs')])

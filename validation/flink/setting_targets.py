@@ -24,6 +24,12 @@ def is_predicted_bad(run: AdviceRun) -> bool:
     return bool(1 - counts.get('finished', 0) / sum(counts.values()) >= LIKELY)
 
 
+def log_hits(runs: Sequence[AdviceRun]) -> list[bool]:
+    """For each completed job, whether the predicted size of its log is within 10%."""
+    return [abs(run.case['predicted']['log_bytes']['mean'] / run.value('log_bytes') - 1) <= 0.1
+            for run in runs if run.completed]
+
+
 @dataclasses.dataclass(frozen=True)
 class Settings(sweep_targets.Sweep):
     """Only the outcome and the mean lost work have targets."""
@@ -65,6 +71,7 @@ def target_table(scored: Settings) -> str:
           for name, key, among in (('Lost work', 'lost_work_s', runs),
                                    ('Duration of completed jobs', 'duration_s',
                                     [run for run in runs if run.completed]))),
+        ('Log bytes of completed jobs within 10%', share(log_hits(runs)), ''),
         ('Runs that ended before their failure, not scored', len(scored.early), ''),
         ('Harness errors, counted as wrong outcomes', sum(not run.measured for run in runs), '')])
 
