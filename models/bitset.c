@@ -109,39 +109,6 @@ uint32_t bitset_take(struct model_bitset *set)
     return member;
 }
 
-// Descends from word `at` of level k to its lowest member.
-static uint32_t descend(const struct model_bitset *set, uint32_t k, uint32_t at)
-{
-    SIM_DEBUG_ASSERT(k < set->levels);
-    for (uint32_t level = k + 1; level-- > 0;) {
-        SIM_DEBUG_ASSERT(set->level[level][at] != 0);
-        at = at * 64u + (uint32_t)__builtin_ctzll(set->level[level][at]);
-    }
-    return at;
-}
-
-uint32_t bitset_next(const struct model_bitset *set, uint32_t from)
-{
-    uint32_t at = from;
-
-    SIM_DEBUG_ASSERT(set->levels >= 1);
-    if (from >= set->size)
-        return MODEL_BITSET_END;
-    for (uint32_t k = 0; k < set->levels; k++) {
-        uint32_t word = at / 64u;
-        uint64_t rest = set->level[k][word] & ~UINT64_C(0) << (at % 64u);
-        if (rest != 0) {
-            uint32_t found = word * 64u + (uint32_t)__builtin_ctzll(rest);
-            return k == 0 ? found : descend(set, k - 1, found);
-        }
-        // Nothing right of it in this word: go on one level up, with the word to the right.
-        at = word + 1;
-        if (k + 1 == set->levels || at >= set->bits[k + 1])
-            return MODEL_BITSET_END;
-    }
-    return MODEL_BITSET_END;
-}
-
 // --- ranges --------------------------------------------------------------------------------------
 
 // The bits of the range at .. end - 1 that are in the same word as `at`.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A set of small integers as a 64-way trie of bits: add, remove, test and "lowest member at or
-// after n" in O(log64 n), which keeps placement independent of the number of workers and subtasks.
+// A set of small integers as a 64-way trie of bits: add, remove, test and "lowest member" in
+// O(log64 n), which keeps placement independent of the number of workers and subtasks.
 #ifndef RECOUP_MODELS_BITSET_H
 #define RECOUP_MODELS_BITSET_H
 
@@ -30,8 +30,6 @@ void bitset_clear(struct model_bitset *set);
 bool bitset_has(const struct model_bitset *set, uint32_t member);
 uint32_t bitset_first(const struct model_bitset *set); // lowest member, or MODEL_BITSET_END
 uint32_t bitset_take(struct model_bitset *set); // removes the lowest member of a set that has one
-uint32_t bitset_next(const struct model_bitset *set,
-                     uint32_t from); // lowest member >= from, or END
 
 // The same for the members first .. first + count - 1, in O(count / 64).
 void bitset_add_range(struct model_bitset *set, uint32_t first, uint32_t count);
