@@ -28,7 +28,8 @@ function(recoup_lto_linking flags)
     endif()
 endfunction()
 
-# recoup_lto_objects(TARGET): its objects can be linked both ways.
+# recoup_lto_objects(TARGET): its objects can be linked both ways. They are then optimized twice,
+# which is worth the time only for code that runs for each event.
 function(recoup_lto_objects target)
     target_compile_options(${target} PRIVATE ${RECOUP_LTO_COMPILE})
 endfunction()

@@ -69,7 +69,6 @@ function(recoup_static_library target)
     add_library(${target} STATIC ${sources})
     target_link_libraries(${target} PRIVATE recoup_flags)
     target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR})
-    recoup_lto_objects(${target})
 endfunction()
 
 # recoup_ban_floating_point(TARGET SOURCE...): any double in these sources is a compile error.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 recoup_folder(librecoup log log/writer)
+recoup_lto_objects(librecoup)
 set_target_properties(librecoup PROPERTIES OUTPUT_NAME recoup)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 target_link_libraries(librecoup PUBLIC PkgConfig::XXHASH)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 recoup_folder(sim)
+recoup_lto_objects(sim)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 # m for sqrt alone, which compilers may leave to the library; it is exact everywhere.
 target_link_libraries(sim PUBLIC PkgConfig::XXHASH m)
