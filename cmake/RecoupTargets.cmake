@@ -115,6 +115,7 @@ function(recoup_test_folder folder)
         set_target_properties(${target} PROPERTIES
             RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
         target_link_libraries(${target} PRIVATE ${support})
+        target_link_options(${target} PRIVATE $<$<BOOL:${RECOUP_HAS_GOLD}>:-fuse-ld=gold>)
         add_test(NAME ${test} COMMAND ${target})
         set_tests_properties(${test} PROPERTIES
             ENVIRONMENT "ASAN_OPTIONS=handle_segv=2;UBSAN_OPTIONS=print_stacktrace=1" TIMEOUT 900)

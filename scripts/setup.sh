@@ -118,3 +118,11 @@ build() {
     fi
     sed -n 's/^-- \(uPlot is not .*\)/\1/p' "$log" >&2
 }
+
+# build_program: builds build/release/recoup, the program for users.
+build_program() {
+    # Who builds the tests in this folder keeps them.
+    tests=OFF
+    ! grep -qsx 'RECOUP_TESTS:BOOL=ON' "$root/build/release/CMakeCache.txt" || tests=ON
+    build release recoup -DCMAKE_BUILD_TYPE=Release -DRECOUP_TESTS=$tests -DRECOUP_BENCH=$tests
+}

@@ -13,16 +13,16 @@ set_tests_properties(advice.cases advice.tuning advice.failures advice.monthly
     advice.resources advice.files advice.recoverable advice.write advice.one_plan advice.tables
     advice.safety advice.lost_workers advice.luck advice.owners advice.choice
     advice.paste_property advice.restart_delay advice.healthy_jobs advice.connectors
-    PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
+    PROPERTIES ENVIRONMENT RECOUP=${recoup})
 
 # The screens for large and long jobs.
 add_test(NAME advice.first_use COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_first_use.py)
-set_tests_properties(advice.first_use PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
+set_tests_properties(advice.first_use PROPERTIES ENVIRONMENT RECOUP=${recoup})
 
 # Folders of jobs, by the built program.
 add_test(NAME fleet.folders COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py
-    $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+    ${recoup} ${PROJECT_SOURCE_DIR})
 
 # Scripts and commands, as the shell and Flink read them.
 add_test(NAME advice.commands COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_commands.py)
-set_tests_properties(advice.commands PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
+set_tests_properties(advice.commands PROPERTIES ENVIRONMENT RECOUP=${recoup})

@@ -47,7 +47,7 @@ add_test(NAME cli.lint_files COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_lint_files.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 # Statistical baselines, from the import of a job to a failed check.
 add_test(NAME cli.statistical COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py ${recoup} ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.omissions COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_omissions.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.expectations COMMAND Python3::Interpreter
@@ -55,9 +55,9 @@ add_test(NAME cli.expectations COMMAND Python3::Interpreter
 add_test(NAME cli.misreports COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_misreports.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.sweep_file COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_sweep_file.py $<TARGET_FILE:recoup>)
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_sweep_file.py ${recoup})
 add_test(NAME cli.front_door COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_front_door.py $<TARGET_FILE:recoup>)
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_front_door.py ${recoup})
 add_test(NAME cli.config_layers COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_config_layers.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.fuzz_patches_apply COMMAND Python3::Interpreter

@@ -6,10 +6,14 @@ foreach(sample ${samples})
     get_filename_component(name ${sample} NAME)
     if(NOT RECOUP_SANITIZE)
         add_test(NAME compatibility.${name} COMMAND ${Python3_EXECUTABLE}
-            ${CMAKE_CURRENT_SOURCE_DIR}/test_stored.py --recoup $<TARGET_FILE:recoup>
+            ${CMAKE_CURRENT_SOURCE_DIR}/test_stored.py --recoup ${recoup}
             --source ${PROJECT_SOURCE_DIR} --samples ${sample})
     endif()
 endforeach()
+if(NOT RECOUP_SANITIZE AND TARGET recoup_host)
+    add_test(NAME compatibility.commands COMMAND ${Python3_EXECUTABLE} -B
+        ${CMAKE_CURRENT_SOURCE_DIR}/commands.py --recoup ${recoup} --example $<TARGET_FILE:master>)
+endif()
 # The readers of databases, on damaged ones. More of them: fuzz_database 10000 FILE.
 add_executable(fuzz_database fuzz_database.c)
 set_target_properties(fuzz_database PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

@@ -8,7 +8,7 @@ endif()
 # They are many, and say nothing else in a sanitized build.
 if(NOT RECOUP_SANITIZE)
     add_test(NAME docs.commands COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/commands.py --recoup $<TARGET_FILE:recoup> ${example}
+        ${CMAKE_CURRENT_SOURCE_DIR}/commands.py --recoup ${recoup} ${example}
         ${PROJECT_SOURCE_DIR})
 endif()
 # To update the page: cmake --build BUILD --target update_cli_reference
@@ -17,11 +17,11 @@ add_test(NAME docs.cli_reference COMMAND diff -u ${PROJECT_SOURCE_DIR}/docs/refe
 add_test(NAME docs.links COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/links.py
     ${PROJECT_SOURCE_DIR})
 add_test(NAME docs.queries COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/queries.py
-    $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+    ${recoup} ${PROJECT_SOURCE_DIR})
 # It makes about a thousand runs, which only an optimized build can afford.
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RECOUP_SANITIZE)
     add_test(NAME docs.sweeps COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sweeps.py
-        --recoup $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+        --recoup ${recoup} ${PROJECT_SOURCE_DIR})
 endif()
-add_test(NAME docs.invariants COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+add_test(NAME docs.invariants COMMAND ${CMAKE_COMMAND} -E env RECOUP=${recoup}
     ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_invariants.py)

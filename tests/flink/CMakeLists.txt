@@ -4,22 +4,22 @@
 # twenty times as long, and where chance decides there are up to 200 of them.
 if(NOT RECOUP_SANITIZE AND NOT RECOUP_COVERAGE)
     add_test(NAME flink.observations COMMAND Python3::Interpreter
-        ${CMAKE_CURRENT_SOURCE_DIR}/observations.py --recoup $<TARGET_FILE:recoup>)
+        ${CMAKE_CURRENT_SOURCE_DIR}/observations.py --recoup ${recoup})
     set_tests_properties(flink.observations PROPERTIES TIMEOUT 900)
     add_test(NAME flink.large_jobs COMMAND Python3::Interpreter
-        ${CMAKE_CURRENT_SOURCE_DIR}/large_jobs.py --recoup $<TARGET_FILE:recoup>)
-    add_test(NAME flink.blind_sweep COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+        ${CMAKE_CURRENT_SOURCE_DIR}/large_jobs.py --recoup ${recoup})
+    add_test(NAME flink.blind_sweep COMMAND ${CMAKE_COMMAND} -E env RECOUP=${recoup}
         ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_blind_sweep.py)
 endif()
 add_test(NAME flink.fails_when_it_should COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/test_replay.py)
 add_test(NAME flink.blind COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/test_blind.py)
 foreach(name rules hazards bugs effects options long_rules long_jobs storage_runs timeout_runs)
-    add_test(NAME flink.${name} COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+    add_test(NAME flink.${name} COMMAND ${CMAKE_COMMAND} -E env RECOUP=${recoup}
         ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
 endforeach()
 set_tests_properties(flink.long_jobs flink.storage_runs flink.timeout_runs
     PROPERTIES SKIP_RETURN_CODE 77)
-add_test(NAME flink.syntax COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+add_test(NAME flink.syntax COMMAND ${CMAKE_COMMAND} -E env RECOUP=${recoup}
     STEP=$<IF:$<BOOL:${RECOUP_SMALL_SAMPLES}>,7,1> ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_syntax.py)

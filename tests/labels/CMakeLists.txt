@@ -18,7 +18,9 @@ set(optimized_tests
     flink.options flink.storage_runs sweep.conditions advice.paste_property advice.safety
     advice.commands cli.test_many flink.syntax report.command report.conditions
     sweep.conditions_property sweep.one_content cli.fuzz flink.timeout_runs
-    advice.healthy_jobs)
+    advice.healthy_jobs cli.out_of_memory compatibility.commands compatibility.release-0.1.0
+    compatibility.release-0.2.0 compatibility.release-93cd809 compatibility.release-0.3.0
+    compatibility.release-0.4.0)
 # These search thousands of randomly damaged inputs for memory errors.
 set(damaged_tests scenarios.loader.test_mutation compatibility.fuzz_database)
 # These do the same in every build, and are too long to run in both builds of --all.
@@ -27,7 +29,8 @@ set(sanitized_tests advice.files cli.first_scenario cli.one_screen cli.test_advi
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
     advice.paste_property advice.resources advice.first_use advice.tables advice.luck flink.syntax
-    play.page lint.c "packages\\..*" docs.commands install.release_of_gcc validation.targets
+    play.page lint.c "packages\\..*" docs.commands compatibility.commands
+    install.release_of_gcc validation.targets
     validation.closed_forms sweep.command format.read_alike campaign.purpose
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders

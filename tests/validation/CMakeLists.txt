@@ -8,12 +8,12 @@ if(RECOUP_SMALL_SAMPLES)
 endif()
 add_test(NAME validation.closed_forms
     COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/closed_forms.py
-    --recoup $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR}/scenarios/sweeps/validation ${options})
+    --recoup ${recoup} ${PROJECT_SOURCE_DIR}/scenarios/sweeps/validation ${options})
 set_tests_properties(validation.closed_forms PROPERTIES TIMEOUT 900)
 if(NOT RECOUP_SANITIZE AND NOT RECOUP_COVERAGE)
     add_test(NAME validation.fails_when_it_should
         COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/test_closed_forms.py
-        $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR}/scenarios/sweeps/validation)
+        ${recoup} ${PROJECT_SOURCE_DIR}/scenarios/sweeps/validation)
 endif()
 
 # The rows of targets.csv: worlds under the profile flink-1.20, and queues on the kernel.
