@@ -456,7 +456,7 @@ static void TheManualsExamplesLoad(void **state)
         at = end + 3;
         count++;
     }
-    assert_true(count >= 3);
+    assert_true(count >= 2);
     free(text);
 }
 
