@@ -20,12 +20,12 @@ set(optimized_tests
     sweep.conditions_property sweep.one_content cli.fuzz flink.timeout_runs
     advice.healthy_jobs cli.out_of_memory compatibility.commands compatibility.release-0.1.0
     compatibility.release-0.2.0 compatibility.release-93cd809 compatibility.release-0.3.0
-    compatibility.release-0.4.0)
-# These search thousands of randomly damaged inputs for memory errors.
-set(damaged_tests scenarios.loader.test_mutation compatibility.fuzz_database)
-# These do the same in every build, and are too long to run in both builds of --all.
+    compatibility.release-0.4.0 advice.restart_delay advice.recoverable flink.long_rules)
+# These feed the commands many files, also damaged ones, so they matter most under the sanitizers.
+# They do the same in every build, and are too long to run in several.
 set(sanitized_tests advice.files cli.first_scenario cli.one_screen cli.test_advise
-    import.archives import.urls inputs.secrets advice.write advice.connectors)
+    import.archives import.urls inputs.secrets advice.write advice.connectors
+    scenarios.loader.test_mutation compatibility.fuzz_database)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
     advice.paste_property advice.resources advice.first_use advice.tables advice.luck flink.syntax
@@ -38,7 +38,7 @@ set(slow_tests
     scenarios.loader.test_mutation inputs.secrets import.urls advice.files cli.fuzz
     advice.tuning cli.statistical advice.choice sweep.conditions sweep.conditions_property
     cli.sweep_file advice.lost_workers flink.options advice.owners advice.write flink.long_jobs
-    cli.first_scenario advice.safety advice.commands
+    cli.first_scenario advice.safety advice.commands advice.connectors python.module
     host.test_calls sim.test_queue_oracle recovery.job.test_random_host
     testing.test_two_masters testing.test_power_loss cli.test_check_command)
 
@@ -68,8 +68,6 @@ foreach(test ${tests})
     endforeach()
     if(test MATCHES "^(${release_pattern})$")
         list(APPEND labels release)
-    elseif(test IN_LIST damaged_tests)
-        list(APPEND labels damaged)
     elseif(test IN_LIST optimized_tests)
         list(APPEND labels optimized)
     elseif(test IN_LIST sanitized_tests)
