@@ -20,7 +20,7 @@ import unittest
 
 NOBODY = 65534
 # Per release: --runs of its default sweep, and how many runs of the current point failed.
-TUNED = {'0.3.0': (5, 9), '0.4.0': (10, 19), '0.5.0': (10, 19)}
+TUNED = {'0.3.0': (5, 9), '0.4.0': (10, 19), '0.5.0': (10, 19), '0.6.0': (10, 19)}
 
 
 class Stored(unittest.TestCase):
@@ -195,7 +195,8 @@ class Stored(unittest.TestCase):
 
     def test_migration_adds_the_rule_and_the_origins(self):
         self.expect(0, 'merge', 'merged.db', 'finished.db')
-        self.assertEqual(self.ask('SELECT DISTINCT selection FROM sweep', 'merged.db'), [(2,)])
+        self.assertEqual(self.ask("SELECT DISTINCT selection FROM sweep WHERE kind = 'sweep'",
+                                  'merged.db'), [(3 if self.facts['schema'] >= 8 else 2,)])
         self.assertEqual(self.ask('SELECT count(*) FROM axis WHERE role IS NULL', 'merged.db'),
                          [(0,)])
         if not os.path.exists(self.path('tuned.db')):
@@ -206,7 +207,7 @@ class Stored(unittest.TestCase):
                   " ON sweep.id = sweep_id WHERE name = 'tuned' AND is_%s")
         for start in 'current', 'fixed':
             self.assertEqual(self.ask(origin % (start, start), 'merged.db'),
-                             [(1, 1, 2 if self.facts['schema'] >= 7 else 1)])
+                             [(1, 1, {7: 2, 8: 3}.get(self.facts['schema'], 1))])
 
     def assert_same_recommendation(self, name):
         """Checks that NAME.db gives the recommendation in NAME.json, and returns that."""
@@ -293,7 +294,7 @@ class Stored(unittest.TestCase):
     def test_statistical_baseline(self):
         if not os.path.exists(self.path('guarded.yaml')):
             self.skipTest('this release has no statistical baselines')
-        version = {4: 3, 5: 4, 6: 5, 7: 5}[self.facts['schema']]
+        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
         with open(self.path('guarded.yaml'), encoding='utf-8') as stream:
