@@ -11,7 +11,7 @@ with 0. A help example must exit with 0, unless its comment says "exit code N".
 
 The README and the tutorial start in an empty folder. Other pages and each command's help start in
 a copy of the examples. --only selects pages, or "help". --update rewrites the output. It keeps the
-number of paragraphs before a final "...", and leaves other output with "..." unchanged.
+paragraphs before a final "...", the last with its length, and leaves other output with "..." alone.
 """
 import argparse
 import concurrent.futures
@@ -74,8 +74,10 @@ def updated(lines, expected):
         return expected
     if expected[-1] != '...':
         return lines
-    paragraphs = '\n'.join(lines).split('\n\n')[:expected.count('') + 1]
-    return [*'\n\n'.join(paragraphs).split('\n'), '...']
+    kept = '\n'.join(expected[:-1]).split('\n\n')
+    *whole, last = '\n'.join(lines).split('\n\n')[:len(kept)]
+    last = last.split('\n')[:kept[-1].count('\n') + 1]
+    return [*'\n\n'.join([*whole, '\n'.join(last)]).split('\n'), '...']
 
 
 def is_skipped(command, done):
