@@ -22,6 +22,7 @@ config:
   high-availability.storageDir: hdfs:///flink/ha
   high-availability.kubernetes.leader-election.lease-duration: 75 s
   cluster.registration.initial-timeout: 10 s
+  pekko.remote-fork-join-executor.parallelism-max: 1
   taskmanager.registration.timeout: 1 d
 job:
   stages:

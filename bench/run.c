@@ -102,6 +102,7 @@ static const char nightly[] =
     "version: 1\nname: nightly\nprofile: flink-1.20\npreset: kubernetes\n"
     "config: {execution.batch.job-recovery.enabled: true,"
     " cluster.registration.initial-timeout: 10 s,"
+    " pekko.remote-fork-join-executor.parallelism-max: 1,"
     " high-availability.kubernetes.leader-election.lease-duration: 75 s,"
     " taskmanager.registration.timeout: 1 d}\n"
     "job: {stages: ["

@@ -28,7 +28,7 @@ static const struct cli_option lint_options[] = {
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
     {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
     {"strict", NULL, CLI_FLAG, false,
-     "fail on every known issue, also on a warning or in a scenario"},
+     "also fail on a warning other than REPORT-RACE, or in a scenario"},
     {"quiet", NULL, CLI_FLAG, false, "print no summary and skip unrelated files"},
 };
 
@@ -58,7 +58,7 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
 
 // Known issues are messages about the input, like its warnings.
 static void print_hazards(struct cli_lint_files *files, const struct scenario *scenario,
-                          uint32_t *n_issues)
+                          uint32_t *n_issues, bool *fails_strict)
 {
     const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
     struct results_text text = {0};
@@ -67,14 +67,15 @@ static void print_hazards(struct cli_lint_files *files, const struct scenario *s
     char today[CLI_DATE_SIZE];
 
     results_page_init(&page, &text, &style);
-    *n_issues = results_lint_hazards(scenario, cli_today(today), &files->printed, &page);
+    *n_issues =
+        results_lint_hazards(scenario, cli_today(today), &files->printed, &page, fails_strict);
     results_shown_lines(&shown, text.data, text.size);
     (void)fputs(results_text_string(&shown), stderr);
     results_text_release(&text);
     results_text_release(&shown);
 }
 
-static int print_summary(const char *path, uint32_t n_issues, bool is_strict)
+static int print_summary(const char *path, uint32_t n_issues, bool suggests_strict)
 {
     struct results_text text = {0};
 
@@ -85,7 +86,7 @@ static int print_summary(const char *path, uint32_t n_issues, bool is_strict)
         results_text_format(&text, " can be simulated, but %u known issue%s it.\n",
                             (unsigned)n_issues, n_issues == 1 ? " affects" : "s affect");
     }
-    if (n_issues > 0 && !is_strict) {
+    if (suggests_strict) {
         results_text_add(&text, "To exit with 1 for a known issue, add --strict.\n");
     }
     results_text_add(&text, "To see every value with its origin, add --verbose.\n");
@@ -114,6 +115,7 @@ static int lint_file(const struct cli_arguments *arguments, struct cli_lint_file
     struct scenario scenario;
     int error = scenario_load(&scenario, path, overrides);
     uint32_t n_issues = 0;
+    bool fails_strict = false;
 
     print_errors(files, scenario.errors, scenario.n_errors, scenario.errors_cut);
     cli_lint_complain(files, scenario.warnings, scenario.n_warnings, "warning");
@@ -123,12 +125,12 @@ static int lint_file(const struct cli_arguments *arguments, struct cli_lint_file
         code = cli_worse(print(&scenario, arguments, json), code);
     }
     if (error == SCENARIO_OK) {
-        print_hazards(files, &scenario, &n_issues);
+        print_hazards(files, &scenario, &n_issues, &fails_strict);
     }
     if (code == CLI_DONE && is_alone && !values) {
-        code = print_summary(path, n_issues, is_strict);
+        code = print_summary(path, n_issues, fails_strict && !is_strict);
     }
-    if (n_issues > 0 && is_strict) {
+    if (fails_strict && is_strict) {
         code = cli_worse(code, CLI_FAILED);
     }
     scenario_release(&scenario);
@@ -303,7 +305,7 @@ const struct cli_command cli_lint = {
         "job.\n\n"
         "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
         "invalid. With --strict, it is 1 if any rule reports an error or a warning, in a "
-        "configuration or in a scenario. Notes and suppressed rules never fail.\n\n",
+        "configuration or in a scenario. Notes, suppressed rules and REPORT-RACE never fail.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

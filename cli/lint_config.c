@@ -253,7 +253,8 @@ static void examine(struct checkup *checkup, uint32_t index)
         hazard_lint(&item.context, &item.report);
         check_allowances(file, &file->configs[i]);
         checkup->cases[checkup->n_cases++] = item;
-        bool fails = item.report.n_errors > 0 || (checkup->is_strict && item.report.n_warnings > 0);
+        bool fails = checkup->is_strict ? hazard_report_fails_strict(&item.report)
+                                        : item.report.n_errors > 0;
         checkup->code = cli_worse(checkup->code, fails ? CLI_FAILED : CLI_DONE);
     }
 }

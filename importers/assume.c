@@ -14,7 +14,7 @@
 #include "util/shown.h"
 
 #define INSTANTS 5u
-#define CRASH_SETS 6u
+#define CRASH_SETS 7u
 
 struct weighing {
     const struct import_job *job;
@@ -177,6 +177,7 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
     sets[n_sets++] = "storage=hdfs";
     sets[n_sets++] = "ha={detect: 10 s}";
     sets[n_sets++] = "config.cluster.registration.initial-timeout=10 s";
+    sets[n_sets++] = "estimates.report-race=0%";
     sets[n_sets++] = "config.taskmanager.registration.timeout=30 d";
     for (uint32_t i = 0; i < INSTANTS; i++) {
         if (!run(w, sets, n_sets, faults[i], &delays_ns[i])) {

@@ -132,6 +132,7 @@ struct model_master {
     bool dies_on_sigterm; // the JVM runs with -Xrs
     bool is_pid_1;        // then the kernel drops SIGTERM, because the JVM has no handler for it
     bool stops_workers;   // YARN: a graceful shutdown also stops the workers' containers
+    bool has_one_remote_thread; // so it handles one partition report at a time
     uint64_t heap_bytes;  // 0: not stated, so it never runs out
     int64_t cpu_factor_nano; // on the measured CPU time of snapshots and replay
 };
@@ -146,6 +147,9 @@ struct model_estimates {
     int64_t busy_master_nano;
     struct sim_law busy_reply;
     uint32_t busy_workers;
+    int64_t report_race_max_nano;
+    int64_t report_race_nano; // replaces the probability that follows from the job's size
+    bool has_report_race;     // the scenario sets it
 };
 
 // What the workers see of a dead leader's address under Kubernetes: that it is gone before the next

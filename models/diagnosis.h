@@ -42,6 +42,8 @@
     X(ZOOKEEPER_BREAK, "ZOOKEEPER-BREAK", true)                                                    \
     X(STORAGE_DOWN, "STORAGE-DOWN", true)                                                          \
     X(LEADER_LATCH, "LEADER-LATCH", true)                                                          \
+    X(REPORT_RACE, "REPORT-RACE", true)                                                            \
+    X(NEXT_RECOVERY, "NEXT-RECOVERY", true)                                                        \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)

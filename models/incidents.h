@@ -6,6 +6,7 @@
 #define RECOUP_MODELS_INCIDENTS_H
 
 #include "models/diagnosis.h"
+#include "models/result.h"
 #include "sim/arena.h"
 
 struct model_world;
@@ -16,6 +17,7 @@ struct model_incidents {
     struct model_diagnosis failure; // behind the task failure that the master is handling
     struct model_diagnosis release; // behind the releases that it orders; none for consumed inputs
     struct model_diagnosis outcome; // of the run
+    enum model_root_cause loss_roots[MODEL_CAUSE_COUNT]; // as in struct model_result
 };
 
 // Allocates nothing, so a run without faults pays nothing.

@@ -100,6 +100,9 @@ void invariants_worker_drops(struct model_world *w, uint32_t worker, enum model_
 void invariants_worker_asked(struct model_world *w, uint32_t worker);
 // The answer has so many bytes, and exceeds the frame size (W7).
 void invariants_report_lost(struct model_world *w, uint32_t worker, uint64_t bytes);
+// Reports corrupt the master's map, with this effect (W8). It loses the report of `worker`, unless
+// that is MODEL_NONE.
+void invariants_reports_collide(struct model_world *w, uint32_t worker, const char *effect);
 // A worker's report is about to be stepped into the present master.
 void invariants_worker_report(struct model_world *w, uint32_t worker,
                               const struct recoup_partition *partitions, uint32_t n);

@@ -503,6 +503,7 @@ void ledger_finish(struct model_world *w, struct model_result *result)
         return;
     }
     memcpy(result->lost, ledger->lost, count * sizeof(*result->lost));
+    memcpy(result->loss_roots, w->incidents.loss_roots, sizeof(result->loss_roots));
     result->n_stages = w->config->n_stages;
     result->attempts = ledger->attempts;
     result->tasks_rerun = ledger->tasks_rerun;

@@ -9,6 +9,7 @@
 
 #include "models/config.h"
 #include "models/memory.h"
+#include "models/report_race.h"
 #include "recovery/recoup.h"
 #include "sim/event.h"
 
@@ -54,6 +55,8 @@ struct model_master_state {
     int64_t steps_down_ns; // when it learns that a freeze has cost its leadership; 0: it has not
     int64_t silent_ns;     // when a worker's heartbeat last timed out during a freeze; 0: never
     int64_t frozen_ns; // total length of this incarnation's freezes
+    struct model_report_race race;
+    enum model_root_cause failure_root; // with `failed`: see failover_failure_root
     struct recoup_job *job;
     struct recoup_stage_spec *stage_specs;
     struct recoup_coordinator_spec *coordinator_specs;
@@ -140,6 +143,9 @@ int64_t cpu_coordinator_free_ns(const struct model_world *w, uint32_t stage);
 void failover_reset(struct model_world *w, const struct recoup_action *action); // RESET_SUBTASKS
 void failover_void(struct model_world *w);   // RECOVERY_FAILED: takes back what it had recovered
 void failover_global(struct model_world *w); // after RECOVERY_FAILED: the job starts over, or fails
+// The bug of Flink for which the present recovery fails with `error`. Unknown if the storage or a
+// damaged log is the cause.
+enum model_root_cause failover_failure_root(const struct model_world *w, int error);
 
 // Outputs that come back late (adoption.c): ASK_ADOPTION, its answer, ADOPT_SUBTASKS, what follows.
 void adoption_asked(struct model_world *w, const struct recoup_action *action);

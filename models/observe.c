@@ -150,6 +150,7 @@ const char *model_stream_name(uint32_t stream)
         [MODEL_STREAM_TICK] = "tick",
         [MODEL_STREAM_ADDRESS] = "address",
         [MODEL_STREAM_EXIT_NOTICE] = "exit-notice",
+        [MODEL_STREAM_REPORT_RACE] = "report-race",
     };
 
     _Static_assert(sizeof(names) / sizeof(names[0]) == MODEL_STREAMS, "one name a stream");

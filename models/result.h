@@ -150,6 +150,8 @@ struct model_result {
     int64_t lost_ns;
     int64_t orphaned_ns;
     struct model_lost *lost; // n_stages * MODEL_CAUSE_COUNT
+    // The known issue behind a cause that several can have, or unknown. No part of the fingerprint.
+    enum model_root_cause loss_roots[MODEL_CAUSE_COUNT];
     uint32_t n_stages;
     uint32_t *stage_parallelism; // as run
 

@@ -65,6 +65,7 @@ enum model_stream {
                                // 2 on: whether a worker hears of an orderly end from the election
     MODEL_STREAM_RECORDS = 23, // where a producer begins to deal them: entity subtask, n = 0
     MODEL_STREAM_EXIT_NOTICE = 24, // entity worker, n-th death
+    MODEL_STREAM_REPORT_RACE = 25, // entity 0: whether it occurs, 1: its symptom; n = incarnation
     MODEL_STREAM_END
 };
 _Static_assert(MODEL_STREAM_END == MODEL_STREAMS, "an observer has room for every stream");
@@ -208,6 +209,7 @@ struct model_world_stage {
     uint32_t n_in_edges;
     uint32_t coordinator;  // index into world.coordinators, MODEL_NONE
     bool has_consumers;    // its output forms partitions
+    bool is_unlogged;      // it was kept after a failed recovery, so the log lacks its start
     uint64_t lineage_sum;  // commutative digest of the finished attempts held (all-to-all lineage)
     uint64_t lineage;      // of its subtasks' inputs, if that is the same for all and known
     bool lineage_known;

@@ -17,6 +17,7 @@ struct recoup__node {     // one stage's place in the graph
     uint32_t coordinator_first; // its coordinators: indices in graph->by_stage
     uint32_t coordinator_count;
     uint32_t supporting; // of them, how many can be snapshotted
+    uint32_t kept_parallelism; // see imitation.h
     bool separate_outputs; // imitation.h
 };
 

@@ -29,6 +29,18 @@ void recoup__job_keeps_partitions(struct recoup_job *job);
 // (event-store.on-error: rearm). Between recoup_create() and START.
 void recoup__job_flushes_again(struct recoup_job *job);
 
+// Flink deletes the log of a failed recovery, but the stages that the replay has initialized stay
+// in its execution graph. The new log has their reset, and never their start. Between
+// recoup_create() and START.
+void recoup__job_keeps_stages(struct recoup_job *job);
+// The parallelism with which the host must initialize such a stage again; 0 for any other stage.
+uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t stage);
+
+// What a corrupted map of partition reports does to Flink's wait for workers. With `times_out`, the
+// wait lasts until its timeout even if nothing is missing. With `fails`, the recovery fails with
+// RECOUP_EINTERNAL when the wait ends. Only in the phase WAITING.
+void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails);
+
 // Of the resets that are not confirmed yet the last one takes in those that it would have met in
 // Flink, which restarts them together and writes one record: those with a reader in common. Beyond
 // `apart_max` of them it takes in all. RECOUP_ENOMEM: some may have been joined.

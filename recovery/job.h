@@ -11,6 +11,7 @@
 //   opening -> running       nothing to recover, or the store cannot be opened
 //   replaying -> opening     recovery failed, the log is being removed
 //   replaying -> running     recovery failed, the log is left alone
+//   waiting -> the same two  only in simulations of Flink (imitation.h)
 //   any -> stopping, stopped STOP, LEADERSHIP_LOST, a fenced master
 #ifndef RECOUP_RECOVERY_JOB_H
 #define RECOUP_RECOVERY_JOB_H
@@ -98,6 +99,7 @@ struct recoup_job {
     int store_error;         // why the store has been given up
     int64_t store_error_ns;  // when, if it was what ended protection
     uint64_t finished_recovered;
+    bool keeps_stages, wait_times_out, wait_fails; // see imitation.h
 
     // Adoption of late outputs: see adopt.h.
     uint64_t n_withdrawn; // subtasks

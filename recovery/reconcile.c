@@ -269,7 +269,7 @@ int64_t recoup__job_wait_deadline(const struct recoup_job *job)
 bool recoup__job_wait_over(const struct recoup_job *job)
 {
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_WAITING);
-    return job->missing == 0 || job->timed_out;
+    return (job->missing == 0 && !job->wait_times_out) || job->timed_out;
 }
 
 // A report during the replay is kept until the state is known; "nothing" is kept as well.

@@ -170,6 +170,25 @@ void recoup__job_keeps_partitions(struct recoup_job *job)
     job->releases.keeps_all = true;
 }
 
+void recoup__job_keeps_stages(struct recoup_job *job)
+{
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    job->keeps_stages = true;
+}
+
+uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t stage)
+{
+    RECOUP_ASSERT(stage < job->graph.n_stages);
+    return job->graph.nodes[stage].kept_parallelism;
+}
+
+void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails)
+{
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_WAITING);
+    job->wait_times_out = times_out;
+    job->wait_fails = fails;
+}
+
 uint64_t recoup__job_overflows(const struct recoup_job *job)
 {
     return job->store != NULL ? recoup__store_overflows(job->store) : 0;

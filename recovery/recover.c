@@ -112,6 +112,17 @@ static void fail_without_wipe(struct recoup_job *job, int error)
     recoup__job_move(job, RECOUP_PHASE_RUNNING);
 }
 
+// Flink reads the whole log before it initializes any stage, so a log that cannot be read leaves
+// none. It finds a record that fits no stage only afterwards.
+static void keep_stages(struct recoup_job *job)
+{
+    bool was_read = job->has_replay && job->failure == RECOUP_EFOREIGN;
+    for (uint32_t s = 0; s < job->graph.n_stages; s++) {
+        job->graph.nodes[s].kept_parallelism =
+            was_read ? job->replay.picture.parallelism[s] : job->state.stages[s].parallelism;
+    }
+}
+
 static int wipe(struct recoup_job *job)
 {
     int rc = recoup__actions_reserve(&job->actions, RECOUP__STORE_ACTIONS);
@@ -123,6 +134,9 @@ static int wipe(struct recoup_job *job)
     if (rc != 0) {
         return rc;
     }
+    if (job->keeps_stages) {
+        keep_stages(job);
+    }
     clear_state(job);
     stop_asking(job);
     job->failing = true;
@@ -130,7 +144,7 @@ static int wipe(struct recoup_job *job)
     return 0;
 }
 
-static void failed_opening(struct recoup_job *job, int error)
+static void fail_recovery(struct recoup_job *job, int error)
 {
     bool wipes = recoup__job_policy(job, RECOUP_POLICY_ON_DAMAGE) == 0;
     RECOUP_ASSERT(job->work == RECOUP__WORK_NONE);
@@ -223,7 +237,7 @@ void recoup__job_opened(struct recoup_job *job)
         end_job(job);
         return;
     case RECOUP__OPENED_FAILED:
-        failed_opening(job, opened->error);
+        fail_recovery(job, opened->error);
         return;
     default:
         RECOUP_CHECK(&job->memory, opened->result <= RECOUP__OPENED_FAILED);
@@ -346,6 +360,10 @@ int recoup__job_continue(struct recoup_job *job)
         // What this master takes back would come back with the next one, if it went on like this.
         fail_without_wipe(job, recoup__store_lost_error(job->store));
         return 0;
+    }
+    if (job->work == RECOUP__WORK_CONCLUDE && job->wait_fails && !blocked(job)) {
+        job->work = RECOUP__WORK_NONE;
+        fail_recovery(job, RECOUP_EINTERNAL);
     }
     // At most one turn a part: every turn goes on to the next or ends the loop.
     for (unsigned turn = 0; turn <= RECOUP__WORK_LOSSES; turn++) {

@@ -9,6 +9,20 @@ static bool enabled(const struct recoup_job *job)
     return job->options.recovery_enabled;
 }
 
+static int write_initialized(struct recoup_job *job, uint32_t stage, uint32_t parallelism,
+                             uint64_t *sequence)
+{
+    if (job->graph.nodes[stage].kept_parallelism != 0) { // see recoup__job_keeps_stages()
+        struct recoup_range all = {.stage = stage, .count = parallelism};
+        int rc = recoup__job_reserve_reset(job, 1);
+        return rc != 0 ? rc : recoup__job_record_reset(job, &all, 1, 0, sequence);
+    }
+    struct recoup__record record = {.type = RECOUP__RECORD_INITIALIZED};
+    record.initialized.stage = stage;
+    record.initialized.parallelism = parallelism;
+    return recoup__job_write(job, &record, RECOUP__WRITE_BOUNDARY, sequence);
+}
+
 int recoup__job_stage_initialized(struct recoup_job *job, const struct recoup_event *event,
                                   uint64_t *sequence)
 {
@@ -28,10 +42,7 @@ int recoup__job_stage_initialized(struct recoup_job *job, const struct recoup_ev
     if (rc != 0) {
         return rc;
     }
-    struct recoup__record record = {.type = RECOUP__RECORD_INITIALIZED};
-    record.initialized.stage = stage;
-    record.initialized.parallelism = parallelism;
-    rc = recoup__job_write(job, &record, RECOUP__WRITE_BOUNDARY, sequence);
+    rc = write_initialized(job, stage, parallelism, sequence);
     if (rc != 0) {
         recoup__state_uninitialize(&job->state, stage);
     }

@@ -10,6 +10,7 @@ storage: hdfs
 config:
   execution.batch.job-recovery.enabled: true
 cluster: {workers: 10, slots: 4, asked: once} # workers-asked-twice.yaml tells of the others
+estimates: {report-race: 0%} # leaves out REPORT-RACE, which bugs/report-race shows
 job:
   stages:
     - name: scan

@@ -281,6 +281,8 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
     add(&g, "faults: ");
     add_faults(&g, draw);
     results_text_format(text, "\nseed: %" PRIu64 "\nstop-at: 2 d\n", draw->seed);
+    // These jobs are too small to have the race by themselves.
+    add_sometimes(&g, 10, "estimates: {report-race: <50|100>%}\n");
 }
 
 void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *config,

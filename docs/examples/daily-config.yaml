@@ -12,3 +12,5 @@ restart-strategy.type: exponential-delay                                 # NO-RE
 restart-strategy.exponential-delay.attempts-before-reset-backoff: 30
 high-availability.zookeeper.client.tolerate-suspended-connections: true  # ZOOKEEPER-BREAK
 env.java.opts.jobmanager: -Xrs                                           # STOP
+pekko.remote-fork-join-executor.parallelism-max: 1                       # REPORT-RACE
+pekko.remote-fork-join-executor.parallelism-min: 1

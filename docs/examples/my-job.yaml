@@ -10,6 +10,8 @@ config:                        # Flink options; or use config-file: PATH
   cluster.registration.initial-timeout: 10 s
   taskmanager.registration.timeout: 1 d
   resourcemanager.taskmanager-registration.timeout: 5 min
+  pekko.remote-fork-join-executor.parallelism-max: 1
+  pekko.remote-fork-join-executor.parallelism-min: 1
 job:
   stages:                      # duration and output are per subtask
     - name: scan

@@ -89,8 +89,18 @@ static const struct hazard_bug bugs[] = {
     {.rule = "REPORT-RACE",
      .methods = {"JobMaster#fetchAndRetainPartitionWithMetricsOnTaskManager"},
      .versions = ALL_VERSIONS,
-     .change = "Handle the report on the main thread, because fetchedPartitionsWithMetrics is a "
-               "HashMap."},
+     .change = "Make fetchedPartitionsWithMetrics a ConcurrentHashMap. With that class for every "
+               "HashMap of JobMaster, 0 of 22 recoveries failed on 1.20.5. To reproduce the bug, "
+               "let 600 producers finish on six TaskManagers, and kill the JobManager while their "
+               "consumer runs, as `scripts/validate-flink --races recoveries` does.",
+     .scenario = "report-race"},
+    {.rule = "NEXT-RECOVERY",
+     .methods = {"DefaultBatchJobRecoveryHandler#recoverFailed"},
+     .versions = ALL_VERSIONS,
+     .change = "After clearing the log, write an event for each vertex that is already "
+               "initialized.",
+     .scenario = "next-recovery",
+     .policy = "recoup.replay.on-damage=keep-prefix"},
     {.rule = "FRAME-SIZE",
      .methods = {"JobMaster#fetchAndRetainPartitionWithMetricsOnTaskManager",
                  "TaskExecutor#getAndRetainPartitionWithMetrics"},

@@ -18,9 +18,10 @@
 const struct hazard *hazard_at(uint32_t index)
 {
     static const struct hazard *const *const subjects[] = {
-        hazards_of_files,    hazards_of_availability, hazards_of_applications, hazards_of_output,
-        hazards_of_shutdown, hazards_of_partitions,   hazards_of_workers,      hazards_of_event_log,
-        hazards_of_recovery, hazards_of_resources,    hazards_of_restarts};
+        hazards_of_files,     hazards_of_availability, hazards_of_applications,
+        hazards_of_output,    hazards_of_shutdown,     hazards_of_partitions,
+        hazards_of_workers,   hazards_of_event_log,    hazards_of_recovery,
+        hazards_of_resources, hazards_of_restarts,     hazards_of_failed_recovery};
     for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
         for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
             if (index-- == 0) {
@@ -297,6 +298,17 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
         }
     }
     return NULL;
+}
+
+bool hazard_report_fails_strict(const struct hazard_report *report)
+{
+    for (uint32_t i = 0; i < report->n_findings; i++) {
+        const struct hazard_finding *finding = &report->findings[i];
+        if (hazard_finding_is_open(finding) && !finding->hazard->passes_strict) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void hazard_report_release(struct hazard_report *report)

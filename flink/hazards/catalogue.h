@@ -82,6 +82,7 @@ struct hazard {
     bool prevents_start;            // the cluster does not start, or rejects every job
     bool is_silent;                 // it spoils the output unnoticed, so advice shows even a note
     bool is_missing_option;         // it is the lack of an option that every cluster needs
+    bool passes_strict;             // its warning must not fail files that earlier releases passed
     bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
 
     // The condition. NULL: no configuration shows the hazard.
@@ -224,6 +225,8 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
 void hazard_report_release(struct hazard_report *report);
 // Whether a finding is an error or warning that is neither accepted nor exempt.
 bool hazard_finding_is_open(const struct hazard_finding *finding);
+// Whether the report has a finding that fails `lint --strict`.
+bool hazard_report_fails_strict(const struct hazard_report *report);
 
 // The processes that read an option, for a change that no entry computes.
 unsigned hazard_processes_of(const char *key);

@@ -121,5 +121,6 @@ extern const struct hazard *const hazards_of_event_log[];
 extern const struct hazard *const hazards_of_recovery[];
 extern const struct hazard *const hazards_of_resources[];
 extern const struct hazard *const hazards_of_restarts[];
+extern const struct hazard *const hazards_of_failed_recovery[];
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/heap.h"
+#include "models/report_race.h"
 #include "sim/time_units.h"
 
 #define TAIL_DRAWS 256u
@@ -139,6 +140,18 @@ static bool has_unknown_source(const struct model_stage *stage)
            !stage->coordinator.batch_snapshot;
 }
 
+// All partitions count, because those of consumed stages can remain after an earlier failover.
+static bool has_report_race(const struct model_config *config, const uint32_t *parallelism)
+{
+    uint64_t partitions = 0;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        for (uint32_t k = 0; k < config->stages[i].n_inputs; k++) {
+            partitions += parallelism[config->stages[i].inputs[k].stage];
+        }
+    }
+    return model_race_probability_nano(&config->estimates, config->cluster.workers, partitions) > 0;
+}
+
 struct hazard_job hazard_job_describe(const struct model_config *config)
 {
     uint32_t parallelism[MODEL_STAGES_MAX] = {0};
@@ -174,6 +187,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     }
     job.session_granted_max_ns = config->ha.session_granted_max_ns;
     job.workers = config->cluster.workers;
+    job.has_report_race = has_report_race(config, parallelism);
     job.report_bytes = model_report_estimate_bytes(config);
     int64_t pauses_ns[HAZARD_PAUSES];
     struct model_heap_estimate estimates[HAZARD_PAUSES];
@@ -204,6 +218,7 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->slots = (uint32_t)larger(all->slots, job->slots);
     all->changes_name = all->changes_name || job->changes_name;
     all->adaptive_stages = (uint32_t)larger(all->adaptive_stages, job->adaptive_stages);
+    all->has_report_race = all->has_report_race || job->has_report_race;
     all->has_committer = all->has_committer || job->has_committer;
     all->commits_by_job_id = all->commits_by_job_id || job->commits_by_job_id;
     all->has_unknown_source = all->has_unknown_source || job->has_unknown_source;

@@ -79,6 +79,9 @@ static enum model_root_cause missing_start_root(struct model_world *w, uint32_t 
     if (reference_has_stage(w, stage)) {
         return MODEL_ROOT_UNKNOWN;
     }
+    if (w->stages[stage].is_unlogged) {
+        return MODEL_ROOT_NEXT_RECOVERY;
+    }
     if (start->incarnation == 0) {
         return unrecorded_root(w, stage);
     }
@@ -122,9 +125,11 @@ void invariants_note_omission(struct model_world *w)
     }
     for (uint32_t s = 0; s < n_stages; s++) {
         if (master_may_initialize(w, w->master.job, s)) {
+            const char *hazard = w->master.subtasks_total == 0 ? "H18" : "H7";
+
             own->omission.stage = s;
             note_omission(
-                w, w->master.subtasks_total == 0 ? "H18" : "H7",
+                w, w->stages[s].is_unlogged ? "H44" : hazard,
                 incident_now(w, MODEL_INCIDENT_STAGE_NOT_INITIALIZED, missing_start_root(w, s)));
             return;
         }

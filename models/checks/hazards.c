@@ -66,6 +66,8 @@ static const struct known_issue issues[] = {
     {"H40", HYBRID_SHUFFLE, MODEL_ROOT_SHUFFLE},
     {"H41", IN_FLINK, MODEL_ROOT_HEAP},
     {"H42", IN_FLINK, MODEL_ROOT_FRAME_SIZE},
+    {"H43", IN_FLINK, MODEL_ROOT_REPORT_RACE},
+    {"H44", RECOUP_POLICY_ON_DAMAGE, MODEL_ROOT_NEXT_RECOVERY},
 };
 
 static const struct known_issue *find_issue(const char *id)

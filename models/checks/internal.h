@@ -71,7 +71,8 @@ struct invariant_incarnation {
 
 struct invariant_worker {
     uint32_t lost_by;            // the master that lost it after its last report, 0: none
-    uint32_t report_lost_to;     // the last master that missed a report for its size, 0: none
+    uint32_t report_lost_to;     // the last master that missed a report, 0: none
+    const char *report_lost_by;  // the known issue that lost it
     uint32_t asked_registration; // the last of its registrations in which it was asked, 0: none
 };
 

@@ -99,6 +99,9 @@ static bool is_unreported(const struct model_world *w, const struct model_attemp
 // JobManager learns of their partitions again only if it still asks its TaskManagers.
 static const char *failed_recovery_hazard(const struct model_world *w)
 {
+    if (w->master.failure_root != MODEL_ROOT_UNKNOWN) {
+        return w->master.failure_root == MODEL_ROOT_REPORT_RACE ? "H43" : "H44";
+    }
     return invariants_hazard_active(w, "H11") ? "H11" : "H31";
 }
 
@@ -116,7 +119,9 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
     if (is_unreported(w, a)) {
         bool is_asked = worker->asked_registration == w->workers.list[a->worker].registrations;
 
-        *hazard = worker->report_lost_to == master ? "H42" : is_asked ? NULL : "H31";
+        *hazard = worker->report_lost_to == master ? worker->report_lost_by
+                  : is_asked                       ? NULL
+                                                   : "H31";
         return is_asked && *hazard == NULL ? NO_LEAK : LEAK; // the answer is on its way
     }
     if (shadow->reported == master && shadow->tracked != master) {

@@ -65,8 +65,10 @@ static void protection_ends(struct model_world *w, const struct recoup_action *a
     const char *hazard = own->has_io_error || own->failed ? "H1"
                          : own->has_failed_snapshot       ? "H4"
                                                           : NULL;
+    enum model_root_cause bug = failover_failure_root(w, action->protection_lost.error);
     enum model_root_cause root = hazard == NULL              ? MODEL_ROOT_UNKNOWN
                                  : w->heap.has_writer_failed ? MODEL_ROOT_HEAP
+                                 : bug != MODEL_ROOT_UNKNOWN ? bug
                                                              : MODEL_ROOT_WRITE_ERROR;
 
     SIM_ASSERT(action->type == RECOUP_ACTION_PROTECTION_LOST);
@@ -142,7 +144,15 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
     bool is_real_gap = action->recovery_failed.error == RECOUP_EGAP &&
                        w->invariants.own->has_lost_abandoned_file &&
                        w->invariants.reference->failed;
-    if (action->recovery_failed.error != RECOUP_ETIMEDOUT && !own->has_io_error && !is_real_gap) {
+    // W8 has reported a race, which says nothing about the log either.
+    enum model_root_cause bug = failover_failure_root(w, action->recovery_failed.error);
+    if (bug == MODEL_ROOT_NEXT_RECOVERY) {
+        invariants_report(w, "S7", "H44",
+                          "JobManager %u rejects the log, which has lacked the start of a stage "
+                          "since the last failed recovery",
+                          w->master.incarnation);
+    } else if (bug == MODEL_ROOT_UNKNOWN && action->recovery_failed.error != RECOUP_ETIMEDOUT &&
+               !own->has_io_error && !is_real_gap) {
         invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
                           "JobManager %u rejects the log of its predecessors (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Partitions on workers (W1, W3, W7). What a worker holds is the world's truth; what masters asked,
-// were told and ordered is known from the hooks.
+// Partitions on workers (W1, W3, W7, W8). What a worker holds is the world's truth; what masters
+// asked, were told and ordered is known from the hooks.
 #include "models/checks/internal.h"
 #include "sim/banned.h"
 
@@ -124,10 +124,24 @@ void invariants_report_lost(struct model_world *w, uint32_t worker, uint64_t byt
         return;
     }
     w->invariants.own->workers[worker].report_lost_to = w->master.incarnation;
+    w->invariants.own->workers[worker].report_lost_by = "H42";
     invariants_report(
         w, "W7", "H42",
         "the partition report of TaskManager %u has %llu bytes, which exceeds pekko.framesize",
         worker, (unsigned long long)bytes);
+}
+
+void invariants_reports_collide(struct model_world *w, uint32_t worker, const char *effect)
+{
+    if (!w->invariants.on) {
+        return;
+    }
+    if (worker != MODEL_NONE) {
+        w->invariants.own->workers[worker].report_lost_to = w->master.incarnation;
+        w->invariants.own->workers[worker].report_lost_by = "H43";
+    }
+    invariants_report(w, "W8", "H43", "JobManager %u handles two partition reports at once, so %s",
+                      w->master.incarnation, effect);
 }
 
 bool invariant_is_on_worker(const struct model_world *w, uint32_t attempt)

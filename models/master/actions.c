@@ -132,13 +132,16 @@ static void recovered(struct model_world *w, const struct recoup_action *action)
 
 // RECOVERY_FAILED: all that this master was told since START is void. What the one before held is
 // lost, whatever this one had marked, restored or reset by then.
-static void recovery_failed(struct model_world *w)
+static void recovery_failed(struct model_world *w, int error)
 {
     struct model_master_state *m = &w->master;
 
     SIM_ASSERT(!m->running && !m->failed);
     m->failed = true;
     m->todo.failed = true;
+    m->failure_root = failover_failure_root(w, error);
+    if (w->incidents.loss_roots[MODEL_CAUSE_RECOVERY_FAILED] == MODEL_ROOT_UNKNOWN)
+        w->incidents.loss_roots[MODEL_CAUSE_RECOVERY_FAILED] = m->failure_root;
     heap_log_removed(w);
     if (!m->settled) {
         for (uint32_t gid = 0; gid < w->n_subtasks; gid++)
@@ -167,7 +170,7 @@ static void recovery_action(struct model_world *w, const struct recoup_action *a
     } else if (action->type == RECOUP_ACTION_RECOVERED) {
         recovered(w, action);
     } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
-        recovery_failed(w);
+        recovery_failed(w, action->recovery_failed.error);
     } else if (action->type != RECOUP_ACTION_RECORDS_LOST) { // which changes nothing here
         SIM_ALWAYS(false && "an action without a handler");
     }
@@ -241,13 +244,14 @@ static void begin_answering(struct model_world *w)
 static void follow_phase(struct model_world *w)
 {
     enum recoup_phase phase = recoup_phase(w->master.job);
+    bool deletes_log = phase == RECOUP_PHASE_OPENING && w->outage.phase == MODEL_PHASE_WAIT_WORKERS;
 
     SIM_ASSERT(w->outage.open);
     if (phase == RECOUP_PHASE_WAITING)
         outage_enter(w, MODEL_PHASE_WAIT_WORKERS);
     else if (phase == RECOUP_PHASE_RECONCILING)
         outage_enter(w, MODEL_PHASE_RECONCILE);
-    else if (phase == RECOUP_PHASE_RUNNING)
+    else if (phase == RECOUP_PHASE_RUNNING || deletes_log)
         outage_enter(w, MODEL_PHASE_REDEPLOY);
 }
 
@@ -282,6 +286,8 @@ static void begin_running(struct model_world *w)
     m->running = !m->terminating;
     if (!m->running)
         return;
+    for (uint32_t i = 0; nothing && i < w->config->n_stages; i++)
+        w->stages[i].is_unlogged = false; // the log begins again
     workers_request_missing(w);
     schedule_recompute(w);
     if (nothing || possible)
@@ -545,8 +551,10 @@ void master_initialize_possible(struct model_world *w)
         struct recoup_event event = {.type = RECOUP_EVENT_STAGE_INITIALIZED};
         if (!master_may_initialize(w, w->master.job, i))
             continue;
+        uint32_t kept = recoup__job_kept_parallelism(w->master.job, i);
+        w->stages[i].is_unlogged = kept != 0;
         event.stage_initialized.stage = i;
-        event.stage_initialized.parallelism = master_decide_parallelism(w, i);
+        event.stage_initialized.parallelism = kept != 0 ? kept : master_decide_parallelism(w, i);
         initialize_stage(w, i, event.stage_initialized.parallelism);
         master_step(w, &event);
         if (w->master.alive && w->master.running)

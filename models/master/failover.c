@@ -426,6 +426,28 @@ void failover_void(struct model_world *w)
     ledger_recovery_void(w);
 }
 
+enum model_root_cause failover_failure_root(const struct model_world *w, int error)
+{
+    if (error == RECOUP_EINTERNAL && w->master.race.fails_recovery)
+        return MODEL_ROOT_REPORT_RACE;
+    for (uint32_t i = 0; error == RECOUP_EFOREIGN && i < w->config->n_stages; i++) {
+        if (w->stages[i].is_unlogged)
+            return MODEL_ROOT_NEXT_RECOVERY;
+    }
+    return MODEL_ROOT_UNKNOWN;
+}
+
+// Flink fails a recovery twice if it fails after the replay (startRecovering goes on to
+// recoverFinished), and the restart strategy sees both failures.
+static bool may_start_over(struct model_world *w)
+{
+    bool is_allowed = restart_allowed(w, MODEL_INCIDENT_RECOVERY_FAILED);
+
+    if (is_allowed && w->master.failure_root == MODEL_ROOT_REPORT_RACE)
+        is_allowed = restart_allowed(w, MODEL_INCIDENT_RECOVERY_FAILED);
+    return is_allowed;
+}
+
 // RECOVERY_FAILED: the log is given up. Flink fails the job globally, and the restart strategy
 // decides.
 void failover_global(struct model_world *w)
@@ -439,12 +461,13 @@ void failover_global(struct model_world *w)
     }
     m->subtasks_total = 0;
     coordinators_fresh(w);
-    if (!restart_allowed(w, MODEL_INCIDENT_RECOVERY_FAILED)) {
+    if (!may_start_over(w)) {
+        enum model_root_cause root = m->failure_root;
         // Only Flink's policy gives up a log that a second try could read.
-        bool is_deleted = invariants_hazard_active(w, "H11");
-        incident_fails_job(
-            w, incident_now(w, MODEL_INCIDENT_RECOVERY_FAILED,
-                            is_deleted ? MODEL_ROOT_LOG_DAMAGE : MODEL_ROOT_NO_RESTART));
+        if (root == MODEL_ROOT_UNKNOWN)
+            root =
+                invariants_hazard_active(w, "H11") ? MODEL_ROOT_LOG_DAMAGE : MODEL_ROOT_NO_RESTART;
+        incident_fails_job(w, incident_now(w, MODEL_INCIDENT_RECOVERY_FAILED, root));
         return;
     }
     m->todo.recovered = true;

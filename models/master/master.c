@@ -73,6 +73,7 @@ static bool create_job(struct model_world *w)
         recoup__job_up_since(m->job, -w->config->master.uptime_ns);
     if (error == 0 && w->config->profile == RECOUP_PROFILE_FLINK_1_20) {
         recoup__job_outputs_apart(m->job, w->config->release_partitions);
+        recoup__job_keeps_stages(m->job);
         for (uint32_t i = 0; i < w->config->n_stages; i++) {
             if (w->config->stages[i].separate_outputs)
                 recoup__job_separate_outputs(m->job, i);
@@ -465,6 +466,7 @@ void master_start(struct model_world *w)
         w->stages[i].damage++; // which attempts count is settled anew
     }
     m->subtasks_total = 0;
+    m->race = (struct model_report_race){0};
     restart_begin(w);
     heap_master_starts(w);
     coordinators_fresh(w);

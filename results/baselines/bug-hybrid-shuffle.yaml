@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-hybrid-shuffle
-scenario: 34900ff2ffb19eba2a1010f3ce9aa2bf
-recoup: '0.5.0'
-model: 8
+scenario: 3779a7e6ec7bb620b49ca9d76ca219cf
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
@@ -11,6 +11,7 @@ reasons:
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
   - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: TIMEOUT

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-leader-latch
-scenario: aca372d0fc4bab6347b3b31cfbcae09f
-recoup: '0.5.0'
-model: 8
+scenario: 9db159dab16c3f99465fd626cb3f608b
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: TIMEOUT

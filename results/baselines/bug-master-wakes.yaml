@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-master-wakes
-scenario: 45e6b738ffa135319882fa0537e87b48
-recoup: '0.5.0'
-model: 8
+scenario: 2f294a2774395104dd19c8e649ab28fb
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.2.0', why: 'The scenario is smaller, because MASTER-WAKES is now named as the cause of a failed job.'}
@@ -13,6 +13,7 @@ reasons:
   - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FAILED

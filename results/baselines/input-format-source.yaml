@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: input-format-source
-scenario: 513599db14a39079cb6ac4a7ec3ef92a
-recoup: '0.5.0'
-model: 8
+scenario: b4ed36988f225f80b5401dcb2821edc9
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Two waves of equal subtasks.'}
@@ -17,6 +17,7 @@ reasons:
   - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

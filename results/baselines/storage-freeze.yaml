@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-freeze
-scenario: cf9223bd0d508a56da0262f2254d88c1
-recoup: '0.5.0'
-model: 8
+scenario: 316deecdeca96cacd052f078cfb4743e
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

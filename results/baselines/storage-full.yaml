@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-full
-scenario: 8c689017f0738e266ad673e431eb5705
-recoup: '0.5.0'
-model: 8
+scenario: 101f77f3aede73e06cb22167afced4d2
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-outage
-scenario: 8efc1df9da760790f941dab0fab8533a
-recoup: '0.5.0'
-model: 8
+scenario: 310021daf723bf2503a6acc6902d78bb
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

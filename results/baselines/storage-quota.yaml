@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-quota
-scenario: d9c1bbf835017ebf18e353efbf83da6c
-recoup: '0.5.0'
-model: 8
+scenario: 100bad47e9ec36ece4e92d751a9c7ac0
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

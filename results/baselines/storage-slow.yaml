@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-slow
-scenario: f993728d7a0a9e98c0f3338f75795eb1
-recoup: '0.5.0'
-model: 8
+scenario: 5d93af511d2d2c6925995bd6ce4589c0
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

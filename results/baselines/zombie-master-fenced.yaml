@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: zombie-master-fenced
-scenario: 0be124c5244d8f89fd57bb9766ca0e56
-recoup: '0.5.0'
-model: 8
+scenario: e37fcd1e7a914dd329b099ee60696993
+recoup: '0.6.0'
+model: 9
 reasons:
   - {recoup: '0.1.0', why: 'New: a deposed master goes on writing (fault partition).'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -24,6 +24,7 @@ reasons:
   - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -110,7 +110,6 @@ const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause
     static const char *const rules[MODEL_CAUSE_COUNT] = {
         [MODEL_CAUSE_WORKER_FAILURE] = "WORKER-LOST",
         [MODEL_CAUSE_RECOVERY_DISABLED] = "RECOVERY-OFF",
-        [MODEL_CAUSE_RECOVERY_FAILED] = "LOG-DAMAGE",
         [MODEL_CAUSE_RECORDING_STOPPED] = "WRITE-ERROR",
         [MODEL_CAUSE_NOT_RECORDED] = "NOT-FLUSHED",
         [MODEL_CAUSE_LOG_DAMAGED] = "LOG-DAMAGE",

@@ -275,7 +275,8 @@ void results_printed_add_case(struct results_printed *printed, const struct haza
 }
 
 uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,
-                              struct results_printed *printed, struct results_page *page)
+                              struct results_printed *printed, struct results_page *page,
+                              bool *fails_strict)
 {
     struct hazard_case found = find_hazards(scenario, today);
     uint32_t n = 0;
@@ -288,6 +289,7 @@ uint32_t results_lint_hazards(const struct scenario *scenario, const char *today
             hazard_print_finding(&found.context, finding, page);
         }
     }
+    *fails_strict = hazard_report_fails_strict(&found.report);
     hazard_report_release(&found.report);
     return n;
 }

@@ -23,9 +23,11 @@ void results_printed_add_case(struct results_printed *printed, const struct haza
 // Notes a message as printed. Returns false if it already was, under any path of its file.
 bool results_printed_add(struct results_printed *printed, const struct scenario_message *message);
 // Prints the errors and warnings of the hazard catalogue that affect the job of a valid scenario,
-// unless they have been printed. `today` is as in struct hazard_context. Returns the number of all.
+// unless they have been printed. `today` is as in struct hazard_context. Returns the number of all,
+// and sets whether one of them fails --strict.
 uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,
-                              struct results_printed *printed, struct results_page *page);
+                              struct results_printed *printed, struct results_page *page,
+                              bool *fails_strict);
 
 // Which values are shown: without a choice all, with both those of either.
 struct results_lint_choice {

@@ -77,6 +77,9 @@ const struct hazard *results_loss_rule(const struct hazard_context *context,
                                        const struct model_result *result, enum model_cause cause)
 {
     SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
+    if (result->loss_roots[cause] != MODEL_ROOT_UNKNOWN) {
+        return hazard_of_root(result->loss_roots[cause]);
+    }
     if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {
         return deactivating_rule(lint);
     }

@@ -164,7 +164,7 @@ bool config_is_of_processes(const char *key)
                                          "heartbeat.",    "high-availability",
                                          "job-event.",    "jobmanager.",
                                          "taskmanager.",  "pekko.framesize",
-                                         "akka.framesize"};
+                                         "akka.framesize", "pekko.remote-fork-join-executor."};
     if (strcmp(key, "jobmanager.scheduler") == 0) {
         return false; // the client builds the job graph for the scheduler that it is given
     }

@@ -528,6 +528,9 @@ bool scenario_bind_row(struct scenario_loader *loader, const struct scenario_opt
         return false;
     }
     store_scalar(row, value, base);
+    if ((row->flags & SCENARIO_FLAG) != 0) {
+        *((bool *)base + row->offset_flag) = true;
+    }
     scenario_record(loader, path, canonical, node);
     return true;
 }

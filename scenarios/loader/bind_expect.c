@@ -13,7 +13,7 @@ static const struct {
     char letter;
     uint32_t count;
 } invariants[] = {{'S', 16}, {'N', 6}, {'R', 13}, {'T', 11},
-                  {'W', 7},  {'L', 5}, {'M', 9},  {'A', 4}};
+                  {'W', 8},  {'L', 5}, {'M', 9},  {'A', 4}};
 
 static bool is_invariant(const char *id)
 {

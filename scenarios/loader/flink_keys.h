@@ -18,6 +18,8 @@ struct scenario_node;
 #define SCENARIO_REMOTE_TIER_KEY                                                                   \
     "taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class"
 
+#define SCENARIO_REMOTE_THREADS_MIN_KEY "pekko.remote-fork-join-executor.parallelism-min"
+#define SCENARIO_REMOTE_THREADS_MAX_KEY "pekko.remote-fork-join-executor.parallelism-max"
 #define SCENARIO_SLOT_LIMIT_KEY "slotmanager.number-of-slots.max"
 
 // The default of both Flink's attempts on YARN and YARN's cap, and the time for which one counts.
@@ -176,5 +178,7 @@ scenario_flink_bind scenario_flink_bind_yarn_attempts;
 scenario_flink_bind scenario_flink_bind_yarn_interval;
 scenario_flink_bind scenario_flink_bind_max_parallelism;
 scenario_flink_bind scenario_flink_bind_slot_limit;
+// Notes whether the JobManager has one remote thread.
+scenario_flink_bind scenario_flink_bind_remote_threads;
 
 #endif

@@ -379,6 +379,16 @@ static const struct scenario_option rows[] = {
      SCENARIO_ASSUMED, CONFIG(estimates.busy_workers), NONE,
      "Number of TaskManagers beyond which that time stops growing.",
      "3 failovers with 6 TaskManagers; replies to 12 were no slower"},
+    {SCENARIO_SECTION_ESTIMATES, "report-race", SCENARIO_SHARE, NULL, 0, ONE, NULL, SCENARIO_FLAG,
+     CONFIG(estimates.report_race_nano), CONFIG(estimates.has_report_race),
+     "Probability of REPORT-RACE in a recovery with partitions on two or more TaskManagers. The "
+     "default is 0.0135% x (TaskManagers - 1) x (partitions - 100).",
+     NULL},
+    {SCENARIO_SECTION_ESTIMATES, "report-race-max", SCENARIO_SHARE, NULL, 0, ONE, "47%",
+     SCENARIO_ASSUMED, CONFIG(estimates.report_race_max_nano), NONE,
+     "Upper limit of that default.",
+     "16 of 34 recoveries with 600 partitions on 6 TaskManagers; all rates of this race come from "
+     "one machine"},
 
     // --- storage ---------------------------------------------------------------------------------
     {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, "ideal|hdfs|s3|gcs|posix|nfs", 0, 0,

@@ -4,6 +4,7 @@ base: q88-base.yaml
 name: q88-defaults
 about: What does a crash half-way through TPC-DS query 88 cost with recovery on and Flink's defaults?
 cluster: {asked: once} # as mostly; ../workers-asked-twice.yaml tells of the others
+estimates: {report-race: 0%} # leaves out REPORT-RACE, which bugs/report-race shows
 config:
   execution.batch.job-recovery.enabled: true
 faults:

@@ -95,7 +95,7 @@ class Bugs(unittest.TestCase):
             for text in texts:
                 self.assertTrue(BUG.fullmatch(text), f'{rule}: {text}')
         self.assertCountEqual([(bug.rule, bug.policy) for bug in self.bugs if not bug.scenario],
-                              [('ACCUMULATOR', None), ('REPORT-RACE', None)])
+                              [('ACCUMULATOR', None)])
         self.assertCountEqual([bug.scenario for bug in self.simulated],
                               [f'bugs/{path.stem}' for path in FOLDER.glob('*.yaml')])
 
@@ -110,8 +110,11 @@ class Bugs(unittest.TestCase):
                 self.assertIn(bug.policy, hardened_policies())
                 done = recoup('run', bug.scenario, '--set', bug.policy, '--format', 'json')
                 run = json.loads(done.stdout)
-                self.assertEqual((done.returncode, run['job']['state'], run['findings']),
-                                 (0, 'FINISHED', []))
+                # NEXT-RECOVERY needs another bug to fail the first recovery.
+                left = {'REPORT-RACE'} if bug.rule == 'NEXT-RECOVERY' else set()
+                self.assertEqual((done.returncode, run['job']['state'],
+                                  {finding['rule'] for finding in run['findings']}),
+                                 (0, 'FINISHED', left))
 
     def test_no_policy_reveals_a_bug_in_recoup_on_any_preset(self):
         listed = json.loads(recoup('list', 'presets', '--format', 'json').stdout)

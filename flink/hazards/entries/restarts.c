@@ -367,32 +367,5 @@ static const struct hazard restart_delay = {
     .fix = restart_delay_fix,
 };
 
-static const char *report_race_exemption(const struct hazard_job *job)
-{
-    return job->workers == 1 ? "the cluster has one TaskManager" : NULL;
-}
-
-// Its rate is unknown, so it is not simulated. NO-RESTART computes the options.
-static const struct hazard report_race = {
-    .name = "REPORT-RACE",
-    .severity = HAZARD_NOTE,
-    .title = "simultaneous partition reports can fail a recovery",
-    .description =
-        "The JobManager collects the TaskManagers' partition reports in a map that is not "
-        "thread-safe. If two arrive at once, entries can get lost. The JobManager then waits for "
-        "the whole recovery timeout, logs `recover failed from JM failover` without a cause, "
-        "deletes the event log and fails the job. More TaskManagers and partitions make it "
-        "likelier. The rate is "
-        "unknown, so no simulated result includes it.",
-    .evidence = "Read in Flink 1.20.1, 1.20.5 and 2.3.0. The symptoms occurred on Flink 1.20.5 "
-                "with two TaskManagers of 1,000 partitions each. With one thread delayed on "
-                "purpose, the job failed, or finished if it had a restart strategy.",
-    .remedy = "Set a restart strategy (see NO-RESTART). The job then starts over instead of "
-              "failing. No option prevents the race.",
-    .residual = "Simultaneous partition reports can fail a recovery, at an unknown rate that these "
-                "results omit. With a restart strategy, the job then starts over.",
-    .exemption = report_race_exemption,
-};
-
 const struct hazard *const hazards_of_restarts[] = {&no_restart, &restart_limit, &restart_delay,
-                                                    &report_race, NULL};
+                                                    NULL};

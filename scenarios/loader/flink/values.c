@@ -391,3 +391,22 @@ void scenario_flink_bind_remote_tier(struct scenario_loader *loader,
         no_recovery(loader, node, "no external shuffle tier is known to support recovery");
     }
 }
+
+// Earlier releases ignored the option, so a value that Flink rejects is only a warning.
+void scenario_flink_bind_remote_threads(struct scenario_loader *loader,
+                                        const struct scenario_option *row,
+                                        const struct scenario_node *node)
+{
+    int64_t threads = 0;
+    if (node->kind != SCENARIO_NODE_SCALAR ||
+        !scenario_flink_read(scenario_flink_keys_find(row->key), node->text, &threads)) {
+        scenario_warning(loader, node->place,
+                         "Flink rejects this %s, so the default is simulated; write a number of "
+                         "threads, such as 1",
+                         row->key);
+        return;
+    }
+    loader->draft.config.master.has_one_remote_thread = threads == 1;
+    scenario_record(loader, "config." SCENARIO_REMOTE_THREADS_MAX_KEY,
+                    scenario_print(&loader->memory, "%lld", (long long)threads), node);
+}

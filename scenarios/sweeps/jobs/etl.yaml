@@ -10,6 +10,8 @@ config:
   cluster.registration.initial-timeout: 10 s
   taskmanager.registration.timeout: 1 d
   resourcemanager.taskmanager-registration.timeout: 5 min
+  pekko.remote-fork-join-executor.parallelism-max: 1
+  pekko.remote-fork-join-executor.parallelism-min: 1
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 100
 job:

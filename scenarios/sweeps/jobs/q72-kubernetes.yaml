@@ -16,3 +16,4 @@ expect:
   allow: [known-issues]
 # Leaves REG-TWICE out, so that the sweeps show the effect of their own axes.
 cluster: {asked: once}
+estimates: {report-race: 0%} # leaves out REPORT-RACE, which bugs/report-race shows

@@ -4,6 +4,7 @@ base: ../../tpcds/q72-base.yaml
 name: q72-any-moment
 about: What does a JobManager crash at a random time cost TPC-DS query 72?
 cluster: {asked: once}
+estimates: {report-race: 0%} # leaves out REPORT-RACE, which bugs/report-race shows
 config:
   execution.batch.job-recovery.enabled: true
   restart-strategy.type: fixed-delay

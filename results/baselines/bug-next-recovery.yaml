@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-next-recovery
+scenario: f068ed48b8b73a13b6be5879a9487f22
+recoup: '0.6.0'
+model: 9
+reasons:
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+runs:
+  - seed: 1
+    state: TIMEOUT
+    events: 68
+    fingerprint: ba1c67780faac35a3d722d6793c58b2c
+    layers:
+      F1: 8ecf128154c3c2f16c68785aeb76662c
+      F2: a52f187e5eac63e644625788fc967d0e
+      F3: 2535b25a0b9a0b800f1b9d4e6556b778
+      F4: 998aafa1d240e153b70747969af2188f
+      F5: b6b01f9040eed6a79f856cc026c2bdf2
+      F6: ca59fb48217365cfa224d1e3f92fd1c9
+    spacing: 16
+    points: [
+      b1dc70bf0b6f5c5a, a9837d21a083f9c4, b3f712e460ab6032, 84b3c27ab34b2e4e]
+metrics:
+  events: {values: [68], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [2107020000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [70501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [2036519000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [70501000000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [0], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [5], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [2], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [2023020000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [2], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [161999500000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [0], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [161999500000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [12001500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [6], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [9287], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [2], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [9287], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [23], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [2066020000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [31000000000], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25196176], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25196176], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [1048576], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [41999500000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [120000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Scenario file, relative to this folder: ../../scenarios/bugs/next-recovery.yaml
+# Options that are not simulated; recoup check reads this list:

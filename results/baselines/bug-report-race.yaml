@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-report-race
+scenario: d633b3b2c503ed4571b38ffc13eba84f
+recoup: '0.6.0'
+model: 9
+reasons:
+  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+runs:
+  - seed: 1
+    state: FAILED
+    events: 39
+    fingerprint: 681df83eee7e0e4a60dc476a54ec8b66
+    layers:
+      F1: 1d53751b5bc214a1798eba22ff184995
+      F2: 0e1406a02b55a0fd3f3079a728d6631c
+      F3: 2919ce8af530a3fc18817b40ed9bf06f
+      F4: 1d7b0f700c0420eb89b2cb4c96f5ae45
+      F5: 2c0a8a99dc147d5445c3b49d035665b2
+      F6: 80e75db0acd6cc444c2e7d6484cb2407
+    spacing: 16
+    points: [
+      1755071c0b6f5c5a, 41bc3932a083f9c4]
+metrics:
+  events: {values: [39], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [100000000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [70501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [29499000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [100000000000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [0], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [3], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [35000000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [2], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [124499500000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [0], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [124499500000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [4000500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [4], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [8274], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [2], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [8274], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [16], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [65000000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [30000000000], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25196176], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25196176], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [1048576], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [4499500000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [120000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Scenario file, relative to this folder: ../../scenarios/bugs/report-race.yaml
+# Options that are not simulated; recoup check reads this list:
