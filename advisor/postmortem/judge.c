@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/postmortem/judge.h"
 #include "advisor/postmortem/failure_kinds.h"
+#include "advisor/postmortem/report_race.h"
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
@@ -106,7 +107,10 @@ static bool judge_replay(struct judge_verdict *v, const struct story *story,
     if (!has_failed && !(is_unfinished && memory != STORY_NONE)) {
         return false;
     }
-    if (memory == STORY_NONE) {
+    if (memory == STORY_NONE && class == STORY_NONE &&
+        race_find_earlier_failure(story, f) != STORY_NONE) {
+        add(v, "NEXT-RECOVERY", f->evidence[SIGN_REPLAY_FAILED], NULL);
+    } else if (memory == STORY_NONE) {
         add(v, class != STORY_NONE ? "ACCUMULATOR" : "LOG-DAMAGE", f->evidence[SIGN_REPLAY_FAILED],
             NULL);
     } else if (log_failure_of(story->events[memory].text) == LOG_FAILURE_HEAP) {
@@ -120,9 +124,13 @@ static bool judge_replay(struct judge_verdict *v, const struct story *story,
 // Flink logs no exception for a recovery that fails after the replay.
 static void judge_failed_recovery(struct judge_verdict *v, const struct story_failover *f)
 {
-    if (seen(f, SIGN_REPORT_TIMEOUT) && !seen(f, SIGN_PARTITIONS)) {
+    if (race_is_possible(&v->logged) && !seen(f, SIGN_PARTITIONS) &&
+        (seen(f, SIGN_REPLAYED) || seen(f, SIGN_REPORT_TIMEOUT))) {
         add(v, "REPORT-RACE", f->evidence[SIGN_RECOVERY_FAILED],
-            "likely; the wait for partition reports timed out, and the recovery failed at once");
+            seen(f, SIGN_REPORT_TIMEOUT)
+                ? "likely; the wait for partition reports timed out, and the recovery failed at "
+                  "once"
+                : "likely; the recovery failed while the partition reports arrived");
     } else {
         v->unexplained = "the recovery failed, and Flink does not log why";
     }
@@ -277,6 +285,20 @@ static bool has_stopped_workers(const struct story *story, const struct story_fa
     return f->resigned && story->processes[story->events[f->before].process].on_yarn;
 }
 
+// Running TaskManagers seemed to lack partitions. A consumer whose finish was not replayed can have
+// released them, so the race is the likely cause only if the replay was complete.
+static void add_lost_reports(struct judge_verdict *v, const struct story_failover *f)
+{
+    bool is_complete = f->replayed >= f->finished;
+
+    if (!is_complete) {
+        add(v, cause_of_lost_events(v), f->evidence[SIGN_REPLAYED], NULL);
+    }
+    add(v, "REPORT-RACE", f->evidence[SIGN_PARTITIONS],
+        is_complete ? "likely, or FRAME-SIZE; all TaskManagers returned, but partitions were missed"
+                    : "or Flink had released the missed partitions; all TaskManagers returned");
+}
+
 // Why the recovery took back subtasks that had finished.
 static void judge_recovery(struct judge_verdict *v, const struct story *story,
                            const struct story_failover *f)
@@ -305,6 +327,9 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
         add(v, "K8S-RACE", f->evidence[SIGN_NEW_LEADER], NULL);
     } else if (lost_worker(story, f)) {
         add(v, "WORKER-LOST", missing, NULL);
+    } else if (race_is_possible(&v->logged) && race_may_have_lost_reports(story, f) &&
+               (workers_were_present(story, f) || race_workers_returned(story, f))) {
+        add_lost_reports(v, f);
     } else if (workers_were_present(story, f)) {
         // A finished consumer released them, and the event log does not show that it finished.
         add(v, cause_of_lost_events(v), missing,
@@ -393,6 +418,7 @@ static void judge_stage_start(struct judge_verdict *v, const struct story *story
                               const struct story_failover *f)
 {
     uint32_t ended = before_death(story, f, SIGN_RECORDING_ENDS);
+    uint32_t failure = race_find_earlier_failure(story, f);
     uint32_t start = find_stage_start(story, f);
     int64_t age_ms = start != STORY_NONE ? f->death_ms - story->events[start].at_ms : INT64_MAX;
     int64_t flush_ms = value_of(v, KEY_FLUSH_INTERVAL).number / NS_PER_MS;
@@ -402,6 +428,8 @@ static void judge_stage_start(struct judge_verdict *v, const struct story *story
 
     if (had_finished(story, f)) {
         v->unexplained = "the job had FINISHED before the crash; check its output and cancel it";
+    } else if (failure != STORY_NONE) {
+        add(v, "NEXT-RECOVERY", failure, doubt);
     } else if (ended != STORY_NONE) {
         add(v, "WRITE-ERROR", ended, doubt);
     } else if (is_decided && is_object_store(v)) {
@@ -530,6 +558,11 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
     }
     if (taken_back && v->failed) { // what ended the job comes before what only cost time
         judge_recovery(v, story, f);
+    }
+    if (recovered && race_is_possible(&v->logged) && seen(f, SIGN_REPORT_TIMEOUT) &&
+        seen(f, SIGN_PARTITIONS) && f->missing == 0) {
+        add(v, "REPORT-RACE", f->evidence[SIGN_REPORT_TIMEOUT],
+            "likely; the wait for partition reports timed out, although none was missing");
     }
     if (v->failed && seen(f, SIGN_NO_RESTART) && failed_by_failover(story, f)) {
         add(v, "NO-RESTART", f->evidence[SIGN_NO_RESTART], NULL);

@@ -6,7 +6,7 @@
 
 #include "advisor/postmortem/logged_config.h"
 
-#define JUDGE_CAUSES_MAX 8u
+#define JUDGE_CAUSES_MAX 10u
 
 struct judge_cause {
     struct hazard_finding finding; // with the remedy for the logged configuration

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "advisor/postmortem/failure_kinds.h"
+#include "advisor/postmortem/report_race.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
 #include "sim/assert.h"
@@ -90,9 +91,6 @@ static const char *special_remedy(struct inquiry *q, const struct hazard *hazard
 {
     if (hazard == hazard_find("HEAP")) { // its options need a scenario
         return hazard->remedy;
-    }
-    if (hazard == hazard_find("REPORT-RACE")) { // NO-RESTART is a cause of its own
-        return "No option prevents the race.";
     }
     if (hazard == hazard_find("NO-RESTART") && overrides_strategy(q)) {
         return "The job replaces the cluster's restart strategy, which allows enough restarts. "
@@ -301,6 +299,11 @@ static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
         advise(q->outcome, q->run != NULL ? exception_remedy(q, is_fatal) : startup_remedy(e));
     } else if (!follows_loss && (is_fatal || kind != LOG_FAILURE_UNKNOWN)) {
         advise(q->outcome, about.remedy);
+    }
+    // Without the old JobManager's log, there is no failover whose verdict would name the race.
+    if (kind == LOG_FAILURE_RECOVERY && q->run != NULL && race_failed_recovery(story, event) &&
+        race_is_possible(&q->outcome->logged)) {
+        add_issue(q, "REPORT-RACE", outcome_quote_of(story, STORY_NONE));
     }
 }
 

@@ -58,6 +58,7 @@ static const struct sign_row rows[] = {
     {SIGN_CHECKPOINT, "Completed checkpoint ", " for job ", "1.20"},
     {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure", NULL, "1.20"},
     {SIGN_REPORT_TIMEOUT, "Timeout occurred after ", " while fetching partition", "1.20"},
+    {SIGN_WORKER_REGISTERS, "Registering TaskManager with ResourceID ", " (", "1.20"},
     {SIGN_WORKER_ENDED, "Worker ", " is terminated. Diagnostics: ", "1.20"},
     {SIGN_WORKER_SILENT, "Heartbeat of TaskManager with id ", " timed out", "1.20"},
     {SIGN_WORKER_SILENT, "heartbeat of TaskManager with id ", " timed out", "1.20"},
@@ -258,6 +259,7 @@ static void read_details(struct sign_line *found, const char *line, const char *
     }
     if (found->sign == SIGN_PARTITIONS) {
         found->count = count_list(then + strlen("missed partitions: ["));
+        found->reserves = strstr(then, "to be reserved: []") == NULL;
     }
 }
 

@@ -45,6 +45,7 @@ enum sign {
     SIGN_CHECKPOINT, // so the job is a streaming job
     SIGN_GLOBAL_FAILURE,
     SIGN_REPORT_TIMEOUT,
+    SIGN_WORKER_REGISTERS,
     SIGN_WORKER_ENDED,     // as Kubernetes or YARN reports it
     SIGN_WORKER_SILENT,    // its heartbeat timed out
     SIGN_SHUTDOWN_REQUEST, // from YARN
@@ -100,6 +101,7 @@ struct sign_line {
     bool has_subtask;
     bool of_worker;        // it tells of the subtask as the TaskManager that runs it does
     uint32_t count;        // PARTITIONS: how many are missing
+    bool reserves;         // PARTITIONS: others were reported
     char state[16];        // that a job or a subtask switched to
     char job[33];          // where the line names it
     char text[SIGN_TEXT_SIZE]; // from the sign on, cut; of a failed subtask, its TaskManager

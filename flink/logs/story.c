@@ -74,6 +74,7 @@ static void add_event(struct story *story, uint32_t process, const struct sign_l
                                   .subtask = line->subtask,
                                   .attempt = line->attempt,
                                   .count = line->count,
+                                  .reserves = line->reserves,
                                   .roles = line->roles,
                                   .has_subtask = line->has_subtask,
                                   .of_worker = line->of_worker};
@@ -575,7 +576,13 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
          i++) {
         const struct story_event *e = &story->events[i];
 
-        if (!e->has_subtask || e->at_ms >= until_ms || story_is_foreign(story, e, begin->job)) {
+        if (e->at_ms >= until_ms || story_is_foreign(story, e, begin->job)) {
+            continue;
+        }
+        if (e->sign == SIGN_RECOVERY_FAILED) {
+            subtasks_release(finished); // the job starts over
+        }
+        if (!e->has_subtask) {
             continue;
         }
         duplicates_observe(duplicates, e, f);
@@ -590,6 +597,7 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
 
             // A recovered subtask had finished, even if the old log has lost that line.
             f->finished += !was_known && !has_scheduled ? 1 : 0;
+            f->replayed += !has_scheduled ? 1 : 0;
             (void)subtasks_set(&confirmed, e->vertex, e->subtask, true);
             shows_recovered = shows_recovered || e->at_ms <= f->works_ms;
         }

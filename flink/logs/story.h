@@ -45,6 +45,7 @@ struct story_event {
     uint32_t count;
     uint32_t end;   // of a start: the index after the last event that may be its job's; 0: unknown
     unsigned roles; // of the subtask: enum sign_role
+    bool reserves;  // as in struct sign_line
     bool has_subtask;
     bool of_worker; // as the TaskManager tells of the subtask
     char state[16];
@@ -86,6 +87,7 @@ struct story_failover {
     int64_t works_ms, deploys_ms; // the same of the first subtask that was scheduled, and deployed
     uint32_t finished, rerun; // subtasks: at the death; of these not recovered, or scheduled again
     uint32_t taken_back;      // of those by the recovery itself, before any subtask failed
+    uint32_t replayed;        // finished subtasks that the replay restored, before any reset
     uint32_t written_twice;   // sink writers that ran again after their committer had started
     uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
     bool begins_late;         // the start of the job is not in the logs

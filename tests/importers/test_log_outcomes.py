@@ -471,12 +471,77 @@ class Outcomes(Case):
                     self.assertEqual(self.rules(), ['NO-HA'])
                     self.assertIn('Recovered 0 of 1 finished subtasks', self.text)
 
+    def causes(self):
+        return [[cause['rule'] for cause in one['causes']] for one in self.json['failovers']]
+
+    def test_partitions_that_are_missed_after_the_timeout(self):
+        one_thread = {'pekko.remote-fork-join-executor.parallelism-max': 1}
+        for rules, changes in ((['REPORT-RACE'], {}), (['REPORT-RACE'], {'missed': ''}),
+                               (['SNAPSHOT-PAUSE', 'REPORT-RACE'], {'replayed': 150}),
+                               (['WORKER-LOST'], {'second': 'tm-3'}),
+                               (['WORKER-LOST'], {'at': 161}),
+                               (['WORKER-LOST'], {'reserved': ''}),
+                               (['WORKER-LOST'], {'options': one_thread}),
+                               ([], {'missed': '', 'options': one_thread})):
+            case = {'missed': 'a', 'reserved': 'b', 'replayed': 200, 'second': 'tm-2', 'at': 130,
+                    'options': {}} | changes
+            with self.subTest(changes):
+                old = Job(Log(options=HA), 0)
+                new = crashed(HA | case['options'])[2]
+                for job, at, name in ((old, 0, 'tm-1'), (old, 0, 'tm-2'), (new, 130, 'tm-1'),
+                                      (new, case['at'], case['second'])):
+                    job.log.add(at, f'Registering TaskManager with ResourceID {name} (address)')
+                for index in range(200):
+                    old.run(1, 50, index)
+                for index in range(case['replayed']):
+                    new.switch(132, index, 0, 'FINISHED')
+                new.log.add(132, 'Replay all job events successfully.')
+                new.log.add(162, 'Timeout occurred after 30000 ms while fetching partition(s)')
+                new.log.add(162, 'Partitions to be released: [], missed partitions: [{missed}], '
+                                 'partitions to be reserved: [{reserved}].'.format(**case))
+                new.state(162, 'RUNNING')
+                new.run(163, 170, 0 if case['missed'] else 200, 1)
+                self.report(old.log, new.log)
+                self.assertEqual(self.causes(), [rules])
+
+    def test_the_recovery_after_a_failed_one(self):
+        replayed = 'Replay all job events successfully.'
+        unread = 'Fail to replay log for a, will start the job as a new one.'
+        for first, second, rule in ((replayed, unread, 'NEXT-RECOVERY'),
+                                    (replayed, replayed, 'NEXT-RECOVERY'),
+                                    (unread, unread, 'LOG-DAMAGE')):
+            with self.subTest(first=first, second=second):
+                old, _, new = crashed(HA)
+                last = Job(Log(220, HA), 230)
+                last.log.add(231, 'Try to recover status from previously failed job master.')
+                for job, at, line in (new, 132, first), (last, 232, second):
+                    job.log.add(at, line)
+                    if job is new or line == unread:
+                        job.log.add(at, f'Job {job.id} recover failed from JM failover')
+                    job.state(at, 'RUNNING')
+                new.switch(140, 1, 1, 'DEPLOYING')
+                self.report(old, new.log, last.log)
+                self.assertEqual(self.causes()[1], [rule])
+                self.assertEqual(self.json['failovers'][1]['finished'], 0)
+
+    @unittest.skipUnless((RUNS / 'remote').is_dir(), 'the logs of real recoveries are absent')
+    def test_real_logs_of_the_report_race(self):
+        race, following = ['REPORT-RACE'], ['NEXT-RECOVERY']
+        for name, causes in (('race-a', [race, race, race, following, []]),
+                             ('daily-26', [race, following]), ('race-c', [])):
+            with self.subTest(name):
+                self.read(RUNS / 'remote/logs' / name)
+                self.assertEqual(self.causes(), causes)
+                self.assertIn('REPORT-RACE', self.text)
+                self.assertIn('pekko.remote-fork-join-executor.parallelism-max: 1', self.text)
+
     def test_failed_recovery(self):
         timeout = ('Timeout occurred after 30000 ms while fetching partition(s) ([a]).', None)
         replayed = ('Replay all job events successfully.', None)
         unread = ('Fail to replay log for a, will start the job as a new one.', None)
         for rules, lines in (
-                (['REPORT-RACE'], [replayed, timeout]), ([], [replayed]),
+                (['REPORT-RACE'], [replayed, timeout]), (['REPORT-RACE'], [replayed]),
+                ([], [replayed, ('Partitions to be released: [], missed partitions: [].', None)]),
                 (['HEAP'], [('Replay job event failed.', HEAP), unread]),
                 (['LOG-DAMAGE'], [('Replay job event failed.', 'java.io.EOFException'), unread])):
             with self.subTest(rules):
