@@ -55,7 +55,8 @@ ROWS: dict[str, dict[str, Selects | str]] = {
         'Flink 1.20, standalone, ZooKeeper': begins('flink', '1.20'),
         'Flink 2.3, standalone, ZooKeeper': begins('flink', '2.3'),
         'A job that computes': begins('job', 'shipping'),
-        'Kubernetes HA, HDFS, MinIO': fitted('fitted-runs', ', mostly with substitutes for them'),
+        'Kubernetes HA, HDFS, MinIO': fitted(
+            'fitted-runs', '; [eight blind runs](../validation/flink/remote.md)'),
         'YARN': fitted('timeouts-and-yarn', ', on one host'),
         'Flink 2.0 to 2.2': 'Read; one run of 2.2',
         'Native Kubernetes, the operator, Amazon S3, GCS, remote shuffle': 'Read'}}
