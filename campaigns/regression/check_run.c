@@ -440,7 +440,7 @@ static void put_tables(struct campaign_check_report *report, const struct campai
 
 // Returns whether the run fails the check; `own->unmet` then has the reasons.
 static bool judge_own_run(const struct campaign_check *check, struct campaign_check_item *item,
-                          const struct campaign_sample *sample, struct campaign_own_run *own)
+                          const struct campaign_paired *paired, struct campaign_own_run *own)
 {
     campaign_own_run_make(own, item);
     if (!own->meets_expect && item->baseline.expectations_met) {
@@ -448,7 +448,7 @@ static bool judge_own_run(const struct campaign_check *check, struct campaign_ch
     }
     if (own->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
         campaign_notes_outcome(item->baseline_path) == MODEL_OUTCOME_FINISHED &&
-        !campaign_sample_accepts_wrong(sample, own->cause)) {
+        campaign_paired_is_new_cause(paired, own->cause)) {
         results_text_clear(&own->unmet);
         results_text_add(&own->unmet, "the scenario's own run " RESULTS_TURNED_WRONG "\n");
         tell_reproduce(check, item, item->scenario.config.seed, &own->unmet);
@@ -462,7 +462,7 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
 {
     struct results_text *details = &item->report.details;
     struct campaign_own_run own;
-    bool breaks_expect = judge_own_run(check, item, paired->sample, &own);
+    bool breaks_expect = judge_own_run(check, item, paired, &own);
     bool differs = paired->n_changed > 0 || paired->scenario_changed;
     bool fails = paired->verdict == CAMPAIGN_VERDICT_REGRESSION;
 

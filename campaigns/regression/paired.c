@@ -70,6 +70,39 @@ bool campaign_paired_brings_in(const struct campaign_paired *paired, const struc
 
 // --- the comparison ------------------------------------------------------------------------------
 
+// A baseline does not record causes, so those of the runs that are still wrong stand for them. If
+// none is left, its wrong output can have had any cause.
+static void find_old_causes(struct campaign_paired *paired)
+{
+    const struct scenario_baseline *baseline = paired->baseline;
+    bool has_wrong = false;
+    bool has_cause = false;
+
+    for (uint32_t type = 0; type < paired->n_types; type++) {
+        for (uint32_t i = 0; i < baseline->n_crashes; i++) {
+            const struct scenario_baseline_crash *row = &baseline->crashes[type][i];
+
+            if (row->values[SCENARIO_MEASURE_OUTCOME] != MODEL_OUTCOME_WRONG_OUTPUT) {
+                continue;
+            }
+            has_wrong = true;
+            if (i < paired->n_pairs &&
+                paired->sample->runs[type][i].outcome == MODEL_OUTCOME_WRONG_OUTPUT) {
+                paired->had_wrong_output[paired->sample->runs[type][i].cause] = has_cause = true;
+            }
+        }
+    }
+    for (uint32_t root = 0; has_wrong && !has_cause && root < MODEL_ROOT_COUNT; root++) {
+        paired->had_wrong_output[root] = true;
+    }
+}
+
+bool campaign_paired_is_new_cause(const struct campaign_paired *paired, enum model_root_cause cause)
+{
+    return !paired->had_wrong_output[cause] &&
+           !campaign_sample_accepts_wrong(paired->sample, cause);
+}
+
 static int64_t value_of(const struct results_observation *run, enum scenario_measure measure)
 {
     return measure == SCENARIO_MEASURE_OUTCOME ? (int64_t)run->outcome
@@ -100,7 +133,7 @@ static void compare_type(const struct campaign_paired *paired, struct campaign_p
             run->outcome != MODEL_OUTCOME_WRONG_OUTPUT) {
             type->wrong_causes.runs[type->after[i].cause]++;
             type->n_turned += run->outcome == MODEL_OUTCOME_FINISHED &&
-                              !campaign_sample_accepts_wrong(paired->sample, type->after[i].cause);
+                              campaign_paired_is_new_cause(paired, type->after[i].cause);
         }
     }
     results_compare_runs(before, paired->n_pairs, type->after, paired->n_pairs, &type->comparison);
@@ -302,15 +335,11 @@ static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
     return rate_shifts(&strict, type);
 }
 
-// Wrong output raises no alarm on a cluster, so one run that turns wrong needs no significance.
-// But a change that clearly reduces wrong output also shifts which runs have it.
+// Wrong output raises no alarm on a cluster, so one run with a new cause needs no significance. For
+// a cause that the baseline has, any change in timing moves single runs into and out of its window.
 static void rate_turned(struct campaign_paired_type *type)
 {
-    const struct results_shift *wrong = &type->comparison.wrong;
-    bool falls_clearly = wrong->added < wrong->removed && wrong->share.clear;
-
-    if (type->n_turned > 0 && !falls_clearly &&
-        type->ratings[SCENARIO_MEASURE_OUTCOME] != CAMPAIGN_RATING_WORSE) {
+    if (type->n_turned > 0 && type->ratings[SCENARIO_MEASURE_OUTCOME] != CAMPAIGN_RATING_WORSE) {
         type->ratings[SCENARIO_MEASURE_OUTCOME] = CAMPAIGN_RATING_WORSE;
         type->outcome = MODEL_OUTCOME_WRONG_OUTPUT;
         type->wrong_output = CAMPAIGN_WRONG_OUTPUT_TURNED;
@@ -505,6 +534,7 @@ void campaign_paired_compare(struct campaign_paired *paired,
            baseline->crashes[0][paired->n_pairs].seed == sample->many.seeds[paired->n_pairs]) {
         paired->n_pairs++;
     }
+    find_old_causes(paired);
     for (uint32_t i = 0; i < n_types; i++) {
         paired->types[i] = (struct campaign_paired_type){.type = (enum scenario_failure_type)i,
                                                          .before = baseline->crashes[i],

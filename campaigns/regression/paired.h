@@ -37,7 +37,7 @@ struct campaign_paired_type {
     const struct scenario_baseline_crash *before;
     const struct results_observation *after;
     uint32_t n_changed; // pairs with different results
-    uint32_t n_turned;  // pairs that turned from right to wrong output, unless that is accepted
+    uint32_t n_turned;  // pairs that turned from right to wrong output, by a new cause
     struct results_comparison comparison;
     // That of a measure which is not judged on this type is TOLERATED.
     enum campaign_rating ratings[SCENARIO_MEASURE_COUNT];
@@ -55,6 +55,7 @@ struct campaign_paired {
     uint32_t n_pairs;                         // of each type: the leading runs with the same seeds
     uint32_t n_changed;                       // of all types
     bool scenario_changed, model_changed;
+    bool had_wrong_output[MODEL_ROOT_COUNT]; // the baseline, by cause
     struct campaign_levels levels;
     struct campaign_paired_type types[SCENARIO_FAILURE_COUNT];
     uint32_t n_types;                   // that both have; 1: only the process crash
@@ -71,6 +72,10 @@ struct campaign_paired {
 void campaign_paired_compare(struct campaign_paired *paired,
                              const struct scenario_baseline *baseline,
                              const struct campaign_sample *sample);
+// Whether one run with wrong output of this cause fails the check: the baseline has no such run,
+// and the configuration does not accept the risk.
+bool campaign_paired_is_new_cause(const struct campaign_paired *paired,
+                                  enum model_root_cause cause);
 // Returns the change in a measure other than the outcome.
 const struct results_difference *campaign_paired_cost(const struct campaign_paired_type *type,
                                                       enum scenario_measure measure);
