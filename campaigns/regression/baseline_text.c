@@ -2,9 +2,11 @@
 #include "campaigns/regression/baseline_text.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "campaigns/regression/own_run.h"
 #include "models/version.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
@@ -176,14 +178,43 @@ static void put_name(struct results_text *text, const char *name)
     }
 }
 
+static void begin_list(struct results_text *text, const char *key, bool has_items)
+{
+    results_text_format(text, "%s:%s\n", key, has_items ? "" : " []");
+}
+
+static void put_item(struct results_text *text, const char *item)
+{
+    results_text_add(text, "  - ");
+    put_quoted(text, item);
+    results_text_char(text, '\n');
+}
+
+static void put_unsimulated(struct results_text *text, const struct campaign_options *options)
+{
+    begin_list(text, "not-simulated", options->count > 0);
+    for (uint32_t i = 0; i < options->count; i++) {
+        char *item = util_format("%s" CAMPAIGN_OPTION_EQUALS "%s", options->list[i].key,
+                                 options->list[i].value);
+
+        put_item(text, item);
+        free(item);
+    }
+}
+
 static void put_header(struct results_text *text, const struct results_baseline_new *baseline,
-                       int format, const char *name, const char *digest, const char *recoup)
+                       const char *name, const char *digest, const char *recoup)
 {
     const struct scenario_baseline *old = baseline->old;
 
-    results_text_format(text, "%sversion: %d\nbaseline: ", baseline->head, format);
+    results_text_format(text, "%sversion: %u\nbaseline: ", baseline->head,
+                        SCENARIO_BASELINE_VERSION);
     put_name(text, name);
-    results_text_format(text, "\nscenario: %s\nrecoup: ", digest);
+    results_text_format(text, "\nscenario: %s\nscenario-file: ", digest);
+    put_quoted(text, baseline->scenario_file != NULL ? baseline->scenario_file : "");
+    results_text_char(text, '\n');
+    put_unsimulated(text, &baseline->unsimulated);
+    results_text_add(text, "recoup: ");
     put_quoted(text, recoup);
     results_text_format(text, "\nmodel: %d\nreasons:\n", MODEL_VERSION);
     // The oldest goes when there is no more room.
@@ -199,8 +230,7 @@ void results_baseline_text(const struct results_baseline_new *baseline, struct r
     const struct results_trail *first = &baseline->trails[0];
 
     SIM_ALWAYS(baseline->n_trails > 0);
-    put_header(text, baseline, SCENARIO_BASELINE_VERSION, first->name, first->digest,
-               first->version);
+    put_header(text, baseline, first->name, first->digest, first->version);
     results_text_add(text, "runs:\n");
     for (uint32_t i = 0; i < baseline->n_trails; i++) {
         put_run(text, &baseline->trails[i]);
@@ -239,28 +269,51 @@ static void put_failure(struct results_text *text, const struct campaign_sample 
     }
 }
 
+static void put_own_run(struct results_text *text, const struct campaign_own_run *own)
+{
+    results_text_format(text, "own-outcome: %s\n", model_outcome_name(own->outcome));
+    begin_list(text, "accepted-misses", own->n_misses > 0);
+    for (uint32_t i = 0; i < own->n_misses; i++) {
+        put_item(text, own->misses[i].name);
+    }
+}
+
+static void put_wrong_output_causes(struct results_text *text, const struct campaign_sample *sample)
+{
+    struct results_causes causes = campaign_sample_wrong_causes(sample);
+    uint32_t n = 0;
+
+    causes.runs[sample->own->cause] += sample->own->outcome == MODEL_OUTCOME_WRONG_OUTPUT;
+    results_text_add(text, "wrong-output-causes: [");
+    for (enum model_root_cause root = MODEL_ROOT_UNKNOWN + 1; root < MODEL_ROOT_COUNT; root++) {
+        if (causes.runs[root] > 0) {
+            results_text_format(text, "%s%s", n++ > 0 ? ", " : "", model_root_cause_name(root));
+        }
+    }
+    results_text_add(text, "]\n");
+}
+
 void results_baseline_sample_text(const struct results_baseline_new *baseline,
                                   const struct campaign_sample *sample, struct results_text *text)
 {
     char pause[SCENARIO_UNITS_TEXT];
 
     SIM_ALWAYS(sample->request.n_types == SCENARIO_FAILURE_COUNT);
-    put_header(text, baseline, SCENARIO_BASELINE_VERSION_STATISTICAL, sample->scenario->name,
-               sample->digest, RECOUP_VERSION);
+    put_header(text, baseline, sample->scenario->name, sample->digest, RECOUP_VERSION);
     put_tolerances(text, baseline->old);
     scenario_units_duration_text(sample->request.pause_ns, pause);
-    results_text_format(text, "longest-pause: %s\nexpectations-met: %s\nsettings:\n", pause,
-                        sample->expectations_met ? "true" : "false");
+    results_text_format(text, "longest-pause: %s\n", pause);
+    put_own_run(text, sample->own);
+    put_wrong_output_causes(text, sample);
+    results_text_add(text, "settings:\n");
     for (uint32_t i = 0; i < sample->settings.count; i++) {
         results_text_format(text, "  %s: ", sample->settings.list[i].path);
         put_quoted(text, sample->settings.list[i].value);
         results_text_char(text, '\n');
     }
-    results_text_add(text, sample->issues.count > 0 ? "known-issues:\n" : "known-issues: []\n");
+    begin_list(text, "known-issues", sample->issues.count > 0);
     for (uint32_t i = 0; i < sample->issues.count; i++) {
-        results_text_add(text, "  - ");
-        put_quoted(text, sample->issues.list[i].id);
-        results_text_char(text, '\n');
+        put_item(text, sample->issues.list[i].id);
     }
     results_text_add(text, "# seed, outcome, effective delay (ns), lost work (ns), bytes, "
                            "requests, subtasks recovered;\n# for none, also the duration without "

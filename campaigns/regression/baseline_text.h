@@ -6,6 +6,7 @@
 
 #include "campaigns/regression/sample.h"
 #include "campaigns/regression/trail.h"
+#include "campaigns/regression/unsimulated.h"
 #include "scenarios/loader/baseline.h"
 #include "util/text.h"
 
@@ -21,6 +22,8 @@ struct results_baseline_new {
     const char *why;                     // the reason that is added
     const struct results_trail *trails;  // one a run, of one scenario
     uint32_t n_trails;
+    const char *scenario_file;           // relative to the baseline's folder; may be NULL
+    struct campaign_options unsimulated; // borrowed
 };
 
 // The file's text. Metrics without a policy get the direction of the metric's definition and a

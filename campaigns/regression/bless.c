@@ -11,6 +11,7 @@
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/notes.h"
+#include "campaigns/regression/own_run.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/unsimulated.h"
 #include "scenarios/loader/loader.h"
@@ -131,9 +132,13 @@ static void compare(struct blessing *b)
     b->changed = b->changed || baseline->n_metrics != scenario_metric_count();
 }
 
-// What a baseline keeps in comments.
-static void compare_comments(struct blessing *b)
+static void compare_notes(struct blessing *b)
 {
+    if (b->item->has_baseline && b->item->baseline.version < SCENARIO_BASELINE_VERSION) {
+        results_text_format(b->text, "      updates the file to version %u\n",
+                            SCENARIO_BASELINE_VERSION);
+        b->changed = true;
+    }
     if (b->item->has_baseline && campaign_notes_lack_scenario(b->bless->check, b->item)) {
         results_text_add(b->text, "      records the path of the scenario file\n");
         b->changed = true;
@@ -185,7 +190,9 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
         .why = b->bless->why,
         .trails = b->trails,
         .n_trails = b->n_trails,
+        .unsimulated = b->unsimulated.after,
     };
+    struct results_text file = {0};
     struct results_text head;
     struct results_text text;
     int error = make_folder(path);
@@ -194,17 +201,17 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
     results_text_init(&text);
     read_head(path, &head);
     new.head = results_text_string(&head);
+    (void)campaign_notes_put_scenario(b->bless->check, b->item, &file);
+    new.scenario_file = results_text_string(&file);
     if (sample != NULL) {
         results_baseline_sample_text(&new, sample, &text);
-        campaign_notes_write_outcome(sample->own_outcome, &text);
     } else {
         results_baseline_text(&new, &text);
     }
-    campaign_notes_write_scenario(b->bless->check, b->item, &text);
-    campaign_unsimulated_write(&b->unsimulated, &text);
     if (error == 0) {
         error = results_replace_file(path, &text, b->bless->unique);
     }
+    results_text_release(&file);
     results_text_release(&head);
     results_text_release(&text);
     if (error != 0) {
@@ -239,7 +246,7 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         return status;
     }
     compare(b);
-    compare_comments(b);
+    compare_notes(b);
     if (!b->changed) {
         return CAMPAIGN_BLESS_UNCHANGED;
     }
@@ -275,8 +282,9 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&
                          paired.n_types == request->n_types;
     b->changed = !has_same_runs || paired.n_changed > 0 || paired.scenario_changed ||
-                 paired.model_changed || old->expectations_met != sample->expectations_met ||
-                 campaign_notes_outcome(b->item->baseline_path) != sample->own_outcome ||
+                 paired.model_changed || old->accepted_misses.count != sample->own->n_misses ||
+                 campaign_own_run_has_new_miss(sample->own, old) ||
+                 old->own_outcome != sample->own->outcome ||
                  old->pause_ns != request->pause_ns ||
                  !campaign_known_issues_match(&sample->issues, old);
     b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
@@ -305,18 +313,11 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
 static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample)
 {
     struct results_text lines = {0};
-    struct campaign_own_run own;
 
-    campaign_own_run_make(&own, b->item);
-    sample->expectations_met = own.meets_expect;
-    sample->own_outcome = own.outcome;
     compare_sample(b, sample, &lines);
     campaign_sample_warn(sample, &lines);
-    results_text_add(&lines, results_text_string(&own.warnings));
-    campaign_own_run_release(&own);
-    if (!sample->expectations_met) {
-        results_text_add(&lines, CAMPAIGN_SAMPLE_EXPECT_WARNING);
-    }
+    results_text_bytes(&lines, sample->own->warnings.data, sample->own->warnings.size);
+    campaign_own_run_warn(sample->own, NULL, &lines);
     if (b->changed && sample->request.runs < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
         results_text_format(&lines,
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
@@ -324,7 +325,7 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
     }
     tell_lines(b, results_text_string(&lines));
     results_text_release(&lines);
-    compare_comments(b);
+    compare_notes(b);
     if (!b->changed) {
         return CAMPAIGN_BLESS_UNCHANGED;
     }
@@ -347,6 +348,7 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
         .events = b->bless->events};
     struct results_text problems = {0};
     struct campaign_sample sample;
+    struct campaign_own_run own = {0};
     enum campaign_bless_status status;
     uint32_t code;
 
@@ -356,10 +358,15 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
     }
     code = campaign_sample_run(&sample, b->item, &request, &problems);
     tell_lines(b, results_text_string(&problems));
+    if (code == CAMPAIGN_CODE_DONE) {
+        campaign_own_run_make(&own, b->item);
+        sample.own = &own;
+    }
     status = code == CAMPAIGN_CODE_DONE         ? accept_sample(b, &sample)
              : code == CAMPAIGN_CODE_INCOMPLETE ? CAMPAIGN_BLESS_INTERRUPTED
              : code == CAMPAIGN_CODE_OUTSIDE    ? CAMPAIGN_BLESS_FAILED
                                                 : CAMPAIGN_BLESS_REFUSED;
+    campaign_own_run_release(&own);
     campaign_sample_release(&sample);
     results_text_release(&problems);
     return status;
@@ -376,7 +383,7 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
     b->item = item;
     b->text = text;
     campaign_unsimulated_compare(&b->unsimulated, &item->scenario,
-                                 item->has_baseline ? item->baseline_path : NULL);
+                                 item->has_baseline ? &item->baseline : NULL);
     if (bless->runs > 0 || item->baseline.n_crashes > 0) {
         status = bless_statistical(b);
     } else {

@@ -133,19 +133,16 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
                             struct sim_arena *arena, struct results_trail *trail,
                             struct results_text *details, struct results_text *warnings);
 
-// The scenario's own run, which a statistical baseline does not include among its failure types.
-struct campaign_own_run {
-    bool meets_expect; // true without `expect`
-    enum model_outcome outcome;
-    enum model_root_cause cause;
-    struct results_text unmet;    // lines: why it misses its `expect`
-    struct results_text warnings; // lines: wrong output that no expectation covers
-};
-
-// Makes that run. `own` must be released.
-void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_item *item);
-// Frees the texts.
-void campaign_own_run_release(struct campaign_own_run *own);
+// Appends a warning if a run has wrong output that no expectation covers, unless `warnings` has one.
+void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
+                                         const struct model_result *result,
+                                         struct results_text *warnings);
+// Makes the run for campaign_check_run. `result` (zeroed) must be released; it and `faultless_ns`
+// are valid if the trail has metrics.
+uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,
+                                 struct sim_arena *arena, struct results_trail *trail,
+                                 struct model_result *result, int64_t *faultless_ns,
+                                 struct results_text *details);
 
 // If an item that did not load is a Flink configuration or a log, appends a line with the command
 // that takes it, and returns true.

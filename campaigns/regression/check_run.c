@@ -7,13 +7,13 @@
 
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/notes.h"
+#include "campaigns/regression/own_run.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/record.h"
 #include "campaigns/regression/unsimulated.h"
 #include "results/run/run.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/error.h"
-#include "util/memory_limit.h"
 #include "util/shell.h"
 #include "util/shown.h"
 
@@ -107,9 +107,9 @@ static uint32_t judge(const struct campaign_check_item *item, const struct model
     return code;
 }
 
-// Several seeds say it once.
-static void tell_wrong_output(const struct campaign_check_item *item,
-                              const struct model_result *result, struct results_text *warnings)
+void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
+                                         const struct model_result *result,
+                                         struct results_text *warnings)
 {
     const char *cause = model_root_cause_name(result->diagnosis.root);
 
@@ -123,20 +123,19 @@ static void tell_wrong_output(const struct campaign_check_item *item,
     }
 }
 
-// `result` (zeroed) must be released. It is valid if the trail has metrics.
-static uint32_t run_and_judge(struct campaign_check_item *item, uint64_t seed,
-                              struct sim_arena *arena, struct results_trail *trail,
-                              struct model_result *result, struct results_text *details)
+uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,
+                                 struct sim_arena *arena, struct results_trail *trail,
+                                 struct model_result *result, int64_t *faultless_ns,
+                                 struct results_text *details)
 {
     struct campaign_recording recording = {.points_max = RESULTS_TRAIL_POINTS_FEW, .at = 1};
-    int64_t faultless_ns;
     int error = scenario_reseed(&item->scenario, seed) == SCENARIO_OK ? 0 : SIM_ENOMEM;
 
     if (error == 0) {
-        error = campaign_record(&item->scenario, &recording, arena, result, &faultless_ns, trail);
+        error = campaign_record(&item->scenario, &recording, arena, result, faultless_ns, trail);
     }
     if (error == 0) {
-        return judge(item, result, faultless_ns, details);
+        return judge(item, result, *faultless_ns, details);
     }
     results_text_format(details, "seed %" PRIu64 ": the run has no result: %s\n", seed,
                         sim_strerror(error));
@@ -148,41 +147,16 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
                             struct results_text *details, struct results_text *warnings)
 {
     struct model_result result = {0};
-    uint32_t code = run_and_judge(item, seed, arena, trail, &result, details);
+    int64_t faultless_ns;
+    uint32_t code =
+        campaign_check_simulate(item, seed, arena, trail, &result, &faultless_ns, details);
 
     if (trail->metrics != NULL) {
-        tell_wrong_output(item, &result, warnings);
+        campaign_check_warn_of_wrong_output(item, &result, warnings);
         tell_not_fired(item, &result, warnings);
     }
     model_result_release(&result);
     return code;
-}
-
-void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_item *item)
-{
-    struct results_trail trail = {0};
-    struct model_result result = {0};
-    struct sim_arena arena;
-
-    *own = (struct campaign_own_run){.outcome = MODEL_OUTCOME_FAILED};
-    sim_arena_init(&arena, results_memory_share(1));
-    uint32_t code =
-        run_and_judge(item, item->scenario.config.seed, &arena, &trail, &result, &own->unmet);
-    own->meets_expect = code == CAMPAIGN_CODE_DONE || !item->scenario.expects;
-    if (trail.metrics != NULL) {
-        own->outcome = model_result_outcome(&result);
-        own->cause = result.diagnosis.root;
-        tell_wrong_output(item, &result, &own->warnings);
-    }
-    model_result_release(&result);
-    sim_arena_release(&arena);
-    results_trail_release(&trail);
-}
-
-void campaign_own_run_release(struct campaign_own_run *own)
-{
-    results_text_release(&own->unmet);
-    results_text_release(&own->warnings);
 }
 
 void campaign_check_command(const struct campaign_check_options *options, const char *command,
@@ -370,7 +344,7 @@ static uint32_t check_unsimulated(const struct campaign_check *check,
     struct campaign_unsimulated options;
     uint32_t code = CAMPAIGN_CODE_DONE;
 
-    campaign_unsimulated_compare(&options, &item->scenario, item->baseline_path);
+    campaign_unsimulated_compare(&options, &item->scenario, &item->baseline);
     if (options.n_changes > 0 && check->options.strict && item->report.code == CAMPAIGN_CODE_DONE) {
         code = CAMPAIGN_CODE_FAILED;
         results_text_add(details, "the configuration changed, which fails with --strict\n");
@@ -443,11 +417,11 @@ static bool judge_own_run(const struct campaign_check *check, struct campaign_ch
                           const struct campaign_paired *paired, struct campaign_own_run *own)
 {
     campaign_own_run_make(own, item);
-    if (!own->meets_expect && item->baseline.expectations_met) {
+    if (campaign_own_run_has_new_miss(own, &item->baseline)) {
         return true;
     }
     if (own->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-        campaign_notes_outcome(item->baseline_path) == MODEL_OUTCOME_FINISHED &&
+        campaign_notes_outcome(&item->baseline) == MODEL_OUTCOME_FINISHED &&
         campaign_paired_is_new_cause(paired, own->cause)) {
         results_text_clear(&own->unmet);
         results_text_add(&own->unmet, "the scenario's own run " RESULTS_TURNED_WRONG "\n");
@@ -493,9 +467,7 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
     campaign_paired_warnings(paired, details);
     campaign_sample_warn(paired->sample, details);
     results_text_add(details, results_text_string(&own.warnings));
-    if (!own.meets_expect && !breaks_expect) {
-        results_text_add(details, CAMPAIGN_SAMPLE_EXPECT_WARNING);
-    }
+    campaign_own_run_warn(&own, &item->baseline, details);
     campaign_own_run_release(&own);
     return fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
 }

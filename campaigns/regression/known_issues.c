@@ -62,23 +62,13 @@ void campaign_known_issues_release(struct campaign_known_issues *issues)
     *issues = (struct campaign_known_issues){0};
 }
 
-static bool is_recorded(const struct scenario_baseline *baseline,
-                        const struct campaign_known_issue *issue)
-{
-    for (uint32_t i = 0; i < baseline->n_known_issues; i++) {
-        if (strcmp(baseline->known_issues[i], issue->id) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool campaign_known_issue_is_new(const struct campaign_known_issues *issues,
                                  const struct scenario_baseline *baseline,
                                  const struct hazard *hazard)
 {
     for (uint32_t i = 0; i < issues->count; i++) {
-        if (issues->list[i].hazard == hazard && !is_recorded(baseline, &issues->list[i])) {
+        if (issues->list[i].hazard == hazard &&
+            !scenario_baseline_lists(&baseline->known_issues, issues->list[i].id)) {
             return true;
         }
     }
@@ -90,8 +80,9 @@ bool campaign_known_issues_match(const struct campaign_known_issues *issues,
 {
     uint32_t n = 0;
 
-    while (n < issues->count && is_recorded(baseline, &issues->list[n])) {
+    while (n < issues->count &&
+           scenario_baseline_lists(&baseline->known_issues, issues->list[n].id)) {
         n++;
     }
-    return n == issues->count && n == baseline->n_known_issues;
+    return n == issues->count && n == baseline->known_issues.count;
 }

@@ -11,6 +11,8 @@
 
 #define SCENARIO_LABEL "# Scenario file, relative to this folder: "
 #define OUTCOME_LABEL "# Outcome of the scenario's own run: "
+#define OPTIONS_LABEL "# Options that are not simulated; recoup check reads this list:"
+#define OPTION_INDENT "#   "
 
 // Returns the text after a label, from malloc, or NULL.
 static char *read_note(const char *baseline_path, const char *label)
@@ -34,20 +36,34 @@ static char *read_note(const char *baseline_path, const char *label)
 
 // --- the scenario file ---------------------------------------------------------------------------
 
+// Returns the recorded path from malloc, or NULL. A baseline that did not load has no version.
+static char *read_scenario(const struct scenario_baseline *baseline, const char *baseline_path)
+{
+    if (baseline->version <= SCENARIO_BASELINE_VERSION_COMMENTS) {
+        return read_note(baseline_path, SCENARIO_LABEL);
+    }
+    bool has_file = baseline->scenario_file != NULL && baseline->scenario_file[0] != '\0';
+
+    return has_file ? util_strdup(baseline->scenario_file) : NULL;
+}
+
 char *campaign_notes_scenario(const char *baseline_path)
 {
+    struct scenario_baseline baseline;
     int folder_size = (int)(util_base_name(baseline_path) - baseline_path);
-    char *relative = read_note(baseline_path, SCENARIO_LABEL);
+
+    (void)scenario_or_exit(scenario_baseline_load(&baseline, baseline_path));
+    char *relative = read_scenario(&baseline, baseline_path);
     char *path =
         relative != NULL ? util_format("%.*s%s", folder_size, baseline_path, relative) : NULL;
 
+    scenario_baseline_release(&baseline);
     free(relative);
     return path;
 }
 
-// Appends the path to record. Returns false if no check of a folder would run this file.
-static bool put_path(const struct campaign_check *check, const struct campaign_check_item *item,
-                     struct results_text *text)
+bool campaign_notes_put_scenario(const struct campaign_check *check,
+                                 const struct campaign_check_item *item, struct results_text *text)
 {
     if (check->options.overrides.text != NULL || !util_is_file(item->file->path)) {
         return false;
@@ -68,8 +84,8 @@ bool campaign_notes_lack_scenario(const struct campaign_check *check,
                                   const struct campaign_check_item *item)
 {
     struct results_text path = {0};
-    char *recorded = read_note(item->baseline_path, SCENARIO_LABEL);
-    bool is_lacking = put_path(check, item, &path) &&
+    char *recorded = read_scenario(&item->baseline, item->baseline_path);
+    bool is_lacking = campaign_notes_put_scenario(check, item, &path) &&
                       (recorded == NULL || strcmp(recorded, results_text_string(&path)) != 0);
 
     free(recorded);
@@ -77,23 +93,14 @@ bool campaign_notes_lack_scenario(const struct campaign_check *check,
     return is_lacking;
 }
 
-void campaign_notes_write_scenario(const struct campaign_check *check,
-                                   const struct campaign_check_item *item,
-                                   struct results_text *text)
-{
-    struct results_text path = {0};
+// --- the rest ------------------------------------------------------------------------------------
 
-    if (put_path(check, item, &path)) {
-        results_text_format(text, SCENARIO_LABEL "%s\n", results_text_string(&path));
+enum model_outcome campaign_notes_outcome(const struct scenario_baseline *baseline)
+{
+    if (baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS) {
+        return baseline->own_outcome;
     }
-    results_text_release(&path);
-}
-
-// --- the scenario's own run ----------------------------------------------------------------------
-
-enum model_outcome campaign_notes_outcome(const char *baseline_path)
-{
-    char *name = read_note(baseline_path, OUTCOME_LABEL);
+    char *name = read_note(baseline->path, OUTCOME_LABEL);
     enum model_outcome outcome = name != NULL ? MODEL_OUTCOME_FINISHED : MODEL_OUTCOME_COUNT;
 
     while (outcome < MODEL_OUTCOME_COUNT && strcmp(name, model_outcome_name(outcome)) != 0) {
@@ -103,7 +110,27 @@ enum model_outcome campaign_notes_outcome(const char *baseline_path)
     return outcome;
 }
 
-void campaign_notes_write_outcome(enum model_outcome outcome, struct results_text *text)
+bool campaign_notes_unsimulated(const struct scenario_baseline *baseline,
+                                void (*add)(void *context, const char *option), void *context)
 {
-    results_text_format(text, OUTCOME_LABEL "%s\n", model_outcome_name(outcome));
+    if (baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS) {
+        for (uint32_t i = 0; i < baseline->unsimulated.count; i++) {
+            add(context, baseline->unsimulated.items[i]);
+        }
+        return true;
+    }
+    struct util_input input;
+    char *line;
+    size_t size;
+    bool has_list = false;
+    bool is_open = util_input_open(&input, baseline->path);
+
+    while (is_open && util_input_line(&input, &line, &size)) {
+        has_list = has_list || util_starts_with(line, OPTIONS_LABEL);
+        if (has_list && util_starts_with(line, OPTION_INDENT)) {
+            add(context, line + strlen(OPTION_INDENT));
+        }
+    }
+    util_input_close(&input);
+    return has_list;
 }

@@ -70,9 +70,9 @@ bool campaign_paired_brings_in(const struct campaign_paired *paired, const struc
 
 // --- the comparison ------------------------------------------------------------------------------
 
-// A baseline does not record causes, so those of the runs that are still wrong stand for them. If
-// none is left, its wrong output can have had any cause.
-static void find_old_causes(struct campaign_paired *paired)
+// An older baseline does not record causes, so those of the runs that are still wrong stand for
+// them. If none is left, its wrong output can have had any cause.
+static void infer_old_causes(struct campaign_paired *paired)
 {
     const struct scenario_baseline *baseline = paired->baseline;
     bool has_wrong = false;
@@ -94,6 +94,18 @@ static void find_old_causes(struct campaign_paired *paired)
     }
     for (uint32_t root = 0; has_wrong && !has_cause && root < MODEL_ROOT_COUNT; root++) {
         paired->had_wrong_output[root] = true;
+    }
+}
+
+static void find_old_causes(struct campaign_paired *paired)
+{
+    const struct scenario_baseline_list *causes = &paired->baseline->wrong_output_causes;
+
+    if (paired->baseline->version <= SCENARIO_BASELINE_VERSION_COMMENTS) {
+        infer_old_causes(paired);
+    }
+    for (uint32_t i = 0; i < causes->count; i++) {
+        paired->had_wrong_output[model_root_cause_named(causes->items[i])] = true;
     }
 }
 

@@ -182,21 +182,28 @@ bool campaign_sample_accepts_wrong(const struct campaign_sample *sample,
     return cause == MODEL_ROOT_SINK_TWICE && sample->allowance != NULL;
 }
 
-void campaign_sample_warn(const struct campaign_sample *sample, struct results_text *text)
+struct results_causes campaign_sample_wrong_causes(const struct campaign_sample *sample)
 {
     struct results_causes causes = {0};
-    uint32_t n = 0;
 
     for (uint32_t type = 0; type < sample->request.n_types; type++) {
         for (uint32_t i = 0; i < sample->request.runs; i++) {
             const struct results_observation *run = &sample->runs[type][i];
 
-            if (run->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-                !campaign_sample_accepts_wrong(sample, run->cause)) {
-                causes.runs[run->cause]++;
-                n++;
-            }
+            causes.runs[run->cause] += run->outcome == MODEL_OUTCOME_WRONG_OUTPUT;
         }
+    }
+    return causes;
+}
+
+void campaign_sample_warn(const struct campaign_sample *sample, struct results_text *text)
+{
+    struct results_causes causes = campaign_sample_wrong_causes(sample);
+    uint32_t n = 0;
+
+    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
+        causes.runs[root] = campaign_sample_accepts_wrong(sample, root) ? 0 : causes.runs[root];
+        n += causes.runs[root];
     }
     if (n > 0) {
         results_text_format(text, "warning: wrong output in %" PRIu32 " of %" PRIu32 " runs", n,

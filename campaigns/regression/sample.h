@@ -11,11 +11,10 @@
 
 // Enough to detect a new failure that occurs in one of fifteen runs.
 #define CAMPAIGN_SAMPLE_RUNS_ADVISED 200u
-#define CAMPAIGN_SAMPLE_EXPECT_WARNING                                                             \
-    "warning: the scenario's own run does not meet its 'expect'; the baseline accepts that\n"
 
 struct campaign_check_item;
 struct campaign_check_options;
+struct campaign_own_run;
 
 struct campaign_sample_request {
     const struct campaign_check_options *options;
@@ -37,9 +36,7 @@ struct campaign_sample {
     struct results_observation *runs[SCENARIO_FAILURE_COUNT];
     // The comment that allows SINK-TWICE, and one that is incomplete or has expired; or NULL.
     const struct config_allowance *allowance, *expired_allowance;
-    // Of the scenario's own run. The caller sets both before a baseline is written.
-    bool expectations_met;
-    enum model_outcome own_outcome;
+    const struct campaign_own_run *own; // the caller sets it before a baseline is written
 };
 
 // Runs the failures of a loaded item. Returns a CAMPAIGN_CODE_...; unless that is DONE or
@@ -58,6 +55,8 @@ void campaign_sample_describe(const struct campaign_sample *sample, struct resul
 // Whether the configuration accepts the risk of wrong output with this cause.
 bool campaign_sample_accepts_wrong(const struct campaign_sample *sample,
                                    enum model_root_cause cause);
+// Counts the runs with wrong output by their cause.
+struct results_causes campaign_sample_wrong_causes(const struct campaign_sample *sample);
 // Appends a warning if runs have wrong output that the configuration does not accept.
 void campaign_sample_warn(const struct campaign_sample *sample, struct results_text *text);
 // Appends a line with the command that repeats one run.

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "campaigns/regression/notes.h"
 #include "results/database/identity.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
@@ -15,9 +16,6 @@
 #include "util/names.h"
 #include "util/shown.h"
 
-#define HEADING "# Options that are not simulated; recoup check reads this list:"
-#define INDENT "#   "
-#define EQUALS " = "
 #define DIGEST "digest "
 #define NOT_RECORDED "not recorded"
 #define CHANGES_SHOWN 10u
@@ -166,7 +164,7 @@ static void add_option(struct campaign_options *options, const struct config *co
     struct campaign_option option = {.value = NOT_RECORDED};
     struct results_text values = {0};
 
-    // The key must fit a comment. What follows an unusual character may be a misplaced value.
+    // What follows an unusual character may be a misplaced value.
     for (size_t i = 0; i + 1 < sizeof(option.key) && key[i] != '\0' &&
                        (isalnum((unsigned char)key[i]) || strchr("._-", key[i]) != NULL);
          i++) {
@@ -190,44 +188,22 @@ static void add_option(struct campaign_options *options, const struct config *co
 
 // --- the list in a baseline ----------------------------------------------------------------------
 
-static void read_list(struct campaign_unsimulated *options, const char *path)
+static void add_recorded(void *context, const char *line)
 {
-    struct util_input input;
-    char *line;
-    size_t size;
-    bool is_open = util_input_open(&input, path);
+    struct campaign_options *options = context;
+    const char *equals = strstr(line, CAMPAIGN_OPTION_EQUALS);
+    struct campaign_option option;
 
-    while (is_open && options->before.count <= LIMIT_CONFIG_SETTINGS &&
-           util_input_line(&input, &line, &size)) {
-        const char *equals = strstr(line, EQUALS);
-        struct campaign_option option;
-
-        options->is_recorded = options->is_recorded || util_starts_with(line, HEADING);
-        if (!options->is_recorded || !util_starts_with(line, INDENT) || equals == NULL ||
-            equals < line + strlen(INDENT)) {
-            continue;
-        }
-        const char *key = line + strlen(INDENT);
-        const char *value = equals + strlen(EQUALS);
-
-        (void)snprintf(option.key, sizeof(option.key), "%.*s", (int)(equals - key), key);
-        (void)snprintf(option.value, sizeof(option.value), "%.*s", (int)strcspn(value, "\r"),
-                       value);
-        // A later release may simulate the option.
-        if (is_listed(option.key)) {
-            add(&options->before, &option);
-        }
+    if (equals == NULL || options->count > LIMIT_CONFIG_SETTINGS) {
+        return;
     }
-    util_input_close(&input);
-}
+    const char *value = equals + strlen(CAMPAIGN_OPTION_EQUALS);
 
-void campaign_unsimulated_write(const struct campaign_unsimulated *options,
-                                struct results_text *text)
-{
-    results_text_add(text, HEADING "\n");
-    for (uint32_t i = 0; i < options->after.count; i++) {
-        results_text_format(text, INDENT "%s" EQUALS "%s\n", options->after.list[i].key,
-                            options->after.list[i].value);
+    (void)snprintf(option.key, sizeof(option.key), "%.*s", (int)(equals - line), line);
+    (void)snprintf(option.value, sizeof(option.value), "%.*s", (int)strcspn(value, "\r"), value);
+    // A later release may simulate the option.
+    if (is_listed(option.key)) {
+        add(options, &option);
     }
 }
 
@@ -268,15 +244,15 @@ static bool next_change(const struct campaign_unsimulated *options, uint32_t *cu
 }
 
 void campaign_unsimulated_compare(struct campaign_unsimulated *options,
-                                  const struct scenario *scenario, const char *baseline_path)
+                                  const struct scenario *scenario,
+                                  const struct scenario_baseline *baseline)
 {
     const struct config *config = scenario->flink;
     struct change change;
 
     *options = (struct campaign_unsimulated){0};
-    if (baseline_path != NULL) {
-        read_list(options, baseline_path);
-    }
+    options->is_recorded =
+        baseline != NULL && campaign_notes_unsimulated(baseline, add_recorded, &options->before);
     for (uint32_t i = 0; config != NULL && i < config->n_settings; i++) {
         if (is_listed(config->settings[i].key)) {
             add_option(&options->after, config, config->settings[i].key);

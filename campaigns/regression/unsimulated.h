@@ -2,21 +2,21 @@
 //
 // The Flink options that no run depends on, so that a check can name their changes.
 //
-// A baseline of any version lists them in comments at its end, which earlier releases ignore:
+// A baseline lists them in this form:
 //
-//     # Options that are not simulated; recoup check reads this list:
-//     #   taskmanager.memory.process.size = 8g
-//     #   kubernetes.container.image = digest 5e1f
-//     #   containerized.master.env.TZ = not recorded
+//     taskmanager.memory.process.size = 8g
+//     kubernetes.container.image = digest 5e1f
+//     containerized.master.env.TZ = not recorded
 //
 // Secret options and addresses are omitted. An option that Flink only passes on has no value here.
 // Of the others, only numbers and booleans are kept, and 16 bits of a digest for any other text.
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_UNSIMULATED_H
 #define RECOUP_CAMPAIGNS_REGRESSION_UNSIMULATED_H
 
-#include "scenarios/loader/scenario.h"
+#include "scenarios/loader/baseline.h"
 #include "util/json.h"
 
+#define CAMPAIGN_OPTION_EQUALS " = "
 #define CAMPAIGN_OPTION_KEY_SIZE 200u
 #define CAMPAIGN_OPTION_VALUE_SIZE 32u
 
@@ -36,10 +36,11 @@ struct campaign_unsimulated {
     uint32_t n_changes;
 };
 
-// Compares the options of a valid scenario with the list in a baseline, whose path may be NULL. The
+// Compares the options of a valid scenario with the list in a baseline, which may be NULL. The
 // result must be released.
 void campaign_unsimulated_compare(struct campaign_unsimulated *options,
-                                  const struct scenario *scenario, const char *baseline_path);
+                                  const struct scenario *scenario,
+                                  const struct scenario_baseline *baseline);
 // Frees the lists. Accepts zeroed options.
 void campaign_unsimulated_release(struct campaign_unsimulated *options);
 
@@ -51,8 +52,5 @@ void campaign_unsimulated_text(const struct campaign_unsimulated *options, const
 // Writes an array of all changes, or null if the baseline lacks the list.
 void campaign_unsimulated_json(const struct campaign_unsimulated *options,
                                struct results_json *json);
-// Appends the list of the scenario's options to a baseline.
-void campaign_unsimulated_write(const struct campaign_unsimulated *options,
-                                struct results_text *text);
 
 #endif

@@ -487,48 +487,68 @@ static void read_failures(struct reader *r, const struct scenario_node *map)
     }
 }
 
-static void read_known_issues(struct reader *r, const struct scenario_node *root)
+static struct scenario_baseline_list read_list(struct reader *r, const struct scenario_node *root,
+                                               const char *key)
 {
-    const struct scenario_node *list =
-        list_of(r, root, "known-issues", SCENARIO_BASELINE_ISSUES_MAX);
+    const struct scenario_node *list = list_of(r, root, key, UINT32_MAX - 1);
     if (list == NULL) {
-        return;
+        return (struct scenario_baseline_list){0};
     }
-    const char **issues =
-        scenario_allocate_array(&r->loader->memory, list->count + 1, sizeof(*issues));
-    r->baseline->known_issues = issues;
+    const char **items =
+        scenario_allocate_array(&r->loader->memory, list->count + 1, sizeof(*items));
+    uint32_t n = 0;
     for (const struct scenario_node *node = list->first; node != NULL; node = node->next) {
         if (node->kind == SCENARIO_NODE_SCALAR) {
-            issues[r->baseline->n_known_issues++] = node->text;
+            items[n++] = node->text;
         } else {
-            scenario_error(r->loader, node->place, "a known issue must be a single value, found %s",
-                           scenario_node_kind_text(node));
+            scenario_error(r->loader, node->place, "an item of %s must be a single value, found %s",
+                           key, scenario_node_kind_text(node));
         }
     }
+    return (struct scenario_baseline_list){items, n};
 }
 
-static void read_statistics(struct reader *r, const struct scenario_node *root, bool has_all_types)
+static void read_own_run(struct reader *r, const struct scenario_node *root)
 {
+    struct scenario_baseline *baseline = r->baseline;
+    if (baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS) {
+        baseline->own_outcome =
+            (enum model_outcome)read_outcome(r, scenario_node_find(root, "own-outcome"));
+        baseline->accepted_misses = read_list(r, root, "accepted-misses");
+        return;
+    }
     int met = scenario_choice_index("false|true", scalar(r, root, "expectations-met"), false);
     if (met < 0) {
         scenario_error(r->loader, scenario_node_find(root, "expectations-met")->place,
                        "expectations-met must be true or false");
     }
-    r->baseline->expectations_met = met == 1;
+    baseline->accepts_every_miss = met == 0;
+}
+
+static void read_statistics(struct reader *r, const struct scenario_node *root)
+{
+    struct scenario_baseline *baseline = r->baseline;
+    bool has_only_crashes = baseline->version == SCENARIO_BASELINE_VERSION_CRASHES;
+    baseline->n_failure_types = has_only_crashes ? 1
+                                : baseline->version == SCENARIO_BASELINE_VERSION_SIX_TYPES
+                                    ? SCENARIO_FAILURE_NONE + 1
+                                    : SCENARIO_FAILURE_COUNT;
+    read_own_run(r, root);
     read_tolerances(r, scenario_node_find(root, "tolerances"),
-                    has_all_types ? SCENARIO_TOLERANCE_COUNT : SCENARIO_MEASURE_DURATION);
+                    has_only_crashes ? SCENARIO_MEASURE_DURATION : SCENARIO_TOLERANCE_COUNT);
     read_settings(r, scenario_node_find(root, "settings"));
-    if (!has_all_types) {
+    if (has_only_crashes) {
         read_crashes(r, root, "crashes", SCENARIO_FAILURE_KILLED);
         return;
     }
-    if (scenario_units_duration(scalar(r, root, "longest-pause"), &r->baseline->pause_ns) !=
+    if (scenario_units_duration(scalar(r, root, "longest-pause"), &baseline->pause_ns) !=
             SCENARIO_UNITS_OK ||
-        r->baseline->pause_ns <= 0) {
+        baseline->pause_ns <= 0) {
         scenario_error(r->loader, scenario_node_find(root, "longest-pause")->place,
                        "longest-pause must be a positive duration such as '30 s'");
     }
-    read_known_issues(r, root);
+    baseline->known_issues = read_list(r, root, "known-issues");
+    baseline->wrong_output_causes = read_list(r, root, "wrong-output-causes");
     read_failures(r, scenario_node_find(root, "failures"));
 }
 
@@ -545,44 +565,74 @@ static uint32_t read_model(struct reader *r, const struct scenario_node *root)
     return (uint32_t)model;
 }
 
+enum { SINGLE = 1, STATISTICAL = 2, BOTH = 3 };
+
+// A file must have exactly the keys of its kind and version.
+static bool check_root(struct reader *r, const struct scenario_node *root, unsigned kind)
+{
+    static const struct {
+        const char *key;
+        unsigned kinds;
+        uint32_t since, until; // versions; an `until` of 0 is the newest
+    } rows[] = {{"version", BOTH, 1, 0},
+                {"baseline", BOTH, 1, 0},
+                {"scenario", BOTH, 1, 0},
+                {"recoup", BOTH, 1, 0},
+                {"reasons", BOTH, 1, 0},
+                {"runs", SINGLE, 1, 0},
+                {"metrics", SINGLE, 1, 0},
+                {"model", BOTH, 2, 0},
+                {"expectations-met", STATISTICAL, 3, 5},
+                {"tolerances", STATISTICAL, 3, 0},
+                {"settings", STATISTICAL, 3, 0},
+                {"crashes", STATISTICAL, 3, 3},
+                {"failures", STATISTICAL, 4, 0},
+                {"longest-pause", STATISTICAL, 4, 0},
+                {"known-issues", STATISTICAL, 4, 0},
+                {"scenario-file", BOTH, 6, 0},
+                {"not-simulated", BOTH, 6, 0},
+                {"own-outcome", STATISTICAL, 6, 0},
+                {"accepted-misses", STATISTICAL, 6, 0},
+                {"wrong-output-causes", STATISTICAL, 6, 0}};
+    const char *keys[sizeof(rows) / sizeof(rows[0])];
+    uint32_t version = r->baseline->version;
+    uint32_t n = 0;
+    for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+        if ((rows[i].kinds & kind) != 0 && version >= rows[i].since &&
+            (rows[i].until == 0 || version <= rows[i].until)) {
+            keys[n++] = rows[i].key;
+        }
+    }
+    return check_keys(r, root, "a baseline", keys, n, n);
+}
+
 static void read_baseline(struct reader *r, const struct scenario_node *root)
 {
-    static const char *const keys[] = {"version", "baseline", "scenario", "recoup",
-                                       "reasons", "runs",     "metrics",  "model"};
-    static const char *const crash_keys[] = {
-        "version", "baseline",         "scenario",   "recoup",   "reasons",
-        "model",   "expectations-met", "tolerances", "settings", "crashes"};
-    static const char *const failure_keys[] = {
-        "version",          "baseline",   "scenario", "recoup",   "reasons",       "model",
-        "expectations-met", "tolerances", "settings", "failures", "longest-pause", "known-issues"};
     struct scenario_baseline *baseline = r->baseline;
     const struct scenario_node *version = scenario_node_find(root, "version");
     int64_t format = version != NULL ? integer(r, version, 1) : 1;
-    bool is_statistical = format >= SCENARIO_BASELINE_VERSION_CRASHES;
-    bool has_all_types = format > SCENARIO_BASELINE_VERSION_CRASHES;
-    const char *const *statistical_keys = has_all_types ? failure_keys : crash_keys;
-    uint32_t n_keys = has_all_types ? 12 : is_statistical ? 10 : format == 1 ? 7 : 8;
-    if (format > SCENARIO_BASELINE_VERSION_STATISTICAL) {
+    if (format > SCENARIO_BASELINE_VERSION) {
         scenario_error(r->loader, version->place,
-                       "version must be 1 to %d; a newer Recoup may have written this file",
-                       SCENARIO_BASELINE_VERSION_STATISTICAL);
+                       "version must be 1 to %u; a newer Recoup may have written this file",
+                       SCENARIO_BASELINE_VERSION);
         return;
     }
-    if (!check_keys(r, root, "a baseline", is_statistical ? statistical_keys : keys, n_keys,
-                    n_keys)) {
+    baseline->version = format > 0 ? (uint32_t)format : SCENARIO_BASELINE_VERSION;
+    bool is_statistical = baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS
+                              ? scenario_node_find(root, "tolerances") != NULL
+                              : baseline->version >= SCENARIO_BASELINE_VERSION_CRASHES;
+    if (!check_root(r, root, is_statistical ? STATISTICAL : SINGLE)) {
         return;
     }
     baseline->model = format == 1 ? 1 : read_model(r, root);
     baseline->name = scalar(r, root, "baseline");
     baseline->recoup = scalar(r, root, "recoup");
+    baseline->scenario_file = scalar(r, root, "scenario-file");
+    baseline->unsimulated = read_list(r, root, "not-simulated");
     digest(r, root, "scenario", baseline->scenario);
     read_reasons(r, root);
     if (is_statistical) {
-        baseline->n_failure_types = format == SCENARIO_BASELINE_VERSION_SIX_TYPES
-                                        ? SCENARIO_FAILURE_NONE + 1
-                                    : has_all_types ? SCENARIO_FAILURE_COUNT
-                                                    : 1;
-        read_statistics(r, root, has_all_types);
+        read_statistics(r, root);
         return;
     }
     read_runs(r, root);
@@ -658,6 +708,15 @@ void scenario_baseline_release(struct scenario_baseline *baseline)
 {
     scenario_release(&baseline->holder);
     memset(baseline, 0, sizeof(*baseline));
+}
+
+bool scenario_baseline_lists(const struct scenario_baseline_list *list, const char *item)
+{
+    uint32_t i = 0;
+    while (i < list->count && strcmp(list->items[i], item) != 0) {
+        i++;
+    }
+    return i < list->count;
 }
 
 const struct scenario_baseline_metric *

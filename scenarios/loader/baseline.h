@@ -4,9 +4,11 @@
 // read as strictly as a scenario, with the same messages; written by
 // campaigns/regression/baseline_text.h.
 //
-//     version: 2                           # of this format; 1 had no `model`, which was 1
+//     version: 6                           # of this format
 //     baseline: trim                       # the scenario's name
 //     scenario: 32 hex digits              # what it meant, whatever its seed
+//     scenario-file: ../ci/trim.yaml       # relative to this folder; '' if it is no file
+//     not-simulated: ['taskmanager.memory.process.size = 8g']
 //     recoup: 0.1.0                        # that made the runs
 //     model: 1                             # the version of the model in it (models/version.h)
 //     reasons:                             # of every change that was accepted, the oldest first
@@ -22,34 +24,38 @@
 //     metrics:                             # one value a run, in integers of the metric's unit
 //       makespan: {values: [180406452504], better: lower, tolerance: 0%, gate: true}
 //
-// Version 4 is a statistical baseline. In place of `runs` and `metrics` it has:
+// A statistical baseline has these keys in place of `runs` and `metrics`:
 //
 //     tolerances: {failed-runs: 10%, ...}
 //     longest-pause: 30 s                  # of the failure type `paused`
-//     expectations-met: true               # by the scenario's own run
+//     own-outcome: finished                # of the scenario's own run
+//     accepted-misses: [lost-work at most 1 slot-h]    # the expectations that this run misses
+//     wrong-output-causes: [SINK-TWICE]    # in any run
 //     settings: {config.heartbeat.timeout: 20 s, job: digest, ...}
 //     known-issues: [STOP, STOP env.java.opts.jobmanager]
 //     failures:                            # every failure type, with the same seeds
 //       killed:                            # seed, outcome and the other measures of each run
 //         - [4711, finished, 491000000000, 29340000000000, 5127000, 690, 412]
 //
-// Version 3 has only the runs of `killed`, as `crashes`. It has no `longest-pause`, no
-// `known-issues` and no tolerance for the duration.
+// Versions 1 and 2 have single seeds, and 3 to 5 are statistical. They keep `scenario-file`,
+// `not-simulated` and `own-outcome` in comments, if at all (campaigns/regression/notes.h), and have
+// only `expectations-met: false` for any miss. Version 1 has no `model`, which was 1. Version 3 has
+// only the runs of `killed`, as `crashes`, and lacks `longest-pause`, `known-issues` and the
+// tolerance for the duration.
 #ifndef RECOUP_SCENARIOS_LOADER_BASELINE_H
 #define RECOUP_SCENARIOS_LOADER_BASELINE_H
 
 #include "scenarios/loader/failure.h"
 #include "scenarios/loader/metrics.h"
 
-#define SCENARIO_BASELINE_VERSION 2 // that is written for single seeds
-#define SCENARIO_BASELINE_VERSION_CRASHES 3
-#define SCENARIO_BASELINE_VERSION_SIX_TYPES 4
-#define SCENARIO_BASELINE_VERSION_STATISTICAL 5 // the newest; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION 6u // that is written; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION_CRASHES 3u
+#define SCENARIO_BASELINE_VERSION_SIX_TYPES 4u
+#define SCENARIO_BASELINE_VERSION_COMMENTS 5u // the last one with data in comments
 #define SCENARIO_BASELINE_CRASHES_MIN 2u
 #define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
 #define SCENARIO_BASELINE_REASONS_MAX 1000u
-#define SCENARIO_BASELINE_ISSUES_MAX 1000u
 #define SCENARIO_BASELINE_POINTS_MAX 32u
 #define SCENARIO_BASELINE_WHY_MAX 500u // bytes of one reason
 #define SCENARIO_BASELINE_DIGEST 33u
@@ -111,8 +117,16 @@ struct scenario_baseline_setting {
     const char *value;
 };
 
+struct scenario_baseline_list {
+    const char *const *items;
+    uint32_t count;
+};
+
 struct scenario_baseline {
     const char *path;
+    uint32_t version;
+    const char *scenario_file;                 // from version 6 on, as the next one
+    struct scenario_baseline_list unsimulated; // "KEY = VALUE"
     const char *name;
     char scenario[SCENARIO_BASELINE_DIGEST];
     const char *recoup;
@@ -129,12 +143,13 @@ struct scenario_baseline {
     uint32_t n_failure_types; // the first ones: all, those up to NONE in version 4, and 1 in 3
     const struct scenario_baseline_crash *crashes[SCENARIO_FAILURE_COUNT];
     int64_t pause_ns; // 0 in version 3
-    const char *const *known_issues;
-    uint32_t n_known_issues;
+    struct scenario_baseline_list known_issues;
     const struct scenario_baseline_setting *settings;
     uint32_t n_settings;
     int64_t tolerances_nano[SCENARIO_TOLERANCE_COUNT];
-    bool expectations_met;
+    bool accepts_every_miss;        // only before version 6
+    enum model_outcome own_outcome; // from version 6 on, as the next two
+    struct scenario_baseline_list accepted_misses, wrong_output_causes;
     struct scenario holder; // its errors are the messages of a file that is wrong
 };
 
@@ -146,6 +161,8 @@ int scenario_baseline_parse(struct scenario_baseline *baseline, const char *file
                             size_t size);
 void scenario_baseline_release(struct scenario_baseline *baseline); // accepts a zeroed one
 
+// Whether a list has this item.
+bool scenario_baseline_lists(const struct scenario_baseline_list *list, const char *item);
 // The policy of a metric; NULL if the baseline does not name it.
 const struct scenario_baseline_metric *
 scenario_baseline_metric(const struct scenario_baseline *baseline, const char *name);

@@ -93,6 +93,13 @@ static const char *bound_text(enum scenario_bound bound)
     return texts[bound];
 }
 
+void scenario_expectation_name(const struct scenario_expectation *expectation,
+                               char name[SCENARIO_EXPECTATION_NAME_SIZE])
+{
+    (void)snprintf(name, SCENARIO_EXPECTATION_NAME_SIZE, "%.60s %s %.60s", expectation->metric,
+                   bound_text(expectation->bound), expectation->text);
+}
+
 static bool is_allowed(const struct scenario *scenario, enum model_outcome outcome)
 {
     return (scenario->allowed_outcomes >> outcome & 1) != 0;

@@ -73,6 +73,11 @@ struct scenario_verdict {
                          // code 3)
 };
 
+#define SCENARIO_EXPECTATION_NAME_SIZE 160u
+// Writes a bound in words: "lost-work at most 2 slot-h".
+void scenario_expectation_name(const struct scenario_expectation *expectation,
+                               char name[SCENARIO_EXPECTATION_NAME_SIZE]);
+
 // Ends a warning about wrong output.
 #define SCENARIO_OUTPUT_ADVICE "to reject it, add `outcome: finished` to `expect`"
 
