@@ -80,7 +80,10 @@ def make_recommended(recoup: str, source: str, folder: str, name: str, *argument
     with open(os.path.join(source, name + '.json'), 'wb') as stream:
         subprocess.run([recoup, 'recommend', path, '--format', 'json'], cwd=source, check=True,
                        stdout=stream)
-    # With gzip, it would exceed the size limit for files in the repository.
+    # With gzip, or without VACUUM, it would exceed the size limit for files in the repository.
+    connection = sqlite3.connect(path)
+    connection.execute('VACUUM')
+    connection.close()
     with open(path, 'rb') as database, open(os.path.join(source, name + '.db.xz'), 'wb') as stream:
         stream.write(lzma.compress(database.read(), preset=9 | lzma.PRESET_EXTREME))
 

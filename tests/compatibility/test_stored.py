@@ -19,8 +19,8 @@ import tempfile
 import unittest
 
 NOBODY = 65534
-# Per release: --runs of its default sweep, and how many runs of the current point failed.
-TUNED = {'0.3.0': (5, 9), '0.4.0': (10, 19), '0.5.0': (10, 19), '0.6.0': (10, 19)}
+# Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
+TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40)}
 
 
 class Stored(unittest.TestCase):
@@ -222,18 +222,19 @@ class Stored(unittest.TestCase):
         return then
 
     def test_a_choice_that_fell_back_to_the_current_pause_stays(self):
-        self.assertEqual(self.assert_same_recommendation('unclear')['verdict'], 'unclear')
+        self.assertEqual(self.assert_same_recommendation('unclear')['verdict'],
+                         'unconfirmed' if self.facts['schema'] >= 8 else 'unclear')
 
     def test_a_sweep_of_options_keeps_its_recommendation(self):
         self.assert_same_recommendation('options')
 
     def test_a_default_sweep_keeps_its_recommendation(self):
         then = self.assert_same_recommendation('tuned')
-        runs, failed = TUNED[self.facts['recoup']]
+        runs, failed, made = TUNED[self.facts['recoup']]
         self.expect(0, 'merge', 'merged.db', 'tuned.db')
         self.assertEqual(self.ask('SELECT fixes, runs, failed, min_pause_s FROM v_setting'
                                   " WHERE is_current AND sweep = 'tuned'", 'merged.db'),
-                         [('none', 2 * runs, failed, 180)])
+                         [('none', made, failed, 180)])
         self.assert_old('tuned.db')
         self.assertEqual(self.ask("SELECT label FROM v_setting JOIN point ON id = point_id WHERE"
                                   " is_recommended AND sweep = 'tuned'", 'merged.db'),
