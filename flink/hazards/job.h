@@ -35,7 +35,7 @@ struct hazard_job {
     int64_t exit_notice_ns;         // the same until the platform reports its crash; 0: it does not
     int64_t session_granted_max_ns; // ZooKeeper's maxSessionTimeout; 0: unknown
     uint32_t workers;
-    bool has_report_race; // it is large enough for REPORT-RACE
+    bool has_report_race;                 // it is large enough for REPORT-RACE
     bool incidents[MODEL_INCIDENT_COUNT]; // simulated: those behind its bad outcomes
     uint64_t report_bytes;              // an estimate of the largest partition report
     uint64_t heap_bytes[HAZARD_PAUSES]; // an estimate of the heap for each of the usual pauses

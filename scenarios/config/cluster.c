@@ -160,10 +160,10 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
 
 bool config_is_of_processes(const char *key)
 {
-    static const char *const starts[] = {"cluster.",      "execution.batch.job-recovery.",
-                                         "heartbeat.",    "high-availability",
-                                         "job-event.",    "jobmanager.",
-                                         "taskmanager.",  "pekko.framesize",
+    static const char *const starts[] = {"cluster.",       "execution.batch.job-recovery.",
+                                         "heartbeat.",     "high-availability",
+                                         "job-event.",     "jobmanager.",
+                                         "taskmanager.",   "pekko.framesize",
                                          "akka.framesize", "pekko.remote-fork-join-executor."};
     if (strcmp(key, "jobmanager.scheduler") == 0) {
         return false; // the client builds the job graph for the scheduler that it is given

@@ -192,7 +192,7 @@ class CombinedFaults(unittest.TestCase):
     def test_empty_files_that_count_as_a_log_have_a_gap(self):
         report = run("power-loss-removes-abandoned-files", "--set", "recoup.replay.empty=any-entry",
                      command="explain").stdout
-        self.assertIn("could not use the event log", " ".join(report.split()))
+        self.assertIn("could not recover the job", " ".join(report.split()))
         self.assertNotIn("Invariant", report)
 
     def test_two_faults_of_one_event_are_injected_in_their_order(self):

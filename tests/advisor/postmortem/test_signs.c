@@ -64,6 +64,7 @@ static const struct example examples[] = {
     {SIGN_CHECKPOINT, "Completed checkpoint 1 for job " JOB " (0 bytes)."},
     {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure."},
     {SIGN_REPORT_TIMEOUT, "Timeout occurred after 30000 ms while fetching partition(s) ([a])."},
+    {SIGN_WORKER_REGISTERS, "Registering TaskManager with ResourceID tm-1 (pekko://a) at"},
     {SIGN_WORKER_ENDED, "Worker tm-1 is terminated. Diagnostics: Pod terminated"},
     {SIGN_REVOKED, "Runner for job " JOB " was revoked leadership with leader id 3f. Stopping"},
     {SIGN_PING_MISSED, "Client session timed out, have not heard from server in 34994ms"},

@@ -22,33 +22,34 @@ static const struct {
     {"operator-basic.yaml", "NO-HA RUNS-AGAIN NO-RESTART"},
     {"operator-volume.yaml", "LOCAL-DISK RECOVERY-OFF NO-RESTART ONE-EXECUTE"},
     {"streaming.yaml", "STREAMING LEADER-LATCH"},
-    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART"},
-    {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART"},
-    {"batch-on-s3-mended.yaml", "STUCK-WORKER RESTART-LIMIT"},
-    {"compose.yaml",
-     "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF LEADER-LATCH RESTART-LIMIT"},
+    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART REPORT-RACE"},
+    {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART REPORT-RACE"},
+    {"batch-on-s3-mended.yaml", "STUCK-WORKER REPORT-RACE RESTART-LIMIT"},
+    {"compose.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF REPORT-RACE "
+                     "LEADER-LATCH RESTART-LIMIT"},
     {"compose-workers.yaml", // each process goes by its own keys
-     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER STUCK-WORKER NO-RESTART LEADER-LATCH"},
-    {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER NO-RESTART LEADER-LATCH"},
-    {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE GC-PAUSE CLIENT-OFF RESTART-LIMIT"},
+     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER STUCK-WORKER NO-RESTART REPORT-RACE LEADER-LATCH"},
+    {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER NO-RESTART REPORT-RACE LEADER-LATCH"},
+    {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE REPORT-RACE GC-PAUSE CLIENT-OFF RESTART-LIMIT"},
     {"old-file.yaml", "OLD-FILE CLUSTER-ID RECOVERY-OFF RESTART-LIMIT"},
     {"slips-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF LEADER-LATCH RESTART-LIMIT"},
-    {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT LEADER-LATCH RESTART-LIMIT"},
-    {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER NO-RESTART JOB-ID ONE-EXECUTE"},
-    {"chart-values.yaml", "REG-TWICE WORKER-TIMER STORE-HANG LEADER-LATCH RESTART-LIMIT"},
-    {"submit.sh", "REG-TWICE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART ONE-EXECUTE"},
+    {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
+    {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER NO-RESTART REPORT-RACE JOB-ID ONE-EXECUTE"},
+    {"chart-values.yaml",
+     "REG-TWICE WORKER-TIMER STORE-HANG REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
+    {"submit.sh", "REG-TWICE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART REPORT-RACE ONE-EXECUTE"},
     {"no-quorum-config.yaml", "ZK-QUORUM RECOVERY-OFF NO-RESTART LEADER-LATCH"},
-    {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER NO-RESTART LEADER-LATCH"},
-    {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER RESTART-LIMIT"},
-    {"silent-workers.yaml",
-     "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF LEADER-LATCH RESTART-LIMIT"},
+    {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER NO-RESTART REPORT-RACE LEADER-LATCH"},
+    {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER REPORT-RACE RESTART-LIMIT"},
+    {"silent-workers.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF "
+                            "REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
     {"old-flink.yaml", "UNKNOWN-KEY RECOVERY-OFF NO-RESTART"},
-    {"flink-conf-filled.yaml", "WORKER-TIMER LEADER-LATCH RESTART-LIMIT"},
+    {"flink-conf-filled.yaml", "WORKER-TIMER REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
     {"platform.yaml", "STREAMING"},
     {"savepoints.yaml", "STREAMING ONE-EXECUTE"},
     {"crossed-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF NO-RESTART LEADER-LATCH GC-PAUSE"},
-    {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART GC-PAUSE"},
-    {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART *REG-TWICE"},
+    {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART REPORT-RACE GC-PAUSE"},
+    {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART REPORT-RACE *REG-TWICE"},
 };
 
 static struct hazard_report report;
@@ -248,7 +249,7 @@ static void people_read_where_what_and_the_line(void **state)
                            "  Fix, for the JobManager:\n"
                            "    high-availability.kubernetes.leader-election.lease-duration: 75 s\n"
                            "  Each failover takes about 1 min longer.\n"));
-    assert_non_null(strstr(screen, "s3.yaml: 4 errors, 1 warning, "));
+    assert_non_null(strstr(screen, "s3.yaml: 4 errors, 2 warnings, "));
     results_text_release(&text);
     config_release(&file);
 }
@@ -302,7 +303,7 @@ static void programs_read_the_same(void **state)
     json_t *root = json_loads(results_text_string(&text), 0, NULL);
     json_t *findings =
         json_object_get(json_array_get(json_object_get(root, "configurations"), 0), "findings");
-    assert_int_equal(json_array_size(findings), 4);
+    assert_int_equal(json_array_size(findings), 5);
     json_t *line = json_array_get(json_object_get(json_array_get(findings, 0), "lines"), 0);
     assert_string_equal(json_string_value(json_object_get(line, "value")), "75 s");
     json_decref(root);
@@ -312,7 +313,7 @@ static void programs_read_the_same(void **state)
     root = json_loads(results_text_string(&text), 0, NULL);
     json_t *run = json_array_get(json_object_get(root, "runs"), 0);
     json_t *results = json_object_get(run, "results");
-    assert_int_equal(json_array_size(results), 4);
+    assert_int_equal(json_array_size(results), 5);
     assert_string_equal(json_string_value(json_object_get(json_array_get(results, 0), "ruleId")),
                         "K8S-RACE");
     assert_null(json_object_get(json_array_get(results, 0), "suppressions"));

@@ -42,6 +42,7 @@ static const struct simulated {
      true,
      {"config.taskmanager.registration.timeout=15min", "faults.0.at=1%"}},
     {"WORKER-TIMER", BAD_OUTCOME, true, {"job.stages.scan.duration=20h", "faults.0.at=1%"}},
+    {"REPORT-RACE", BAD_OUTCOME, true, {"estimates.report-race=100%"}},
     {"WAIT-SHORT",
      WORK_NOT_RECOVERED,
      false,
