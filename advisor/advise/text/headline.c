@@ -184,7 +184,7 @@ static void describe_gain(struct headline *h, uint32_t n)
         results_text_add(&h->text, "the bytes that every run writes");
     } else if (!is_safer) {
         h->text.size = verb;
-        results_text_format(&h->text, "prevent%s known issues that these runs did not meet",
+        results_text_format(&h->text, "prevent%s known issues, with no clear gain in these runs",
                             n == 1 ? "s" : "");
     }
     results_text_char(&h->text, '.');
