@@ -133,7 +133,8 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
                             struct sim_arena *arena, struct results_trail *trail,
                             struct results_text *details, struct results_text *warnings);
 
-// Appends a warning if a run has wrong output that no expectation covers, unless `warnings` has one.
+// Appends a warning if a run has wrong output that no expectation covers, unless `warnings` has
+// one.
 void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
                                          const struct model_result *result,
                                          struct results_text *warnings);

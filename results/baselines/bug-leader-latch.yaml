@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: bug-leader-latch
 scenario: 9db159dab16c3f99465fd626cb3f608b
+scenario-file: '../../scenarios/bugs/leader-latch.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: TIMEOUT
@@ -82,5 +85,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/bugs/leader-latch.yaml
-# Options that are not simulated; recoup check reads this list:

@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: bug-report-race
 scenario: d633b3b2c503ed4571b38ffc13eba84f
+scenario-file: '../../scenarios/bugs/report-race.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FAILED
@@ -82,5 +85,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/bugs/report-race.yaml
-# Options that are not simulated; recoup check reads this list:

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: bug-two-writers
 scenario: b3cef3c3ca718ae850e798ec98a19f4f
+scenario-file: '../../scenarios/bugs/two-writers.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
@@ -12,6 +14,7 @@ reasons:
   - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -88,5 +91,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/bugs/two-writers.yaml
-# Options that are not simulated; recoup check reads this list:

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: heap
 scenario: ff4d045656dd2f7abc12415d7f83b51a
+scenario-file: '../../scenarios/heap.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
@@ -13,6 +15,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FAILED
@@ -96,5 +99,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [4355287707753], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/heap.yaml
-# Options that are not simulated; recoup check reads this list:

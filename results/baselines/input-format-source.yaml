@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: input-format-source
 scenario: b4ed36988f225f80b5401dcb2821edc9
+scenario-file: '../../scenarios/input-format-source.yaml'
+not-simulated:
+  - 'resourcemanager.taskmanager-registration.timeout = 5 min'
 recoup: '0.6.0'
 model: 9
 reasons:
@@ -18,6 +21,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -95,6 +99,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/input-format-source.yaml
-# Options that are not simulated; recoup check reads this list:
-#   resourcemanager.taskmanager-registration.timeout = 5 min

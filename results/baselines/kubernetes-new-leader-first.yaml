@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: kubernetes-new-leader-first
 scenario: 51bb7d512cc2ca1236256b84af6d4c6f
+scenario-file: '../../scenarios/kubernetes-new-leader-first.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
@@ -26,6 +28,7 @@ reasons:
   - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FAILED
@@ -109,5 +112,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [976864671155], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/kubernetes-new-leader-first.yaml
-# Options that are not simulated; recoup check reads this list:

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: storage-s3
 scenario: cb569df96a5dca59ebc31c4b531d27ab
+scenario-file: '../../scenarios/storage-s3.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
@@ -25,6 +27,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -105,5 +108,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/storage-s3.yaml
-# Options that are not simulated; recoup check reads this list:

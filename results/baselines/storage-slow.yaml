@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 2
+version: 6
 baseline: storage-slow
 scenario: 5d93af511d2d2c6925995bd6ce4589c0
+scenario-file: '../../scenarios/storage-slow.yaml'
+not-simulated: []
 recoup: '0.6.0'
 model: 9
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
+  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -88,5 +91,3 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
-# Scenario file, relative to this folder: ../../scenarios/storage-slow.yaml
-# Options that are not simulated; recoup check reads this list:

@@ -102,15 +102,19 @@ class Expectations(unittest.TestCase):
         self.assertIn(TURNED, self.bless())
         self.recoup('check', '--strict')
 
-    def test_one_of_many_runs_that_turns_wrong_fails(self):
+    def test_one_of_many_runs_that_turns_wrong_fails_for_a_new_cause(self):
         self.job.write_text(WRONG)
         self.bless('--runs', '4')
         self.edit_baseline(r'(\d), wrong-output,', r'\1, finished,', count=1)
+        self.assertIn('no clear regression', self.recoup('check'))
+        self.edit_baseline(r'causes: \[INPUT-TWICE\]', 'causes: [SINK-TWICE]')
         for strict in (), ('--strict',):
             self.assertIn('regression: 1 of 4 runs ' + TURNED,
                           self.recoup('check', *strict, code=1))
         self.bless()
-        self.edit_baseline('own run: wrong-output', 'own run: finished')
+        self.edit_baseline('own-outcome: wrong-output', 'own-outcome: finished')
+        self.recoup('check')
+        self.edit_baseline(r'causes: \[INPUT-TWICE\]', 'causes: []')
         self.assertIn("FAIL job.yaml the scenario's own run " + TURNED,
                       self.recoup('check', code=1))
         self.assertIn('1 accepted', self.bless())

@@ -7,6 +7,7 @@
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -135,7 +136,8 @@ class NoScenario(Case):
         self.assertNotIn('skipped', self.bless('ci', '--name', 'other'))
         self.assertEqual(self.recoup('check', 'ci', '--strict'), '2 passed, 0 failed\n')
         baseline = self.folder / 'ci/baselines/job.yaml'
-        baseline.write_text(baseline.read_text().replace('# Scenario file', '#'))
+        baseline.write_text(re.sub('(?m)^scenario-file: .*', "scenario-file: ''",
+                                   baseline.read_text()))
         self.assertEqual(self.recoup('check', 'ci', '--strict'), '2 passed, 0 failed\n')
 
     def test_baselines_above_below_and_apart(self):
@@ -172,11 +174,22 @@ class NoScenario(Case):
         self.assertIn('1 unchanged', self.bless('moved\n', '--baselines', 'all'))
         self.recoup('check', 'ci', *strict)
 
+    def test_a_baseline_needs_no_comments(self):
+        for runs in (), ('--runs', '2'):
+            self.job.write_text(JOB % 'job')
+            self.bless('ci', '--baselines', 'all', *runs)
+            baseline = self.folder / 'all/job.yaml'
+            baseline.write_text(re.sub('(?m)^#.*\\n', '', baseline.read_text()))
+            self.job.unlink()
+            self.assertIn('FAIL  all/job.yaml',
+                          self.recoup('check', 'ci', '--baselines', 'all', '--strict', code=1))
+
     def test_a_baseline_without_a_path_warns(self):
         strict = ('check', 'ci', '--baselines', 'all', '--strict')
         self.bless('ci', '--baselines', 'all')
         baseline = self.folder / 'all/job.yaml'
-        baseline.write_text(baseline.read_text().replace('# Scenario file', '#'))
+        baseline.write_text(re.sub('(?m)^scenario-file: .*', "scenario-file: ''",
+                                   baseline.read_text()))
         self.assertIn('may miss the deletion', self.recoup(*strict))
         self.job.unlink()
         self.assertIn("no checked scenario is named 'job'", self.recoup(*strict))
@@ -239,8 +252,10 @@ class NotSimulated(Case):
         self.assertEqual(self.baseline.read_text(), before)
 
     def test_a_baseline_without_the_list_says_so(self):
-        self.bless('job.yaml', '--runs', '2')
-        self.baseline.write_text(self.baseline.read_text().split('# Options that')[0])
+        self.bless('job.yaml')
+        text = re.sub('(?m)^(scenario-file|not-simulated):.*\\n(  - .*\\n)*', '',
+                      self.baseline.read_text())
+        self.baseline.write_text(text.replace('version: 6', 'version: 2'))
         self.assertIn('cannot show changes', self.recoup('check', 'job.yaml', '--strict'))
         self.assertIsNone(self.changes())
         self.assertIn('1 accepted', self.bless('job.yaml'))
