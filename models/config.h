@@ -287,6 +287,9 @@ struct model_fault {
     int64_t grace_ns; // terminate
     int64_t unaware_ns; // partition: how long it goes on after its leadership is lost
     int64_t lasts_ns;   // freeze, unreachable, restart, and storage faults without ON
+    // Unless it is constant, each strike draws its length from it. The two above are then a length
+    // that few strikes exceed.
+    struct sim_law length;
     int64_t factor_nano; // slow: at least 1
     enum model_fault_trigger trigger;
     struct sim_law law;       // AT: ns; AT_SHARE: 1e-9 of the makespan; EVERY: ns

@@ -249,6 +249,17 @@ static void record(struct model_world *w, uint32_t fault, uint32_t worker)
     SIM_ASSERT(s->times > 0);
 }
 
+// The length of the strike that has just been recorded. `constant_ns` is the fault's own.
+static int64_t length_ns(struct model_world *w, uint32_t fault, int64_t constant_ns)
+{
+    const struct sim_law *law = &fault_of(w, fault)->length;
+    uint64_t n = state_of(w, fault)->times - 1;
+
+    return law->kind == SIM_LAW_CONSTANT
+               ? constant_ns
+               : world_sample(w, law, MODEL_STREAM_FAULT_TARGET, (UINT64_C(1) << 32) + fault, n, n);
+}
+
 // What it strikes is not alive: no part of the run, but the user wants to know why nothing
 // happened.
 static void miss(struct model_world *w, uint32_t fault)
@@ -384,9 +395,9 @@ static void strike_master(struct model_world *w, uint32_t fault)
     // Not when it is triggered, because another fault of that instant may end the master first.
     w->storage.operation.torn = tears(f, &w->storage.operation);
     if (f->kind == MODEL_FAULT_RESTART) {
-        election_restarts(w, f->lasts_ns);
+        election_restarts(w, length_ns(w, fault, f->lasts_ns));
     } else if (f->kind == MODEL_FAULT_FREEZE) {
-        master_freeze(w, f->lasts_ns);
+        master_freeze(w, length_ns(w, fault, f->lasts_ns));
     } else if (f->kind == MODEL_FAULT_UNREACHABLE) {
         election_unreachable(w, f->lasts_ns);
     } else if (f->loses_node) {
@@ -394,7 +405,7 @@ static void strike_master(struct model_world *w, uint32_t fault)
     } else if (f->kind == MODEL_FAULT_KILL) {
         master_kill(w);
     } else if (f->kind == MODEL_FAULT_PARTITION) {
-        master_cut_off(w, f->unaware_ns);
+        master_cut_off(w, length_ns(w, fault, f->unaware_ns));
     } else {
         send_sigterm(w, fault);
     }
@@ -412,7 +423,7 @@ static void strike_worker(struct model_world *w, uint32_t fault, uint32_t worker
     }
     record(w, fault, worker);
     if (f->kind == MODEL_FAULT_FREEZE) {
-        worker_freeze(w, worker, f->lasts_ns);
+        worker_freeze(w, worker, length_ns(w, fault, f->lasts_ns));
     } else if (f->loses_node || f->drains_node) {
         end_node_workers(w, fault, worker);
     } else {
@@ -437,7 +448,7 @@ static void strike(struct model_world *w, uint32_t fault, uint32_t target)
 
     if (f->process == MODEL_PROCESS_STORAGE) {
         record(w, fault, RECOUP_NONE);
-        storage_fault_begins(w, fault);
+        storage_fault_begins(w, fault, length_ns(w, fault, f->lasts_ns));
         return;
     }
     if (f->process == MODEL_PROCESS_MASTER) {
@@ -470,6 +481,44 @@ static void arm_random(struct model_world *w, uint32_t fault)
     s->draws++;
 }
 
+// The pending event of an `every` fault on one worker; NULL if the fault has none for that worker.
+static uint64_t *handle_of(struct model_world *w, uint32_t fault, uint32_t worker)
+{
+    const struct model_fault *f = fault_of(w, fault);
+    struct model_fault_state *s = state_of(w, fault);
+
+    SIM_ASSERT(worker < w->config->cluster.workers);
+    if (f->target == MODEL_TARGET_EACH) {
+        SIM_ASSERT(s->handles != NULL);
+        return &s->handles[worker];
+    }
+    return f->target == MODEL_TARGET_NUMBER && f->worker == worker ? &s->handle : NULL;
+}
+
+// A repeated fault is armed when its target starts. A target that survives a pause does not start
+// again, so the time to its next one counts from the end of the pause.
+static void arm_survivor(struct model_world *w, uint32_t fault, uint32_t worker)
+{
+    const struct model_fault *f = fault_of(w, fault);
+    struct model_fault_state *s = state_of(w, fault);
+    bool is_master = f->process == MODEL_PROCESS_MASTER;
+    uint64_t *handle = is_master ? &s->handle : handle_of(w, fault, worker);
+    bool is_pause = f->kind == MODEL_FAULT_FREEZE || f->kind == MODEL_FAULT_UNREACHABLE ||
+                    f->kind == MODEL_FAULT_RESTART;
+
+    if (!is_pause || w->ended || !(is_master ? w->master.alive : w->workers.list[worker].alive) ||
+        sim_queue_pending(&w->queue, *handle)) {
+        return;
+    }
+    // The lower numbers belong to the starts of the target.
+    int64_t after_ns = draw(w, fault, worker, (UINT64_C(1) << 32) + s->times);
+    int64_t end_ns = w->now_ns + length_ns(w, fault, f->lasts_ns);
+
+    if (after_ns <= SIM_LAW_MAX - end_ns) {
+        schedule(w, end_ns + after_ns, fault, worker, handle);
+    }
+}
+
 // A fault by progress or by store operation on each worker strikes them all.
 static bool strikes_each(const struct model_fault *f)
 {
@@ -499,6 +548,8 @@ void faults_event(struct model_world *w, uint32_t fault, uint64_t arg)
         arm_random(w, fault);
     } else if (recurs(w, fault, MODEL_PROCESS_STORAGE)) {
         arm_storage(w, fault);
+    } else if (f->trigger == MODEL_TRIGGER_EVERY) {
+        arm_survivor(w, fault, (uint32_t)arg);
     }
 }
 
@@ -540,20 +591,6 @@ void faults_master_dead(struct model_world *w)
             state_of(w, i)->handle = SIM_NO_HANDLE;
         }
     }
-}
-
-// The pending event of an `every` fault on one worker; NULL if the fault has none for that worker.
-static uint64_t *handle_of(struct model_world *w, uint32_t fault, uint32_t worker)
-{
-    const struct model_fault *f = fault_of(w, fault);
-    struct model_fault_state *s = state_of(w, fault);
-
-    SIM_ASSERT(worker < w->config->cluster.workers);
-    if (f->target == MODEL_TARGET_EACH) {
-        SIM_ASSERT(s->handles != NULL);
-        return &s->handles[worker];
-    }
-    return f->target == MODEL_TARGET_NUMBER && f->worker == worker ? &s->handle : NULL;
 }
 
 void faults_worker_alive(struct model_world *w, uint32_t worker)

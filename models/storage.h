@@ -49,7 +49,7 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
 void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnation);
 
 // Injects a storage fault that has a duration. It also affects the operations under way.
-void storage_fault_begins(struct model_world *w, uint32_t fault);
+void storage_fault_begins(struct model_world *w, uint32_t fault, int64_t lasts_ns);
 // Counts an operation that is failed or delayed now.
 void storage_count_hit(const struct model_world *w, struct model_storage_hits *hits,
                        enum model_storage_op op);

@@ -52,7 +52,8 @@ enum model_stream {
     MODEL_STREAM_STORAGE = 14,           // entity operation kind, n-th of that kind; entity
                                          // MODEL_STORAGE_OPS: n-th draw of a power loss
     MODEL_STREAM_FAULT = 15,             // entity fault index * 2^32 + target, n-th strike
-    MODEL_STREAM_FAULT_TARGET = 16,      // entity fault index, n-th strike
+    MODEL_STREAM_FAULT_TARGET = 16,      // entity fault index, n-th strike; entity 2^32 + fault
+                                         // index: its length
     MODEL_STREAM_HEARTBEAT = 17, // phase of a worker's heartbeats: entity worker, n = registration
     MODEL_STREAM_SPLIT = 18,     // time to read a split: entity stage * 2^32 + split; n as duration
     MODEL_STREAM_LOAD = 19,      // a new master's load: entity 0, n = incarnation

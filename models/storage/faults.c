@@ -188,12 +188,12 @@ static uint32_t find_pending(struct model_world *w,
     return n;
 }
 
-void storage_fault_begins(struct model_world *w, uint32_t fault)
+void storage_fault_begins(struct model_world *w, uint32_t fault, int64_t lasts_ns)
 {
     const struct model_fault *f = &w->config->faults[fault];
     struct model_storage_operation *pending[MODEL_ZOMBIES_MAX + 2];
     uint32_t n = find_pending(w, pending);
-    int64_t until_ns = w->now_ns + earlier(f->lasts_ns, SIM_LAW_MAX - w->now_ns);
+    int64_t until_ns = w->now_ns + earlier(lasts_ns, SIM_LAW_MAX - w->now_ns);
     bool is_new = !is_active(w, fault, w->now_ns) && until_ns > w->now_ns;
 
     SIM_ASSERT(f->process == MODEL_PROCESS_STORAGE && f->trigger != MODEL_TRIGGER_ON);
@@ -201,7 +201,10 @@ void storage_fault_begins(struct model_world *w, uint32_t fault)
     for (uint32_t i = 0; i < n; i++) {
         serve(w, pending[i], w->now_ns);
     }
-    w->faults.state[fault].until_ns = until_ns;
+    // A short strike must not end a longer one that is under way.
+    if (until_ns > w->faults.state[fault].until_ns) {
+        w->faults.state[fault].until_ns = until_ns;
+    }
     if (until_ns > w->storage.faults_until_ns) {
         w->storage.faults_until_ns = until_ns;
     }

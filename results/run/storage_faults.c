@@ -2,6 +2,7 @@
 #include "results/run/storage_faults.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "results/run/report_parts.h"
 #include "results/run/run.h"
@@ -13,6 +14,9 @@ void results_storage_fault(const struct model_fault *fault, struct results_text 
     bool has_op = fault->selects_op || fault->trigger == MODEL_TRIGGER_ON;
 
     (void)results_duration(time, fault->lasts_ns);
+    if (fault->length.kind != SIM_LAW_CONSTANT) {
+        (void)snprintf(time, sizeof(time), "a random time");
+    }
     if (fault->kind == MODEL_FAULT_FREEZE) {
         results_text_format(text, "a storage freeze (for %s", time);
     } else if (fault->kind == MODEL_FAULT_SLOW) {

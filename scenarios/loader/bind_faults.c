@@ -419,8 +419,8 @@ static void warn_short_partition(const struct fault_binding *b)
     int64_t claim_ns = ha->kind == MODEL_HA_KUBERNETES  ? ha->lease_duration_ns
                        : ha->kind == MODEL_HA_ZOOKEEPER ? ha->session_timeout_ns
                                                         : 0;
-    if (node != NULL && b->fault->kind == MODEL_FAULT_PARTITION &&
-        b->fault->unaware_ns < claim_ns) {
+    if (node != NULL && node->kind == SCENARIO_NODE_SCALAR &&
+        b->fault->kind == MODEL_FAULT_PARTITION && b->fault->unaware_ns < claim_ns) {
         scenario_warning(b->loader, node->key_place,
                          "'for' starts when the JobManager loses leadership; for a temporary loss "
                          "of the HA service, write 'heals-after: %s'",
@@ -465,6 +465,24 @@ static void bind_given(const struct fault_binding *b, const char *key)
     }
 }
 
+// Timeouts are sized for the longest of 100 evenly spaced draws, which about 1 in 200 exceeds.
+static void bind_length(const struct fault_binding *b)
+{
+    enum { DRAWS = 100 };
+    const uint64_t step = UINT64_MAX / DRAWS;
+    struct model_fault *fault = b->fault;
+    uint64_t errors = b->loader->errors_total;
+    if (field(b, "for") == NULL) {
+        (void)scenario_units_duration(fault_row("for")->fallback, &fault->unaware_ns);
+        return;
+    }
+    bind_given(b, "for");
+    for (uint64_t i = 0; b->loader->errors_total == errors && i < DRAWS; i++) {
+        int64_t ns = sim_law_value(&fault->length, i * step + step / 2, i);
+        fault->unaware_ns = ns > fault->unaware_ns ? ns : fault->unaware_ns;
+    }
+}
+
 static void bind_fault(struct scenario_loader *loader, const struct scenario_node *map,
                        struct model_fault *faults, uint32_t index)
 {
@@ -480,7 +498,6 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     b.fault->nth = 1;
     b.fault->stage = MODEL_NO_STAGE;
     (void)scenario_units_duration(fault_row("grace")->fallback, &b.fault->grace_ns);
-    (void)scenario_units_duration(fault_row("for")->fallback, &b.fault->unaware_ns);
     set_name(&b, faults, index);
     bind_trigger(&b);
     bind_effect(&b);
@@ -488,7 +505,7 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     bind_given(&b, "moment");
     bind_given(&b, "workers");
     bind_given(&b, "grace");
-    bind_given(&b, "for");
+    bind_length(&b);
     bind_given(&b, "heals-after");
     bind_given(&b, "factor");
     if (b.fault->kind == MODEL_FAULT_FREEZE || b.fault->kind == MODEL_FAULT_RESTART ||

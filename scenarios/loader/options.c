@@ -385,8 +385,7 @@ static const struct scenario_option rows[] = {
      "default is 0.0135% x (TaskManagers - 1) x (partitions - 100).",
      NULL},
     {SCENARIO_SECTION_ESTIMATES, "report-race-max", SCENARIO_SHARE, NULL, 0, ONE, "47%",
-     SCENARIO_ASSUMED, CONFIG(estimates.report_race_max_nano), NONE,
-     "Upper limit of that default.",
+     SCENARIO_ASSUMED, CONFIG(estimates.report_race_max_nano), NONE, "Upper limit of that default.",
      "16 of 34 recoveries with 600 partitions on 6 TaskManagers; all rates of this race come from "
      "one machine"},
 
@@ -443,8 +442,9 @@ static const struct scenario_option rows[] = {
      "duration, percentage or a distribution of either", 0, 0, NULL, 0, NONE, NONE,
      "Trigger: a time, or a share of the fault-free duration.", NULL},
     {SCENARIO_SECTION_FAULT, "every", SCENARIO_LAW, NULL, 0, 0, NULL, 0, MODEL(fault, law), NONE,
-     "Trigger: repeatedly, with this time from the target's start to its next failure. For the "
-     "storage, it is the time between the starts of two faults.",
+     "Trigger: repeatedly, with this time from the target's start, or from the end of a pause that "
+     "it survives, to its next failure. For the storage and a random TaskManager, it is the time "
+     "between the starts of two faults.",
      NULL},
     {SCENARIO_SECTION_FAULT, "when", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Trigger: the progress of a stage.", NULL},
@@ -494,10 +494,9 @@ static const struct scenario_option rows[] = {
      "With slow: multiplies latencies and transfer times. Overlapping factors multiply.", NULL},
     {SCENARIO_SECTION_FAULT, "restart", SCENARIO_CHOICE, "zookeeper", 0, 0, NULL, 0, NONE, NONE,
      "Effect: ZooKeeper is down and closes all connections.", NULL},
-    {SCENARIO_SECTION_FAULT, "for", SCENARIO_DURATION, NULL, 0, TIME_MAX, "30 s", 0,
-     MODEL(fault, unaware_ns), NONE,
+    {SCENARIO_SECTION_FAULT, "for", SCENARIO_LAW, NULL, 0, 0, "30 s", 0, MODEL(fault, length), NONE,
      "The duration of fail, freeze, slow or restart. With partition: how long the JobManager runs "
-     "after losing leadership.",
+     "after losing leadership. A distribution is sampled at each injection.",
      NULL},
     {SCENARIO_SECTION_FAULT, "heals-after", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      MODEL(fault, lasts_ns), NONE,
