@@ -8,8 +8,9 @@
 //      most 10% more work than the best one.
 //   3. The current values stay if they are among these. Otherwise the choice has the fewest
 //      changes, unless those take over twice the bytes, and then the least I/O.
-//   4. A choice is close if moving the 10% by two standard errors would change it. With `tune`, it
-//      is then made again with twice the runs: once in a grid, and up to twice in a step.
+//   4. A choice is close if moving the 10% by two standard errors would change it, or if it has no
+//      wrong output although another candidate has. With `tune`, it is then made again with twice
+//      the runs: once in a grid, and up to twice in a step.
 //   5. With `tune`, seeds that did not choose test the choice. It stands unless they show that it
 //      is clearly worse than the current values.
 //   6. If the current values are no candidate and the choice clearly has more bad outcomes than
@@ -373,6 +374,19 @@ static int choose_among(struct selection *s, const uint32_t *points, uint32_t n,
 
 // --- close choices -------------------------------------------------------------------------------
 
+// If a setting can cause wrong output, a few runs without any do not show that a value is safe.
+static bool may_hide_wrong_output(const struct selection *s, const uint32_t *points, uint32_t n,
+                                  uint32_t chosen)
+{
+    bool has_wrong = false;
+    for (uint32_t i = 0; i < n; i++) {
+        has_wrong =
+            has_wrong || (s->scores[points[i]].is_candidate && s->scores[points[i]].wrong > 0);
+    }
+    return s->survey->selection >= 4 && has_wrong && chosen != SURVEY_NONE &&
+           s->scores[chosen].wrong <= 0;
+}
+
 static int test_closeness(struct selection *s, const uint32_t *points, uint32_t n, uint32_t kept,
                           bool *is_close)
 {
@@ -383,7 +397,8 @@ static int test_closeness(struct selection *s, const uint32_t *points, uint32_t 
     s->shift = CLOSE_ERRORS;
     code = code == SQLITE_OK ? choose_among(s, points, n, kept, &lenient) : code;
     s->shift = 0;
-    *is_close = code == SQLITE_OK && strict.chosen != lenient.chosen;
+    *is_close = code == SQLITE_OK && (strict.chosen != lenient.chosen ||
+                                      may_hide_wrong_output(s, points, n, strict.chosen));
     return code;
 }
 
