@@ -254,7 +254,8 @@ static enum campaign_rating rate_shifts(const struct shift_context *context,
     enum results_preference preference =
         results_judge_outcomes_by(context->comparison, test_shift, context);
 
-    if (preference == RESULTS_CLEARLY_WORSE) {
+    // A job that fails or hangs commits no rows, so less wrong output cannot offset such a rise.
+    if (preference == RESULTS_CLEARLY_WORSE || rises_clearly(context, MODEL_OUTCOME_FAILED)) {
         type->outcome = find_largest_rise(context, type);
         return CAMPAIGN_RATING_WORSE;
     }

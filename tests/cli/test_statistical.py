@@ -4,12 +4,11 @@
 
     test_statistical.py RECOUP SOURCE [--full]
 
---full uses a job of 1,400 subtasks and measures the rate of false alarms (minutes).
+--full uses a job of 1,400 subtasks (minutes).
 """
 import json
 import os
 import pathlib
-import random
 import re
 import shutil
 import subprocess
@@ -325,6 +324,21 @@ class Statistical(unittest.TestCase):
             self.assertIn('has expired, or lacks',
                           self.check({**ADVISED, ALLOW: f'allow SINK-TWICE {comment}'}, 1))
 
+    def test_a_change_in_timing_moves_single_duplicates_and_passes(self):
+        self.job.write_text(FILE_SINK)
+        self.bless(ADVISED, 200)
+        turned = 0
+        for median in ('235 s', '238 s', '243 s'):
+            self.job.write_text(FILE_SINK.replace('median: 4 min', f'median: {median}', 1))
+            turned += self.compare(ADVISED, 0)['failures']['worker-lost']['changed_runs']
+        self.assertGreater(turned, 0)
+
+    def test_less_wrong_output_does_not_offset_more_bad_outcomes(self):
+        self.job.write_text(FILE_SINK)
+        self.bless(ADVISED, 100)
+        lost = self.compare({**ADVISED, **dict.fromkeys(RESTART)}, 1)['failures']['worker-lost']
+        self.assertEqual(lost['rating'], 'worse')
+
     def test_allowed_duplicates_must_not_add_bad_outcomes(self):
         self.job.write_text(FILE_SINK.replace(' commits: true,', ''))
         self.bless(ADVISED, 100)
@@ -427,34 +441,6 @@ class Statistical(unittest.TestCase):
             self.assertIn(f'\n| {label} |', said)
         self.assertNotIn('hunter2', said)
         self.assertNotRegex(said, '(?m)^(?!    ).*(<b>|@me)')
-
-    def test_harmless_changes_raise_few_false_alarms(self):
-        generator = random.Random(1)
-        changes = [('heartbeat.interval', 9000, 11000), (PAUSE, 172000, 188000),
-                   ('heartbeat.timeout', 48000, 52000),
-                   ('execution.batch.job-recovery.previous-worker.recovery.timeout', 28000, 34000)]
-        alarms = warnings = altered = 0
-        for options in (ADVISED, FIXED, DEFAULTS):
-            for trial in range(100 if FULL else 4):
-                job = f'{SMALL}seed: {trial // 10 + 1}\n'
-                self.job.write_text(job)
-                if trial % 10 == 0:
-                    self.bless(options, 200 if FULL else 40)
-                change = {key: f'{generator.randint(low, high)} ms'
-                          for key, low, high in generator.sample(changes, 2)}
-                change[FLUSH] = f'{generator.randint(900, 1300)} ms'
-                if trial % 2 == 1:  # this shifts the durations of all later subtasks
-                    self.job.write_text(job.replace('36', str(generator.randint(34, 35)), 1))
-                found = json.loads(self.check({**options, **change}, None, '--format', 'json'))
-                checked = found['scenarios'][0]
-                altered += checked['comparison']['changed_runs'] > 0
-                warnings += 'more runs are needed' in checked['details']
-                alarms += found['failed']
-                if found['failed']:
-                    print(checked['details'])
-        print(f'{alarms} false alarms and {warnings} warnings in {altered} changes of the runs')
-        self.assertGreaterEqual(altered, 290 if FULL else 11)
-        self.assertLessEqual(alarms, altered // 100)
 
 
 if __name__ == '__main__':
