@@ -117,6 +117,7 @@ struct model_invariant_private {
     char file[MODEL_FILE_NAME_MAX]; // that the present incarnation writes
     bool file_open;
     bool file_failed; // its creation or close: its name may be used again
+    bool begins_new_log; // a master has deleted a log to which it may have written
     uint32_t file_incarnation;
     uint64_t file_epoch, file_index; // of the last file created by it
     uint64_t appended;               // bytes of APPEND operations issued

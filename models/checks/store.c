@@ -146,6 +146,7 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
                        w->invariants.reference->failed;
     // W8 has reported a race, which says nothing about the log either.
     enum model_root_cause bug = failover_failure_root(w, action->recovery_failed.error);
+    w->invariants.own->begins_new_log = bug == MODEL_ROOT_REPORT_RACE;
     if (bug == MODEL_ROOT_NEXT_RECOVERY) {
         invariants_report(w, "S7", "H44",
                           "JobManager %u rejects the log, which has lacked the start of a stage "
@@ -443,11 +444,13 @@ static void check_create(struct model_world *w, const char *name, uint32_t incar
     bool known = reference_file_name(w, name, &epoch, &index);
 
     if (!known || (w->config->options.policy[RECOUP_POLICY_FENCING] != 0 && epoch != incarnation)) {
-        invariants_report(w, "S15", NULL, "JobManager %u creates file %s, which is not a valid log "
-                                          "file name",
+        invariants_report(w, "S15", NULL,
+                          "JobManager %u creates file %s, which is not a valid log "
+                          "file name",
                           incarnation, name);
     }
     if (known && own->file[0] != '\0' && own->file_incarnation == incarnation &&
+        !own->begins_new_log &&
         (index < own->file_index || (index == own->file_index && !own->file_failed))) {
         invariants_report(w, "S13", NULL, "JobManager %u creates file %s after file %s",
                           incarnation, name, own->file);
@@ -456,6 +459,7 @@ static void check_create(struct model_world *w, const char *name, uint32_t incar
     memcpy(own->file, name, strlen(name) + 1);
     own->file_open = true;
     own->file_failed = false;
+    own->begins_new_log = false;
     own->file_incarnation = incarnation;
     own->file_index = index;
 }

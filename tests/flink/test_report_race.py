@@ -144,6 +144,15 @@ class NextRecovery(Case):
         self.assertEqual((run['job']['state'], [one['result'] for one in run['failovers']]),
                          ('FINISHED', ['restarted', 'restarted']))
 
+    def test_policies_of_librecoup_leave_no_violation_unexplained(self):
+        for policy in 'replay.holes=prefix', 'recovery.log-resets=true':
+            with self.subTest(policy):
+                result = self.result('bugs/report-race', '--runs', 30, *sets(
+                    RESTARTS, 'estimates.report-race=100%', f'config.recoup.{policy}'))
+                findings = result['summary']['findings']
+                self.assertTrue(findings)
+                self.assertEqual([one for one in findings if not one['hazard']], [])
+
 
 class Advice(Case):
     def test_lint_warns_and_passes(self):
