@@ -10,7 +10,8 @@ HA = {'high-availability.type': 'zookeeper', 'high-availability.zookeeper.quorum
       'high-availability.storageDir': 'hdfs:///ha'}
 SAFE = {**HA, RECOVERY: 'true', 'cluster.registration.initial-timeout': '10s',
         'taskmanager.registration.timeout': '1d',
-        'resourcemanager.taskmanager-registration.timeout': '5min'}
+        'resourcemanager.taskmanager-registration.timeout': '5min',
+        'pekko.remote-fork-join-executor.parallelism-max': '1'}
 JOB = """version: 1
 name: job
 profile: flink-1.20

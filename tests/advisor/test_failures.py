@@ -246,14 +246,14 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
                                    BACKOFF + 'attempts-before-reset-backoff'})
         self.assertEqual(self.text('lint', '--config', name).count('for the batch job alone'), 2)
         self.user.paste(self.user.run('advise', '--config', name).stdout, name)
-        self.assertNotRegex(self.user.read(name), 'restart-strategy|parallelism')
+        self.assertNotRegex(self.user.read(name), r'restart-strategy|parallelism\b(?!-m)')
         self.assertEqual(set(self.user.lint(name)), {'STORE-HANG', 'NO-RESTART'})
 
     def test_rare_risks_are_listed(self):
         self.configure(SAFE)
         self.assertLessEqual({'FIRST-SECOND', 'TWICE', 'WRITE-ERROR'},
                              {risk['rule'] for risk in self.advice()['risks']})
-        self.assertRegex(self.screen(), r'Risks +5 rare risks remain')
+        self.assertRegex(self.screen(), r'Risks +4 rare risks remain')
         self.assertRegex(prose(self.screen('--verbose')), r'A second failure [^.]*\. \(TWICE\)')
         self.assertIn('recoup fuzz', prose(self.screen('--verbose')))
 

@@ -79,12 +79,16 @@ class FirstUse(Case):
         super().setUp()
         for path in CASES.glob('*.yaml'):
             shutil.copyfile(path, self.user.folder / path.name)
+        # This file is older than the fix for REPORT-RACE.
+        self.user.write('nightly-advised.yaml', self.user.read('nightly-advised.yaml').replace(
+            '  flinkConfiguration:\n',
+            '  flinkConfiguration:\n    pekko.remote-fork-join-executor.parallelism-max: "1"\n'))
 
     def test_advice_fits_one_screen_and_leads_with_what_costs_most(self):
         done = self.user.run(*ADVISE)
         screen = done.stdout
         self.assertLessEqual(len(screen.splitlines()), 50)
-        self.assertRegex(screen, r'^nightly \(53 min, deadline 75 min\): the 10 changes below')
+        self.assertRegex(screen, r'^nightly \(53 min, deadline 75 min\): the 12 changes below')
         self.assertRegex(unwrapped(screen), r'failed runs from [34]\.\d ± \S+ to 0 a month')
         self.assertIn('a lost partition restarts every later stage', screen)
         missed = [float(re.search(pattern, screen)[1])
@@ -120,7 +124,7 @@ class FirstUse(Case):
 
     def test_the_default_sweep(self):
         screen = self.user.run('sweep', *JOB).stdout
-        self.assertLessEqual(len(screen.splitlines()), 90)
+        self.assertLessEqual(len(screen.splitlines()), 91)
         self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *JOB).stdout))
         manual = (ROOT / 'docs' / 'results.md').read_text()
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])

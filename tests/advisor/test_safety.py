@@ -148,7 +148,7 @@ class Slots(Safety):
     def test_bad_limits(self):
         self.config({**SAFE, SLOTS: 1, 'taskmanager.numberOfTaskSlots': 2})
         done = self.user.run('run', 'job.yaml', '--config', 'config.yaml', codes=(2,))
-        self.assertRegex(done.stderr, r'config.yaml:8:1: Flink can start no TaskManager')
+        self.assertRegex(done.stderr, r'config.yaml:9:1: Flink can start no TaskManager')
         self.assertEqual(self.minutes({SLOTS: 'many'}), 10)
         self.assertIn('BAD-VALUE', self.errors('config.yaml'))
 

@@ -147,7 +147,7 @@ def assert_screen_equals_sql(case, screen, database):
             for cells, point in zip((row[1:4], row[4:7]), sides, strict=True):
                 stored.same_losses(cells, point)
     case.assertEqual(stored.unseen, set(), 'these points ran, but no table shows them')
-    case.assertLessEqual(len(screen.splitlines()), 85)
+    case.assertLessEqual(len(screen.splitlines()), 87)
     case.assertLessEqual(max(len(line) for line in screen.splitlines() if '/' in line[:40]), 80)
 
 

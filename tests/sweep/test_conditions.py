@@ -234,11 +234,11 @@ class Studies(Case):
     def test_job_sizes_are_not_alternatives(self):
         screen = self.user.run('sweep', 'size.yaml').stdout
         self.assertIn("For the scenario's size=240: compared with the current values, the "
-                      'recommended setting loses 61% less work', prose(screen))
+                      'recommended setting loses 48% less work', prose(screen))
         self.assertIn('5.6 times as many bytes', prose(screen))
         self.assertEqual(self.user.sql('size.db', 'SELECT size, min_pause_s FROM v_setting'
                                        ' WHERE is_recommended ORDER BY 1'),
-                         [(60, 10), (240, 10), (960, 10)])
+                         [(60, 10), (240, 10), (960, 60)])
         self.assertEqual(self.user.sql('size.db', 'SELECT count(DISTINCT size) FROM v_pareto'
                                        ' JOIN v_point USING (point_id)'), [(3,)])
         # These issues changed no outcome and no cost.
@@ -250,13 +250,13 @@ class Studies(Case):
         self.assertEqual(len(re.findall(r'\n10 s recommended ', screen)), 4)
         self.assertEqual(self.user.sql('latency.db', 'SELECT sum(is_recommended) FROM v_setting'),
                          [(4,)])
-        self.assertIn('# About 61% less lost work.', screen)
+        self.assertIn('# About 48% less lost work.', screen)
 
     def test_a_small_grid_is_printed_in_full(self):
         screen = self.user.run('sweep', 'timeouts.yaml').stdout
         self.assertEqual(len(re.findall(r' 0/30 ', screen)), 9)
         self.assertLessEqual(max(map(len, screen.splitlines())), 80)
-        self.assertIn('K8S-RACE in 26 of 30 runs', screen)
+        self.assertIn('K8S-RACE in 25 of 30 runs', screen)
 
     def test_held_fixes_are_in_the_headline(self):
         flags = '--config', 'sink-config.yaml', '--runs', '10'

@@ -317,7 +317,7 @@ static void programs_read_the_same(void **state)
     assert_string_equal(json_string_value(json_object_get(json_array_get(results, 0), "ruleId")),
                         "K8S-RACE");
     assert_null(json_object_get(json_array_get(results, 0), "suppressions"));
-    assert_non_null(json_object_get(json_array_get(results, 3), "suppressions"));
+    assert_non_null(json_object_get(json_array_get(results, 4), "suppressions"));
     json_decref(root);
 
     results_text_clear(&text);
