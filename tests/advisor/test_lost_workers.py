@@ -177,7 +177,7 @@ class Nodes(Workers):
         self.assertIn('TaskManager node loss',
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
         start = text.index('  worker-node-lost:')
-        path.write_text(text[:start].replace('version: 5', 'version: 4'))
+        path.write_text(text[:start].replace('version: 6', 'version: 4'))
         self.user.run('check', 'chain.yaml')
 
 
