@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 6
 baseline: bug-next-recovery
-scenario: f068ed48b8b73a13b6be5879a9487f22
+scenario: 9b5dab8e394e1f86b84a1e316b9f093b
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
 recoup: '0.6.0'
@@ -9,34 +9,35 @@ model: 9
 reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.6.0', why: 'The job runs until the second crash in every run.'}
 runs:
   - seed: 1
     state: TIMEOUT
     events: 68
-    fingerprint: ba1c67780faac35a3d722d6793c58b2c
+    fingerprint: 5012f4fe83fd98485fa9f0c0a96767bf
     layers:
-      F1: 8ecf128154c3c2f16c68785aeb76662c
+      F1: 75485d0536a45b2205d59138c34697c3
       F2: a52f187e5eac63e644625788fc967d0e
       F3: 2535b25a0b9a0b800f1b9d4e6556b778
       F4: 998aafa1d240e153b70747969af2188f
       F5: b6b01f9040eed6a79f856cc026c2bdf2
-      F6: ca59fb48217365cfa224d1e3f92fd1c9
+      F6: 5249d50f68077f54eae6f6a2f2dbb8db
     spacing: 16
     points: [
-      b1dc70bf0b6f5c5a, a9837d21a083f9c4, b3f712e460ab6032, 84b3c27ab34b2e4e]
+      b1dc70bf0b6f5c5a, a9837d21a083f9c4, ea48139260ab6032, 057b084bb34b2e4e]
 metrics:
   events: {values: [68], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [2107020000000], better: lower, tolerance: 1%, gate: true}
-  faultless-makespan: {values: [70501000000], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [2036519000000], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [70501000000], better: lower, tolerance: 1%, gate: false}
+  makespan: {values: [2507020000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [90501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [2416519000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [90501000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [0], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [5], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [2], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [2023020000000], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [2423020000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [2], better: lower, tolerance: 1%, gate: true}
   busy: {values: [161999500000], better: lower, tolerance: 1%, gate: false}
   useful: {values: [0], better: neither, tolerance: 1%, gate: false}
@@ -63,7 +64,7 @@ metrics:
   io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-server-requests: {values: [23], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [2066020000000], better: higher, tolerance: 1%, gate: false}
+  protection-recording: {values: [2466020000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [31000000000], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [25196176], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25196176], better: lower, tolerance: 1%, gate: false}

@@ -14,7 +14,7 @@ storage: ideal
 job:
   stages:
     - {name: map, parallelism: 2, duration: 1 min, output: 1 mb}
-    - {name: reduce, parallelism: 1, duration: 10 s, inputs: [{from: map}]}
+    - {name: reduce, parallelism: 1, duration: 30 s, inputs: [{from: map}]}
 faults:
   - {at: 65 s, kill: jobmanager}
   - {at: 2 min, kill: jobmanager}
