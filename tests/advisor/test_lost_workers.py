@@ -4,6 +4,7 @@
 import collections
 import json
 import pathlib
+import re
 import statistics
 import unittest
 
@@ -176,8 +177,10 @@ class Nodes(Workers):
         self.user.write('chain.yaml', chain.replace('slots: 1,', 'slots: 1, tcp-retries: 30,'))
         self.assertIn('TaskManager node loss',
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
-        start = text.index('  worker-node-lost:')
-        path.write_text(text[:start].replace('version: 6', 'version: 4'))
+        later_keys = 'scenario-file|not-simulated|accepted-misses|wrong-output-causes'
+        old = re.sub(rf'(?m)^({later_keys}): .*\n', '', text[:text.index('  worker-node-lost:')])
+        path.write_text(old.replace('version: 6', 'version: 4')
+                        .replace('own-outcome: finished', 'expectations-met: true'))
         self.user.run('check', 'chain.yaml')
 
 

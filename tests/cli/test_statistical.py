@@ -230,7 +230,7 @@ class Statistical(unittest.TestCase):
         self.bless(FIXED, 4)
         good = self.baseline.read_text()
         for old, new in [('finished', 'done'), (r', \d+\]', ']'), ('bytes: 10%', 'bytes: ten'),
-                         ('met: true', 'met: [1]'), (r'(?s)  none:\n.*', '  none: []\n'),
+                         ('misses: ..', 'misses: 1'), (r'(?s)  none:\n.*', '  none: []\n'),
                          (r'(?s)  none:\n.*', ''), (r'(stopped:\n +- \[)\d+', r'\g<1>1'),
                          (r'(paused:\n).*\n', r'\1'), ('pause: 30 s', 'pause: 0 s'),
                          ('known-issues:\n', 'known-issues:\n  - [1]\n'),
