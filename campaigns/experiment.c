@@ -84,6 +84,7 @@ static int load_trials(struct campaign_many *many, const struct campaign_experim
         if (status != SCENARIO_OK) {
             return status;
         }
+        many->cases[i].has_own_faults = trial->failure.type == SCENARIO_FAILURE_SCENARIO;
         many->cases[i].is_usual_run = trial->failure.type == SCENARIO_FAILURE_NONE;
         many->cases[i].differs_only_in_failure = i > 0 && has_same_sets(trial, trial - 1);
     }
@@ -108,7 +109,10 @@ void campaign_experiment_reuse(struct campaign_many *many, const struct results_
                                size_t n)
 {
     // Faults that no failure replaces were in those runs too, so they are no twins.
-    if (many->cases[0].is_usual_run || many->cases[0].scenario.config.n_faults > 1) {
+    const struct campaign_many_case *first = &many->cases[0];
+    if (first->is_usual_run ||
+        (first->has_own_faults ? scenario_count_kept_faults(&first->scenario) > 0
+                               : first->scenario.config.n_faults > 1)) {
         return;
     }
     for (size_t i = 0; i < n && i < many->n_seeds && usual[i].seed == many->seeds[i]; i++) {

@@ -110,6 +110,9 @@ static void worker_end(void *context, void *out)
 static void answer_case(struct worker *worker, const struct campaign_many *many, uint32_t number,
                         struct campaign_trunk *trunk, struct campaign_reply *reply)
 {
+    if (many->cases[number].has_own_faults) {
+        campaign_trunk_forget_state(trunk);
+    }
     int error = campaign_trunk_record(trunk, &many->cases[number].scenario, &worker->bytes);
 
     campaign_reply_u32(reply, number);

@@ -35,6 +35,7 @@ struct campaign_many_case {
     // Or NULL. With these, `scenario` is a copy of the campaign's lender that has other faults and
     // a seed of its own. Its texts are still those of the lender.
     struct model_fault *faults;
+    bool has_own_faults; // they need not start where those of the other cases do
     bool is_usual_run; // a trial of an experiment that has no failure
 };
 
@@ -66,8 +67,8 @@ enum campaign_many_result {
 // itself, run r's is scenario_seed_common(seed, r).
 void campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t seed,
                         uint32_t n_seeds);
-// Replaces the seeds by model_stratified_seed(seed, r). The first fault of every case must be at a
-// uniformly distributed time. Summaries and comparisons of the records then use the strata.
+// Replaces the seeds by model_stratified_seed(seed, r), which spread the first fault evenly if its
+// time is uniformly distributed. Summaries and comparisons of the records then use the strata.
 void campaign_many_stratify(struct campaign_many *many, uint64_t seed);
 void campaign_many_release(struct campaign_many *many); // accepts a zeroed one
 

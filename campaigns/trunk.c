@@ -156,6 +156,11 @@ int campaign_trunk_record(struct campaign_trunk *trunk, const struct scenario *s
     return error;
 }
 
+void campaign_trunk_forget_state(struct campaign_trunk *trunk)
+{
+    trunk->n_saved_faults = UINT32_MAX; // no scenario has so many
+}
+
 struct campaign_twin campaign_trunk_twin(const struct campaign_trunk *trunk)
 {
     return trunk->n_findings == 0 ? trunk->twin : (struct campaign_twin){.is_known = false};

@@ -45,6 +45,8 @@ struct campaign_trunk {
 // model_run. A scenario without faults should come first, because its run then serves as the twin.
 int campaign_trunk_record(struct campaign_trunk *trunk, const struct scenario *scenario,
                           struct results_text *record);
+// Makes the next run start from the beginning, because its faults can precede the saved state.
+void campaign_trunk_forget_state(struct campaign_trunk *trunk);
 // The twin for a later trunk. It is unknown if it has findings, which each run must report.
 struct campaign_twin campaign_trunk_twin(const struct campaign_trunk *trunk);
 // Frees the findings of the twin.

@@ -213,8 +213,9 @@ const struct cli_command cli_advise = {
     .name = "advise",
     .usage = "[JOB] [--config FILE] [OPTION]...",
     .summary = "Recommend configuration changes for a job",
-    .about = "Simulates six types of failure with the current configuration and with the fixes for "
-             "its known issues, tunes job recovery and the timeouts, and prints the options to "
+    .about = "Simulates six types of failure and the scenario's own faults with the current "
+             "configuration and with the fixes for its known issues, tunes job recovery and the "
+             "timeouts, and prints the options to "
              "paste. JOB is a scenario, a recorded job, or the URL of a finished job on a history "
              "server or JobManager: http://HOST:PORT/jobs/ID, or its address in the web UI. FILE "
              "can be any format that `recoup lint --config` reads. Use FILE#NAME to select one of "

@@ -62,6 +62,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .seeds = advisor->shared.runs,
         .choice_seed = cli_arguments_number(advisor->shared.arguments, "choice-seed", 1),
         .failure = advisor->shared.overrides.failure,
+        .chooses_failure = cli_arguments_value(advisor->shared.arguments, "failure") == NULL,
         .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
         .tunes = tunes,
         .version = RECOUP_VERSION,
@@ -107,7 +108,8 @@ static bool read_typed_rate(struct advise_rates *rates, const char *text)
     size_t size = strcspn(text, "=");
     (void)snprintf(name, sizeof(name), "%.*s", (int)size, text);
     enum scenario_failure_type type = scenario_failure_find(name);
-    if (text[size] != '=' || type == SCENARIO_FAILURE_NONE || type == SCENARIO_FAILURE_COUNT) {
+    if (text[size] != '=' || type == SCENARIO_FAILURE_COUNT ||
+        scenario_failure_info(type)->action == NULL) {
         cli_complain("--rate: expected TYPE=RATE such as taskmanager-loss=0.5, found '%s'; "
                      "the types are " SCENARIO_FAILURE_WORDS,
                      text);

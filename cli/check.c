@@ -426,8 +426,8 @@ const struct cli_command cli_check = {
         "run without a failure takes more time or I/O. A baseline of single seeds fails if a "
         "metric "
         "exceeds its tolerance, or if the run changed although the scenario and the model did not. "
-        "Both fail if a run turns from right to wrong output. The exit code is 1 if a scenario "
-        "fails.\n\n"
+        "Both fail if a run has wrong output for a new reason, or if the scenario misses its "
+        "expectations. The exit code is 1 if a scenario fails.\n\n"
         "check also names what it cannot compare: a scenario with no baseline, a changed option "
         "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
         "fail only with --strict.\n\n",

@@ -42,13 +42,18 @@ static int load_own(struct curve_command *c)
 {
     const struct scenario_failure *given = c->shared.overrides.scenario.failure;
 
-    if (given != NULL && given->type == SCENARIO_FAILURE_NONE) {
-        cli_complain("--failure none has no curve; use recoup run --failure none");
+    if (given != NULL && scenario_failure_info(given->type)->action == NULL) {
+        const char *word = scenario_failure_info(given->type)->word;
+
+        cli_complain("--failure %s has no curve; use recoup run --failure %s", word, word);
         return CLI_USAGE;
     }
     c->shared.overrides.scenario.failure = NULL;
     int code = cli_many_load(&c->shared, NULL, 0, &c->own);
 
+    if (code == CLI_DONE && scenario_failure_replaces_override(&c->own)) {
+        cli_complain("warning: curve also replaces the JobManager faults of --set");
+    }
     c->curve.result.scenario = &c->own;
     c->curve.result.failure = given != NULL ? *given : scenario_failure_of(&c->own);
     return code;

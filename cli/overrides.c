@@ -38,7 +38,8 @@ static int collect_failure(struct cli_overrides *overrides, const struct cli_arg
         failure->type = scenario_failure_find(name);
     }
     if (failure->type == SCENARIO_FAILURE_COUNT) {
-        cli_complain("--failure: expected " SCENARIO_FAILURE_WORDS " or none, found '%s'", name);
+        cli_complain("--failure: expected " SCENARIO_FAILURE_WORDS ", scenario or none, found '%s'",
+                     name);
         return CLI_USAGE;
     }
     if (arguments->command->job != CLI_SIMULATES_JOB) {

@@ -12,7 +12,7 @@
 #define CLI_FAILURE_OPTION                                                                         \
     {                                                                                              \
         "failure", "TYPE", CLI_SUGGESTED(SCENARIO_FAILURE_CHOICES), false,                         \
-            "crash, shutdown, node-loss, drain, taskmanager-[node-]loss, pause or none"            \
+            "crash, shutdown, node-loss, drain, taskmanager-loss, pause, scenario, ..."            \
     }
 
 #define CLI_LONGEST_PAUSE_OPTION                                                                   \

@@ -11,6 +11,7 @@
 #include "cli/output.h"
 #include "results/database/database.h"
 #include "results/run/many.h"
+#include "results/statistics/bounds.h"
 #include "results/statistics/compare.h"
 #include "util/allocate.h"
 
@@ -106,11 +107,20 @@ static int print(struct many_command *c)
         .asked = c->campaign.n_seeds,
         .version = RECOUP_VERSION,
         .deadline_ns = (int64_t)cli_arguments_number(c->shared.arguments, "deadline", 0)};
+    struct results_bound *bounds = results_bounds_test(many.scenario, c->records, many.n);
+    bool misses =
+        results_bounds_have(bounds, many.scenario->n_statistical_bounds, RESULTS_BOUND_MISSED);
     struct results_many_summary summary;
     struct cli_screen screen;
 
     cli_command_but_seed(&c->command, c->shared.program, c->shared.arguments);
     many.command = results_text_string(&c->command);
+    many.bounds = bounds;
+    for (uint32_t i = 0; i < many.n; i++) {
+        if (c->records[i] != NULL) {
+            results_fault_counts_add(&many.faults, c->records[i]);
+        }
+    }
     results_many_summarize(&many, &summary);
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
@@ -118,7 +128,9 @@ static int print(struct many_command *c)
     } else {
         results_many_report(&many, &summary, &screen.page.style, &screen.text);
     }
-    return cli_screen_print(&screen);
+    results_fault_counts_release(&many.faults);
+    free(bounds);
+    return cli_worse(misses ? CLI_FAILED : CLI_DONE, cli_screen_print(&screen));
 }
 
 static int store(struct many_command *c)

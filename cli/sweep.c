@@ -60,6 +60,7 @@ struct sweep_command {
     struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
     struct results_text screen;
+    bool misses_bound; // some point
 };
 
 // --- what was asked for --------------------------------------------------------------------------
@@ -175,12 +176,13 @@ static int look(struct sweep_command *c)
     return cli_output_page(&c->screen);
 }
 
-// The code of the runs, the worst first. A tuning sweep replaces the faults that the scenario's
-// expectations were written for.
+// The code of the runs, the worst first. A tuning sweep tries bad values on purpose, and may
+// replace the faults that the scenario's expectations were written for.
 static int judge(const struct sweep_command *c)
 {
     const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
-    bool is_unmet = outcome->states[RESULTS_PLAN_FINDING] > 0 && c->sweep.replications.tuning == 0;
+    bool is_unmet = (outcome->states[RESULTS_PLAN_FINDING] > 0 || c->misses_bound) &&
+                    c->sweep.replications.tuning == 0;
     int code = outcome->states[RESULTS_PLAN_DIFFERS] > 0 ? CLI_NOT_DETERMINISTIC : CLI_DONE;
 
     if (cli_arguments_value(c->arguments, "exit-zero") == NULL) {
@@ -231,6 +233,9 @@ static int describe_results(void *context, struct survey *survey)
                            survey->is_interrupted || (job != NULL && job->status != ADVISE_OK));
     if (code == 0 && c->advice.with_held.n_findings > 0) {
         code = survey_note_held_fixes(survey);
+    }
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        c->misses_bound = c->misses_bound || survey_misses_bound(&survey->points[i]);
     }
     cli_style(&style, c->arguments);
     results_page_init(&page, &c->screen, &style);
@@ -403,10 +408,10 @@ const struct cli_command cli_sweep = {
     .summary = "Run a parameter sweep and store the results in SQLite",
     .about =
         "JOB is a scenario or a recorded job. Each run has one JobManager crash, or the failure "
-        "that --failure selects, at times spread over the whole job. Recoup fixes known issues "
-        "and varies the snapshot pause, flush interval, buffer size and timeouts. It prints a "
-        "table "
-        "for each setting, and the options to paste.\n\n"
+        "that --failure selects, at times spread over the whole job. A scenario with repeated or "
+        "several JobManager faults keeps them. Recoup fixes known issues and varies the snapshot "
+        "pause, flush interval, buffer size and timeouts. It prints a table for each setting, and "
+        "the options to paste.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --failure and "
         "--longest-pause override its keys. The other options from --config to --print-sweep apply "
         "only to a JOB.\n\n"

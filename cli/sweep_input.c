@@ -171,33 +171,6 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
     return CLI_DONE;
 }
 
-// Moves the job's failure from the faults of `set` to the key `failure`. An axis replaces only
-// JobManager faults, so a TaskManager loss would otherwise remain in every run.
-static void name_failure(const struct advise_job *job, struct results_text *text)
-{
-    const struct scenario_failure *failure = &job->input.failure;
-    struct results_text faults = {0};
-    struct results_text changed = {0};
-    scenario_failure_faults(&job->scenario, failure, &faults);
-    const char *start = results_text_string(text);
-    const char *found = strstr(start, results_text_string(&faults));
-    if (found != NULL) {
-        results_text_bytes(&changed, start, (size_t)(found - start));
-        scenario_failure_faults(&job->scenario, NULL, &changed);
-        start = found + faults.size;
-    }
-    results_text_format(&changed, "%sfailure: %s\n", start,
-                        scenario_failure_info(failure->type)->word);
-    if (failure->pause_ns > 0) {
-        char pause[SCENARIO_UNITS_TEXT];
-        scenario_units_duration_text(failure->pause_ns, pause);
-        results_text_format(&changed, "longest-pause: %s\n", pause);
-    }
-    results_text_release(&faults);
-    results_text_release(text);
-    *text = changed;
-}
-
 static void write_sweep(struct advice *advice, const char *path,
                         const struct hazard_overrides *vary, struct results_text *text)
 {
@@ -217,9 +190,21 @@ static void write_sweep(struct advice *advice, const char *path,
     }
     advice_write_sweep(advice, path, true, text);
     job->base = base;
-    if (has_axis(vary, SCENARIO_SWEEP_FAILURE_AXIS)) {
-        name_failure(job, text);
+}
+
+// `given` is the failure of --failure, or NULL.
+static int check_failure(const struct advise_job *job, const struct scenario_failure *given)
+{
+    bool varies_list = advise_job_varies(job, "faults");
+    if (given != NULL && given->type != job->input.failure.type) {
+        cli_complain("warning: --failure is not used, because --vary faults lists all faults");
     }
+    if (job->input.failure.type == SCENARIO_FAILURE_SCENARIO && !varies_list &&
+        job->scenario.config.n_faults == 0) {
+        cli_complain("--failure scenario: this job has no faults; add one, or select another type");
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
 }
 
 static int write_default_sweep(struct cli_advisor *advisor, struct advice *advice, bool is_printed,
@@ -240,6 +225,7 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     input.keeps_profile = true;
     input.stores_records = vary.n_sets == 0 && !is_printed;
     if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK) {
+        code = check_failure(&advice->job, input.chooses_failure ? NULL : &input.failure);
         write_sweep(advice, absolute != NULL ? absolute : input.path, &vary, text);
     }
     code = code == CLI_DONE ? cli_advisor_check(advisor, &advice->job) : code;
@@ -268,6 +254,12 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice *advice, struct sc
         code =
             print_messages(sweep, scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text,
                                                         results_import_scenario, &arguments->held));
+    }
+    // Such a failure is among the sweep's settings, where it looks like a fault of the scenario.
+    if (code == CLI_DONE && advice->job.varies_failure) {
+        const struct scenario *own = &advice->job.scenario;
+        sweep->changes_faults = true;
+        sweep->n_replaced_faults = own->config.n_faults - scenario_count_kept_faults(own);
     }
     code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
     results_text_release(&text);

@@ -32,6 +32,7 @@ static int find_plan(struct what_if_command *c)
     c->advised.failure = NULL;
     input.overrides = &c->advised;
     input.failure.type = SCENARIO_FAILURE_KILLED;
+    input.chooses_failure = true;
     input.seeds = CLI_ADVISOR_RUNS;
     if (advice_find_plan(&c->advice, &input) == ADVISE_INTERRUPTED) {
         cli_complain("no change was compared yet, so there is no result");
@@ -59,6 +60,9 @@ static int prepare(struct what_if_command *c)
     if (code != CLI_DONE) {
         scenario_release(&base);
         return code;
+    }
+    if (base.n_statistical_bounds > 0) {
+        cli_complain("warning: --what-if does not test the bounds of `expect`; use --runs alone");
     }
     campaign_what_if_init(&c->campaign, &base, &input);
     c->campaign.many.invariants_on = !cli_arguments_is(shared->arguments, "invariants", "off");

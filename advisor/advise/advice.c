@@ -96,7 +96,8 @@ bool advice_is_worse_type(const struct advice *advice, bool is_recommended,
 
 bool advice_has_type(const struct advice *advice, enum scenario_failure_type type)
 {
-    return type < SCENARIO_FAILURE_NONE || (advice->job.input.rates.types & ADVISE_ONLY(type)) != 0;
+    unsigned types = advise_usual_types(&advice->job) | advice->job.input.rates.types;
+    return type != SCENARIO_FAILURE_NONE && (types & ADVISE_ONLY(type)) != 0;
 }
 
 enum scenario_failure_type advice_worst_type(const struct advice *advice, bool is_recommended)
@@ -173,7 +174,7 @@ enum scenario_failure_type advice_costliest_type(const struct advice *advice)
         const struct results_summary *summary = &advice->effects[type].recommended;
         double delay_ns =
             advice_weigh_delay(advice, type, summary->costs[RESULTS_COST_EFFECTIVE_DELAY].mean);
-        if (type != SCENARIO_FAILURE_NONE && delay_ns > largest_ns) {
+        if (scenario_failure_info(type)->action != NULL && delay_ns > largest_ns) {
             costliest = type;
             largest_ns = delay_ns;
         }
@@ -196,6 +197,7 @@ void advice_release(struct advice *advice)
     hazard_report_release(&advice->with_held);
     hazard_report_release(&advice->changes);
     hazard_report_release(&advice->risks);
+    results_fault_counts_release(&advice->faults);
     free(advice->withheld);
     advice->withheld = NULL;
     advise_job_release(&advice->job);

@@ -10,6 +10,7 @@
 
 #include "advisor/advise/experiments/harm.h"
 #include "advisor/advise/experiments/monthly.h"
+#include "results/run/fault_counts.h"
 
 #define ADVICE_ALTERNATIVES_MAX 24u // the fixed ones, and one for each fix that can be withheld
 #define ADVICE_TIMEOUT_TRIALS_MAX 8u
@@ -96,6 +97,7 @@ struct advice {
     struct advice_timeouts timeouts[ADVICE_TIMEOUT_TRIALS_MAX];
     uint32_t n_timeouts;
     struct advice_effect effects[SCENARIO_FAILURE_COUNT];
+    struct results_fault_counts faults; // of a single job's own faults, without the changes
     struct advice_alternative alternatives[ADVICE_ALTERNATIVES_MAX];
     uint32_t n_alternatives;
     struct advice_remedy remedies[ADVICE_REMEDIES_MAX]; // by the delay that remains

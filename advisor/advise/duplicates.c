@@ -27,7 +27,8 @@ static void measure(struct advice *advice, enum advice_sink_row row, struct advi
     const struct advise_trials ordinary =
         advise_simulate(job, &variant, ADVISE_ONLY(type) | ADVISE_ONLY(SCENARIO_FAILURE_NONE));
     struct advise_window window = advise_commit_window(job, ordinary.of[SCENARIO_FAILURE_NONE]);
-    if (advise_window_misses(job, &window, ordinary.of[type])) {
+    if (type == SCENARIO_FAILURE_SCENARIO ||
+        advise_window_misses(job, &window, ordinary.of[type])) {
         window = advise_whole_window();
     }
     variant.at = window.at[0] != '\0' ? window.at : NULL;

@@ -40,7 +40,7 @@ static bool has_cost(const struct advice_effect *effect)
 void advice_measure(struct advice *advice)
 {
     struct advise_job *job = &advice->job;
-    unsigned types = ADVISE_ALL_TYPES | job->input.rates.types;
+    unsigned types = advise_usual_types(job) | job->input.rates.types;
     struct advise_trials current = advise_simulate(job, &(struct advise_variant){0}, types);
     struct advise_trials recommended =
         advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, types);
@@ -52,6 +52,11 @@ void advice_measure(struct advice *advice)
             .is_worse =
                 advise_does_harm(job, ADVISE_HARM_DELAY, current.of[type], recommended.of[type])};
         advice->effects[type].has_cost = has_cost(&advice->effects[type]);
+    }
+    const struct advise_trial *own = current.of[SCENARIO_FAILURE_SCENARIO];
+    results_fault_counts_release(&advice->faults);
+    for (uint64_t i = 0; own != NULL && own->records != NULL && i < own->jobs[0]->n; i++) {
+        results_fault_counts_add(&advice->faults, &own->records[i]);
     }
 }
 

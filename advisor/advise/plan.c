@@ -208,13 +208,14 @@ static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned
 {
     struct advise_job *job = &c->advice->job;
     const struct advise_trials ordinary =
-        advice_try(c->advice, &c->choice, (types & ADVISE_ALL_TYPES) | ADVISE_ONLY(NONE));
+        advice_try(c->advice, &c->choice, (types & advise_usual_types(job)) | ADVISE_ONLY(NONE));
     struct advise_test aimed = {.baseline = c->current,
                                 .harm = ADVISE_HARM_SECOND_COMMIT,
                                 .window = advise_commit_window(job, ordinary.of[NONE])};
     struct advise_test whole = {.baseline = c->current, .harm = ADVISE_HARM_SECOND_COMMIT};
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        bool is_missed = advise_window_misses(job, &aimed.window, ordinary.of[type]);
+        bool is_missed = type == SCENARIO_FAILURE_SCENARIO || // its faults cannot be aimed
+                         advise_window_misses(job, &aimed.window, ordinary.of[type]);
         (is_missed ? &whole : &aimed)->types |= types & ADVISE_ONLY(type);
     }
     enum scenario_failure_type type = advice_test(c->advice, NULL, &c->choice, whole);
@@ -224,7 +225,9 @@ static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned
 static void veto_second_commits(struct chooser *c)
 {
     struct advice *advice = c->advice;
-    const unsigned types = (ADVISE_ONLY(SCENARIO_FAILURE_COUNT) - 1) & ~ADVISE_ONLY(NONE);
+    const unsigned types =
+        (advise_usual_types(&advice->job) | ADVISE_ONLY(SCENARIO_FAILURE_WORKER_NODE_LOST)) &
+        ~ADVISE_ONLY(NONE);
     struct advice_withheld veto = {.harm = ADVISE_HARM_SECOND_COMMIT,
                                    .failure = find_second_commit(c, types)};
     if (veto.failure == NO_TYPE) {
@@ -274,7 +277,7 @@ void advice_choose_plan(struct advice *advice)
         c.current.extra = &c.rejection.fix;
     }
     // Together, the types share their fault-free runs. An interruption then leaves a result, too.
-    (void)advise_simulate(job, &(struct advise_variant){0}, ADVISE_ALL_TYPES);
+    (void)advise_simulate(job, &(struct advise_variant){0}, advise_usual_types(job));
     job->is_choosing = true;
     propose(&c);
     for (unsigned harm = HAZARD_HARM_SLOWER; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {

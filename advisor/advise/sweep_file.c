@@ -58,6 +58,18 @@ static void write_map(const char *key, const struct hazard_overrides *list,
     }
 }
 
+static void write_failure(const struct advise_job *job, struct results_text *text)
+{
+    const struct scenario_failure *failure = &job->input.failure;
+    results_text_format(text, "failure: %s\n", scenario_failure_info(failure->type)->word);
+    if (failure->pause_ns > 0 && (failure->type == SCENARIO_FAILURE_PAUSED ||
+                                  advise_job_varies(job, SCENARIO_SWEEP_FAILURE_AXIS))) {
+        char pause[SCENARIO_UNITS_TEXT];
+        scenario_units_duration_text(failure->pause_ns, pause);
+        results_text_format(text, "longest-pause: %s\n", pause);
+    }
+}
+
 static void write_settings(struct advise_job *job, struct results_text *text)
 {
     const struct scenario_overrides *given = job->input.overrides;
@@ -69,8 +81,13 @@ static void write_settings(struct advise_job *job, struct results_text *text)
     for (uint32_t i = 0; i < job->base.n_sets; i++) {
         hazard_overrides_add(&settings, "%s", job->base.sets[i]);
     }
-    scenario_failure_faults(&job->scenario, &job->input.failure, &faults);
-    hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
+    // The key `failure` applies after the axes, so they could not change it.
+    if (job->varies_failure) {
+        scenario_failure_faults(&job->scenario, &job->input.failure, &faults);
+        hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
+    } else {
+        write_failure(job, text);
+    }
     write_map("set", &settings, text);
     results_text_release(&faults);
     hazard_overrides_release(&settings);

@@ -115,7 +115,7 @@ static void lower_if_harmless(struct search *s, const struct advice_choice *cand
 {
     struct results_comparison change = try_setting(s, candidate, type);
     if (results_prefer(&change, RESULTS_COST_OUTAGE) == RESULTS_CLEARLY_BETTER &&
-        find_harm(s, candidate, ADVISE_ALL_TYPES) == SCENARIO_FAILURE_COUNT) {
+        find_harm(s, candidate, advise_usual_types(&s->advice->job)) == SCENARIO_FAILURE_COUNT) {
         accept(s, candidate);
     }
 }

@@ -18,10 +18,10 @@ static enum scenario_failure_type find_harm(struct advice *advice,
     struct advise_job *job = &advice->job;
     bool was_choosing = job->is_choosing;
     job->is_choosing = true;
-    struct advise_trials before =
-        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, ADVISE_ALL_TYPES);
+    struct advise_trials before = advise_simulate(
+        job, &(struct advise_variant){.plan = &advice->plan}, advise_usual_types(job));
     struct advise_trials after =
-        advise_simulate(job, &(struct advise_variant){.plan = tuned}, ADVISE_ALL_TYPES);
+        advise_simulate(job, &(struct advise_variant){.plan = tuned}, advise_usual_types(job));
     enum scenario_failure_type harmed =
         advise_find_harm(job, ADVISE_HARM_FAILURES, &before, &after);
     job->is_choosing = was_choosing;

@@ -108,8 +108,8 @@ static bool adds_bad_runs(struct advise_job *job, const struct hazard_report *wr
 {
     const struct advise_test test = {.candidate = {.plan = written},
                                      .harm = ADVISE_HARM_FAILURES,
-                                     .types =
-                                         ADVISE_ALL_TYPES & ~ADVISE_ONLY(SCENARIO_FAILURE_NONE)};
+                                     .types = advise_usual_types(job) &
+                                              ~ADVISE_ONLY(SCENARIO_FAILURE_NONE)};
     job->is_choosing = true;
     bool adds = advise_test_harm(job, &test) != SCENARIO_FAILURE_COUNT;
     job->is_choosing = false;

@@ -30,6 +30,7 @@ static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulatio
 {
     const struct fleet_job *longest = NULL;
     struct hazard_job all = {0};
+    bool has_own_faults = false;
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         const struct fleet_facts *facts = &fleet->jobs[i].facts;
         if (facts->state != FLEET_JOB) {
@@ -39,6 +40,7 @@ static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulatio
             longest = &fleet->jobs[i];
         }
         hazard_job_merge(&all, &facts->properties);
+        has_own_faults = has_own_faults || facts->has_own_faults;
     }
     if (longest == NULL || fleet->advice.job.status != ADVISE_OK) {
         return false;
@@ -46,7 +48,8 @@ static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulatio
     advise_job_release(&fleet->advice.job);
     enum advise_status status = fleet_job_open(fleet, longest, &fleet->longest, &fleet->advice.job);
     fleet->advice.job.context.job = all;
-    fleet->advice.job.fleet = (struct advise_fleet){fleet->n_jobs, simulate, simulation};
+    fleet->advice.job.fleet =
+        (struct advise_fleet){fleet->n_jobs, has_own_faults, simulate, simulation};
     return status == ADVISE_OK;
 }
 

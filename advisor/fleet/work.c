@@ -45,6 +45,7 @@ enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const stru
     }
     input.path = results_text_string(&source->path);
     input.overrides = &source->overrides;
+    input.chooses_failure = false; // the options for several jobs are not tuned
     input.execute = execute_here;
     input.execute_context = source;
     return advise_job_open(opened, &input);
@@ -164,6 +165,8 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job)
         find_content_key(&opened, facts->content_key);
     }
     facts->properties = opened.context.job;
+    facts->has_own_faults =
+        scenario_needs_own_failure(&opened.scenario, opened.input.failure.pause_ns);
     facts->workers = opened.scenario.config.cluster.workers;
     advise_job_release(&opened);
     fleet_source_release(&source);

@@ -298,7 +298,7 @@ void results_baseline_sample_text(const struct results_baseline_new *baseline,
 {
     char pause[SCENARIO_UNITS_TEXT];
 
-    SIM_ALWAYS(sample->request.n_types == SCENARIO_FAILURE_COUNT);
+    SIM_ALWAYS(sample->request.n_types >= SCENARIO_FAILURE_SCENARIO);
     put_header(text, baseline, sample->scenario->name, sample->digest, RECOUP_VERSION);
     put_tolerances(text, baseline->old);
     scenario_units_duration_text(sample->request.pause_ns, pause);
@@ -318,7 +318,7 @@ void results_baseline_sample_text(const struct results_baseline_new *baseline,
     results_text_add(text, "# seed, outcome, effective delay (ns), lost work (ns), bytes, "
                            "requests, subtasks recovered;\n# for none, also the duration without "
                            "faults (ns)\nfailures:\n");
-    for (uint32_t type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+    for (uint32_t type = 0; type < sample->request.n_types; type++) {
         put_failure(text, sample, (enum scenario_failure_type)type);
     }
 }

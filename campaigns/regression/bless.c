@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "campaigns/regression/baseline_text.h"
+#include "campaigns/regression/bounds.h"
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/notes.h"
 #include "campaigns/regression/own_run.h"
@@ -268,6 +269,38 @@ static void tell_pause(const struct blessing *b, int64_t pause_ns, struct result
                         b->bless->pause_ns == 0 ? " (assumed; set it with --longest-pause)" : "");
 }
 
+static void tell_types(uint32_t from, uint32_t to, const char *verb, struct results_text *lines)
+{
+    for (uint32_t type = from; type < to; type++) {
+        results_text_format(lines, "%s the failure type %s\n", verb,
+                            scenario_failure_info((enum scenario_failure_type)type)->word);
+    }
+}
+
+static void tell_replaced(const struct blessing *b, const struct campaign_sample *sample,
+                          struct results_text *lines)
+{
+    size_t size = lines->size;
+
+    if (sample->request.n_types < SCENARIO_FAILURE_COUNT) {
+        scenario_describe_random_times(&b->item->scenario, "Simulated: failures", lines);
+    }
+    results_text_add(lines, lines->size > size ? "\n" : "");
+}
+
+static void tell_bounds(const struct campaign_sample *sample, struct results_text *lines)
+{
+    struct campaign_bounds bounds;
+
+    campaign_bounds_judge(&bounds, sample, false, NULL);
+    if (bounds.misses.size > 0) {
+        results_text_format(lines, "warning: check fails until the scenario meets its bounds:\n%s",
+                            results_text_string(&bounds.misses));
+    }
+    results_text_add(lines, results_text_string(&bounds.warnings));
+    campaign_bounds_release(&bounds);
+}
+
 // Describes the sample against the old baseline and sets `changed`.
 static void compare_sample(struct blessing *b, const struct campaign_sample *sample,
                            struct results_text *lines)
@@ -280,12 +313,11 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
         campaign_paired_compare(&paired, old, sample);
     }
     bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&
-                         paired.n_types == request->n_types;
+                         old->n_failure_types == request->n_types;
     b->changed = !has_same_runs || paired.n_changed > 0 || paired.scenario_changed ||
                  paired.model_changed || old->accepted_misses.count != sample->own->n_misses ||
                  campaign_own_run_has_new_miss(sample->own, old) ||
-                 old->own_outcome != sample->own->outcome ||
-                 old->pause_ns != request->pause_ns ||
+                 old->own_outcome != sample->own->outcome || old->pause_ns != request->pause_ns ||
                  !campaign_known_issues_match(&sample->issues, old);
     b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
     if (paired.n_pairs > 0) {
@@ -296,11 +328,13 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
         results_text_add(lines, "replaces a baseline of single seeds, and its tolerances\n");
     } else if (old->n_failure_types == 1) {
         results_text_add(lines, "adds the other failure types to a baseline of crashes\n");
-    } else if (old->n_crashes > 0 && old->n_failure_types < request->n_types) {
-        results_text_add(lines, "adds the failure type taskmanager-node-loss\n");
+    } else if (old->n_crashes > 0) {
+        tell_types(old->n_failure_types, request->n_types, "adds", lines);
+        tell_types(request->n_types, old->n_failure_types, "removes", lines);
     }
     if (!has_same_runs) {
         campaign_sample_describe(sample, lines);
+        tell_replaced(b, sample, lines);
     }
     if (old->pause_ns != request->pause_ns) {
         tell_pause(b, request->pause_ns, lines);
@@ -318,6 +352,7 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
     campaign_sample_warn(sample, &lines);
     results_text_bytes(&lines, sample->own->warnings.data, sample->own->warnings.size);
     campaign_own_run_warn(sample->own, NULL, &lines);
+    tell_bounds(sample, &lines);
     if (b->changed && sample->request.runs < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
         results_text_format(&lines,
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
@@ -341,7 +376,7 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
     int64_t pause_ns = b->bless->pause_ns > 0 ? b->bless->pause_ns : b->item->baseline.pause_ns;
     const struct campaign_sample_request request = {
         .options = &b->bless->check->options,
-        .n_types = SCENARIO_FAILURE_COUNT,
+        .n_types = campaign_sample_count_types(&b->item->scenario, pause_ns),
         .pause_ns = pause_ns > 0 ? pause_ns : SCENARIO_ASSUMED_PAUSE_NS,
         .runs = b->bless->runs > 0 ? b->bless->runs : b->item->baseline.n_crashes,
         .workers = b->bless->workers,

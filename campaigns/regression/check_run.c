@@ -5,12 +5,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "campaigns/regression/bounds.h"
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/notes.h"
 #include "campaigns/regression/own_run.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/record.h"
 #include "campaigns/regression/unsimulated.h"
+#include "results/run/bounds.h"
 #include "results/run/run.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/error.h"
@@ -66,6 +68,22 @@ static void tell_not_fired(const struct campaign_check_item *item,
             results_why_not_fired(&item->scenario.config, result, &result->fired[i], warnings);
             results_text_char(warnings, '\n');
         }
+    }
+}
+
+// Several seeds say it once.
+static void tell_untested_bounds(const struct scenario *scenario, struct results_text *warnings)
+{
+    static const char reason[] = "it needs a statistical baseline; use bless --runs 200";
+    bool is_told = strstr(results_text_string(warnings), reason) != NULL;
+
+    for (uint32_t i = 0; !is_told && i < scenario->n_statistical_bounds; i++) {
+        const struct results_bound bound =
+            results_bound_untested(&scenario->statistical_bounds[i], reason);
+
+        results_text_add(warnings, "warning: ");
+        results_bound_describe(&bound, warnings);
+        results_text_char(warnings, '\n');
     }
 }
 
@@ -154,6 +172,7 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
     if (trail->metrics != NULL) {
         campaign_check_warn_of_wrong_output(item, &result, warnings);
         tell_not_fired(item, &result, warnings);
+        tell_untested_bounds(&item->scenario, warnings);
     }
     model_result_release(&result);
     return code;
@@ -431,8 +450,27 @@ static bool judge_own_run(const struct campaign_check *check, struct campaign_ch
     return false;
 }
 
+// Returns whether an update would add failure types that matter to this scenario.
+static bool tell_missing_types(const struct campaign_check_item *item, struct results_text *details)
+{
+    const struct scenario_baseline *baseline = &item->baseline;
+
+    if (baseline->n_failure_types == 1) {
+        results_text_add(details, "This baseline covers only JobManager crashes. Updating it adds "
+                                  "the other failure types.\n");
+        return true;
+    }
+    if (baseline->n_failure_types < SCENARIO_FAILURE_COUNT &&
+        scenario_needs_own_failure(&item->scenario, baseline->pause_ns)) {
+        results_text_add(details, "This baseline lacks the runs with the scenario's own faults. "
+                                  "Updating it adds them.\n");
+        return true;
+    }
+    return false;
+}
+
 static uint32_t judge_sample(const struct campaign_check *check, struct campaign_check_item *item,
-                             const struct campaign_paired *paired)
+                             const struct campaign_paired *paired, struct campaign_bounds *bounds)
 {
     struct results_text *details = &item->report.details;
     struct campaign_own_run own;
@@ -441,6 +479,7 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
     bool fails = paired->verdict == CAMPAIGN_VERDICT_REGRESSION;
 
     // The first line is the headline in CI systems.
+    results_text_add(details, results_text_string(&bounds->misses));
     if (!fails && !breaks_expect && differs && check->options.strict) {
         results_text_add(details, "the scenario or its runs changed, which fails with --strict\n");
         fails = true;
@@ -457,19 +496,16 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
         campaign_sample_repeat(paired->sample, paired->main_type, paired->worst_run, details);
     }
     fails = fails || breaks_expect;
-    if (paired->n_types == 1) {
-        results_text_add(details, "This baseline covers only JobManager crashes. Updating it adds "
-                                  "the other failure types.\n");
-    }
-    if (fails || paired->n_changed > 0 || paired->n_types == 1) {
+    if (tell_missing_types(item, details) || fails || paired->n_changed > 0) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
     }
     campaign_paired_warnings(paired, details);
     campaign_sample_warn(paired->sample, details);
     results_text_add(details, results_text_string(&own.warnings));
     campaign_own_run_warn(&own, &item->baseline, details);
+    results_text_add(details, results_text_string(&bounds->warnings));
     campaign_own_run_release(&own);
-    return fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
+    return fails || bounds->misses.size > 0 ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
 }
 
 static uint32_t check_sample(const struct campaign_check *check, struct campaign_check_item *item,
@@ -477,6 +513,7 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
 {
     struct campaign_sample sample;
     struct campaign_paired paired;
+    struct campaign_bounds bounds;
     uint32_t code;
 
     request->runs = check->options.runs > 0 ? check->options.runs : item->baseline.n_crashes;
@@ -492,7 +529,9 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
     code = campaign_sample_run(&sample, item, request, &item->report.details);
     if (code == CAMPAIGN_CODE_DONE) {
         campaign_paired_compare(&paired, &item->baseline, &sample);
-        code = judge_sample(check, item, &paired);
+        campaign_bounds_judge(&bounds, &sample, check->options.strict, json);
+        code = judge_sample(check, item, &paired, &bounds);
+        campaign_bounds_release(&bounds);
         results_json_key(json, "comparison");
         campaign_paired_json(&paired, json);
     }

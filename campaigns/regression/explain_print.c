@@ -378,6 +378,7 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
         results_text_char(&text, '.');
     }
     results_diagnosis_describe(&e->scenario->config, &result->diagnosis, &text);
+    results_describe_failure(e->scenario, &text);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     results_page_line(page);
 }

@@ -24,6 +24,13 @@ enum results_cost campaign_sample_cost(enum scenario_measure measure)
     return costs[measure];
 }
 
+uint32_t campaign_sample_count_types(const struct scenario *scenario, int64_t pause_ns)
+{
+    _Static_assert(SCENARIO_FAILURE_SCENARIO + 1 == SCENARIO_FAILURE_COUNT, "it is the last type");
+    return scenario_needs_own_failure(scenario, pause_ns) ? SCENARIO_FAILURE_COUNT
+                                                          : SCENARIO_FAILURE_SCENARIO;
+}
+
 static void find_allowance(struct campaign_sample *sample)
 {
     struct hazard_context context = hazard_context_of_scenario(sample->scenario);
@@ -40,11 +47,14 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
 {
     const struct campaign_sample_request *request = &sample->request;
     struct campaign_trial trials[SCENARIO_FAILURE_COUNT];
+    const struct scenario *own = &item->scenario;
+    bool adds_own = request->n_types < SCENARIO_FAILURE_COUNT &&
+                    own->n_expectations + own->n_statistical_bounds > 0;
     const struct campaign_experiment experiment = {
         .path = item->file->path,
         .overrides = &request->options->overrides,
         .trials = trials,
-        .n_trials = request->n_types,
+        .n_trials = request->n_types + (adds_own ? 1 : 0),
         .runs = request->runs,
         .checks_invariants = true}; // their findings name the cause of a failure
     struct scenario *invalid = NULL;
@@ -52,6 +62,10 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
     for (uint32_t type = 0; type < request->n_types; type++) {
         trials[type] = (struct campaign_trial){
             .failure = {.type = (enum scenario_failure_type)type, .pause_ns = request->pause_ns}};
+    }
+    if (adds_own) {
+        trials[request->n_types] =
+            (struct campaign_trial){.failure.type = SCENARIO_FAILURE_SCENARIO};
     }
     int status = scenario_or_exit(campaign_experiment_load(&sample->many, &experiment, &invalid));
     if (status == SCENARIO_INVALID) {
@@ -110,6 +124,28 @@ static uint32_t observe(struct campaign_sample *sample, enum scenario_failure_ty
     return CAMPAIGN_CODE_DONE;
 }
 
+static uint32_t list_own_records(struct campaign_sample *sample, struct results_text *problems)
+{
+    const struct campaign_many *many = &sample->many;
+    const struct campaign_many_run *runs =
+        &many->runs[(uint64_t)(many->n_cases - 1) * many->n_seeds];
+
+    if (!many->cases[many->n_cases - 1].has_own_faults) {
+        return CAMPAIGN_CODE_DONE;
+    }
+    sample->own_records = util_calloc(many->n_seeds, sizeof(const struct results_record *));
+    for (uint32_t i = 0; i < many->n_seeds; i++) {
+        uint32_t code = check_run(&runs[i], problems);
+
+        if (code != CAMPAIGN_CODE_DONE) {
+            campaign_sample_repeat(sample, SCENARIO_FAILURE_SCENARIO, i, problems);
+            return code;
+        }
+        sample->own_records[i] = &runs[i].record;
+    }
+    return CAMPAIGN_CODE_DONE;
+}
+
 uint32_t campaign_sample_run(struct campaign_sample *sample, const struct campaign_check_item *item,
                              const struct campaign_sample_request *request,
                              struct results_text *problems)
@@ -131,7 +167,7 @@ uint32_t campaign_sample_run(struct campaign_sample *sample, const struct campai
     for (uint32_t type = 0; type < request->n_types && code == CAMPAIGN_CODE_DONE; type++) {
         code = observe(sample, (enum scenario_failure_type)type, problems);
     }
-    return code;
+    return code == CAMPAIGN_CODE_DONE ? list_own_records(sample, problems) : code;
 }
 
 void campaign_sample_release(struct campaign_sample *sample)
@@ -139,6 +175,7 @@ void campaign_sample_release(struct campaign_sample *sample)
     campaign_known_issues_release(&sample->issues);
     campaign_settings_release(&sample->settings);
     campaign_many_release(&sample->many);
+    free((void *)sample->own_records);
     for (uint32_t type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         free(sample->runs[type]);
     }

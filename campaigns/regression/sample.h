@@ -28,7 +28,10 @@ struct campaign_sample_request {
 
 struct campaign_sample {
     struct campaign_sample_request request;
-    struct campaign_many many;             // the number of a case is its failure type
+    // The number of a case is its failure type. A last one has the scenario's own faults if these
+    // are a type or if it has bounds.
+    struct campaign_many many;
+    const struct results_record **own_records; // of that case; or NULL
     const struct scenario *scenario;       // with a crash in place of its JobManager faults
     char digest[SCENARIO_BASELINE_DIGEST]; // of the scenario as written
     struct campaign_settings settings;
@@ -39,6 +42,8 @@ struct campaign_sample {
     const struct campaign_own_run *own; // the caller sets it before a baseline is written
 };
 
+// Returns the number of failure types that a new baseline of the scenario has.
+uint32_t campaign_sample_count_types(const struct scenario *scenario, int64_t pause_ns);
 // Runs the failures of a loaded item. Returns a CAMPAIGN_CODE_...; unless that is DONE or
 // INCOMPLETE (interrupted), the reason is appended to `problems`. The sample must be released in
 // every case.

@@ -183,12 +183,13 @@ static bool refuse(struct results_database *database, int64_t application, int64
 bool results_database_has_tables(struct results_database *database, int64_t version)
 {
     static const char *const tables[] = {
-        "sweep",     "point",      "run",        "lost_work",    "failover", "finding",
-        "execution", "build",      "metric",     "summary",      "info",     "plan",
-        "axis",      "axis_value", "point_role", "point_origin", "axis_with"};
+        "sweep",     "point",      "run",        "lost_work",    "failover",  "finding",
+        "execution", "build",      "metric",     "summary",      "info",      "plan",
+        "axis",      "axis_value", "point_role", "point_origin", "axis_with", "fault"};
     uint32_t n = version == 1   ? 10
                  : version <= 5 ? 14
                  : version <= 7 ? 15
+                 : version == 8 ? 17
                                 : sizeof(tables) / sizeof(tables[0]);
 
     for (uint32_t i = 0; i < n; i++) {

@@ -90,6 +90,9 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
     if (sweep->n_reasons > 0) {
         define_reasons(sweep, json);
     }
+    if (sweep->changes_faults) {
+        results_json_put_u64(json, "replaced_faults", sweep->n_replaced_faults);
+    }
     if (sweep->parent != NULL) {
         results_json_put_string(json, "parent", sweep->parent);
         results_json_put_string(json, "current_value", sweep->current_value);

@@ -111,6 +111,19 @@ static int feed_runs(struct results_database *database, XXH3_state_t *state)
     return code;
 }
 
+// Runs of earlier releases have no such rows, and keep their hash.
+static int feed_faults(struct results_database *database, XXH3_state_t *state)
+{
+    int64_t has_rows = 0;
+    int code = results_database_number(database, "SELECT EXISTS (SELECT 1 FROM fault)", &has_rows);
+
+    return code != SQLITE_OK || has_rows == 0
+               ? code
+               : feed_rows(database, state,
+                           "SELECT run_key, n, name, injections, at_ns, operations FROM fault"
+                           " JOIN run ON run.id = run_id ORDER BY run_key, n");
+}
+
 bool results_content_hash(struct results_database *database, char hash[RESULTS_KEY_SIZE])
 {
     static const char *const queries[] = {
@@ -142,6 +155,7 @@ bool results_content_hash(struct results_database *database, char hash[RESULTS_K
     for (size_t i = 0; code == SQLITE_OK && i < sizeof(queries) / sizeof(queries[0]); i++) {
         code = feed_rows(database, &state, queries[i]);
     }
+    code = code == SQLITE_OK ? feed_faults(database, &state) : code;
     if (code != SQLITE_OK) {
         results_database_fail(database, code);
         return false;

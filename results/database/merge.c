@@ -61,6 +61,8 @@ static const char *const copy_details[] = {
     " FROM run_map AS m JOIN source.failover AS d ON d.run_id = m.there",
     "INSERT INTO finding SELECT m.here, d.n, d.invariant, d.hazard, d.at_ns, d.event, d.message,"
     " d.rule FROM run_map AS m JOIN source.finding AS d ON d.run_id = m.there",
+    "INSERT INTO fault SELECT m.here, d.n, d.name, d.injections, d.at_ns, d.operations"
+    " FROM run_map AS m JOIN source.fault AS d ON d.run_id = m.there",
     "INSERT INTO execution SELECT m.here, h.id, e.started_at, e.wall_ns, e.process,"
     " e.memory_bytes, e.system_allocations FROM run_map AS m"
     " JOIN source.execution AS e ON e.run_id = m.there JOIN source.build AS b ON b.id = e.build_id"

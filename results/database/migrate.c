@@ -145,15 +145,23 @@ static int from_version_7(struct results_database *database)
     struct results_text sql = {0};
 
     results_schema_conditions(&sql);
-    results_text_format(&sql,
-                        "UPDATE sweep SET selection = iif(" RESULTS_SWEEP_TUNING_SQL
-                        " > 0 AND " RESULTS_SWEEP_DEFINITION_SQL
-                        " ->> '$.replications.selection' IS NULL, 1, 2);"
-                        "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
-                        RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
+    results_text_add(&sql, "UPDATE sweep SET selection = iif(" RESULTS_SWEEP_TUNING_SQL
+                           " > 0 AND " RESULTS_SWEEP_DEFINITION_SQL
+                           " ->> '$.replications.selection' IS NULL, 1, 2);");
     int code = results_database_execute_text(database, &sql);
 
     return code == SQLITE_OK ? results_database_derive_conditions(database) : code;
+}
+
+// Version 8 did not record the faults of a run, so its runs have no rows there.
+static int from_version_8(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    results_schema_faults(&sql);
+    results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
+                        RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
+    return results_database_execute_text(database, &sql);
 }
 
 int results_database_migrate(struct results_database *database, int64_t version)
@@ -177,6 +185,9 @@ int results_database_migrate(struct results_database *database, int64_t version)
     }
     if (code == SQLITE_OK && version <= 7) {
         code = from_version_7(database);
+    }
+    if (code == SQLITE_OK && version <= 8) {
+        code = from_version_8(database);
     }
     if (code == SQLITE_OK) {
         code = results_database_metrics(database);

@@ -211,6 +211,17 @@ void results_schema_conditions(struct results_text *sql)
              "  STRICT, WITHOUT ROWID;\n");
 }
 
+void results_schema_faults(struct results_text *sql)
+{
+    results_text_add(sql, "CREATE TABLE fault("
+                          "  run_id INTEGER NOT NULL REFERENCES run(id), n INTEGER NOT NULL,"
+                          "  name TEXT NOT NULL, injections INTEGER NOT NULL, at_ns INTEGER,"
+                          "  operations INTEGER, PRIMARY KEY(run_id, n)) STRICT, WITHOUT ROWID;\n"
+                          // A script that deletes runs may be older than this table.
+                          "CREATE TRIGGER run_deleted AFTER DELETE ON run"
+                          "  BEGIN DELETE FROM fault WHERE run_id = old.id; END;\n");
+}
+
 // The screens show the I/O of the fault-free run for the same sweeps.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -256,6 +267,14 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
         "  FROM summary JOIN v_point ON v_point.point_id = summary.point_id"
         "  JOIN metric ON metric.name = summary.metric WHERE summary.given = 'all';\n",
         columns, names, names, names);
+    results_text_add(sql,
+                     "CREATE VIEW v_fault AS"
+                     "  SELECT v_point.sweep, v_point.point, run.point_id, fault.n, fault.name,"
+                     "    count(*) AS runs, sum(injections > 0) AS injected,"
+                     "    iif(count(operations), sum(injections > 0 AND operations = 0), NULL)"
+                     "      AS without_operation"
+                     "  FROM fault JOIN run ON run.id = run_id JOIN v_point USING (point_id)"
+                     "  GROUP BY run.point_id, fault.n;\n");
     results_text_add(
         sql,
         "CREATE VIEW v_pareto AS"
@@ -305,4 +324,5 @@ void results_schema(struct results_text *sql)
     results_schema_roles(sql);
     results_schema_changes(sql);
     results_schema_conditions(sql);
+    results_schema_faults(sql);
 }

@@ -26,6 +26,8 @@ void results_schema_roles(struct results_text *sql);
 void results_schema_changes(struct results_text *sql);
 // Adds sweep.selection, axis.role and the tables point_origin and axis_with.
 void results_schema_conditions(struct results_text *sql);
+// The table fault.
+void results_schema_faults(struct results_text *sql);
 // The view v_setting. `columns` are the expressions of the axes, each after a comma.
 void results_schema_settings(struct results_text *sql, const char *columns);
 

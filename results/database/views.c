@@ -10,8 +10,8 @@
 #include "results/database/schema.h"
 #include "results/database/statement.h"
 
-static const char *const view_names[] = {"v_pareto", "v_summary_failover", "v_summary", "v_run",
-                                         "v_point",  "v_setting"};
+static const char *const view_names[] = {
+    "v_pareto", "v_summary_failover", "v_summary", "v_run", "v_fault", "v_point", "v_setting"};
 
 // A name between double quotes, those in it doubled.
 static void add_identifier(struct results_text *sql, const char *prefix, const char *name)

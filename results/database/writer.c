@@ -47,6 +47,8 @@ int results_writer_init(struct results_writer *writer, struct results_database *
                            " ?)");
     results_statement_init(&writer->finding, connection,
                            "INSERT INTO finding VALUES(?, ?, ?, ?, ?, ?, ?, ?)");
+    results_statement_init(&writer->fault, connection,
+                           "INSERT INTO fault VALUES(?, ?, ?, ?, ?, ?)");
     results_statement_init(&writer->execution, connection,
                            "INSERT INTO execution VALUES(?, ?, ?, ?, ?, ?, ?)");
     return code == SQLITE_OK ? results_database_build(database, &writer->build) : code;
@@ -142,6 +144,30 @@ static void add_findings(struct results_statement *s, const struct results_recor
     }
 }
 
+static void bind_optional(struct results_statement *s, bool is_known, int64_t value)
+{
+    if (is_known) {
+        results_statement_i64(s, value);
+    } else {
+        results_statement_null(s);
+    }
+}
+
+static void add_faults(struct results_statement *s, const struct results_record *record, int64_t id)
+{
+    for (uint32_t i = 0; i < record->facts.n_faults; i++) {
+        const struct results_record_fault *f = &record->faults[i];
+
+        results_statement_i64(s, id);
+        results_statement_i64(s, i);
+        results_statement_text(s, f->name);
+        results_statement_u64(s, f->injections);
+        bind_optional(s, f->injections > 0, f->at_ns);
+        bind_optional(s, f->is_storage, (int64_t)f->operations);
+        results_statement_execute(s);
+    }
+}
+
 static void add_execution(struct results_writer *writer, const struct results_record *record,
                           const struct results_execution *execution, int64_t id)
 {
@@ -160,8 +186,9 @@ static void add_execution(struct results_writer *writer, const struct results_re
 int results_writer_add(struct results_writer *writer, const struct results_record *record,
                        const struct results_place *place, const struct results_execution *execution)
 {
-    const struct results_statement *const all[] = {&writer->run, &writer->lost, &writer->failover,
-                                                   &writer->finding, &writer->execution};
+    const struct results_statement *const all[] = {&writer->run,      &writer->lost,
+                                                   &writer->failover, &writer->finding,
+                                                   &writer->fault,    &writer->execution};
     int64_t id;
 
     bind_run(&writer->run, writer->version, &record->facts, place);
@@ -173,6 +200,7 @@ int results_writer_add(struct results_writer *writer, const struct results_recor
     add_lost_work(&writer->lost, record, id);
     add_failovers(&writer->failover, record, id);
     add_findings(&writer->finding, record, id);
+    add_faults(&writer->fault, record, id);
     add_execution(writer, record, execution, id);
     for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
         if (all[i]->code != SQLITE_OK) {
@@ -184,8 +212,8 @@ int results_writer_add(struct results_writer *writer, const struct results_recor
 
 int results_writer_release(struct results_writer *writer)
 {
-    struct results_statement *const all[] = {&writer->run, &writer->lost, &writer->failover,
-                                             &writer->finding, &writer->execution};
+    struct results_statement *const all[] = {&writer->run,     &writer->lost,  &writer->failover,
+                                             &writer->finding, &writer->fault, &writer->execution};
     int first = SQLITE_OK;
 
     for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {

@@ -11,7 +11,7 @@
 
 struct results_writer {
     struct results_database *database; // borrowed
-    struct results_statement run, lost, failover, finding, execution;
+    struct results_statement run, lost, failover, finding, fault, execution;
     int64_t build;       // the row of this program
     const char *version; // of recoup, as it stands in `run`
 };

@@ -65,7 +65,7 @@ static void put_failures(struct results_json *json, const struct scenario *scena
     results_json_put_array(json, "failures");
     failure.at = "TIME";
     for (failure.type = 0; failure.type < SCENARIO_FAILURE_COUNT; failure.type++) {
-        if (failure.type == SCENARIO_FAILURE_NONE) {
+        if (scenario_failure_info(failure.type)->action == NULL) {
             continue;
         }
         results_text_add(&set, "faults=");

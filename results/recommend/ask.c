@@ -69,28 +69,6 @@ static const struct scenario_metric *find_metric(const char *name, struct result
     return NULL;
 }
 
-// "mean", "max", "p50" to "p99.9"; false: it is no statistic.
-static bool parse_statistic(const char *word, struct recommend_bound *bound)
-{
-    char *end;
-    double percent;
-
-    if (strcmp(word, "mean") == 0 || strcmp(word, "max") == 0) {
-        bound->statistic = word[1] == 'e' ? RECOMMEND_MEAN : RECOMMEND_MAX;
-        return true;
-    }
-    if (word[0] != 'p' || !isdigit((unsigned char)word[1])) {
-        return false;
-    }
-    percent = strtod(word + 1, &end);
-    if (*end != '\0' || !(percent > 0.0 && percent < 100.0)) {
-        return false;
-    }
-    bound->statistic = RECOMMEND_QUANTILE;
-    bound->share = percent / 100.0;
-    return true;
-}
-
 static bool parse_limit(const struct scenario_metric *metric, const char *value, int64_t *limit,
                         struct results_text *message)
 {
@@ -138,7 +116,7 @@ bool recommend_parse_bound(const char *text, struct recommend_bound *bound,
                             bound->metric->name);
         return false;
     }
-    if (parse_statistic(w.words[1], bound)) {
+    if (scenario_statistic_parse(w.words[1], &bound->statistic)) {
         next = 2;
     }
     if (next == w.n) {

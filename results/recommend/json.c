@@ -8,6 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/parts.h"
+#include "results/recommend/study.h"
 #include "scenarios/loader/flink_keys.h"
 #include "results/statistics/warnings.h"
 #include "util/json.h"
@@ -292,6 +293,7 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     put_findings(&w);
     put_lines(&w);
     put_conditions(&w);
+    study_validity_json(r->survey, &w.json);
     results_json_end_object(&w.json);
     results_text_char(text, '\n');
 }

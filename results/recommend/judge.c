@@ -27,18 +27,18 @@ static void measure(const struct results_sample *sample, const struct recommend_
 {
     struct results_spread spread;
 
-    switch (bound == NULL ? RECOMMEND_MEAN : bound->statistic) {
-    case RECOMMEND_MEAN:
+    switch (bound == NULL ? SCENARIO_MEAN : bound->statistic.kind) {
+    case SCENARIO_MEAN:
         results_sample_spread(sample, &spread);
         measured->value = spread.mean;
         measured->interval = (struct results_interval){spread.low_95, spread.high_95};
         break;
-    case RECOMMEND_QUANTILE:
-        measured->value = results_sample_quantile(sample, bound->share);
-        results_sample_quantile_interval(sample, bound->share, RESULTS_CONFIDENCE,
+    case SCENARIO_QUANTILE:
+        measured->value = results_sample_quantile(sample, bound->statistic.share);
+        results_sample_quantile_interval(sample, bound->statistic.share, RESULTS_CONFIDENCE,
                                          &measured->interval);
         break;
-    case RECOMMEND_MAX:
+    case SCENARIO_MAX:
         measured->value = (double)sample->max;
         measured->interval = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
         break;
@@ -432,8 +432,8 @@ static bool meets(const struct recommend_question *q, const struct recommend_poi
         uint64_t total;
         double value = weighted_mean(point, s->weights, point->bound_values[b], &total);
 
-        if (total > 0 && bound->statistic != RECOMMEND_MEAN) {
-            double share = bound->statistic == RECOMMEND_MAX ? 1.0 : bound->share;
+        if (total > 0 && bound->statistic.kind != SCENARIO_MEAN) {
+            double share = bound->statistic.kind == SCENARIO_MAX ? 1.0 : bound->statistic.share;
 
             value = weighted_quantile(point, &s->orders[b][offset], s->weights,
                                       point->bound_values[b], share, total);

@@ -26,12 +26,9 @@
 
 // --- what is asked (recommend_ask.c) -------------------------------------------------------------
 
-enum recommend_statistic { RECOMMEND_MEAN, RECOMMEND_QUANTILE, RECOMMEND_MAX };
-
 struct recommend_bound { // 'METRIC [mean|max|pN] VALUE'
     const struct scenario_metric *metric;
-    enum recommend_statistic statistic;
-    double share;              // QUANTILE: 0.95 for p95
+    struct scenario_statistic statistic;
     int64_t limit;             // at most, in the metric's unit
     char text[RECOMMEND_TEXT]; // "delay p95"
 };

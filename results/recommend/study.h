@@ -47,6 +47,20 @@ int study_store_roles(const struct survey *survey);
 // does nothing in a file of an earlier version.
 int study_store_all_roles(struct results_database *database, bool is_missing_only);
 
+// --- bounds, and what had no effect (text/validity.c) --------------------------------------------
+
+// Appends how many points miss a statistical bound, and the result of the recommended one.
+void study_describe_bounds(const struct study *study, struct results_text *text);
+// Appends a sentence for each bound of a point. They begin with `subject`.
+void study_describe_point_bounds(const struct survey_point *point, const char *subject,
+                                 struct results_text *text);
+// Appends sentences on the faults that were not injected in every run, or met no operation.
+void study_describe_idle_faults(const struct survey *survey, struct results_text *text);
+// Appends a sentence for each varied option that the cluster does not use.
+void study_describe_unused_options(const struct survey *survey, struct results_text *text);
+// Writes all of this as the members "unused_options" and "point_checks".
+void study_validity_json(const struct survey *survey, struct results_json *json);
+
 // --- output (text/study.c, study_json.c) ---------------------------------------------------------
 
 // Appends sentences on the bad outcomes of the shown condition, and on fixes that are held back.

@@ -135,6 +135,7 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
         }
     }
     results_json_end_array(&json);
+    study_validity_json(survey, &json);
     results_json_end_object(&json);
     results_text_char(text, '\n');
 }

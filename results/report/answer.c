@@ -96,6 +96,7 @@ void overview_headline(const struct overview *overview, enum overview_markup mar
         survey_describe(&survey->points[0], &(struct results_style){.utf8 = true}, &lines);
         results_text_format(&lines, " A failover occurred in %u of %u runs.",
                             survey->points[0].n_failover, survey->points[0].n_runs);
+        study_describe_point_bounds(&survey->points[0], "In these runs", &lines);
     }
     overview_lines(markup, html ? "<p class=\"verdict\">" : "**", html ? "</p>\n" : "**\n\n",
                    &lines, text);

@@ -307,6 +307,7 @@ static void json_head(const struct survey *survey, uint32_t shown, struct result
     results_json_put_string(json, "recoup", survey->versions);
     results_json_put_u64(json, "best", best_of(survey, shown) + UINT64_C(1));
     json_conditions(survey, json);
+    study_validity_json(survey, json);
     results_json_put_array(json, "points");
     for (uint32_t i = 0; i < survey->n_points; i++) {
         json_point(survey, i, json);

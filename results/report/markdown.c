@@ -100,8 +100,10 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
         }
         overview_changes(overview, OVERVIEW_MARKDOWN, text);
         study_describe_notes(&overview->study, &lines);
-        overview_lines(OVERVIEW_MARKDOWN, "", "\n\n", &lines, text);
+    } else {
+        study_describe_idle_faults(survey, &lines);
     }
+    overview_lines(OVERVIEW_MARKDOWN, "", "\n\n", &lines, text);
     results_text_format(text, "<details%s><summary>Settings and diagnostics</summary>\n\n",
                         survey->n_points == 1 ? " open" : "");
     table(overview, text);

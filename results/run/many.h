@@ -5,7 +5,9 @@
 #ifndef RECOUP_RESULTS_RUN_MANY_H
 #define RECOUP_RESULTS_RUN_MANY_H
 
+#include "results/run/bounds.h"
 #include "results/run/cost.h"
+#include "results/run/fault_counts.h"
 #include "util/page.h"
 
 // "lost_work_by_cause" and "findings" of a run, into the object that is open.
@@ -22,6 +24,8 @@ struct results_many { // everything here is borrowed
     const char *version;
     const char *command; // that repeats one run, but for the seed
     int64_t deadline_ns; // 0: none
+    const struct results_bound *bounds; // one for each statistical bound of the scenario
+    struct results_fault_counts faults;
 };
 
 struct results_many_cause {

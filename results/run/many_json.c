@@ -143,6 +143,8 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_end_object(json);
     put_causes(json, s);
     put_findings(json, many, s);
+    results_fault_counts_json(&many->faults, json);
+    results_bounds_json(many->bounds, many->scenario->n_statistical_bounds, json);
     results_json_end_object(json);
 }
 

@@ -33,8 +33,11 @@ static void verdict(struct results_page *page, const struct results_many *many,
     } else {
         results_summary_describe(&s->overall, &page->style, words);
     }
+    bool misses = results_bounds_have(many->bounds, many->scenario->n_statistical_bounds,
+                                      RESULTS_BOUND_MISSED);
+    results_text_add(words, misses ? " The runs miss a bound of `expect`." : "");
     results_describe_limits(many->scenario, words);
-    results_page_wrap(page, "", 0, s->bug || s->unmet > 0 ? RESULTS_RED : RESULTS_BOLD,
+    results_page_wrap(page, "", 0, s->bug || s->unmet > 0 || misses ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));
     results_text_clear(words);
 }
@@ -254,6 +257,20 @@ static bool has_fixed_failure_time(const struct model_config *config)
     return is_fixed;
 }
 
+static void bounds(struct results_page *page, const struct results_many *many,
+                   struct results_text *words)
+{
+    static const enum results_color colors[] = {[RESULTS_BOUND_MET] = RESULTS_GREEN,
+                                                [RESULTS_BOUND_MISSED] = RESULTS_RED,
+                                                [RESULTS_BOUND_UNTESTED] = RESULTS_YELLOW};
+
+    for (uint32_t i = 0; i < many->scenario->n_statistical_bounds; i++) {
+        results_bound_describe(&many->bounds[i], words);
+        results_report_paragraph(page, i == 0 ? "Bounds" : "", colors[many->bounds[i].state],
+                                 words);
+    }
+}
+
 static void warnings(struct results_page *page, const struct results_many *many,
                      const struct results_many_summary *s, struct results_text *words)
 {
@@ -273,6 +290,10 @@ static void warnings(struct results_page *page, const struct results_many *many,
         results_text_format(words, " produced no result (first: seed %" PRIu64 ").",
                             s->failed_seed);
         note(page, RESULTS_RED, words);
+    }
+    results_fault_counts_describe(&many->faults, words);
+    if (words->size > 0) {
+        note(page, RESULTS_YELLOW, words);
     }
     if (s->n > 0 && s->hit == 0) {
         results_text_format(words, "No %s failed, so these runs say nothing about recovery.",
@@ -311,6 +332,7 @@ void results_many_report(const struct results_many *many,
         causes(&page, summary, &words);
     }
     results_page_line(&page);
+    bounds(&page, many, &words);
     findings(&page, many, summary);
     warnings(&page, many, summary, &words);
     if (summary->n > 0) {

@@ -54,6 +54,25 @@ static void write_findings(const struct model_result *r, struct results_text *by
     }
 }
 
+static void write_faults(const struct results_run *run, struct results_text *bytes)
+{
+    for (uint32_t i = 0; i < run->result->n_fired; i++) {
+        const struct model_fired *fired = &run->result->fired[i];
+        const struct model_fault *fault = &run->scenario->config.faults[fired->fault];
+        struct results_record_fault out;
+
+        memset(&out, 0, sizeof(out));
+        memcpy(out.name, fault->name, sizeof(out.name));
+        out.is_storage = fault->process == MODEL_PROCESS_STORAGE;
+        out.injections = fired->times;
+        out.at_ns = fired->at_ns;
+        for (uint32_t use = 0; use < MODEL_USES; use++) {
+            out.operations += fired->hits[use].count;
+        }
+        add(bytes, &out, sizeof(out));
+    }
+}
+
 void results_record_write(const struct results_run *run, struct results_text *bytes)
 {
     const struct model_result *r = run->result;
@@ -81,10 +100,12 @@ void results_record_write(const struct results_run *run, struct results_text *by
     }
     facts.n_failovers = r->n_failovers;
     facts.n_findings = r->n_findings;
+    facts.n_faults = r->n_fired;
     add(bytes, &facts, sizeof(facts));
     write_lost(run, bytes);
     add(bytes, r->failovers, r->n_failovers * sizeof(*r->failovers));
     write_findings(r, bytes);
+    write_faults(run, bytes);
 }
 
 bool results_record_read(struct results_record *record, const void *bytes, size_t size)
@@ -103,15 +124,17 @@ bool results_record_read(struct results_record *record, const void *bytes, size_
     lost = facts->n_lost * sizeof(*record->lost);
     failovers = facts->n_failovers * sizeof(*record->failovers);
     findings = facts->n_findings * sizeof(*record->findings);
-    if (size - sizeof(*facts) != lost + failovers + findings) {
+    size -= sizeof(*facts);
+    if (size != lost + failovers + findings + facts->n_faults * sizeof(*record->faults)) {
         return false;
     }
-    memory = util_malloc(lost + failovers + findings + 1);
-    memcpy(memory, (const unsigned char *)bytes + sizeof(*facts), lost + failovers + findings);
+    memory = util_malloc(size + 1);
+    memcpy(memory, (const unsigned char *)bytes + sizeof(*facts), size);
     record->memory = memory;
     record->lost = (const void *)memory;
     record->failovers = (const void *)(memory + lost);
     record->findings = (const void *)(memory + lost + failovers);
+    record->faults = (const void *)(memory + lost + failovers + findings);
     return true;
 }
 

@@ -28,6 +28,14 @@ struct results_record_finding {
     char message[192];
 };
 
+struct results_record_fault {
+    char name[MODEL_NAME_MAX];
+    bool is_storage;
+    uint64_t injections;
+    int64_t at_ns;       // of the first one
+    uint64_t operations; // that a storage fault failed or delayed
+};
+
 // The fixed part, as it travels between processes of one program.
 struct results_record_facts {
     char scenario[MODEL_NAME_MAX]; // its name
@@ -48,6 +56,7 @@ struct results_record_facts {
     uint32_t n_lost;
     uint32_t n_failovers;
     uint32_t n_findings;
+    uint32_t n_faults;
 };
 
 struct results_record {
@@ -55,6 +64,7 @@ struct results_record {
     const struct results_record_lost *lost; // the arrays belong to the record
     const struct model_failover *failovers;
     const struct results_record_finding *findings;
+    const struct results_record_fault *faults; // in the order of the scenario
     uint32_t position; // model_crash_position in a stratified set of runs; otherwise 0
     void *memory;
 };

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "flink/hazards/print.h"
+#include "results/run/bounds.h"
 #include "results/run/diagnosis.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
@@ -472,6 +473,13 @@ static void report_expectations(struct results_page *page, const struct results_
             results_text_format(words, "FAILED: %s", verdict->outcomes[i].text);
             results_report_paragraph(page, "", RESULTS_RED, words);
         }
+    }
+    for (uint32_t i = 0; i < run->scenario->n_statistical_bounds; i++) {
+        const struct results_bound bound =
+            results_bound_of_one_run(&run->scenario->statistical_bounds[i]);
+
+        results_bound_describe(&bound, words);
+        results_report_paragraph(page, "", RESULTS_YELLOW, words);
     }
     if (misses_output && verdict->ok) {
         results_text_add(words, "Wrong output passes the checks; " SCENARIO_OUTPUT_ADVICE ".");

@@ -2,6 +2,7 @@
 #include "results/run/result_json.h"
 
 #include "results/run/cost.h"
+#include "results/run/bounds.h"
 #include "results/run/diagnosis.h"
 #include "flink/hazards/print.h"
 #include "results/run/rules.h"
@@ -288,6 +289,21 @@ static void write_expectations(const struct scenario_verdict *verdict, struct re
     results_json_end_array(json);
 }
 
+static void write_untested_bounds(const struct scenario *scenario, struct results_json *json)
+{
+    if (scenario->n_statistical_bounds == 0) {
+        return;
+    }
+    results_json_put_array(json, "statistical_bounds");
+    for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
+        const struct results_bound bound =
+            results_bound_of_one_run(&scenario->statistical_bounds[i]);
+
+        results_bound_json(&bound, json);
+    }
+    results_json_end_array(json);
+}
+
 static void write_basis(const struct scenario *scenario, struct results_json *json)
 {
     results_json_put_array(json, "assumed");
@@ -323,6 +339,7 @@ void results_run_json(const struct results_run *run, struct results_text *text)
     write_faults(run, &json);
     write_findings(run, &json);
     write_expectations(run->verdict, &json);
+    write_untested_bounds(run->scenario, &json);
     write_basis(run->scenario, &json);
     results_json_end(&json);
 }

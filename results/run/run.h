@@ -37,6 +37,8 @@ const char *results_master(enum recoup_profile profile);
 // "kill", "terminate", "store-error".
 const char *results_fault_kind_name(const struct model_fault *fault);
 
+// Appends a sentence if a failure type has replaced faults of the scenario.
+void results_describe_failure(const struct scenario *scenario, struct results_text *text);
 // Appends why a fault never fired: "because the job ended earlier, at 35.6 s".
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,
                            const struct model_fired *fired, struct results_text *text);

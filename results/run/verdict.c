@@ -6,6 +6,7 @@
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
 #include "results/run/storage_faults.h"
+#include "scenarios/loader/failure.h"
 #include "util/units.h"
 
 static void describe_fault(const struct results_run *run, const struct model_fault *fault,
@@ -144,8 +145,18 @@ static void describe_start(const struct scenario *scenario, struct results_text 
     hazard_report_release(&report);
 }
 
+void results_describe_failure(const struct scenario *scenario, struct results_text *text)
+{
+    if (scenario->n_replaced_faults > 0) {
+        results_text_format(text, " Simulated: %s", scenario->failure);
+        scenario_describe_replaced(scenario->n_replaced_faults, text);
+        results_text_char(text, '.');
+    }
+}
+
 void results_describe_limits(const struct scenario *scenario, struct results_text *text)
 {
+    results_describe_failure(scenario, text);
     if (scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
         return;
     }

@@ -8,14 +8,15 @@ static int load_marks(struct survey *survey)
 {
     struct results_statement s;
     survey->rejected = SURVEY_NONE;
-    survey_statement(
-        survey, &s,
-        "WITH noted AS MATERIALIZED (SELECT id, " RESULTS_SWEEP_DEFINITION_SQL
-        " ->> '$.origin.rejected' AS rejected, " RESULTS_SWEEP_DEFINITION_SQL
-        " ->> '$.origin.rejected_after' AS failure FROM sweep)"
-        " SELECT point.id, is_current, is_fixed, coalesce(is_own_condition, 1),"
-        " iif(label = rejected, failure, '') FROM point JOIN noted ON noted.id = sweep_id"
-        " LEFT JOIN point_origin ON point_id = point.id WHERE %s");
+    survey_statement(survey, &s,
+                     "WITH noted AS MATERIALIZED (SELECT id, " RESULTS_SWEEP_DEFINITION_SQL
+                     " ->> '$.origin.rejected' AS rejected, " RESULTS_SWEEP_DEFINITION_SQL
+                     " ->> '$.origin.rejected_after' AS failure, " RESULTS_SWEEP_DEFINITION_SQL
+                     " ->> '$.origin.replaced_faults' AS replaced FROM sweep)"
+                     " SELECT point.id, is_current, is_fixed, coalesce(is_own_condition, 1),"
+                     " iif(label = rejected, failure, ''), replaced"
+                     " FROM point JOIN noted ON noted.id = sweep_id"
+                     " LEFT JOIN point_origin ON point_id = point.id WHERE %s");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
         enum scenario_failure_type harmed =
@@ -26,6 +27,8 @@ static int load_marks(struct survey *survey)
         survey->points[index].is_current = sqlite3_column_int(s.statement, 1) != 0;
         survey->points[index].is_fixed = sqlite3_column_int(s.statement, 2) != 0;
         survey->points[index].has_own_condition = sqlite3_column_int(s.statement, 3) != 0;
+        survey->changes_faults = sqlite3_column_type(s.statement, 5) != SQLITE_NULL;
+        survey->n_replaced_faults = (uint32_t)sqlite3_column_int(s.statement, 5);
         if (harmed != SCENARIO_FAILURE_COUNT) {
             survey->rejected = index;
             survey->rejected_after = harmed;

@@ -441,5 +441,7 @@ int survey_load(struct survey *survey)
     if (code == SQLITE_OK) {
         code = survey_load_plan(survey);
     }
+    code = code == SQLITE_OK ? survey_load_idle(survey) : code;
+    code = code == SQLITE_OK ? survey_load_bounds(survey) : code;
     return code == SQLITE_OK ? survey_load_warnings(survey) : code;
 }

@@ -7,6 +7,7 @@
 
 #include "results/database/statement.h"
 #include "results/survey/survey.h"
+#include "util/names.h"
 
 // Copies the value of the first path that is `prefix` followed by `key`, or "". Returns whether
 // there is one. `lines` starts with a line feed.
@@ -44,22 +45,44 @@ static uint32_t find_faults(const char *lines, char first[MODEL_NAME_MAX + 16])
     return n;
 }
 
+// Whether one failure type cannot describe the faults. Only a fault's effect has the value
+// "master".
+static bool has_many_failures(const char *lines)
+{
+    static const char start[] = "\nfaults.";
+    uint32_t n = 0;
+    for (const char *at = strstr(lines, start); at != NULL; at = strstr(at + 1, start)) {
+        const char *key = at + strlen(start) + strcspn(at + strlen(start), ".\n");
+        const char *value = key + strcspn(key, " \n");
+        n += util_starts_with(value, " = master\n") && !util_starts_with(key, ".name ") &&
+             !util_starts_with(key, ".when.");
+        n += util_starts_with(key, ".every ") ? 2 : 0;
+    }
+    return n > 1;
+}
+
 static void read_failure(const char *lines, struct survey_setup *setup)
 {
     char fault[MODEL_NAME_MAX + 16] = "";
+    char interval[2];
     setup->n_faults = find_faults(lines, fault);
-    setup->failure = setup->n_faults > 0 ? SCENARIO_FAILURE_COUNT : SCENARIO_FAILURE_NONE;
+    setup->first = setup->n_faults > 0 ? SCENARIO_FAILURE_COUNT : SCENARIO_FAILURE_NONE;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct scenario_failure_info *info = scenario_failure_info(type);
         if (setup->n_faults > 0 && info->action != NULL &&
             is(lines, fault, info->action, info->process)) {
-            setup->failure = type;
+            setup->first = type;
         }
     }
+    setup->repeats = setup->n_faults > 0 && get(lines, fault, "every", interval, sizeof(interval));
+    setup->failure = has_many_failures(lines) ? SCENARIO_FAILURE_SCENARIO : setup->first;
     (void)get(lines, fault, "for", setup->pause, sizeof(setup->pause));
     (void)get(lines, fault, "at", setup->failure_time, sizeof(setup->failure_time));
     if (setup->failure_time[0] == '{') {
         setup->failure_time[0] = '\0';
+    }
+    if (setup->pause[0] == '{') {
+        (void)snprintf(setup->pause, sizeof(setup->pause), "random length");
     }
 }
 

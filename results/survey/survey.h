@@ -12,7 +12,9 @@
 
 #include "models/result.h"
 #include "results/database/database.h"
+#include "results/run/bounds.h"
 #include "results/run/cost.h"
+#include "results/run/fault_counts.h"
 #include "results/run/rules.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/sweep/sweep.h"
@@ -121,6 +123,9 @@ struct survey_point {
     struct results_outcomes outcomes;
     const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
+    struct results_fault_counts faults; // none in the runs of Recoup 0.6.0 and earlier
+    const struct results_bound *bounds; // the statistical ones of its scenario, if it has runs
+    uint32_t n_bounds;
     const struct hazard *flagged; // a rule that rejects one of its settings or its heap, or NULL
     uint64_t heap_needed_bytes;   // the maximum of its runs; 0: not known
     uint64_t heap_stated_bytes;   // 0: none
@@ -151,6 +156,7 @@ struct survey_axis {
     const char *name;
     const char *path;
     const char *key; // the Flink option that it varies, or NULL
+    const char *unused; // a sentence if no point's cluster uses that option; otherwise NULL
     bool is_condition; // it describes the circumstances, and is not a setting to choose
     bool is_varied;    // it has several values in the sweep, if not in this part of it
     enum scenario_axis_kind kind;
@@ -211,6 +217,8 @@ struct survey {
     const char *resume_command; // "" if it is not known
     uint32_t selection;         // RESULTS_SELECTION_VERSION when it was made
     uint32_t model;             // the version that simulated a sweep; 0 for single runs
+    bool changes_faults;        // as in struct scenario_sweep, like the next
+    uint32_t n_replaced_faults;
     bool has_held_fixes;        // that the user must decide on, and that no point has
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
@@ -259,8 +267,11 @@ struct survey {
 };
 
 struct survey_setup {                   // what a point was simulated with
-    enum scenario_failure_type failure; // of the first fault; SCENARIO_FAILURE_COUNT: another one
+    enum scenario_failure_type first;   // of the first fault; SCENARIO_FAILURE_COUNT: another one
+    // The same, or SCENARIO if a fault is repeated or several strike the JobManager.
+    enum scenario_failure_type failure;
     uint32_t n_faults;
+    bool repeats;          // the first fault
     char failure_time[32]; // "" if it is random or follows from an event
     char pause[32];        // of a JobManager pause
     char storage[16];      // "S3"
@@ -321,6 +332,8 @@ const char *survey_stored_value(const struct survey *survey, uint32_t axis, uint
 
 // Whether a run of the point needs more than the stated heap, or else than the assumed one.
 bool survey_exceeds_heap(const struct survey_point *point);
+// Whether the runs of a point miss a statistical bound.
+bool survey_misses_bound(const struct survey_point *point);
 // Whether the point has runs, was not stopped early, and all its runs finished.
 bool survey_is_sound(const struct survey_point *point);
 

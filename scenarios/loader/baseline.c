@@ -479,8 +479,12 @@ static void read_failures(struct reader *r, const struct scenario_node *map)
     for (uint32_t i = 0; i < SCENARIO_FAILURE_COUNT; i++) {
         names[i] = scenario_failure_info((enum scenario_failure_type)i)->name;
     }
-    if (!check_keys(r, map, "failures", names, n, n)) {
+    bool may_have_own = r->baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS;
+    if (!check_keys(r, map, "failures", names, may_have_own ? SCENARIO_FAILURE_COUNT : n, n)) {
         return;
+    }
+    if (scenario_node_find(map, names[SCENARIO_FAILURE_SCENARIO]) != NULL) {
+        n = r->baseline->n_failure_types = SCENARIO_FAILURE_COUNT;
     }
     for (uint32_t i = 0; i < n && i < SCENARIO_FAILURE_COUNT; i++) {
         read_crashes(r, map, names[i], (enum scenario_failure_type)i);
@@ -532,7 +536,7 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
     baseline->n_failure_types = has_only_crashes ? 1
                                 : baseline->version == SCENARIO_BASELINE_VERSION_SIX_TYPES
                                     ? SCENARIO_FAILURE_NONE + 1
-                                    : SCENARIO_FAILURE_COUNT;
+                                    : SCENARIO_FAILURE_SCENARIO;
     read_own_run(r, root);
     read_tolerances(r, scenario_node_find(root, "tolerances"),
                     has_only_crashes ? SCENARIO_MEASURE_DURATION : SCENARIO_TOLERANCE_COUNT);

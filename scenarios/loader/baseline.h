@@ -140,7 +140,9 @@ struct scenario_baseline {
     // The runs of each failure type. 0: the baseline is not statistical, and the members below are
     // unused.
     uint32_t n_crashes;
-    uint32_t n_failure_types; // the first ones: all, those up to NONE in version 4, and 1 in 3
+    // The first ones: 1 in version 3, those up to NONE in 4, and later all, with or without
+    // SCENARIO.
+    uint32_t n_failure_types;
     const struct scenario_baseline_crash *crashes[SCENARIO_FAILURE_COUNT];
     int64_t pause_ns; // 0 in version 3
     struct scenario_baseline_list known_issues;

@@ -207,15 +207,22 @@ static bool bound_pair(struct scenario_loader *loader, const struct scenario_met
     return true;
 }
 
+struct bounds {
+    struct scenario_expectation *list;
+    uint32_t n;
+};
+
+// `like` has the statistic.
 static void bind_bound(struct scenario_loader *loader, const struct scenario_metric *metric,
-                       const struct scenario_node *node, struct scenario_expectation *list,
-                       uint32_t *n)
+                       const struct scenario_node *node, const struct scenario_expectation *like,
+                       struct bounds *bounds)
 {
-    struct scenario_expectation *out = &list[*n];
+    struct scenario_expectation *out = &bounds->list[bounds->n];
     int bound = scenario_choice_index("at-least|at-most|equals|between", node->key, false);
     if (bound < 0) {
-        return;  // reported as an unknown key
+        return; // the statistic, or reported as an unknown key
     }
+    *out = *like;
     out->metric = metric->name;
     out->bound = (enum scenario_bound)bound;
     out->text = node->text;
@@ -226,12 +233,32 @@ static void bind_bound(struct scenario_loader *loader, const struct scenario_met
         scenario_record(loader,
                         scenario_print(&loader->memory, "expect.%s.%s", metric->name, node->key),
                         out->text, node);
-        (*n)++;
+        bounds->n++;
+    }
+}
+
+static void bind_statistic(struct scenario_loader *loader, const struct scenario_node *map,
+                           const char *path, struct scenario_expectation *out)
+{
+    const struct scenario_node *node = scenario_node_find(map, "statistic");
+    if (node == NULL) {
+        return;
+    }
+    if (node->kind != SCENARIO_NODE_SCALAR || strlen(node->text) > 16 ||
+        !scenario_statistic_parse(node->text, &out->statistic)) {
+        scenario_error(loader, node->place,
+                       "statistic must be mean, max, or a percentile such as p95");
+    } else if (map->count == 1) {
+        scenario_error(loader, node->key_place,
+                       "this statistic has no bound; add at-most, at-least, equals or between");
+    } else {
+        out->statistic_name = node->text;
+        scenario_record(loader, scenario_key_path(loader, path, "statistic"), node->text, node);
     }
 }
 
 static void bind_metric(struct scenario_loader *loader, const struct scenario_node *node,
-                        struct scenario_expectation *list, uint32_t *n)
+                        struct bounds *plain, struct bounds *statistical)
 {
     const struct scenario_metric *metric = scenario_metric_find(node->key);
     if (metric == NULL) {
@@ -253,8 +280,11 @@ static void bind_metric(struct scenario_loader *loader, const struct scenario_no
         return;
     }
     if (scenario_bind_keys(loader, SCENARIO_SECTION_BOUND, node, path)) {
+        struct scenario_expectation like = {0};
+        bind_statistic(loader, node, path, &like);
         for (const struct scenario_node *child = node->first; child != NULL; child = child->next) {
-            bind_bound(loader, metric, child, list, n);
+            bind_bound(loader, metric, child, &like,
+                       like.statistic_name != NULL ? statistical : plain);
         }
     }
 }
@@ -289,9 +319,10 @@ void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_
         return;
     }
     loader->scenario->expects = true;
-    uint32_t n = 0;
-    struct scenario_expectation *list =
-        scenario_allocate_array(&loader->memory, (size_t)map->count * 4 + 1, sizeof(*list));
+    size_t most = (size_t)map->count * 4 + 1;
+    struct bounds plain = {scenario_allocate_array(&loader->memory, 2 * most, sizeof(*plain.list)),
+                           0};
+    struct bounds statistical = {plain.list + most, 0};
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
         if (strcmp(node->key, "state") == 0) {
             bind_state(loader, node);
@@ -302,12 +333,14 @@ void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_
         } else if (strcmp(node->key, "allow") == 0) {
             bind_allow(loader, node);
         } else {
-            bind_metric(loader, node, list, &n);
+            bind_metric(loader, node, &plain, &statistical);
         }
     }
     check_state_fits(loader, map);
     loader->scenario->expects_outcome |=
         loader->scenario->allowed_outcomes != 0 && !loader->scenario->expects_state;
-    loader->scenario->expectations = list;
-    loader->scenario->n_expectations = n;
+    loader->scenario->expectations = plain.list;
+    loader->scenario->n_expectations = plain.n;
+    loader->scenario->statistical_bounds = statistical.list;
+    loader->scenario->n_statistical_bounds = statistical.n;
 }

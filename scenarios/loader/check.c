@@ -298,5 +298,6 @@ void scenario_check(struct scenario_loader *loader)
         warn_default_bound(loader);
         warn_storage(loader);
         warn_name(loader);
+        scenario_warn_of_unused_options(loader);
     }
 }

@@ -181,7 +181,15 @@ static bool ignored(struct scenario_loader *loader, const struct scenario_node *
 static void count_other(struct scenario_loader *loader, const struct scenario_node *node)
 {
     const struct scenario_flink_key *key = scenario_flink_keys_find(node->key);
-    loader->other_keys += node->from_file || (key != NULL && key->is_advised) ? 0 : 1;
+    if (node->from_file || (key != NULL && key->is_advised)) {
+        return;
+    }
+    if (node->origin == SCENARIO_OVERRIDE) {
+        scenario_warning(loader, node->key_place, "%s has no effect on the simulation",
+                         scenario_quote(loader, node->key));
+    } else {
+        loader->other_keys++;
+    }
 }
 
 static void classify(struct scenario_loader *loader, const struct scenario_node *node)

@@ -96,8 +96,21 @@ static const char *bound_text(enum scenario_bound bound)
 void scenario_expectation_name(const struct scenario_expectation *expectation,
                                char name[SCENARIO_EXPECTATION_NAME_SIZE])
 {
-    (void)snprintf(name, SCENARIO_EXPECTATION_NAME_SIZE, "%.60s %s %.60s", expectation->metric,
-                   bound_text(expectation->bound), expectation->text);
+    const char *statistic = expectation->statistic_name;
+    (void)snprintf(name, SCENARIO_EXPECTATION_NAME_SIZE, "%.60s %.16s%s%s %.60s",
+                   expectation->metric, statistic != NULL ? statistic : "",
+                   statistic != NULL ? " " : "", bound_text(expectation->bound), expectation->text);
+}
+
+void scenario_expectation_value(const struct scenario_expectation *expectation, int64_t value,
+                                char text[SCENARIO_VALUE_TEXT])
+{
+    _Static_assert(SCENARIO_VALUE_TEXT >= SCENARIO_UNITS_TEXT, "value_text writes so many");
+    if (expectation->is_share) {
+        (void)snprintf(text, SCENARIO_VALUE_TEXT, "%.4g%%", (double)value / 1e7);
+    } else {
+        value_text(expectation, value, text);
+    }
 }
 
 static bool is_allowed(const struct scenario *scenario, enum model_outcome outcome)

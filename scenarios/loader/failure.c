@@ -8,6 +8,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/vocabulary.h"
+#include "sim/assert.h"
 
 #define GRACE_NS (30 * NS_PER_S)
 
@@ -28,6 +29,8 @@ static const struct scenario_failure_info types[SCENARIO_FAILURE_COUNT] = {
     [SCENARIO_FAILURE_WORKER_NODE_LOST] = {"worker-node-lost", "taskmanager-node-loss",
                                            "TaskManager node loss", "a TaskManager node loss",
                                            "node-loss", "worker"},
+    [SCENARIO_FAILURE_SCENARIO] = {"scenario", "scenario", "Scenario's faults",
+                                   "the scenario's faults", NULL, NULL},
 };
 
 const struct scenario_failure_info *scenario_failure_info(enum scenario_failure_type type)
@@ -107,6 +110,121 @@ unsigned scenario_node_workers(const struct model_config *config)
     return cluster->restart_never ? 0 : cluster->workers;
 }
 
+// --- the scenario's own faults -------------------------------------------------------------------
+
+bool scenario_failure_replaces_path(const struct scenario *scenario, const char *path)
+{
+    static const char prefix[] = "faults.";
+    char item[MODEL_NAME_MAX + 1] = "";
+    int64_t index = -1;
+    bool is_list = strcmp(path, "faults") == 0;
+    if (strncmp(path, prefix, strlen(prefix)) == 0) {
+        path += strlen(prefix);
+        (void)snprintf(item, sizeof(item), "%.*s", (int)strcspn(path, "."), path);
+    }
+    if (scenario_units_integer(item, &index) != SCENARIO_UNITS_OK) {
+        index = -1;
+    }
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        if ((is_list || index == i || strcmp(fault->name, item) == 0) &&
+            scenario_failure_replaces(fault)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool scenario_failure_replaces_override(const struct scenario *scenario)
+{
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (scenario->values[i].origin == SCENARIO_OVERRIDE &&
+            scenario_failure_replaces_path(scenario, scenario->values[i].path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The type that has this fault, apart from its time; COUNT if there is none.
+static enum scenario_failure_type type_of(const struct model_fault *fault, int64_t pause_ns)
+{
+    bool is_master = fault->process == MODEL_PROCESS_MASTER;
+    bool is_timed = fault->trigger == MODEL_TRIGGER_AT || fault->trigger == MODEL_TRIGGER_AT_SHARE;
+    if (!is_timed || fault->target != MODEL_TARGET_RANDOM || fault->loses_power ||
+        ((fault->loses_node || fault->drains_node) && !fault->stays_on_node)) {
+        return SCENARIO_FAILURE_COUNT;
+    }
+    if (fault->kind == MODEL_FAULT_KILL && fault->loses_node) {
+        return is_master ? SCENARIO_FAILURE_NODE_LOST : SCENARIO_FAILURE_WORKER_NODE_LOST;
+    }
+    if (fault->kind == MODEL_FAULT_KILL) {
+        return is_master ? SCENARIO_FAILURE_KILLED : SCENARIO_FAILURE_WORKER_LOST;
+    }
+    if (is_master && fault->kind == MODEL_FAULT_TERMINATE && fault->grace_ns == GRACE_NS) {
+        return fault->drains_node ? SCENARIO_FAILURE_DRAINED : SCENARIO_FAILURE_STOPPED;
+    }
+    pause_ns = pause_ns > 0 ? pause_ns : SCENARIO_ASSUMED_PAUSE_NS;
+    return is_master && fault->kind == MODEL_FAULT_FREEZE &&
+                   fault->length.kind == SIM_LAW_CONSTANT && fault->lasts_ns == pause_ns
+               ? SCENARIO_FAILURE_PAUSED
+               : SCENARIO_FAILURE_COUNT;
+}
+
+bool scenario_failure_changes(const struct scenario *scenario,
+                              const struct scenario_failure *failure)
+{
+    const struct model_fault *first = scenario->config.faults;
+    uint32_t n_replaced = scenario->config.n_faults - scenario_count_kept_faults(scenario);
+    if (failure->type == SCENARIO_FAILURE_SCENARIO || failure->type == SCENARIO_FAILURE_NONE) {
+        return failure->type == SCENARIO_FAILURE_NONE && n_replaced > 0;
+    }
+    return n_replaced != 1 || !scenario_failure_replaces(first) || failure->at != NULL ||
+           failure->next != NULL || failure->has_grace ||
+           type_of(first, failure->pause_ns) != failure->type ||
+           first->trigger != MODEL_TRIGGER_AT_SHARE || first->law.kind != SIM_LAW_UNIFORM ||
+           first->law.a != 0 || first->law.b != SIM_LAW_NANO;
+}
+
+bool scenario_needs_own_failure(const struct scenario *scenario, int64_t pause_ns)
+{
+    const struct model_config *config = &scenario->config;
+    return config->n_faults > 1 ||
+           (config->n_faults == 1 && type_of(config->faults, pause_ns) == SCENARIO_FAILURE_COUNT);
+}
+
+bool scenario_has_many_failures(const struct scenario *scenario)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        if (scenario_failure_replaces(fault)) {
+            n += fault->trigger == MODEL_TRIGGER_EVERY ? 2 : 1;
+        }
+    }
+    return n > 1;
+}
+
+void scenario_describe_replaced(uint32_t n, struct results_text *text)
+{
+    if (n == 1) {
+        results_text_add(text, " in place of the scenario's JobManager fault");
+    } else if (n > 1) {
+        results_text_format(text, " in place of the scenario's %" PRIu32 " JobManager faults", n);
+    }
+}
+
+void scenario_describe_random_times(const struct scenario *scenario, const char *lead,
+                                    struct results_text *text)
+{
+    uint32_t n = scenario->config.n_faults - scenario_count_kept_faults(scenario);
+    if (n > 0 && scenario_failure_changes(scenario, &(struct scenario_failure){0})) {
+        results_text_format(text, "%s at random times,", lead);
+        scenario_describe_replaced(n, text);
+        results_text_char(text, '.');
+    }
+}
+
 // --- the list of faults --------------------------------------------------------------------------
 
 // Appends the resolved values directly below `prefix` as members of a map. Returns their number.
@@ -175,6 +293,7 @@ void scenario_failure_faults(const struct scenario *scenario,
     const char *separator = "";
     results_text_char(faults, '[');
     for (; failure != NULL && failure->type != SCENARIO_FAILURE_NONE; failure = failure->next) {
+        SIM_ASSERT(failure->type != SCENARIO_FAILURE_SCENARIO);
         results_text_add(faults, separator);
         append_failure(scenario, failure, faults);
         separator = ", ";
@@ -216,27 +335,18 @@ int scenario_load_with(struct scenario *scenario, const char *path,
     return status;
 }
 
-// The faults of --fault are the last `n_added` of the scenario.
-static bool replaces_added_fault(const struct model_config *config, uint32_t n_added)
-{
-    for (uint32_t i = 0; i < n_added && i < config->n_faults; i++) {
-        if (scenario_failure_replaces(&config->faults[config->n_faults - 1 - i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // The scenario is loaded as written first, so that errors in the replaced faults are reported too.
 int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
                                 size_t size, const struct scenario_overrides *overrides)
 {
     int status = scenario_load_counted(scenario, file, text, size, overrides, 0, NULL);
-    if (status != SCENARIO_OK) {
+    if (status != SCENARIO_OK || overrides->failure->type == SCENARIO_FAILURE_SCENARIO) {
         return status;
     }
     struct scenario_overrides all = *overrides;
-    all.warns_of_replaced_fault = replaces_added_fault(&scenario->config, overrides->n_faults);
+    bool changes = scenario_failure_changes(scenario, overrides->failure);
+    uint32_t n_replaced = scenario->config.n_faults - scenario_count_kept_faults(scenario);
+    all.warns_of_replaced_fault = changes && scenario_failure_replaces_override(scenario);
     struct results_text set = {0};
     results_text_add(&set, "faults=");
     scenario_failure_faults(scenario, overrides->failure, &set);
@@ -248,6 +358,10 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     all.n_faults = 0;
     status = joined != NULL ? scenario_load_counted(scenario, file, text, size, &all, 0, NULL)
                             : SCENARIO_ENOMEM;
+    if (status == SCENARIO_OK && changes) {
+        scenario->failure = types[overrides->failure->type].phrase;
+        scenario->n_replaced_faults = n_replaced;
+    }
     free((void *)joined);
     results_text_release(&set);
     return status;

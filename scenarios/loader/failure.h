@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The failure types that every command simulates. A failure replaces the scenario's JobManager
-// faults and becomes its first fault. The scenario's other faults stay.
+// faults and becomes its first fault. The scenario's other faults stay. The type SCENARIO changes
+// nothing.
 #ifndef RECOUP_SCENARIOS_LOADER_FAILURE_H
 #define RECOUP_SCENARIOS_LOADER_FAILURE_H
 
@@ -10,7 +11,7 @@
 
 // The order is that of `deaths` in the JSON of `recoup advise`, and of baselines. Later types
 // follow NONE, so that an older baseline has the first ones. `advise` includes them if they have a
-// rate.
+// rate, and SCENARIO if the scenario needs it.
 enum scenario_failure_type {
     SCENARIO_FAILURE_KILLED,
     SCENARIO_FAILURE_STOPPED,
@@ -20,14 +21,15 @@ enum scenario_failure_type {
     SCENARIO_FAILURE_PAUSED,
     SCENARIO_FAILURE_NONE, // the run without a failure
     SCENARIO_FAILURE_WORKER_NODE_LOST,
+    SCENARIO_FAILURE_SCENARIO, // the scenario's own faults, as they are written
     SCENARIO_FAILURE_COUNT
 };
 
-// The words of all types but NONE, for help and messages.
+// The words of all types but NONE and SCENARIO, for help and messages.
 #define SCENARIO_FAILURE_WORDS                                                                     \
     "crash, shutdown, node-loss, drain, taskmanager-loss, taskmanager-node-loss, pause"
 #define SCENARIO_FAILURE_CHOICES                                                                   \
-    "crash|shutdown|node-loss|drain|taskmanager-loss|taskmanager-node-loss|pause|none"
+    "crash|shutdown|node-loss|drain|taskmanager-loss|taskmanager-node-loss|pause|scenario|none"
 #define SCENARIO_ASSUMED_PAUSE_NS (30 * NS_PER_S)
 
 struct scenario_failure_info {
@@ -64,6 +66,25 @@ struct scenario_failure scenario_failure_of(const struct scenario *scenario);
 int64_t scenario_failure_pause_ns(const struct scenario_failure *failure);
 // Whether a failure replaces this fault of a scenario.
 bool scenario_failure_replaces(const struct model_fault *fault);
+// Whether a failure replaces what a path such as "faults.0.at" or "faults.jm" sets.
+bool scenario_failure_replaces_path(const struct scenario *scenario, const char *path);
+// Whether a failure would replace a fault that an override has added or changed.
+bool scenario_failure_replaces_override(const struct scenario *scenario);
+// Whether the faults that a failure makes differ from the scenario's by more than a name.
+bool scenario_failure_changes(const struct scenario *scenario,
+                              const struct scenario_failure *failure);
+// Whether the scenario has faults, other than a single one that another type covers. `pause_ns` is
+// as in struct scenario_failure.
+bool scenario_needs_own_failure(const struct scenario *scenario, int64_t pause_ns);
+// Whether one failure cannot stand for the scenario's JobManager faults: they are repeated, or
+// there are several.
+bool scenario_has_many_failures(const struct scenario *scenario);
+// Appends " in place of the scenario's 2 JobManager faults"; nothing if n is 0.
+void scenario_describe_replaced(uint32_t n, struct results_text *text);
+// Appends `lead` and " at random times, in place of the scenario's JobManager fault.", unless the
+// scenario has no such fault, or has only a crash at a random time.
+void scenario_describe_random_times(const struct scenario *scenario, const char *lead,
+                                    struct results_text *text);
 // The number of the scenario's faults that a failure does not replace.
 uint32_t scenario_count_kept_faults(const struct scenario *scenario);
 // Whether the type concerns TaskManagers alone.
@@ -71,7 +92,8 @@ bool scenario_failure_is_of_workers(enum scenario_failure_type type);
 // The number of TaskManagers on the JobManager's node; 0 if none would be left for good.
 unsigned scenario_node_workers(const struct model_config *config);
 // Appends a value for the path `faults`: the failure, followed by the faults that it does not
-// replace. These include the faults of `--fault`, which must not be applied again.
+// replace. These include the faults of `--fault`, which must not be applied again. `failure` may be
+// NULL, which is like NONE. It must not be SCENARIO.
 void scenario_failure_faults(const struct scenario *scenario,
                              const struct scenario_failure *failure, struct results_text *faults);
 

@@ -66,6 +66,20 @@ const struct scenario_flink_key *scenario_flink_keys_find(const char *key);
 // The present name of the option that a path of --set or of an axis refers to, with or without the
 // prefix "config." or by a short name; NULL if the path is not an option of the table.
 const char *scenario_flink_key_of_path(const char *path);
+
+struct scenario_unused { // "USER does not use NAME"
+    char user[40];
+    const char *name; // the end of the key
+    char instead[80]; // the option that matters there, as --set and --vary take it
+};
+
+// Whether the scenario with this canonical text ignores an option, because that belongs to another
+// HA service or restart strategy. Fills `out` if so.
+bool scenario_flink_find_unused(const char *canonical, const char *key,
+                                struct scenario_unused *out);
+// Warns of each such option that an override sets.
+void scenario_warn_of_unused_options(struct scenario_loader *loader);
+
 bool scenario_flink_key_exists(const struct scenario_flink_key *key,
                                enum scenario_flink_version version);
 // Whether a version reads this name, be it as an older one of another key.

@@ -252,3 +252,18 @@ int scenario_metric_value(const struct model_result *result, int64_t faultless_n
     memcpy(value, (const unsigned char *)result + offset, sizeof(*value));
     return 0;
 }
+
+bool scenario_statistic_parse(const char *word, struct scenario_statistic *statistic)
+{
+    int64_t percent_nano = 0;
+    if (strcmp(word, "mean") == 0 || strcmp(word, "max") == 0) {
+        *statistic = (struct scenario_statistic){word[1] == 'e' ? SCENARIO_MEAN : SCENARIO_MAX, 0};
+        return true;
+    }
+    if (word[0] != 'p' || scenario_units_decimal(word + 1, &percent_nano) != SCENARIO_UNITS_OK ||
+        percent_nano <= 0 || percent_nano >= 100 * SIM_LAW_NANO) {
+        return false;
+    }
+    *statistic = (struct scenario_statistic){SCENARIO_QUANTILE, (double)percent_nano / 1e9 / 100};
+    return true;
+}

@@ -43,6 +43,9 @@ int scenario_metric_value(const struct model_result *result, int64_t faultless_n
 // The metric of which screens show this one as a percentage; NULL if there is none.
 const char *scenario_metric_whole(const struct scenario_metric *metric);
 
+// Reads "mean", "max", or a percentile such as "p95" or "p99.9". Returns false for any other word.
+bool scenario_statistic_parse(const char *word, struct scenario_statistic *statistic);
+
 // --- expectations --------------------------------------------------------------------------------
 
 enum scenario_outcome_kind {
@@ -74,9 +77,13 @@ struct scenario_verdict {
 };
 
 #define SCENARIO_EXPECTATION_NAME_SIZE 160u
-// Writes a bound in words: "lost-work at most 2 slot-h".
+// Writes a bound in words: "lost-work at most 2 slot-h", or "lost-work p95 at most 2 slot-h".
 void scenario_expectation_name(const struct scenario_expectation *expectation,
                                char name[SCENARIO_EXPECTATION_NAME_SIZE]);
+
+// Writes a value of a bound's metric, with enough digits to tell it from the limits.
+void scenario_expectation_value(const struct scenario_expectation *expectation, int64_t value,
+                                char text[SCENARIO_VALUE_TEXT]);
 
 // Ends a warning about wrong output.
 #define SCENARIO_OUTPUT_ADVICE "to reject it, add `outcome: finished` to `expect`"

@@ -548,6 +548,9 @@ static const struct scenario_option rows[] = {
      NONE, NONE, "The exact value.", NULL},
     {SCENARIO_SECTION_BOUND, "between", SCENARIO_SPECIAL, "[a, b]", 0, 0, NULL, 0, NONE, NONE,
      "The minimum and maximum.", NULL},
+    {SCENARIO_SECTION_BOUND, "statistic", SCENARIO_SPECIAL,
+     "mean, max, or a percentile such as p95", 0, 0, NULL, 0, NONE, NONE,
+     "Applies the bounds to this statistic of many runs, and not to each run.", NULL},
 };
 
 // Flink's own keys come last; they stand in flink/keys.c.

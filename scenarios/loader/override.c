@@ -404,8 +404,8 @@ bool scenario_override(struct scenario_loader *loader, const struct scenario_fil
     }
     if (overrides->warns_of_replaced_fault) {
         scenario_warning(loader, scenario_no_place(),
-                         "--failure also replaces the JobManager fault of --fault. To inject that "
-                         "fault, omit --failure and list every fault in --set 'faults=[...]'");
+                         "--failure also replaces the JobManager faults of --fault and --set; to "
+                         "inject them, omit --failure");
     }
     if (overrides->seed_given) {
         seed_apply(loader, overrides->seed);

@@ -51,6 +51,13 @@ struct scenario_value {
 
 enum scenario_bound { SCENARIO_AT_LEAST, SCENARIO_AT_MOST, SCENARIO_EQUALS, SCENARIO_BETWEEN };
 
+enum scenario_statistic_kind { SCENARIO_MEAN, SCENARIO_QUANTILE, SCENARIO_MAX };
+
+struct scenario_statistic { // how the values of many runs become one
+    enum scenario_statistic_kind kind;
+    double share; // QUANTILE: 0.95 for p95
+};
+
 struct scenario_expectation {
     const char *metric;    // "lost-work", "state", "lost-work.not-recorded"
     enum scenario_bound bound;
@@ -58,6 +65,8 @@ struct scenario_expectation {
     int64_t b;             // BETWEEN: to
     const char *text;      // the bound as written: "5 min"
     bool is_share;         // a and b are in 1e-9 of the metric's whole
+    const char *statistic_name;          // "p95"; NULL in a bound on each run
+    struct scenario_statistic statistic; // with that name
 };
 
 struct config;
@@ -75,6 +84,9 @@ struct scenario {
     bool profile_given;
     bool lacks_profile;    // its files have none, although an override may give one
     bool cluster_set;      // an override names `cluster`, so that it counts as a whole
+    // "a node loss", if the failure of the overrides has changed the faults; otherwise NULL.
+    const char *failure;
+    uint32_t n_replaced_faults; // with `failure`
     bool expects;          // `expect` is given
     bool expects_state;    // `expect.state` given: else the job must finish
     enum model_job_state expected_state;
@@ -85,6 +97,8 @@ struct scenario {
     enum model_outcome expected_outcome;
     const struct scenario_expectation *expectations;
     uint32_t n_expectations;
+    const struct scenario_expectation *statistical_bounds; // on many runs; no single run tests them
+    uint32_t n_statistical_bounds;
     const char *const *expected_findings;  // invariant ids
     uint32_t n_expected_findings;
     const struct config *cluster; // what `config-file` describes; NULL without one
@@ -120,7 +134,7 @@ struct scenario_overrides {
     const struct results_text *text; // replaces the content of the file; may be NULL
     const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
     const struct util_held *held;           // read instead of files of these names; may be NULL
-    bool warns_of_replaced_fault;           // set by the loader: `failure` replaced one of `faults`
+    bool warns_of_replaced_fault;           // set by the loader: `failure` replaced an override
 };
 
 // Loads the scenario file at `path`. Returns 0; SCENARIO_INVALID: `scenario->errors` says why (exit

@@ -52,6 +52,10 @@ add_test(NAME cli.omissions COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_omissions.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.expectations COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_expectations.py $<TARGET_FILE:recoup>)
+foreach(name own_faults routes check_rates)
+    add_test(NAME cli.${name} COMMAND Python3::Interpreter
+        ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_${name}.py ${recoup})
+endforeach()
 add_test(NAME cli.misreports COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_misreports.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.sweep_file COMMAND Python3::Interpreter

@@ -137,8 +137,7 @@ class Causes(Case):
         for command in ('run',), ('run', '--runs', 2), ('explain',):
             for target, count in ('jobmanager', 1), ('taskmanager', 0):
                 done = self.recoup(*command, 'job.yaml', '--failure', 'crash', '--fault',
-                                   f'{{at: 20 s, kill: {target}}}', '--set',
-                                   'faults=[{at: 5 s, kill: jobmanager}]', codes=(0, 1))
+                                   f'{{at: 20 s, kill: {target}}}', codes=(0, 1))
                 self.assertEqual(prose(done.stderr).count('--failure also replaces'), count)
 
     def test_missing_fencing_is_named(self):

@@ -140,8 +140,10 @@ class SweepFile(unittest.TestCase):
 
     def test_contradictions(self):
         crash = '[{at: 50%, kill: master}]'
-        for text in ('set: {faults: %s}\n' % crash, 'set: {faults.own.at: 5%}\n',
-                     'axes: [{path: faults.0.at, values: [20%, 80%]}]\n',
+        for text in ('set: {faults: %s}\n' % crash, 'set: {faults.own.at: 5%}\n'):
+            said = self.sweep('failure: drain\n' + text, scenario='faulty.yaml').stderr
+            self.assertRegex(said, r's.yaml:5:\d+: warning: faults\S* is not used, because the')
+        for text in ('axes: [{path: faults.0.at, values: [20%, 80%]}]\n',
                      'axes: [{path: faults, values: [{label: a, value: %s}]}]\n' % crash):
             said = self.sweep('failure: drain\n' + text, scenario='faulty.yaml', code=2).stderr
             self.assertRegex(said, r"s.yaml:5:\d+: .*'failure: drain' replaces the JobManager")
@@ -276,6 +278,7 @@ class SweepFile(unittest.TestCase):
     def make_version_7(self, database):
         with contextlib.closing(sqlite3.connect(self.folder / database)) as connection:
             connection.executescript(
+                'DROP TRIGGER run_deleted; DROP VIEW v_fault; DROP TABLE fault;'
                 'DROP VIEW v_pareto; DROP TABLE point_origin; DROP TABLE axis_with;'
                 'ALTER TABLE axis DROP COLUMN role; ALTER TABLE sweep DROP COLUMN selection;'
                 "UPDATE sweep SET definition = json_replace(definition,"
@@ -299,6 +302,11 @@ class SweepFile(unittest.TestCase):
             self.recoup('sweep', 's.yaml', '--db', shard + '.db', '--shard', shard + '/2',
                         '--exit-zero')
         self.make_version_7('1.db')
+        # The hash covers the counts of faults, which the earlier shard does not have.
+        with contextlib.closing(sqlite3.connect(self.folder / 's.db')) as connection:
+            connection.execute('ATTACH ? AS shard', (str(self.folder / '1.db'),))
+            connection.executescript('DELETE FROM fault WHERE run_id IN (SELECT id FROM main.run'
+                                     ' WHERE run_key IN (SELECT run_key FROM shard.run))')
         for merged, parts in ('a.db', ('1.db', '2.db')), ('b.db', ('2.db', '1.db')):
             self.recoup('merge', merged, *parts)
             self.assertEqual(self.column('SELECT selection FROM sweep', merged), [4])

@@ -188,8 +188,8 @@ void support_miss(struct support_run *s, const char *metric, const char *text)
 {
     struct scenario_outcome *outcome = &s->outcomes[s->verdict.n_outcomes++];
 
-    s->expectation =
-        (struct scenario_expectation){metric, SCENARIO_AT_MOST, 300 * SUPPORT_S, 0, "5 min", false};
+    s->expectation = (struct scenario_expectation){
+        .metric = metric, .bound = SCENARIO_AT_MOST, .a = 300 * SUPPORT_S, .text = "5 min"};
     outcome->kind = SCENARIO_OUTCOME_BOUND;
     outcome->metric = metric;
     outcome->computed = true;

@@ -12,6 +12,7 @@
 #include "scenarios/loader/storage_profiles.h"
 #include "util/allocate.h"
 #include "util/json.h"
+#include "util/names.h"
 
 // --- loading -------------------------------------------------------------------------------------
 
@@ -46,6 +47,10 @@ static void find_base(struct advise_job *job, const struct scenario *original)
         hazard_overrides_add(&job->base, "profile=hardened");
     } else if (is_hardened || !original->profile_given) { // the advice is for Flink
         hazard_overrides_add(&job->base, "profile=%s", profile != NULL ? profile : "flink-1.20");
+    }
+    if (is_hardened && !job->input.keeps_profile) {
+        (void)snprintf(job->note, sizeof(job->note),
+                       "The advice is for Flink, so these runs do not use the profile hardened.");
     }
     if (job->input.config != NULL) {
         advise_config_overrides(config, job->input.config_path, &job->base);
@@ -108,6 +113,80 @@ static void load_original(const struct advise_job *job, struct scenario *origina
     hazard_overrides_release(&sets);
 }
 
+// --- the failure that the sweep tunes for --------------------------------------------------------
+
+static bool has_axis(const struct advise_job *job, const char *start)
+{
+    for (uint32_t i = 0; i < job->input.n_vary; i++) {
+        if (util_starts_with(job->input.vary[i], start)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool advise_job_varies(const struct advise_job *job, const char *path)
+{
+    char *start = util_format("%s=", path);
+    bool varies = has_axis(job, start);
+    free(start);
+    return varies;
+}
+
+// The failure becomes the first fault. That index can mean it only if no fault of the scenario
+// moves.
+static bool varies_failure(const struct advise_job *job)
+{
+    const struct model_config *config = &job->scenario.config;
+    bool keeps_indices = config->n_faults == 0 ||
+                         (scenario_failure_replaces(config->faults) &&
+                          scenario_count_kept_faults(&job->scenario) == config->n_faults - 1);
+    return keeps_indices && job->input.failure.type != SCENARIO_FAILURE_SCENARIO &&
+           !advise_job_varies(job, SCENARIO_SWEEP_FAILURE_AXIS) &&
+           (has_axis(job, "faults.0.") || has_axis(job, "faults.0="));
+}
+
+static bool varies_own_failure(const struct advise_job *job)
+{
+    bool varies = false;
+    for (uint32_t i = 0; !varies && i < job->input.n_vary; i++) {
+        char *path = util_format("%.*s", (int)strcspn(job->input.vary[i], "="), job->input.vary[i]);
+        varies = scenario_failure_replaces_path(&job->scenario, path);
+        free(path);
+    }
+    return varies;
+}
+
+// A crash would drop what the user has written, or leave the bounds untested.
+static bool prefers_own_faults(const struct advise_job *job)
+{
+    const struct scenario *scenario = &job->scenario;
+    const struct model_fault *first = scenario->config.faults;
+    if (scenario->config.n_faults == 0) {
+        return false;
+    }
+    // A fault that waits for an event has no time to vary, so a crash takes its place.
+    if (varies_failure(job) && has_axis(job, "faults.0.at") &&
+        (first->trigger == MODEL_TRIGGER_WHEN || first->trigger == MODEL_TRIGGER_ON)) {
+        return false;
+    }
+    return varies_own_failure(job) ||
+           (scenario_failure_changes(scenario, &job->input.failure) &&
+            (scenario_has_many_failures(scenario) || scenario->n_statistical_bounds > 0 ||
+             scenario_failure_replaces_override(scenario)));
+}
+
+static void choose_failure(struct advise_job *job)
+{
+    if (advise_job_varies(job, "faults") ||
+        (job->input.chooses_failure && prefers_own_faults(job))) {
+        job->input.failure.type = SCENARIO_FAILURE_SCENARIO;
+    }
+    job->varies_failure = varies_failure(job);
+}
+
+// --- the job -------------------------------------------------------------------------------------
+
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input)
 {
     *job = (struct advise_job){
@@ -120,6 +199,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
             job->context = hazard_context_of_scenario(&job->scenario);
             job->input.rates.workers_per_node = job->scenario.config.cluster.workers_per_node;
             note_storage(job, &original);
+            choose_failure(job);
         }
         scenario_release(&original);
     }

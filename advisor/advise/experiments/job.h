@@ -32,6 +32,7 @@ struct advise_input { // everything is borrowed
     uint32_t seeds;              // the runs of each trial whose figures are reported
     uint64_t choice_seed;        // of the runs that choose the options
     struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
+    bool chooses_failure;            // it becomes SCENARIO if that suits the job better
     int64_t deadline_ns;             // of the job's duration; 0: none
     struct advise_rates rates;
     const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes
@@ -87,6 +88,7 @@ struct advise_trial;
 // Lets one plan serve many jobs: their trials replace those of the advisor's own job.
 struct advise_fleet {
     uint32_t n_jobs;
+    bool has_own_faults; // some job needs the failure type SCENARIO
     // Fills the `jobs` of n trials of a variant. Errors go to the status of the advisor's job.
     void (*simulate)(void *context, const struct advise_variant *variant,
                      struct advise_trial *const *trials, uint32_t n);
@@ -101,6 +103,8 @@ struct advise_job {
     struct scenario scenario;     // with its own faults
     struct hazard_context context;
     char note[160]; // where the configuration contradicts the scenario, or ""
+    // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.
+    bool varies_failure;
     bool is_choosing; // trials have the seeds of the choice, and not those of the figures
     enum advise_status status;
     struct scenario rejected;
@@ -115,6 +119,8 @@ void advise_config_overrides(const struct config *config, const char *path,
 
 // Loads the job, or only makes the context if there is none. It must be released in any case.
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
+// Whether the input has an axis with this path.
+bool advise_job_varies(const struct advise_job *job, const char *path);
 // Frees the job. Accepts a zeroed one.
 void advise_job_release(struct advise_job *job);
 

@@ -8,6 +8,15 @@
 #include "advisor/advise/experiments/sequence.h"
 #include "util/allocate.h"
 
+unsigned advise_usual_types(const struct advise_job *job)
+{
+    bool has_own = job->input.failure.type == SCENARIO_FAILURE_SCENARIO ||
+                   job->fleet.has_own_faults ||
+                   scenario_needs_own_failure(&job->scenario, job->input.failure.pause_ns);
+    return (ADVISE_ONLY(SCENARIO_FAILURE_NONE + 1) - 1) |
+           (has_own ? ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) : 0);
+}
+
 size_t advise_runs_size(uint64_t n)
 {
     return sizeof(struct advise_runs) + (size_t)n * sizeof(struct results_observation);
@@ -97,10 +106,11 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
         struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
         runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
         trials[i]->jobs[0] = runs;
-        // The tuning takes the runs of its type. The advice reads lost work and disk use.
+        // The tuning takes the runs of its type. The advice reads lost work, disk use and faults.
         if (variant->at == NULL &&
             (job->input.stores_records || trials[i]->type == job->input.failure.type ||
              trials[i]->type == SCENARIO_FAILURE_KILLED ||
+             trials[i]->type == SCENARIO_FAILURE_SCENARIO ||
              (trials[i]->type == SCENARIO_FAILURE_NONE && variant->set != NULL) ||
              trials[i]->type == SCENARIO_FAILURE_WORKER_LOST)) {
             keep_records(&campaign, i, trials[i]);

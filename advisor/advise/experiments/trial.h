@@ -12,7 +12,7 @@
 // Sets of failure types.
 #define ADVISE_ONLY(type) (1u << (type))
 // Those that are simulated even without a rate, and the run without a failure.
-#define ADVISE_ALL_TYPES (ADVISE_ONLY(SCENARIO_FAILURE_NONE + 1) - 1)
+unsigned advise_usual_types(const struct advise_job *job);
 
 struct advise_trial {
     char *key; // identifies the variant

@@ -64,6 +64,9 @@ static void put_effect(struct results_json *json, const struct advice *advice,
     put_saving(json, &effect->change);
     results_json_put_bool(json, "clearly_worse", effect->is_worse);
     results_json_put_bool(json, "cost_in_headline", effect->has_cost);
+    if (type == SCENARIO_FAILURE_SCENARIO && advice->faults.n > 0) {
+        results_fault_counts_json(&advice->faults, json);
+    }
     results_json_end_object(json);
 }
 

@@ -104,7 +104,7 @@ void advise_monthly_describe_limits(const struct advise_input *input,
                                     const struct advise_monthly *current, struct results_text *text)
 {
     if ((input->rates.types | ADVISE_ONLY(SCENARIO_FAILURE_NONE)) !=
-        ADVISE_ONLY(SCENARIO_FAILURE_COUNT) - 1) {
+        ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) - 1) {
         results_text_add(text, " Types without a rate are not counted.");
     }
     if (current->totals[ADVISE_TOTAL_UNFINISHED] > 0) {

@@ -248,6 +248,9 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     results_text_char(&text, '.');
     // The job of a fleet's advice is only one of its jobs, so its faults are not named.
     uint32_t kept = job->fleet.simulate == NULL ? scenario_count_kept_faults(&job->scenario) : 0;
+    if (job->fleet.simulate == NULL && !advice_has_type(advice, SCENARIO_FAILURE_SCENARIO)) {
+        scenario_describe_random_times(&job->scenario, " Failures occur", &text);
+    }
     if (kept > 0) {
         results_text_format(
             &text, " Every run also has the scenario's %" PRIu32 " fault%s outside the JobManager.",
@@ -299,6 +302,8 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
     }
     advice_describe_remaining(advice, &next);
     print_line(page, "Remains", RESULTS_YELLOW, &next);
+    results_fault_counts_describe(&advice->faults, &next);
+    print_line(page, "Faults", RESULTS_YELLOW, &next);
     print_not_modelled(advice, page);
     print_risks(advice, page);
     if (advice->job.input.path != NULL) {

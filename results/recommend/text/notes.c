@@ -8,6 +8,7 @@
 #include "flink/hazards/keys.h"
 #include "results/database/definition.h"
 #include "results/recommend/text/parts.h"
+#include "util/names.h"
 #include "util/shown.h"
 
 #define SLOW_FAILURE_FACTOR 2.0 // of the job's normal duration
@@ -41,28 +42,64 @@ static bool varies_failure(const struct survey *survey)
     return varies(survey, "faults") || varies(survey, "failure");
 }
 
-static void describe_failure(const struct table_builder *b, struct results_text *text)
+// The axis that changes only a key of a fault, such as its time; NULL if there is none.
+static const struct survey_axis *find_fault_key(const struct survey *survey)
 {
-    const struct survey_setup *c = &b->setup;
-    if (varies_failure(b->study->survey)) {
-        results_text_add(text, "the failure that each row names");
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const char *path = survey->axes[a].path;
+        if (survey->axes[a].n_values > 1 && util_starts_with(path, "faults.") &&
+            strchr(path + strlen("faults."), '.') != NULL) {
+            return &survey->axes[a];
+        }
+    }
+    return NULL;
+}
+
+// `has_values`: all rows have the same times and lengths.
+static void describe_faults(const struct survey_setup *c, bool has_values,
+                            struct results_text *text)
+{
+    if (c->first == SCENARIO_FAILURE_COUNT) {
+        results_text_add(text, scenario_failure_info(SCENARIO_FAILURE_SCENARIO)->phrase);
         return;
     }
-    if (c->failure == SCENARIO_FAILURE_COUNT) {
-        results_text_add(text, "the scenario's faults");
-        return;
-    }
-    results_text_add(text, scenario_failure_info(c->failure)->phrase);
-    if (c->failure == SCENARIO_FAILURE_PAUSED) {
+    results_text_add(text, scenario_failure_info(c->first)->phrase);
+    if (has_values && c->first == SCENARIO_FAILURE_PAUSED) {
         results_text_format(text, " of %s", c->pause);
     }
-    if (c->failure_time[0] != '\0') {
+    if (has_values && c->failure_time[0] != '\0') {
         results_text_format(text, " at %s", c->failure_time);
     }
+    results_text_add(text, c->repeats ? " that repeats" : "");
     if (c->n_faults > 1) {
         results_text_format(text, " and %" PRIu32 " other fault%s", c->n_faults - 1,
                             c->n_faults == 2 ? "" : "s");
     }
+}
+
+static void describe_failure(const struct table_builder *b, struct results_text *text)
+{
+    const struct survey *survey = b->study->survey;
+    const struct survey_axis *key = find_fault_key(survey);
+    if (key != NULL && !varies(survey, "failure")) {
+        describe_faults(&b->setup, false, text);
+        results_text_add(text, ", with ");
+        results_shown(text, key->path);
+        results_text_add(text, " varied");
+    } else if (varies_failure(survey)) {
+        results_text_add(text, "the failure that each row names");
+    } else {
+        describe_faults(&b->setup, true, text);
+        if (survey->n_replaced_faults > 0 && b->setup.n_faults == 1 &&
+            b->setup.failure_time[0] == '\0') {
+            results_text_add(text, " at random times");
+        }
+        if (b->setup.failure == SCENARIO_FAILURE_SCENARIO && b->center->n_runs > 0) {
+            results_text_format(text, " (%.1f failovers per run)",
+                                (double)b->center->total_failovers / b->center->n_runs);
+        }
+    }
+    scenario_describe_replaced(survey->n_replaced_faults, text);
 }
 
 void table_describe_conditions(const struct table_builder *b, struct results_text *text)
@@ -230,7 +267,7 @@ void table_note_other_side(const struct table_builder *b, const struct survey_ax
 {
     bool is_timeout = is_option(axis, KEY_HEARTBEAT_TIMEOUT) || is_option(axis, KEY_LEASE) ||
                       is_option(axis, KEY_RENEW_DEADLINE) || is_option(axis, KEY_SESSION_TIMEOUT);
-    if (is_timeout && b->setup.failure != SCENARIO_FAILURE_PAUSED &&
+    if (is_timeout && axis->unused == NULL && b->setup.failure != SCENARIO_FAILURE_PAUSED &&
         !varies_failure(b->study->survey)) {
         table_begin_sentence(text);
         results_text_add(text,

@@ -195,6 +195,13 @@ static void tell_point(struct teller *t, uint32_t index)
     results_text_init(&summary);
     survey_describe_flags(t->r->survey, point->source, &summary);
     results_violations_print(&t->page, "Rules", INDENT, &summary);
+    study_describe_unused_options(t->r->survey, &summary);
+    study_describe_point_bounds(point->source, "At this point", &summary);
+    study_describe_idle_faults(t->r->survey, &summary);
+    if (summary.size > 0) {
+        results_page_paragraph(&t->page, "Note", INDENT, RESULTS_YELLOW, &summary);
+    }
+    results_text_release(&summary);
 }
 
 // --- the answer ----------------------------------------------------------------------------------
@@ -521,9 +528,10 @@ static void tell_warnings(struct teller *t)
 
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
-        uint64_t needed = bound->statistic == RECOMMEND_QUANTILE
-                              ? results_quantile_runs_needed(bound->share, RESULTS_CONFIDENCE)
-                              : 0;
+        uint64_t needed =
+            bound->statistic.kind == SCENARIO_QUANTILE
+                ? results_quantile_runs_needed(bound->statistic.share, RESULTS_CONFIDENCE)
+                : 0;
 
         if (answer->source->n_runs < needed) {
             say(t, "Warning", RESULTS_YELLOW,

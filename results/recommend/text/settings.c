@@ -211,8 +211,15 @@ static void describe_verdict(const struct survey_point *recommended, struct row 
                        : rule != NULL                ? "avoid"
                        : adds_wrong                  ? "wrong output"
                                                      : NULL;
+    bool misses_bound = false;
     if (word != NULL) {
         results_text_format(text, "%s %s", text->size > 0 ? "," : "", word);
+    }
+    for (uint32_t i = 0; i < row.n; i++) {
+        misses_bound = misses_bound || survey_misses_bound(&row.survey->points[row.points[i]]);
+    }
+    if (misses_bound) {
+        results_text_add(text, text->size > 0 ? ", misses bound" : " misses bound");
     }
 }
 
@@ -227,7 +234,7 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     table_describe_marks(survey->current != SURVEY_NONE &&
                              group_of(axis, survey->points[survey->current].values[a]) == group,
                          tradeoff_is_conclusive(b->tradeoff) && !tradeoff_is_given(axis) &&
-                             group_of(axis, b->center->values[a]) == group,
+                             axis->unused == NULL && group_of(axis, b->center->values[a]) == group,
                          &rest);
     describe_verdict(recommended, row, rule, &rest);
     note_rule(rule, first, &table->notes);

@@ -199,7 +199,7 @@ static void describe_extremes(const struct study *study, struct results_text *te
     }
 }
 
-void study_describe_headline(const struct study *study, struct results_text *text)
+static void describe_result(const struct study *study, struct results_text *text)
 {
     const struct tradeoff *shown = &study->tradeoffs[study->shown];
     if (!study->has_choice) {
@@ -228,6 +228,13 @@ void study_describe_headline(const struct study *study, struct results_text *tex
     }
 }
 
+void study_describe_headline(const struct study *study, struct results_text *text)
+{
+    study_describe_unused_options(study->survey, text);
+    describe_result(study, text);
+    study_describe_bounds(study, text);
+}
+
 void study_describe_model(const struct survey *survey, struct results_text *text)
 {
     if (survey->model != 0 && survey->model < MODEL_VERSION) {
@@ -242,6 +249,7 @@ void study_describe_model(const struct survey *survey, struct results_text *text
 void study_describe_notes(const struct study *study, struct results_text *text)
 {
     const struct survey *survey = study->survey;
+    study_describe_idle_faults(survey, text);
     if (!study->has_choice) {
         table_begin_sentence(text);
         results_text_add(text,

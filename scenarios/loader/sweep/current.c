@@ -393,6 +393,61 @@ static uint32_t find_own_condition(const struct sweep_reader *reader)
     return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].condition : point;
 }
 
+static bool is_same_path(const char *a, const char *b)
+{
+    const char *key_a = scenario_flink_key_of_path(a);
+    const char *key_b = scenario_flink_key_of_path(b);
+    return key_a != NULL && key_b != NULL ? strcmp(key_a, key_b) == 0 : strcmp(a, b) == 0;
+}
+
+// The axis that sets this path at every point, or NULL.
+static const struct sweep_axis *find_replacing_axis(const struct sweep_reader *reader,
+                                                    const char *path)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        for (uint32_t i = 0; axis->n_values > 0 && i < sweep_axis_changes(axis); i++) {
+            if (is_same_path(axis->values[0].changes[i]->path, path)) {
+                return axis;
+            }
+        }
+    }
+    return NULL;
+}
+
+// Whether some point has the value of a shared setting, as the scenario reads that value.
+static bool is_listed(struct sweep_reader *reader, const struct sweep_axis *axis, const char *set)
+{
+    const char *value = strchr(set, '=') + 1;
+    struct sweep_quantity quantity = sweep_quantity_parse(value);
+    bool is_found = reader->sweep->own_condition != SCENARIO_SWEEP_NO_POINT && axis->is_condition;
+    for (uint32_t i = 0; !is_found && i < axis->n_values; i++) {
+        const struct sweep_value *listed = &axis->values[i];
+        is_found = strcmp(strchr(listed->sets[0], '=') + 1, value) == 0 ||
+                   (quantity.unit != SWEEP_UNIT_TEXT && quantity.unit == listed->quantity.unit &&
+                    quantity.number == listed->quantity.number);
+    }
+    return is_found;
+}
+
+void sweep_warn_of_replaced_sets(struct sweep_reader *reader)
+{
+    // The current point has every shared setting. A sensitivity sweep repeats its parent's.
+    if (reader->sweep->current_point != SCENARIO_SWEEP_NO_POINT || reader->sensitivity_index > 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < reader->settings.count; i++) {
+        const struct scenario_change *change = reader->settings.changes[i];
+        const struct sweep_axis *axis = find_replacing_axis(reader, change->path);
+        if (axis != NULL && !is_listed(reader, axis, reader->settings.sets[i])) {
+            scenario_warning(&reader->loader, change->place,
+                             "no run uses %s, because the axis '%s' replaces it; to simulate it, "
+                             "add it to the values of that axis",
+                             scenario_quote(&reader->loader, reader->settings.sets[i]), axis->name);
+        }
+    }
+}
+
 static void check_search_starts(struct sweep_reader *reader)
 {
     const struct scenario_sweep *sweep = reader->sweep;

@@ -594,7 +594,8 @@ void sweep_expand(struct sweep_reader *reader)
     if (loader->errors_total == 0) {
         sweep_find_current(reader, c.n_conditions);
     }
-    if (loader->errors_total == 0 && !c.has_faults) {
-        sweep_warn_of_no_failure(reader);
+    if (loader->errors_total == 0) {
+        sweep_warn_of_failure(reader, c.has_faults);
+        sweep_warn_of_replaced_sets(reader);
     }
 }

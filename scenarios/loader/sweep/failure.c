@@ -16,7 +16,8 @@ const char *sweep_failure_word(struct sweep_reader *reader, const struct scenari
     enum scenario_failure_type type = scenario_failure_find(word);
     if (type == SCENARIO_FAILURE_COUNT) {
         scenario_error(loader, node->place,
-                       "unknown failure '%s'; expected " SCENARIO_FAILURE_WORDS " or none",
+                       "unknown failure '%s'; expected " SCENARIO_FAILURE_WORDS
+                       ", scenario or none",
                        scenario_quote(loader, word));
         return "";
     }
@@ -83,34 +84,10 @@ bool sweep_adds_failure(const struct sweep_reader *reader)
             reader->failure.type != SCENARIO_FAILURE_NONE);
 }
 
-// Whether `path` sets a fault of the scenario, or one of its keys, that the failure replaces.
-static bool is_replaced(struct sweep_reader *reader, const struct scenario *scenario,
-                        const char *path)
-{
-    bool is_list = strcmp(path, FAULTS) == 0;
-    if (!is_list && strncmp(path, FAULTS ".", strlen(FAULTS ".")) != 0) {
-        return false;
-    }
-    const char *rest = is_list ? "" : path + strlen(FAULTS ".");
-    const char *item = scenario_copy(&reader->loader.memory, rest, strcspn(rest, "."));
-    int64_t index = -1;
-    if (scenario_units_integer(item, &index) != SCENARIO_UNITS_OK) {
-        index = -1;
-    }
-    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
-        const struct model_fault *fault = &scenario->config.faults[i];
-        if ((is_list || index == i || strcmp(fault->name, item) == 0) &&
-            scenario_failure_replaces(fault)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void check_change(struct sweep_reader *reader, const struct scenario *scenario,
                          const struct scenario_change *change)
 {
-    if (reader->has_contradiction || !is_replaced(reader, scenario, change->path)) {
+    if (reader->has_contradiction || !scenario_failure_replaces_path(scenario, change->path)) {
         return;
     }
     reader->has_contradiction = true;
@@ -128,15 +105,15 @@ static void check_change(struct sweep_reader *reader, const struct scenario *sce
                    scenario_failure_info(reader->failure.type)->word);
 }
 
-// --failure and an axis override the faults of `set`, as they override those of the scenario.
+// The failure overrides the faults of `set`, as it overrides those of the scenario. Another point
+// may keep them, so that is reported at the end.
 static void check_changes(struct sweep_reader *reader, const struct scenario *scenario,
                           const uint32_t *values)
 {
-    bool overrides_set = reader->given.type != SCENARIO_FAILURE_COUNT ||
-                         failure_axis(reader) != NULL ||
-                         sweep_lists_axis(reader, SCENARIO_SWEEP_FAILURE_AXIS);
-    for (uint32_t i = 0; !overrides_set && i < reader->settings.count; i++) {
-        check_change(reader, scenario, reader->settings.changes[i]);
+    for (uint32_t i = 0; i < reader->settings.count; i++) {
+        if (scenario_failure_replaces_path(scenario, reader->settings.changes[i]->path)) {
+            reader->replaced_set = reader->settings.changes[i];
+        }
     }
     for (uint32_t i = 0; i < reader->fixes.count; i++) {
         check_change(reader, scenario, reader->fixes.changes[i]);
@@ -185,6 +162,17 @@ static struct scenario_failure selected_failure(const struct sweep_reader *reade
     return failure;
 }
 
+static void note_replaced(struct sweep_reader *reader, const struct scenario *scenario,
+                          const struct scenario_failure *failure)
+{
+    struct scenario_sweep *sweep = reader->sweep;
+    uint32_t n = scenario->config.n_faults - scenario_count_kept_faults(scenario);
+    if (scenario_failure_changes(scenario, failure)) {
+        sweep->changes_faults = true;
+        sweep->n_replaced_faults = n > sweep->n_replaced_faults ? n : sweep->n_replaced_faults;
+    }
+}
+
 const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selection selection)
 {
     struct scenario_memory *memory = &reader->loader.memory;
@@ -192,8 +180,10 @@ const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selectio
     const struct scenario *scenario = &held.scenario;
     const struct scenario_failure failure = selected_failure(reader, selection);
     const char *set = NULL;
-    if (failure.type == SCENARIO_FAILURE_COUNT ||
+    bool is_point = selection.values != NULL && !selection.only_conditions;
+    if (failure.type == SCENARIO_FAILURE_COUNT || failure.type == SCENARIO_FAILURE_SCENARIO ||
         (selection.values != NULL && has_own_failures(reader))) {
+        reader->keeps_faults = reader->keeps_faults || is_point;
         return NULL;
     }
     int status = sweep_load(reader, selection, NULL, NULL, &held.scenario);
@@ -202,8 +192,9 @@ const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selectio
     }
     memory->cleanup = release_faults;
     memory->cleanup_context = &held;
-    if (status == SCENARIO_OK && selection.values != NULL && !selection.only_conditions) {
+    if (status == SCENARIO_OK && is_point) {
         check_changes(reader, scenario, selection.values);
+        note_replaced(reader, scenario, &failure);
     }
     // A `failure: none` that removes nothing leaves the sweep as it is, so that it can be resumed.
     if (status == SCENARIO_OK &&
@@ -218,9 +209,20 @@ const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selectio
     return set;
 }
 
-void sweep_warn_of_no_failure(struct sweep_reader *reader)
+void sweep_warn_of_failure(struct sweep_reader *reader, bool has_faults)
 {
-    if (reader->failure.type == SCENARIO_FAILURE_COUNT) {
+    if (reader->replaced_set != NULL && !reader->keeps_faults && reader->sweep->changes_faults) {
+        scenario_warning(&reader->loader, reader->replaced_set->place,
+                         "%s is not used, because the failure replaces the JobManager faults; "
+                         "the failure 'scenario' keeps them",
+                         scenario_quote(&reader->loader, reader->replaced_set->path));
+    }
+    if (!has_faults && reader->failure.type == SCENARIO_FAILURE_SCENARIO) {
+        scenario_warning(&reader->loader, scenario_file_place(reader->file),
+                         "the scenario has no faults, so this sweep says nothing about recovery; "
+                         "add a fault, or use the failure 'crash'");
+    }
+    if (!has_faults && reader->failure.type == SCENARIO_FAILURE_COUNT) {
         scenario_warning(&reader->loader, scenario_file_place(reader->file),
                          "this sweep injects no failure, so it says nothing about recovery; add "
                          "'failure: crash' to the file, or 'failure: none' to measure only I/O");

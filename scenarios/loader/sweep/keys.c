@@ -30,7 +30,8 @@ static const struct sweep_key rows[] = {
            "files."),
     SCALAR(SWEEP_ROOT, "failure", SCENARIO_CHOICE, SCENARIO_FAILURE_CHOICES, 0, 0, false, NULL,
            "The failure of every run, at times spread over the job. It replaces the scenario's "
-           "JobManager faults. Except with none, `measure` then defaults to [delay] and "
+           "JobManager faults, unless it is scenario. Except with none, `measure` then defaults to "
+           "[delay] and "
            "`random-numbers` to stratified. With an axis `failure`, this key names the scenario's "
            "own condition, and its default is crash."),
     SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",

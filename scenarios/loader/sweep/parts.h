@@ -204,6 +204,8 @@ struct sweep_reader {
     struct scenario_failure given;   // by flags, as for scenario_sweep_import_with
     struct scenario_failure failure; // of the flags or the file; type COUNT: neither has one
     bool has_contradiction;          // between it and a path; reported once
+    const struct scenario_change *replaced_set; // that the failure of some point replaces; or NULL
+    bool keeps_faults;                          // some point has the scenario's own
     const char *const *config_paths; // of the flags; valid only while the sweep is loaded
     uint32_t n_config_paths;
     scenario_importer *importer;
@@ -273,6 +275,9 @@ void sweep_add_current_of_points(struct sweep_reader *reader);
 // Sets the current and fixed points of the sweep and of its conditions, once all are resolved.
 void sweep_find_current(struct sweep_reader *reader, uint32_t n_conditions);
 
+// Warns of each path of `set` that an axis replaces at every point.
+void sweep_warn_of_replaced_sets(struct sweep_reader *reader);
+
 // For a sensitivity sweep: finds the scenario's own values on the first axis.
 void sweep_find_own_values(struct sweep_reader *reader);
 
@@ -308,8 +313,9 @@ bool sweep_adds_failure(const struct sweep_reader *reader);
 // The override "faults=[...]" for the selected scenario.
 // NULL if none is needed or the scenario is invalid. Reports the paths that it would override.
 const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selection selection);
-// Warns that no point has a fault, unless that was asked for.
-void sweep_warn_of_no_failure(struct sweep_reader *reader);
+// Warns that no point has a fault, unless that was asked for, and that no point keeps a fault of
+// `set`. All points must have been resolved.
+void sweep_warn_of_failure(struct sweep_reader *reader, bool has_faults);
 
 // --- reasons.c -----------------------------------------------------------------------------------
 

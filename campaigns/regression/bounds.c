@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/bounds.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "results/run/fault_counts.h"
+#include "results/statistics/bounds.h"
+#include "util/shown.h"
+
+static void judge_statistical_bounds(struct campaign_bounds *own,
+                                     const struct campaign_sample *sample,
+                                     const struct scenario *scenario, bool is_strict,
+                                     struct results_json *json)
+{
+    struct results_bound *bounds =
+        results_bounds_test(scenario, sample->own_records, sample->request.runs);
+
+    for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
+        bool fails = bounds[i].state == RESULTS_BOUND_MISSED || is_strict;
+        struct results_text *text = fails ? &own->misses : &own->warnings;
+
+        if (bounds[i].state != RESULTS_BOUND_MET) {
+            results_text_add(text, fails ? "" : "warning: ");
+            results_bound_describe(&bounds[i], text);
+            results_text_char(text, '\n');
+        }
+    }
+    if (json != NULL) {
+        results_bounds_json(bounds, scenario->n_statistical_bounds, json);
+    }
+    free(bounds);
+}
+
+static void warn_of_plain_bound(const struct campaign_sample *sample,
+                                const struct scenario_expectation *bound, struct results_text *text)
+{
+    static const char *const keys[] = {[SCENARIO_AT_LEAST] = "at-least",
+                                       [SCENARIO_AT_MOST] = "at-most",
+                                       [SCENARIO_EQUALS] = "equals",
+                                       [SCENARIO_BETWEEN] = "between"};
+    uint32_t n = results_bound_count_misses(bound, sample->own_records, sample->request.runs);
+    char name[SCENARIO_EXPECTATION_NAME_SIZE];
+
+    if (n == 0) {
+        return;
+    }
+    scenario_expectation_name(bound, name);
+    results_text_add(text, "warning: ");
+    results_shown(text, name);
+    results_text_format(text,
+                        " is tested on one seed, but %" PRIu32 " of %" PRIu32 " runs %s it. To "
+                        "test all runs, write `%s: {statistic: %s, %s: ",
+                        n, sample->request.runs,
+                        bound->bound == SCENARIO_AT_MOST ? "exceed" : "miss", bound->metric,
+                        bound->bound == SCENARIO_AT_MOST    ? "p95"
+                        : bound->bound == SCENARIO_AT_LEAST ? "p5"
+                                                            : "p50",
+                        keys[bound->bound]);
+    results_shown(text, bound->text);
+    results_text_add(text, "}`\n");
+}
+
+static void count_faults(const struct campaign_sample *sample, struct results_text *warnings,
+                         struct results_json *json)
+{
+    struct results_fault_counts counts = {0};
+    struct results_text sentences = {0};
+
+    for (uint32_t i = 0; i < sample->request.runs; i++) {
+        results_fault_counts_add(&counts, sample->own_records[i]);
+    }
+    results_fault_counts_describe(&counts, &sentences);
+    if (sentences.size > 0) {
+        results_text_format(warnings, "warning: %s\n", results_text_string(&sentences));
+    }
+    if (json != NULL) {
+        results_fault_counts_json(&counts, json);
+    }
+    results_text_release(&sentences);
+    results_fault_counts_release(&counts);
+}
+
+void campaign_bounds_judge(struct campaign_bounds *own, const struct campaign_sample *sample,
+                           bool is_strict, struct results_json *json)
+{
+    const struct scenario *scenario = &sample->many.cases[sample->many.n_cases - 1].scenario;
+
+    *own = (struct campaign_bounds){0};
+    if (sample->own_records == NULL) {
+        return;
+    }
+    judge_statistical_bounds(own, sample, scenario, is_strict, json);
+    for (uint32_t i = 0; i < scenario->n_expectations; i++) {
+        warn_of_plain_bound(sample, &scenario->expectations[i], &own->warnings);
+    }
+    count_faults(sample, &own->warnings, json);
+}
+
+void campaign_bounds_release(struct campaign_bounds *own)
+{
+    results_text_release(&own->misses);
+    results_text_release(&own->warnings);
+}

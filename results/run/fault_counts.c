@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/fault_counts.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/assert.h"
+#include "util/allocate.h"
+#include "util/shown.h"
+
+#define SENTENCES_MAX 4u
+
+void results_fault_counts_add(struct results_fault_counts *counts,
+                              const struct results_record *record)
+{
+    if (counts->list == NULL) {
+        counts->n = record->facts.n_faults;
+        counts->list = util_calloc((size_t)counts->n + 1, sizeof(*counts->list));
+    }
+    SIM_ALWAYS(counts->n == record->facts.n_faults);
+    for (uint32_t i = 0; i < counts->n; i++) {
+        const struct results_record_fault *fault = &record->faults[i];
+        struct results_fault_count *count = &counts->list[i];
+
+        memcpy(count->name, fault->name, sizeof(count->name));
+        count->is_storage = fault->is_storage;
+        count->runs++;
+        count->idle[RESULTS_NOT_INJECTED] += fault->injections == 0;
+        count->idle[RESULTS_NO_OPERATION] +=
+            fault->is_storage && fault->injections > 0 && fault->operations == 0;
+    }
+}
+
+void results_fault_counts_release(struct results_fault_counts *counts)
+{
+    free(counts->list);
+    *counts = (struct results_fault_counts){0};
+}
+
+void results_fault_count_describe(const struct results_fault_count *count,
+                                  enum results_idleness idleness, struct results_text *text)
+{
+    bool is_absent = idleness == RESULTS_NOT_INJECTED;
+
+    results_text_char(text, '\'');
+    results_shown(text, count->name);
+    results_text_format(text, "' %s in %" PRIu32 " of %" PRIu32 " run%s",
+                        is_absent ? "was injected" : "met no storage operation",
+                        is_absent ? count->runs - count->idle[idleness] : count->idle[idleness],
+                        count->runs, count->runs == 1 ? "" : "s");
+}
+
+void results_fault_counts_describe(const struct results_fault_counts *counts,
+                                   struct results_text *text)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < counts->n; i++) {
+        for (enum results_idleness k = 0; k < RESULTS_IDLENESS_COUNT; k++) {
+            if (counts->list[i].idle[k] > 0 && n++ < SENTENCES_MAX) {
+                results_text_add(text, n > 1 ? " " : "");
+                results_fault_count_describe(&counts->list[i], k, text);
+                results_text_char(text, '.');
+            }
+        }
+    }
+    if (n > SENTENCES_MAX) {
+        results_text_format(text, " The JSON output has %" PRIu32 " more such counts.",
+                            n - SENTENCES_MAX);
+    }
+}
+
+void results_fault_counts_json(const struct results_fault_counts *counts, struct results_json *json)
+{
+    results_json_put_array(json, "faults");
+    for (uint32_t i = 0; i < counts->n; i++) {
+        const struct results_fault_count *count = &counts->list[i];
+
+        results_json_object(json);
+        results_json_put_string(json, "name", count->name);
+        results_json_put_u64(json, "runs", count->runs);
+        results_json_put_u64(json, "injected", count->runs - count->idle[RESULTS_NOT_INJECTED]);
+        results_json_put_optional(json, "without_operation", count->is_storage,
+                                  count->idle[RESULTS_NO_OPERATION]);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// In how many runs each fault took effect. A fault that stays away makes a scenario look harmless.
+#ifndef RECOUP_RESULTS_RUN_FAULT_COUNTS_H
+#define RECOUP_RESULTS_RUN_FAULT_COUNTS_H
+
+#include "results/run/record.h"
+#include "util/json.h"
+
+// The two ways in which a fault can be idle in a run.
+enum results_idleness { RESULTS_NOT_INJECTED, RESULTS_NO_OPERATION, RESULTS_IDLENESS_COUNT };
+
+struct results_fault_count {
+    char name[MODEL_NAME_MAX];
+    bool is_storage;
+    uint32_t runs;
+    uint32_t idle[RESULTS_IDLENESS_COUNT]; // runs
+};
+
+struct results_fault_counts {
+    struct results_fault_count *list; // in the order of the scenario
+    uint32_t n;
+};
+
+// Adds a run. All runs must have the same faults. `counts` starts zeroed.
+void results_fault_counts_add(struct results_fault_counts *counts,
+                              const struct results_record *record);
+// Frees the counts and zeroes them.
+void results_fault_counts_release(struct results_fault_counts *counts);
+// Appends "'down' was injected in 0 of 30 runs" or "'down' met no storage operation in 30 of 30
+// runs".
+void results_fault_count_describe(const struct results_fault_count *count,
+                                  enum results_idleness idleness, struct results_text *text);
+// Appends such sentences for the first few faults that were idle in some run.
+void results_fault_counts_describe(const struct results_fault_counts *counts,
+                                   struct results_text *text);
+// Writes the member "faults".
+void results_fault_counts_json(const struct results_fault_counts *counts,
+                               struct results_json *json);
+
+#endif

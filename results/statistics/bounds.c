@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/statistics/bounds.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "results/run/cost.h"
+#include "results/statistics/statistics.h"
+#include "sim/assert.h"
+#include "util/allocate.h"
+
+#define SHARE_MAX 1e18 // in 1e-9; it fits an int64_t
+
+// --- the value of a run --------------------------------------------------------------------------
+
+static struct results_value read_column(const struct results_record *record, const char *name)
+{
+    uint32_t id = 0;
+
+    while (id < RESULTS_COLUMN_COUNT && strcmp(results_column(id)->name, name) != 0) {
+        id++;
+    }
+    SIM_ALWAYS(id < RESULTS_COLUMN_COUNT);
+    return record->facts.values[id];
+}
+
+// A statistic takes the values of results_metric_sql, so that it equals that of a database.
+static struct results_value read_metric(const struct results_record *record, const char *name,
+                                        bool is_statistic)
+{
+    const struct scenario_metric *metric = scenario_metric_find(name);
+    bool has_failed = results_record_outcome(record) == MODEL_OUTCOME_FAILED;
+    struct results_value value = {0};
+    uint64_t attempts = 0;
+
+    if (strcmp(name, "effective-delay") == 0 ||
+        (is_statistic && has_failed && strcmp(name, "delay") == 0)) {
+        value.null = !results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &value.value);
+        return value;
+    }
+    if (metric->column != NULL) {
+        return read_column(record, metric->column);
+    }
+    for (enum model_cause cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+        if (strcmp(model_cause_name(cause), strchr(name, '.') + 1) == 0) {
+            value.value = results_record_lost_ns(record, cause, &attempts);
+        }
+    }
+    return value;
+}
+
+struct results_value results_bound_value(const struct scenario_metric *metric,
+                                         enum model_outcome outcome, struct results_value stored)
+{
+    bool has_ended = outcome != MODEL_OUTCOME_FAILED && outcome != MODEL_OUTCOME_HUNG;
+
+    return has_ended || strcmp(metric->name, "makespan") != 0
+               ? stored
+               : (struct results_value){.value = RESULTS_BOUND_ENDLESS};
+}
+
+static struct results_value read_whole(const struct results_record *record,
+                                       const struct scenario_expectation *expectation)
+{
+    const struct scenario_metric *metric = scenario_metric_find(expectation->metric);
+
+    return expectation->is_share ? read_metric(record, scenario_metric_whole(metric), false)
+                                 : (struct results_value){0};
+}
+
+// Gives a value the unit of the bound's limits. Returns false if it is unknown.
+static bool scale(const struct scenario_expectation *expectation, struct results_value value,
+                  const struct results_value *whole, int64_t *scaled)
+{
+    *scaled = value.value;
+    if (value.null || !expectation->is_share) {
+        return !value.null;
+    }
+    if (whole->value > 0) {
+        *scaled = llround(fmin((double)value.value / (double)whole->value * 1e9, SHARE_MAX));
+    }
+    return !whole->null;
+}
+
+static bool holds(const struct scenario_expectation *expectation, double value)
+{
+    bool has_least = expectation->bound != SCENARIO_AT_MOST;
+    bool has_most = expectation->bound != SCENARIO_AT_LEAST;
+    int64_t most = expectation->bound == SCENARIO_BETWEEN ? expectation->b : expectation->a;
+
+    return (!has_least || value >= (double)expectation->a) && (!has_most || value <= (double)most);
+}
+
+uint32_t results_bound_count_misses(const struct scenario_expectation *expectation,
+                                    const struct results_record *const *records, uint32_t n)
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct results_value whole = read_whole(records[i], expectation);
+        int64_t value = 0;
+
+        count += !scale(expectation, read_metric(records[i], expectation->metric, false), &whole,
+                        &value) ||
+                 !holds(expectation, (double)value);
+    }
+    return count;
+}
+
+// --- statistics ----------------------------------------------------------------------------------
+
+// With fewer runs, less than one is expected beyond a quantile.
+static uint32_t count_runs_needed(const struct scenario_statistic *statistic)
+{
+    double tail = fmin(statistic->share, 1 - statistic->share);
+
+    return statistic->kind == SCENARIO_QUANTILE ? (uint32_t)fmin(round(1 / tail), 1e9) : 2;
+}
+
+static double compute(const struct scenario_statistic *statistic, const int64_t *values, uint32_t n)
+{
+    struct results_sample sample;
+    struct results_moments moments;
+
+    results_sample_init(&sample, values, n);
+    results_sample_moments(&sample, &moments);
+    double value = statistic->kind == SCENARIO_MEAN ? moments.mean
+                   : statistic->kind == SCENARIO_MAX
+                       ? (double)sample.max
+                       : results_sample_quantile(&sample, statistic->share);
+    results_sample_release(&sample);
+    return value;
+}
+
+static void judge(const struct scenario_expectation *expectation, const int64_t *values, uint32_t n,
+                  struct results_bound *bound)
+{
+    double value = compute(&expectation->statistic, values, n);
+    double longest = 0; // of the runs that ended
+    uint32_t n_endless = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        n_endless += values[i] == RESULTS_BOUND_ENDLESS;
+        longest = fmax(longest, values[i] == RESULTS_BOUND_ENDLESS ? 0 : (double)values[i]);
+    }
+    bound->runs = n;
+    bound->has_value = n_endless == 0 || value <= longest;
+    bound->value = llround(fmin(value, 9e18));
+    bound->state = holds(expectation, bound->has_value ? value : (double)INFINITY)
+                       ? RESULTS_BOUND_MET
+                       : RESULTS_BOUND_MISSED;
+    if (!bound->has_value) {
+        (void)snprintf(bound->detail, sizeof(bound->detail), "%" PRIu32 " unfinished job%s",
+                       n_endless, n_endless == 1 ? "" : "s");
+    } else if (strcmp(bound->metric->unit, "count") == 0 && fabs(value - round(value)) > 0) {
+        (void)snprintf(bound->detail, sizeof(bound->detail), "%.3f", value);
+    } else {
+        scenario_expectation_value(expectation, bound->value, bound->detail);
+    }
+}
+
+struct results_bound results_bound_test(const struct scenario_expectation *expectation,
+                                        const struct results_value *values,
+                                        const struct results_value *wholes, uint32_t n)
+{
+    struct results_bound bound = results_bound_untested(expectation, "");
+    uint32_t needed = count_runs_needed(&expectation->statistic);
+    int64_t *scaled = util_calloc((size_t)n + 1, sizeof(*scaled));
+    uint32_t n_unknown = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        n_unknown += !scale(expectation, values[i], &wholes[i], &scaled[i]);
+    }
+    if (n < needed) {
+        (void)snprintf(bound.detail, sizeof(bound.detail), "it needs at least %" PRIu32 " runs",
+                       needed);
+    } else if (n_unknown > 0) {
+        (void)snprintf(bound.detail, sizeof(bound.detail),
+                       "%" PRIu32 " of %" PRIu32 " runs have no value for it", n_unknown, n);
+    } else {
+        judge(expectation, scaled, n, &bound);
+    }
+    free(scaled);
+    return bound;
+}
+
+struct results_bound *results_bounds_test(const struct scenario *scenario,
+                                          const struct results_record *const *records, uint32_t n)
+{
+    struct results_bound *bounds =
+        util_calloc((size_t)scenario->n_statistical_bounds + 1, sizeof(*bounds));
+    struct results_value *values = util_calloc(2 * (size_t)n + 1, sizeof(*values));
+    struct results_value *wholes = values + n;
+
+    for (uint32_t b = 0; b < scenario->n_statistical_bounds; b++) {
+        const struct scenario_expectation *expectation = &scenario->statistical_bounds[b];
+
+        for (uint32_t i = 0; i < n; i++) {
+            values[i].null = true;
+            if (records[i] != NULL) {
+                values[i] = results_bound_value(scenario_metric_find(expectation->metric),
+                                                results_record_outcome(records[i]),
+                                                read_metric(records[i], expectation->metric, true));
+                wholes[i] = read_whole(records[i], expectation);
+            }
+        }
+        bounds[b] = scenario->failure != NULL
+                        ? results_bound_untested(expectation, RESULTS_BOUND_OTHER_FAULTS)
+                        : results_bound_test(expectation, values, wholes, n);
+    }
+    free(values);
+    return bounds;
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Tests the bounds of `expect` on many runs.
+#ifndef RECOUP_RESULTS_STATISTICS_BOUNDS_H
+#define RECOUP_RESULTS_STATISTICS_BOUNDS_H
+
+#include "results/run/bounds.h"
+#include "results/run/record.h"
+
+// A job that fails or hangs has no duration. A statistic counts it as longer than every other.
+#define RESULTS_BOUND_ENDLESS (INT64_C(1) << 62)
+
+// Returns the value that a statistic takes for a run with this outcome and this stored value.
+struct results_value results_bound_value(const struct scenario_metric *metric,
+                                         enum model_outcome outcome, struct results_value stored);
+// Tests a statistical bound on the values of n runs. `wholes` are those of scenario_metric_whole,
+// and are read only if the bound is a percentage.
+struct results_bound results_bound_test(const struct scenario_expectation *expectation,
+                                        const struct results_value *values,
+                                        const struct results_value *wholes, uint32_t n);
+// Tests each statistical bound of a scenario on its runs. A record that is NULL leaves them
+// untested. The caller frees the result.
+struct results_bound *results_bounds_test(const struct scenario *scenario,
+                                          const struct results_record *const *records, uint32_t n);
+// Counts the runs that miss a bound on each run.
+uint32_t results_bound_count_misses(const struct scenario_expectation *expectation,
+                                    const struct results_record *const *records, uint32_t n);
+
+#endif

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What had no effect on the runs of a survey: faults that stayed away, and options that the cluster
+// does not use.
+#include <stdio.h>
+
+#include "results/survey/parts.h"
+#include "scenarios/loader/flink_keys.h"
+
+static int load_faults(struct survey *survey)
+{
+    struct results_statement s;
+    survey_statement(survey, &s,
+                     "SELECT point_id, fault.name, count(operations) > 0, count(*),"
+                     " sum(injections = 0), total(injections > 0 AND operations = 0),"
+                     " count(*) OVER (PARTITION BY point_id) FROM fault JOIN run ON run.id = run_id"
+                     " JOIN point ON point.id = point_id WHERE %s GROUP BY point_id, fault.n"
+                     " ORDER BY point_id, fault.n");
+    while (results_statement_row(&s)) {
+        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+        if (index == SURVEY_NONE) {
+            continue;
+        }
+        struct results_fault_counts *counts = &survey->points[index].faults;
+        if (counts->list == NULL) {
+            counts->list = SIM_ARENA_NEW(&survey->arena, struct results_fault_count,
+                                         (uint64_t)sqlite3_column_int64(s.statement, 6));
+        }
+        if (counts->list == NULL) {
+            s.code = SQLITE_NOMEM;
+            break;
+        }
+        struct results_fault_count *count = &counts->list[counts->n++];
+        (void)snprintf(count->name, sizeof(count->name), "%s", results_column_text(s.statement, 1));
+        count->is_storage = sqlite3_column_int(s.statement, 2) != 0;
+        count->runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
+        count->idle[RESULTS_NOT_INJECTED] = (uint32_t)sqlite3_column_int64(s.statement, 4);
+        count->idle[RESULTS_NO_OPERATION] = (uint32_t)sqlite3_column_int64(s.statement, 5);
+    }
+    return results_statement_release(&s);
+}
+
+static int find_unused(struct survey *survey, struct survey_axis *axis)
+{
+    struct results_text text = {0};
+    struct scenario_unused unused;
+    bool is_unused = axis->key != NULL && survey->n_points > 0;
+    int code = SQLITE_OK;
+    for (uint32_t i = 0; is_unused && i < survey->n_points; i++) {
+        results_text_clear(&text);
+        code = survey_read_scenario(survey, &survey->points[i], &text);
+        is_unused = code == SQLITE_OK &&
+                    scenario_flink_find_unused(results_text_string(&text), axis->key, &unused);
+    }
+    if (is_unused) {
+        results_text_clear(&text);
+        results_text_format(&text, "%s does not use %s; vary %s.", unused.user, unused.name,
+                            unused.instead);
+        axis->unused = survey_copy(survey, results_text_string(&text));
+        code = axis->unused != NULL ? code : SQLITE_NOMEM;
+    }
+    results_text_release(&text);
+    return code;
+}
+
+int survey_load_idle(struct survey *survey)
+{
+    int code = load_faults(survey);
+    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+        code = find_unused(survey, &survey->axes[a]);
+    }
+    return code;
+}

@@ -1,0 +1,125 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measures how often a statistical `check` fails harmless changes, and finds harmful ones.
+
+    test_check_rates.py RECOUP [--full]
+
+Every second generated job has a committing sink. A change counts as harmful if 1,000 runs with
+other seeds show a fifth more lost work, or a twentieth of the runs newly ending badly. --full makes
+the published measurement.
+"""
+import collections
+import copy
+import json
+import random
+import sys
+
+from workspace import ADVISED, Workspace, main
+
+FULL = '--full' in sys.argv
+JOBS, HARMLESS_CHANGES = (24, 10) if FULL else (2, 4)
+FIRST_SEED = 100  # the jobs below it were used to find faults in `check`
+RUNS, TRUTH_RUNS, TRUTH_SEED = 200, 1000, 987
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+FLUSH = 'job-event.store.write-buffer.flush-interval'
+WAIT = 'execution.batch.job-recovery.previous-worker.recovery.timeout'
+SESSION = 'high-availability.zookeeper.client.session-timeout'
+TIMERS_MS = {'heartbeat.interval': 10000, 'heartbeat.timeout': 50000, FLUSH: 1000, WAIT: 30000,
+             PAUSE: 30000}
+OPTIONS = ADVISED | {PAUSE: '30 s'}
+
+
+def generate_job(generator, has_sink):
+    stages = []
+    for index in range(generator.randint(2, 3)):
+        stage = {'name': f's{index}', 'parallelism': generator.randint(8, 30),
+                 'duration': {'lognormal': {'median': f'{generator.randint(60, 300)} s',
+                                            'sigma': generator.choice((0.2, 0.3, 0.5))}},
+                 'output': f'{generator.randint(16, 256)} mb'}
+        stages.append(stage | ({'inputs': [{'from': f's{index - 1}'}]} if index else
+                               {'source': {'connector': 'filesystem', 'splits': 120}}))
+    if has_sink:
+        stages.append({'name': 'commit', 'parallelism': stages[-1]['parallelism'], 'commits': True,
+                       'duration': f'{generator.randint(2, 20)} s',
+                       'inputs': [{'from': stages[-1]['name'], 'exchange': 'pointwise'}]})
+    return {'version': 1, 'name': 'job', 'config-file': 'flink.yaml',
+            'seed': generator.randrange(1000), 'job': {'stages': stages},
+            'cluster': {'workers': generator.randint(2, 5), 'slots': generator.randint(1, 3)}}
+
+
+def harmless_change(generator, job):
+    """Moves two timers by up to 8%, and one stage's duration by up to 3% and its size by 10%."""
+    options = {key: f'{round(TIMERS_MS[key] * generator.uniform(0.92, 1.08))} ms'
+               for key in generator.sample(sorted(TIMERS_MS), 2)}
+    job = copy.deepcopy(job)
+    stage = generator.choice([one for one in job['job']['stages'] if 'output' in one])
+    law = stage['duration']['lognormal']
+    law['median'] = f'{int(law["median"].split()[0]) * generator.uniform(0.97, 1.03):.1f} s'
+    stage['output'] = f'{round(int(stage["output"].split()[0]) * generator.uniform(0.9, 1.1))} mb'
+    return job, options
+
+
+def suspect_changes(generator):
+    """Changes that can do harm, each with the failure type that would show it."""
+    return [({PAUSE: f'{generator.randint(90, 600)} s'}, 'crash'),
+            ({FLUSH: f'{generator.randint(30, 300)} s'}, 'crash'),
+            ({WAIT: f'{generator.randint(200, 3000)} ms'}, 'crash'),
+            ({SESSION: f'{generator.randint(20, 39)} s'}, 'pause'),
+            ({'heartbeat.timeout': f'{generator.randint(25, 39)} s'}, 'pause'),
+            generator.choice([({'env.java.opts.jobmanager': None}, 'shutdown'),
+                              ({'restart-strategy.type': 'none'}, 'taskmanager-loss'),
+                              ({'high-availability.storageDir': 's3://bucket/ha'}, 'crash')])]
+
+
+class Rates(Workspace):
+    def put(self, job, options):
+        self.write('job.yaml', json.dumps(job))
+        self.configure(OPTIONS | options)
+
+    def check(self):
+        return self.json('check', 'job.yaml', codes=(0, 1))['scenarios'][0]
+
+    def truth(self, failure):
+        summary = self.json('run', 'job.yaml', '--failure', failure, '--runs', TRUTH_RUNS, '--seed',
+                            TRUTH_SEED, '--invariants', 'off', codes=(0, 1))['summary']
+        return (summary['metrics']['lost_work_ns']['mean'],
+                1 - summary['outcomes']['finished'] / TRUTH_RUNS)
+
+    def measure(self, generator, job, counts):
+        self.put(job, {})
+        self.recoup('bless', 'job.yaml', '--runs', RUNS, '--why', 'A test.')
+        changes = suspect_changes(generator)
+        before = {failure: self.truth(failure) for failure in {failure for _, failure in changes}}
+        for _ in range(HARMLESS_CHANGES):
+            self.put(*harmless_change(generator, job))
+            checked = self.check()
+            counts['harmless'] += checked['comparison']['changed_runs'] > 0
+            if checked['status'] == 'failed':
+                counts['false alarms'] += 1
+                print(checked['details'])
+        for options, failure in changes:
+            self.put(job, options)
+            (lost, bad), (old_lost, old_bad) = self.truth(failure), before[failure]
+            if lost >= 1.2 * old_lost or bad - old_bad >= 0.05:
+                counts['harmful'] += 1
+                if self.check()['status'] == 'failed':
+                    counts['found'] += 1
+                else:
+                    print(f'missed: {options} {lost / old_lost - 1:+.0%} {bad - old_bad:+.1%}')
+
+    def test_the_rates_meet_their_targets(self):
+        counts = [collections.Counter(), collections.Counter()]
+        for index in range(JOBS):
+            generator = random.Random(FIRST_SEED + index)
+            (self.folder / 'baselines' / 'job.yaml').unlink(missing_ok=True)
+            self.measure(generator, generate_job(generator, index % 2), counts[index % 2])
+        print('without a sink:', dict(counts[0]), 'with a sink:', dict(counts[1]))
+        total = counts[0] + counts[1]
+        self.assertGreaterEqual(total['harmless'], 200 if FULL else 6)
+        self.assertGreaterEqual(total['harmful'], 40 if FULL else 2)
+        self.assertLessEqual(total['false alarms'], 0.02 * total['harmless'])
+        self.assertGreaterEqual(total['found'], 0.95 * total['harmful'])
+
+
+if __name__ == '__main__':
+    main()
