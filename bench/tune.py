@@ -78,8 +78,8 @@ class Bench:
             'balanced']['values']
         # The default sweep as an ordinary one, with the fixes and the other recommended values.
         text = re.sub(r'^(tune|one-at-a-time|reasons|sensitivity|axes|replications|seed):.*\n'
-                      r'( .*\n)*|^fixes:\n', '', self.output('sweep', job, '--print-sweep'),
-                      flags=re.MULTILINE)
+                      r'( .*\n)*', '', self.output('sweep', job, '--print-sweep'),
+                      flags=re.MULTILINE).replace('\nfixes:\n', '\nset:\n')
         pauses = ', '.join(dict.fromkeys([*DENSE.split(', '), values['min-pause']]))
         dense = self.write(f'{number}-dense.yaml', text + (
             f'replications: {2 if self.given.quick else 800}\nseed: 99\naxes:\n'
