@@ -70,7 +70,8 @@ def new_files(root):
 
 def old_by_history(root):
     """Sources that git does not call added since BEFORE; None where the history is absent."""
-    added = git(root, 'diff', '-M', '-l0', '--diff-filter=A', '--name-only', '-z', BEFORE)
+    # Git's default of 50% takes a moved header that has since grown for a new file.
+    added = git(root, 'diff', '-M40%', '-l0', '--diff-filter=A', '--name-only', '-z', BEFORE)
     if added is None:
         return None
     added = set(added.split('\0'))
