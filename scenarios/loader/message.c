@@ -304,6 +304,14 @@ void scenario_warning(struct scenario_loader *loader, struct scenario_place plac
     warning_add(loader, &message);
 }
 
+void scenario_warning_without_source(struct scenario_loader *loader, struct scenario_place place,
+                                     const char *text)
+{
+    struct scenario_message message = message_make(loader, place, text);
+    message.source = NULL;
+    warning_add(loader, &message);
+}
+
 void scenario_warning_take(struct scenario_loader *loader, const struct scenario_message *message)
 {
     for (uint32_t i = 0; i < loader->n_warnings; i++) {
