@@ -356,7 +356,7 @@ class Refusals(WriteCase):
     def test_templates(self):
         self.refused('flink.yaml', manifest(OLD, '{{- if .Values.job }}\n{{- end }}\n'), 'template')
         self.refused('flink.yaml', manifest(OLD, '  image: "{{ .Values.image }}"\n'),
-                     'flink.yaml:17: not written: the file is a template')
+                     'flink.yaml:18: not written: the file is a template')
         self.refused('config.yaml', formats.flat({**OLD, 'rest.port': '${PORT}'}), 'template')
 
     def test_layouts_that_cannot_be_edited_safely(self):

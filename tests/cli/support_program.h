@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 #define SUPPORT_SCENARIOS RECOUP_SOURCE_DIR "/tests/cli/scenarios/"
-#define SUPPORT_ARGUMENTS_MAX 32
+#define SUPPORT_ARGUMENTS_MAX 40
 
 struct support_call {
     const char *arguments[SUPPORT_ARGUMENTS_MAX]; // behind the program's name, ended by NULL
