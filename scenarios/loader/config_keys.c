@@ -185,11 +185,8 @@ static void count_other(struct scenario_loader *loader, const struct scenario_no
         return;
     }
     if (node->origin == SCENARIO_OVERRIDE) {
-        // The value of an unknown option could be a secret.
-        scenario_warning_without_source(loader, node->key_place,
-                                        scenario_print(&loader->memory,
-                                                       "%s has no effect on the simulation",
-                                                       scenario_quote(loader, node->key)));
+        scenario_warning(loader, node->key_place, "%s has no effect on the simulation",
+                         scenario_quote(loader, node->key));
     } else {
         loader->other_keys++;
     }

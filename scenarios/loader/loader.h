@@ -168,9 +168,6 @@ void scenario_error(struct scenario_loader *loader, struct scenario_place place,
                     ...) __attribute__((format(printf, 3, 4)));
 void scenario_warning(struct scenario_loader *loader, struct scenario_place place,
                       const char *format, ...) __attribute__((format(printf, 3, 4)));
-// A warning that gives the place, but does not show its line.
-void scenario_warning_without_source(struct scenario_loader *loader, struct scenario_place place,
-                                     const char *text);
 void scenario_messages_publish(struct scenario_loader *loader);  // sorted, into the scenario
 // Takes over an error of another loader: a copy of it, sorted behind the files of this one where
 // `foreign`.

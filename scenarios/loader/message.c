@@ -9,6 +9,7 @@
 
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
+#include "util/names.h"
 #include "util/shown.h"
 #include "util/sort.h"
 
@@ -130,6 +131,49 @@ static size_t harmless_size(const struct scenario_file *file, const char *text, 
     return size;
 }
 
+// Whether the nearest line above that is less indented opens `config`.
+static bool below_config(const struct scenario_file *file, uint32_t line)
+{
+    const char *text;
+    size_t size;
+    line_bounds(file, line, &text, &size);
+    size_t limit = scenario_indentation(text, size);
+    for (uint32_t above = line - 1; above > 0 && limit > 0; above--) {
+        line_bounds(file, above, &text, &size);
+        size_t indent = scenario_indentation(text, size);
+        if (indent < size && indent < limit && text[indent] != '#') {
+            return util_starts_with(text + indent, "config:");
+        }
+    }
+    return false;
+}
+
+// Ends a line before the value of the first option in `config` that Recoup does not use, because
+// it could be a secret. Flow mappings and overrides can have such an option anywhere in the line.
+static size_t size_before_unused_value(const char *text, size_t size, bool in_config)
+{
+    for (size_t from = 0, end = 0; from < size; from = ++end) {
+        char word[128];
+        while (end < size && (isalnum((unsigned char)text[end]) != 0 || strchr("._-", text[end]))) {
+            end++;
+        }
+        (void)snprintf(word, sizeof(word), "%.*s", (int)(end - from), text + from);
+        size_t separator = end + (end < size && strchr("\"'", text[end]) != NULL);
+        if (separator >= size || (text[separator] != ':' && text[separator] != '=')) {
+            continue;
+        }
+        bool has_prefix = util_starts_with(word, "config.");
+        const char *key = has_prefix ? word + strlen("config.") : word;
+        bool is_used = util_starts_with(key, "recoup.") || scenario_flink_keys_find(key) != NULL;
+        if (strstr(key, "java.opts") != NULL ||
+            ((has_prefix || (in_config && strchr(key, '.') != NULL)) && !is_used)) {
+            return separator + 1;
+        }
+        in_config = in_config || strcmp(word, "config") == 0;
+    }
+    return size;
+}
+
 // Whether a line is the `value` of a pair whose `name`, beside it, is that of a secret.
 static bool is_secret_pair(const struct scenario_file *file, uint32_t line)
 {
@@ -167,6 +211,7 @@ static const char *source_line(struct scenario_loader *loader, struct scenario_p
         return "***";
     }
     size_t harmless = harmless_size(place.file, text, size);
+    harmless = size_before_unused_value(text, harmless, below_config(place.file, place.line));
     bool is_cut = harmless < size;
     size = harmless;
     const char *secret = scenario_secret_end(text, size);
@@ -301,14 +346,6 @@ void scenario_warning(struct scenario_loader *loader, struct scenario_place plac
     (void)vsnprintf(text, sizeof(text), format, arguments);
     va_end(arguments);
     struct scenario_message message = message_make(loader, place, text);
-    warning_add(loader, &message);
-}
-
-void scenario_warning_without_source(struct scenario_loader *loader, struct scenario_place place,
-                                     const char *text)
-{
-    struct scenario_message message = message_make(loader, place, text);
-    message.source = NULL;
     warning_add(loader, &message);
 }
 

@@ -134,6 +134,15 @@ class Secrets(unittest.TestCase):
         self.call('report', 'sweep.db', '--format', 'md')
         self.call('merge', 'merged.db', 'sweep.db')
 
+    def test_an_error_beside_an_unknown_option(self):
+        vault = f'my.vault: {SECRET}'
+        sweep = 'version: 1\nname: sweep\nscenario: job.yaml\n'
+        for text in (f'{sweep}set: {{config.{vault}, cluster.wrkers: 3}}\n',
+                     f'{sweep}set: {{cluster.wrkers: 3, config: {{{vault}}}}}\n',
+                     f'{JOB}config: {{heartbeat.timeout: soon, {vault}}}\n',
+                     JOB.replace('profile: flink-1.20\n', '') + f'config:\n  {vault}\n'):
+            self.call('lint', self.write('bad.yaml', text), codes=(2,))
+
     def test_every_configuration_format(self):
         for form in formats.ALL:
             name = self.write(*form(dict(OPTIONS), '1.20'))
