@@ -188,8 +188,12 @@ void cli_command_resume(struct results_text *text, const struct cli_program *pro
 
         for (size_t k = 0; k < sizeof(options) / sizeof(options[0]); k++) {
             if (strcmp(name, options[k]) == 0) {
+                struct results_text value = {0};
+
+                scenario_list_redact(&value, arguments->given[i].value);
                 results_text_format(text, " --%s ", name);
-                results_shell_word(text, arguments->given[i].value);
+                results_shell_word(text, results_text_string(&value));
+                results_text_release(&value);
             }
         }
     }

@@ -384,7 +384,9 @@ static void write_given_axis(const struct advice *advice, const char *vary,
         results_text_add(text, "path: ");
         util_yaml_scalar(text, results_text_string(&path));
     }
-    results_text_format(text, "\n    values: [%s]\n", vary + length + 1);
+    results_text_add(text, "\n    values: [");
+    scenario_list_redact(text, vary + length + 1);
+    results_text_add(text, "]\n");
     results_text_release(&path);
 }
 

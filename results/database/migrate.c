@@ -11,6 +11,8 @@
 #include "results/database/schema.h"
 #include "results/database/statement.h"
 #include "results/run/columns.h"
+#include "util/allocate.h"
+#include "util/secrets.h"
 
 // A metric that the earlier version did not know stays null in its runs.
 static int add_missing_columns(struct results_database *database)
@@ -153,12 +155,32 @@ static int from_version_7(struct results_database *database)
     return code == SQLITE_OK ? results_database_derive_conditions(database) : code;
 }
 
-// Version 8 did not record the faults of a run, so its runs have no rows there.
+// The SQL function masked(text).
+static void mask_urls(sqlite3_context *context, int n_arguments, sqlite3_value **arguments)
+{
+    const char *text = (const char *)sqlite3_value_text(arguments[0]);
+    char *copy = util_strdup(text != NULL ? text : "");
+
+    (void)n_arguments;
+    scenario_mask_urls(copy, strlen(copy));
+    sqlite3_result_text(context, copy, -1, free);
+}
+
+// Version 8 did not record the faults of a run, so its runs have no rows there. Its commands could
+// have the credentials of a swept URL.
 static int from_version_8(struct results_database *database)
 {
     struct results_text sql = {0};
+    int code = sqlite3_create_function(database->connection, "masked", 1, SQLITE_UTF8, NULL,
+                                       mask_urls, NULL, NULL);
 
+    if (code != SQLITE_OK) {
+        return code;
+    }
     results_schema_faults(&sql);
+    results_text_add(&sql, "UPDATE point SET command = masked(command) WHERE instr(command, '://');"
+                           "UPDATE sweep SET resume_command = masked(resume_command)"
+                           "  WHERE instr(resume_command, '://');");
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     return results_database_execute_text(database, &sql);

@@ -48,6 +48,18 @@ void scenario_set_redact(struct results_text *text, const char *set)
     }
 }
 
+// Each item is masked alone, because a mask would otherwise run on into the next one.
+void scenario_list_redact(struct results_text *text, const char *list)
+{
+    while (*list != '\0') {
+        const char *quote = *list == '\'' || *list == '"' ? strchr(list + 1, *list) : NULL;
+        size_t size = quote != NULL ? (size_t)(quote - list) + 1 : 1 + strcspn(list + 1, ",]}'\"");
+        results_text_bytes(text, list, size);
+        scenario_mask_urls(text->data + text->size - size, size);
+        list += size;
+    }
+}
+
 void scenario_set_quote(struct results_text *text, const char *set)
 {
     struct results_text redacted = {0};

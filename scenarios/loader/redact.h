@@ -11,7 +11,9 @@
 // Appends an override "PATH=VALUE" that gives the same runs as `set`. The value of a Flink option
 // without an effect becomes "redacted", JVM options keep only -Xrs, and URLs lose credentials.
 void scenario_set_redact(struct results_text *text, const char *set);
-// The same as one word of a shell command.
+// Appends "PATH=V1,V2,..." without the credentials and the query of any URL in the list.
+void scenario_list_redact(struct results_text *text, const char *list);
+// Appends what scenario_set_redact does, as one word of a shell command.
 void scenario_set_quote(struct results_text *text, const char *set);
 
 #endif

@@ -134,6 +134,15 @@ class Secrets(unittest.TestCase):
         self.call('report', 'sweep.db', '--format', 'md')
         self.call('merge', 'merged.db', 'sweep.db')
 
+    def test_a_swept_url(self):
+        vary = ('--vary', f'high-availability.storageDir=s3://key:{SECRET}@a/ha,'
+                          f"'s3://key:{SECRET},x@b/ha?sig={SECRET}',hdfs:///ha")
+        self.call('sweep', 'job.yaml', *FEW, *vary)
+        self.call('sweep', 'job.yaml', *vary, '--print-sweep')
+        self.call('report', 'job.db')
+        self.assertEqual(self.user.sql('job.db', "SELECT count(DISTINCT text) FROM axis_value"
+                                                 " WHERE text LIKE '%/ha%'"), [(3,)])
+
     def test_an_error_beside_an_unknown_option(self):
         vault = f'my.vault: {SECRET}'
         sweep = 'version: 1\nname: sweep\nscenario: job.yaml\n'

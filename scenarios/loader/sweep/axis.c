@@ -252,8 +252,8 @@ static void value_changes(struct sweep_reader *reader, struct sweep_value *value
                                                : nodes[i];
         *change = (struct scenario_change){paths[i]->text, sweep_place_inside(paths[i], 0), node};
         changes[i] = change;
-        sets[i] = scenario_print(memory, "%s=%s", paths[i]->text,
-                                 scenario_node_text(&reader->loader, node));
+        sets[i] = sweep_redact(memory, scenario_print(memory, "%s=%s", paths[i]->text,
+                                                      scenario_node_text(&reader->loader, node)));
     }
     value->changes = changes;
     value->sets = sets;
