@@ -50,6 +50,10 @@ static int store_conditions(const struct survey *survey)
 {
     struct study study = {0};
     int code = survey->n_runs > 0 ? study_init(&study, survey) : SQLITE_OK;
+    if (survey->n_runs > 0 && !study.has_choice) {
+        study_release(&study);
+        return code == SQLITE_OK ? store(survey, SURVEY_NONE) : code;
+    }
     for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
         bool recommends = survey->n_runs > 0 && tradeoff_is_conclusive(&study.tradeoffs[c]);
         code = store(survey->conditions[c].survey,

@@ -227,10 +227,17 @@ static uint32_t best_of(const struct survey *survey, uint32_t c)
                                                   : SURVEY_NONE;
 }
 
-static void json_point(const struct survey *survey, uint32_t index, struct results_json *json)
+// Without a setting, a condition has no alternatives, and the points are compared with each other.
+static uint32_t best_beside(const struct study *study, uint32_t condition)
 {
+    return study->has_choice ? best_of(study->survey, condition) : study->survey->best;
+}
+
+static void json_point(const struct study *study, uint32_t index, struct results_json *json)
+{
+    const struct survey *survey = study->survey;
     const struct survey_point *point = &survey->points[index];
-    uint32_t best = best_of(survey, point->condition);
+    uint32_t best = best_beside(study, point->condition);
     struct survey_estimate difference;
 
     results_json_object(json);
@@ -299,18 +306,20 @@ static void json_conditions(const struct survey *survey, struct results_json *js
     results_json_end_array(json);
 }
 
-static void json_head(const struct survey *survey, uint32_t shown, struct results_json *json)
+static void json_head(const struct study *study, struct results_json *json)
 {
+    const struct survey *survey = study->survey;
+
     results_json_put_i64(json, "schema", 1);
     results_json_put_string(json, "sweep", survey->name);
     results_json_put_string(json, "about", survey->about);
     results_json_put_string(json, "recoup", survey->versions);
-    results_json_put_u64(json, "best", best_of(survey, shown) + UINT64_C(1));
+    results_json_put_u64(json, "best", best_beside(study, study->shown) + UINT64_C(1));
     json_conditions(survey, json);
     study_validity_json(survey, json);
     results_json_put_array(json, "points");
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        json_point(survey, i, json);
+        json_point(study, i, json);
     }
     results_json_end_array(json);
 }
@@ -321,14 +330,15 @@ int overview_json(struct survey *survey, struct results_text *text)
     struct results_json json;
     struct study study;
     int code = study_init(&study, survey);
-    uint32_t shown = study.shown;
 
+    if (code == SQLITE_OK) {
+        results_json_begin(&json, text);
+        json_head(&study, &json);
+    }
     study_release(&study);
     if (code != SQLITE_OK) {
         return code;
     }
-    results_json_begin(&json, text);
-    json_head(survey, shown, &json);
     results_json_put_array(&json, "runs");
     prepare(survey, &s);
     while (results_statement_row(&s)) {

@@ -11,7 +11,7 @@ If FOLDER has guarded.yaml, that scenario gets a statistical baseline. If it has
 default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json and its sweep file
 tuned-sweep.yaml. If it has options.yaml, a sweep file of Flink options, that sweep becomes
 options.db.xz, and a default sweep with too few runs for a clear choice unclear.db.xz, each with its
-recommendation.
+recommendation. So does conditions.yaml, a sweep file without settings, with its JSON report.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -72,13 +72,14 @@ def make_logs(job: str, folder: str) -> None:
                            stdout=subprocess.DEVNULL)
 
 
-def make_recommended(recoup: str, source: str, folder: str, name: str, *arguments: str) -> None:
-    """A sweep as NAME.db.xz, and what the program recommends from it as NAME.json."""
+def make_recommended(recoup: str, source: str, folder: str, name: str, *arguments: str,
+                     reader: str = 'recommend') -> None:
+    """A sweep as NAME.db.xz, and what the command `reader` says of it as NAME.json."""
     path = os.path.join(folder, name + '.db')
     subprocess.run([recoup, 'sweep', *arguments, '--db', path], cwd=source, check=True,
                    stdout=subprocess.DEVNULL)
     with open(os.path.join(source, name + '.json'), 'wb') as stream:
-        subprocess.run([recoup, 'recommend', path, '--format', 'json'], cwd=source, check=True,
+        subprocess.run([recoup, reader, path, '--format', 'json'], cwd=source, check=True,
                        stdout=stream)
     # With gzip, or without VACUUM, it would exceed the size limit for files in the repository.
     connection = sqlite3.connect(path)
@@ -149,6 +150,9 @@ def main() -> None:
         make_recommended(options.recoup, source, folder, 'options', 'options.yaml')
         make_recommended(options.recoup, source, folder, 'unclear', 'tuned.yaml', '--runs',
                          UNCLEAR_RUNS)
+    if os.path.exists(os.path.join(source, 'conditions.yaml')):
+        make_recommended(options.recoup, source, folder, 'conditions', 'conditions.yaml',
+                         '--exit-zero', reader='report')
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value
                    for key, value in facts.items()}, stream, indent=2)

@@ -228,6 +228,28 @@ class Stored(unittest.TestCase):
     def test_a_sweep_of_options_keeps_its_recommendation(self):
         self.assert_same_recommendation('options')
 
+    def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
+        if not os.path.exists(self.path('conditions.db')):
+            self.skipTest('there is no such sample of this release')
+        # 0.6.0 compared each point with itself.
+        with open(os.path.join(self.samples, '../release-0.5.0/conditions.json'),
+                  encoding='utf-8') as stream:
+            then = json.load(stream)
+        now = json.loads(self.expect(0, 'report', 'conditions.db', '--format', 'json'))
+        self.assertEqual(now['best'], then['best'])
+        self.assertEqual(*([point.get('lost_work_less_best_ns') for point in report['points']]
+                           for report in (now, then)))
+        self.expect(0, 'merge', 'merged.db', 'conditions.db')
+        rows = self.ask('SELECT is_current, lost_change_percent, lost_slot_hours FROM v_setting'
+                        ' ORDER BY slots', 'merged.db')
+        self.assertEqual([row[0] for row in rows], [0, 1, 0])
+        for _, percent, lost in rows:
+            self.assertAlmostEqual(percent, 100 * (lost / rows[1][2] - 1), places=3)
+        self.assertIn(b'NOTREAL', self.bytes('conditions.db')[0])
+        self.assertNotIn(b'NOTREAL', self.bytes('merged.db')[0])
+        for command in ('report', '-o', '-'), ('recommend', '--minimize', 'delay', '--verbose'):
+            self.assertNotIn('NOTREAL', self.expect(0, *command, 'conditions.db'))
+
     def test_a_default_sweep_keeps_its_recommendation(self):
         then = self.assert_same_recommendation('tuned')
         runs, failed, made = TUNED[self.facts['recoup']]

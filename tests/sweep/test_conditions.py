@@ -110,6 +110,11 @@ class Conditions(Case):
         self.assertRegex(screen, r'\n2 current .*\n4  .*\n8  ')
         self.assertEqual(self.recommended('workers'), [])
         self.assertEqual(self.user.json('recommend', 's.db')['verdict'], 'no-settings')
+        rows = self.user.sql('s.db', 'SELECT is_current, lost_change_percent, lost_slot_hours'
+                             ' FROM v_setting ORDER BY workers')
+        self.assertEqual([row[0] for row in rows], [1, 0, 0])
+        for _, percent, lost in rows:
+            self.assertAlmostEqual(percent, 100 * (lost / rows[0][2] - 1), places=3)
         chosen = self.user.run('recommend', 's.db', '--minimize', 'makespan').stdout
         self.assertRegex(chosen, r'\n8 recommended ')
 
