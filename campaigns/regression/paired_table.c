@@ -186,21 +186,15 @@ static void add_cost(struct table *table, const struct campaign_paired_type *typ
 {
     const struct results_difference *change = campaign_paired_cost(type, measure);
     enum results_cost cost = campaign_sample_cost(measure);
-    double percent = fabs(change->baseline_mean) / 100;
+    bool has_change = change->baseline_mean > 0 && change->n > 1 && change->any;
     char value[RESULTS_PAGE_WIDTH_MIN];
-    char cell[CELL_SIZE] = "";
 
     add_label(table, label);
     add_label(table,
               results_cost_format(value, cost, campaign_paired_round(change->baseline_mean)));
     add_label(table, results_cost_format(
                          value, cost, campaign_paired_round(change->baseline_mean + change->mean)));
-    if (percent > 0 && change->n > 1 && change->any) {
-        (void)snprintf(cell, sizeof(cell), "%+" PRId64 "%% ± %.0f%%",
-                       campaign_paired_round(change->mean / percent),
-                       (change->interval.high - change->interval.low) / 2 / percent);
-    }
-    add_label(table, cell);
+    add_label(table, has_change ? results_change_range(change->percent).text : "");
     add_cell(table, campaign_rating_label(type->ratings[measure]), type->ratings[measure]);
 }
 

@@ -305,13 +305,13 @@ static size_t pair_up(const struct recommend_point *a, const struct recommend_po
 }
 
 static void compare_paired(const int64_t *left, const int64_t *right, const uint32_t *positions,
-                           size_t n, struct recommend_difference *d)
+                           size_t n, enum results_method method, struct recommend_difference *d)
 {
     struct results_pairs pairs;
     struct results_pairs_tests tests = {0};
     struct results_difference difference;
     results_pairs_init(&pairs, left, right, n);
-    results_difference_of(right, left, positions, n, &difference);
+    results_difference_of(right, left, positions, n, method, &difference);
 
     d->n = n;
     d->mean = difference.mean;
@@ -357,7 +357,8 @@ void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     size_t n = r->common ? pair_up(a, b, left, right) : 0;
 
     if (n > 0) {
-        compare_paired(left, right, n == a->source->n_runs ? a->positions : NULL, n, d);
+        compare_paired(left, right, n == a->source->n_runs ? a->positions : NULL, n,
+                       a->source->method, d);
     } else {
         compare_independent(a, b, d);
     }

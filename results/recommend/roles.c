@@ -24,9 +24,8 @@ static int store(const struct survey *survey, uint32_t recommended)
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         struct survey_setup setup;
-        double percent = RESULTS_UNKNOWN; // SQLite stores this as NULL
-        double margin_percent = RESULTS_UNKNOWN;
-        (void)survey_lost_change(survey, i, &percent, &margin_percent);
+        // SQLite stores NAN as NULL.
+        const struct results_change_percent change = survey_lost_change(survey, i);
         s.code = survey_read_setup(survey, point, &setup);
         results_statement_i64(&s, point->id);
         results_statement_text(&s, setup.failure != SCENARIO_FAILURE_COUNT
@@ -39,8 +38,8 @@ static int store(const struct survey *survey, uint32_t recommended)
                                       ? has_value(survey, point, survey->fixed_value)
                                       : i == recommended);
         results_statement_i64(&s, point->is_stopped);
-        results_statement_real(&s, percent);
-        results_statement_real(&s, margin_percent);
+        results_statement_real(&s, change.value);
+        results_statement_real(&s, (change.interval.high - change.interval.low) / 2);
         results_statement_execute(&s);
     }
     return results_statement_release(&s);

@@ -98,13 +98,14 @@ static void describe_change(const struct results_difference *d, const char *less
                             strcmp(less, "less") == 0 ? "much" : "many", what);
         return;
     }
-    double percent = (d->mean < 0 ? -100 : 100) / d->baseline_mean;
-    double low = fmin(d->interval.low * percent, d->interval.high * percent);
-    double high = fmax(d->interval.low * percent, d->interval.high * percent);
-    results_text_format(text, "%.0f%% %s %s", d->mean * percent, d->mean < 0 ? less : "more", what);
-    if (high - low >= 1) {
-        results_text_format(text, " (95%% CI %lld%% to %.0f%%)", llround(low),
-                            d->mean < 0 ? fmin(high, 100) : high);
+    double sign = d->mean < 0 ? -1 : 1;
+    const struct results_interval *interval = &d->percent.interval;
+    double low = fmin(sign * interval->low, sign * interval->high);
+    double high = fmax(sign * interval->low, sign * interval->high);
+    results_text_format(text, "%.0f%% %s %s", fabs(d->percent.value), d->mean < 0 ? less : "more",
+                        what);
+    if (high - low >= 1 && isfinite(high - low)) {
+        results_text_format(text, " (95%% CI %lld%% to %lld%%)", llround(low), llround(high));
     }
 }
 

@@ -133,7 +133,7 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
 }
 
 void results_difference_of(const int64_t *baseline, const int64_t *candidate,
-                           const uint32_t *positions, size_t n,
+                           const uint32_t *positions, size_t n, enum results_method method,
                            struct results_difference *difference)
 {
     struct results_sample differences;
@@ -143,6 +143,7 @@ void results_difference_of(const int64_t *baseline, const int64_t *candidate,
     results_spread_of(baseline, NULL, n, &base);
 
     differences.positions = positions;
+    differences.method = method;
     results_sample_spread(&differences, &change);
     *difference = (struct results_difference){.n = n,
                                               .baseline_mean = base.mean,
@@ -151,6 +152,7 @@ void results_difference_of(const int64_t *baseline, const int64_t *candidate,
                                               .median = change.p50,
                                               .interval = {change.low_95, change.high_95},
                                               .any = change.min != 0 || change.max != 0};
+    difference->percent = results_change_of_pairs(baseline, candidate, positions, n);
     difference->clear = results_is_clear(change.mean, difference->interval, base.mean);
     results_sample_release(&differences);
 }
@@ -165,6 +167,7 @@ struct pairing {
     size_t n[SIDES];
     int64_t *values[SIDES]; // of one measure
     uint32_t *positions;
+    enum results_method method;
 };
 
 static bool has_smaller_seed(const void *a, const void *b, const void *context)
@@ -218,6 +221,7 @@ void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
                                     .sd = RESULTS_UNKNOWN};
     results_difference_interval(&after, &before, RESULTS_CONFIDENCE, &difference->mean,
                                 &difference->interval);
+    difference->percent = results_change_of_samples(&before, &after);
     difference->any = fabs(difference->mean) > 0;
     difference->clear = results_is_clear(difference->mean, difference->interval, moments.mean);
     results_sample_release(&before);
@@ -226,14 +230,14 @@ void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
 
 // Compares the first n[side] values.
 static void compare_values(const struct pairing *p, const size_t n[SIDES],
-                           struct results_difference *difference)
+                           enum results_method method, struct results_difference *difference)
 {
     if (!p->is_paired) {
         results_difference_of_samples(p->values[BASELINE], n[BASELINE], p->values[CANDIDATE],
                                       n[CANDIDATE], difference);
     } else {
         results_difference_of(p->values[BASELINE], p->values[CANDIDATE],
-                              if_stratified(p->positions), n[BASELINE], difference);
+                              if_stratified(p->positions), n[BASELINE], method, difference);
     }
 }
 
@@ -252,7 +256,7 @@ static void compare_cost(const struct pairing *p, uint32_t cost,
             }
         }
     }
-    compare_values(p, n, difference);
+    compare_values(p, n, p->method, difference);
 }
 
 static void compare_outcomes(const struct pairing *p, enum model_outcome least,
@@ -268,7 +272,8 @@ static void compare_outcomes(const struct pairing *p, enum model_outcome least,
         }
     }
     *shift = (struct results_shift){.before = counts[BASELINE], .after = counts[CANDIDATE]};
-    compare_values(p, p->n, &shift->share);
+    // This interval is only a test against zero, and such a test needs no correction.
+    compare_values(p, p->n, RESULTS_STUDENT, &shift->share);
     for (size_t i = 0; p->is_paired && i < p->n[BASELINE]; i++) {
         shift->added += p->values[CANDIDATE][i] > p->values[BASELINE][i];
         shift->removed += p->values[CANDIDATE][i] < p->values[BASELINE][i];
@@ -301,9 +306,18 @@ void results_compare_runs(const struct results_observation *baseline, size_t n_b
                           const struct results_observation *candidate, size_t n_candidate,
                           struct results_comparison *comparison)
 {
+    results_compare_runs_with(baseline, n_baseline, candidate, n_candidate, RESULTS_SATTERTHWAITE,
+                              comparison);
+}
+
+void results_compare_runs_with(const struct results_observation *baseline, size_t n_baseline,
+                               const struct results_observation *candidate, size_t n_candidate,
+                               enum results_method method, struct results_comparison *comparison)
+{
     const struct results_observation *const sets[SIDES] = {baseline, candidate};
     size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
     struct pairing p = {.n = {n_baseline, n_candidate},
+                        .method = method,
                         .positions = util_calloc(room, sizeof(*p.positions))};
 
     memset(comparison, 0, sizeof(*comparison));

@@ -5,7 +5,7 @@
 #define RECOUP_RESULTS_STATISTICS_COMPARE_H
 
 #include "results/run/cost.h"
-#include "results/statistics/statistics.h"
+#include "results/statistics/ratio.h"
 
 // A difference is clear if it is at least this share of the baseline's mean and its 95% confidence
 // interval excludes zero.
@@ -53,6 +53,7 @@ struct results_difference {
     double mean, sd;
     double median;                    // of paired differences; otherwise 0
     struct results_interval interval; // 95%; NAN with fewer than two pairs
+    struct results_change_percent percent;
     bool any;                         // at least one pair differs
     bool clear;                       // see RESULTS_CLEAR_SHARE
 };
@@ -62,7 +63,7 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
 // Compares n pairs of values. baseline[i] and candidate[i] come from runs with the same seed.
 // `positions` is as in struct results_sample.
 void results_difference_of(const int64_t *baseline, const int64_t *candidate,
-                           const uint32_t *positions, size_t n,
+                           const uint32_t *positions, size_t n, enum results_method method,
                            struct results_difference *difference);
 // Compares two independent samples with Welch's interval. `sd` is NAN.
 void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
@@ -90,6 +91,10 @@ struct results_comparison {
 void results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
                           const struct results_observation *candidate, size_t n_candidate,
                           struct results_comparison *comparison);
+// The same with this method for the intervals of paired costs.
+void results_compare_runs_with(const struct results_observation *baseline, size_t n_baseline,
+                               const struct results_observation *candidate, size_t n_candidate,
+                               enum results_method method, struct results_comparison *comparison);
 // The same for two sets of n records with the same seeds. Pairs with a NULL entry are skipped.
 void results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,

@@ -82,8 +82,8 @@ double results_t_half_width(double sd, size_t n, double confidence)
 
 // The successive difference estimator (Wolter, Introduction to Variance Estimation, section 8.2).
 // The degrees of freedom follow Satterthwaite, so the interval widens if a few runs dominate.
-double results_stratified_half_width(const double *observed, const uint32_t *crash_positions,
-                                     size_t n, double confidence)
+static struct results_mean_error stratified_error(const double *observed,
+                                                  const uint32_t *crash_positions, size_t n)
 {
     double *positions = util_calloc(2 * n, sizeof(*positions));
     double sum = 0;
@@ -104,11 +104,50 @@ double results_stratified_half_width(const double *observed, const uint32_t *cra
         sum_of_squares += term * term;
     }
     free(positions);
-    if (sum <= 0) {
-        return 0;
+    double freedom_max = fmax(1, 2 * (double)(n - 1) / 3);
+    return (struct results_mean_error){
+        sum / 2 / (double)n / (double)n,
+        sum > 0 ? fmin(2 * sum * sum / sum_of_squares, freedom_max) : freedom_max};
+}
+
+// Two similar settings differ in only a few runs, so their variance rests on those few. Student's
+// n - 1 degrees of freedom then cover in 85% to 89% of the cases. Satterthwaite's follow from the
+// variance of the squared deviations: k equal outliers give about 2 k.
+struct results_mean_error results_difference_error(const double *values,
+                                                   const uint32_t *crash_positions, size_t n)
+{
+    SIM_ASSERT(n >= 2);
+    double mean = gsl_stats_mean(values, 1, n);
+    double squares = 0;
+    double fourth_powers = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        double square = (values[i] - mean) * (values[i] - mean);
+
+        squares += square;
+        fourth_powers += square * square;
     }
-    double freedom = fmin(2 * sum * sum / sum_of_squares, fmax(1, 2 * (double)(n - 1) / 3));
-    return gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, freedom) * sqrt(sum / 2) / (double)n;
+    struct results_mean_error error =
+        crash_positions != NULL
+            ? stratified_error(values, crash_positions, n)
+            : (struct results_mean_error){squares / (double)(n - 1) / (double)n, (double)(n - 1)};
+    double spread = fourth_powers - squares * squares / (double)n;
+
+    error.freedom = spread > 0 ? fmin(error.freedom, 2 * squares * squares / spread) : error.freedom;
+    return error;
+}
+
+static double half_width_of(struct results_mean_error error, double confidence)
+{
+    return error.variance > 0
+               ? gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, error.freedom) * sqrt(error.variance)
+               : 0;
+}
+
+double results_stratified_half_width(const double *observed, const uint32_t *crash_positions,
+                                     size_t n, double confidence)
+{
+    return half_width_of(stratified_error(observed, crash_positions, n), confidence);
 }
 
 void results_sample_mean_interval(const struct results_sample *sample, double confidence,
@@ -121,7 +160,10 @@ void results_sample_mean_interval(const struct results_sample *sample, double co
     if (sample->n >= 2) {
         double half = 0;
 
-        if (sample->positions != NULL) {
+        if (sample->method == RESULTS_SATTERTHWAITE) {
+            half = half_width_of(
+                results_difference_error(sample->above, sample->positions, sample->n), confidence);
+        } else if (sample->positions != NULL) {
             half = results_stratified_half_width(sample->above, sample->positions, sample->n,
                                                  confidence);
         } else {

@@ -18,6 +18,11 @@
 #define RESULTS_UNKNOWN ((double)NAN) // what the runs cannot tell
 #define RESULTS_CONFIDENCE 0.95       // of every interval for which nothing else was asked
 
+enum results_method { // for the degrees of freedom of an interval
+    RESULTS_STUDENT,      // for means, and for all differences of Recoup 0.6.0 and earlier
+    RESULTS_SATTERTHWAITE // for paired differences: fewer if a few values dominate
+};
+
 // Observations of one metric. Doubles keep their distance from the smallest observation, so that
 // small differences between huge values (10^18 ns) are not rounded away.
 struct results_sample {
@@ -29,6 +34,7 @@ struct results_sample {
     double *sorted; // the same, ascending
     // Of a stratified sample: model_crash_position of each observation, borrowed. Otherwise NULL.
     const uint32_t *positions;
+    enum results_method method;
 };
 
 // Copies n observations. To be released; n may be 0.
@@ -51,6 +57,15 @@ struct results_moments {
 
 void results_sample_moments(const struct results_sample *sample, struct results_moments *moments);
 
+struct results_mean_error {
+    double variance; // of the mean
+    double freedom;  // the degrees of freedom of that estimate
+};
+
+// Estimates the error of the mean of n >= 2 paired differences, with RESULTS_SATTERTHWAITE.
+// `crash_positions` is as in struct results_sample.
+struct results_mean_error results_difference_error(const double *values,
+                                                   const uint32_t *crash_positions, size_t n);
 // Half the width of Student's t interval of a mean: t(n - 1) sd / sqrt(n). n at least 2, confidence
 // in (0, 1).
 double results_t_half_width(double sd, size_t n, double confidence);

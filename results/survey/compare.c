@@ -51,7 +51,8 @@ void survey_compare(const struct survey_point *baseline, const struct survey_poi
         util_calloc((size_t)baseline->n_runs + candidate->n_runs + 1, sizeof(*runs));
     size_t n_before = observe_point(baseline, from, to, runs);
     size_t n_after = observe_point(candidate, from, to, runs + n_before);
-    results_compare_runs(runs, n_before, runs + n_before, n_after, comparison);
+    results_compare_runs_with(runs, n_before, runs + n_before, n_after, baseline->method,
+                              comparison);
     free(runs);
 }
 
@@ -91,20 +92,13 @@ uint32_t survey_distance(const struct survey *survey, const struct survey_point 
     return n;
 }
 
-bool survey_lost_change(const struct survey *survey, uint32_t point, double *percent,
-                        double *margin_percent)
+struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point)
 {
     struct results_comparison comparison;
-    const struct results_difference *lost = &comparison.costs[RESULTS_COST_LOST_WORK];
     if (survey->fixed == SURVEY_NONE || survey->is_sensitivity) {
-        return false;
+        return (struct results_change_percent){RESULTS_UNKNOWN, {RESULTS_UNKNOWN, RESULTS_UNKNOWN}};
     }
     survey_compare(&survey->points[survey->fixed], &survey->points[point], 0, UINT32_MAX,
                    &comparison);
-    if (lost->n == 0 || !(lost->baseline_mean > 0)) {
-        return false;
-    }
-    *percent = 100 * lost->mean / lost->baseline_mean;
-    *margin_percent = 50 * (lost->interval.high - lost->interval.low) / lost->baseline_mean;
-    return true;
+    return comparison.costs[RESULTS_COST_LOST_WORK].percent;
 }

@@ -17,7 +17,7 @@
 
 // `positions` is NULL, or has the position of each value's run. Both arrays are changed.
 static void estimate_values(struct survey_estimate *estimate, double *values, uint32_t *positions,
-                            uint32_t n)
+                            uint32_t n, enum results_method method)
 {
     uint32_t known = 0;
 
@@ -40,7 +40,8 @@ static void estimate_values(struct survey_estimate *estimate, double *values, ui
                                     .min = llround(floor(min)),
                                     .max = llround(ceil(max)),
                                     .above = values,
-                                    .sorted = values};
+                                    .sorted = values,
+                                    .method = method};
     struct results_interval interval;
     struct results_spread spread;
 
@@ -61,7 +62,7 @@ static void estimate_values(struct survey_estimate *estimate, double *values, ui
 
 void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t n)
 {
-    estimate_values(estimate, values, NULL, n);
+    estimate_values(estimate, values, NULL, n, RESULTS_STUDENT);
 }
 
 double survey_shown_low(const struct survey_estimate *estimate)
@@ -88,7 +89,7 @@ void survey_estimate_runs(const struct survey_point *point, enum survey_metric m
         values[i] = value_of(&point->runs[i], metric, filter);
         positions[i] = point->runs[i].position;
     }
-    estimate_values(estimate, values, positions, point->n_runs);
+    estimate_values(estimate, values, positions, point->n_runs, RESULTS_STUDENT);
     free(values);
     free(positions);
 }
@@ -133,7 +134,7 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
         }
     }
     *difference = (struct survey_estimate){.n = 0};
-    estimate_values(difference, values, positions, n);
+    estimate_values(difference, values, positions, n, p->method);
     free(values);
     free(positions);
 }
@@ -200,7 +201,8 @@ static void average_paired(const struct survey *survey, const uint32_t *points, 
     *estimate = (struct survey_estimate){.n = 0};
     add_runs(survey, points, n, metric, 1, values);
     add_runs(survey, others, n_others, metric, -1, values);
-    survey_estimate(estimate, values, runs);
+    estimate_values(estimate, values, NULL, runs,
+                    n_others > 0 ? survey->points[points[0]].method : RESULTS_STUDENT);
     free(values);
 }
 

@@ -91,6 +91,7 @@ static void read_point(struct survey *survey, struct results_statement *s)
     point->profile = survey_column(survey, s, 2);
     point->scenario = survey_column(survey, s, 3);
     point->command = survey_column(survey, s, 4);
+    point->method = survey->selection >= 4 ? RESULTS_SATTERTHWAITE : RESULTS_STUDENT;
     point->short_name = survey_copy(survey, number);
     s->code = point->short_name == NULL ? SQLITE_NOMEM : s->code;
 }

@@ -16,6 +16,7 @@
 #include "results/run/cost.h"
 #include "results/run/fault_counts.h"
 #include "results/run/rules.h"
+#include "results/statistics/ratio.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/arena.h"
@@ -115,6 +116,7 @@ struct survey_point {
     bool has_own_condition;
     bool is_excluded;              // by survey_select; it stays only to be compared with
     const struct survey_run *runs; // by seed
+    enum results_method method;    // of its differences; a stored sweep keeps that of its release
     uint32_t n_runs;
     uint32_t n_failover; // runs with a failover
     uint32_t n_findings; // runs with findings
@@ -366,10 +368,9 @@ double survey_shown_low(const struct survey_estimate *estimate);
 // The number of axes in which two points differ.
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
                          const struct survey_point *b);
-// The change in lost work from the survey's `fixed` point, in percent of its mean, with half the
-// width of the 95% interval. Returns false if there is no such point or it loses nothing.
-bool survey_lost_change(const struct survey *survey, uint32_t point, double *percent,
-                        double *margin_percent);
+// The change in lost work from the survey's `fixed` point. Its value is NAN if there is no such
+// point or it loses nothing.
+struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point);
 // The paired difference a - b over the seeds that both points have. n is 0 when there are none.
 void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
                        enum survey_metric metric, struct survey_estimate *difference);

@@ -114,7 +114,10 @@ static struct results_difference weigh(const struct weighting *w, struct measure
     for (uint32_t seed = 0; seed < w->n_seeds; seed++) {
         n += weigh_seed(w, measure, seed, n);
     }
-    results_difference_of(w->values[0], w->values[1], w->positions, n, &difference);
+    results_difference_of(w->values[0], w->values[1], w->positions, n,
+                          measure.least != MODEL_OUTCOME_FINISHED ? RESULTS_STUDENT
+                                                                  : RESULTS_SATTERTHWAITE,
+                          &difference);
     return difference;
 }
 

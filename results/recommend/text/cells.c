@@ -45,19 +45,13 @@ struct results_outcomes table_count_outcomes(struct row row)
     return sum;
 }
 
-static void add_change(const struct table_builder *b, struct row row, struct util_table *cells)
+static void add_change(struct row row, struct util_table *cells)
 {
-    double percent;
-    double margin;
-    if (row.n != 1 || row.points[0] == row.survey->fixed ||
-        !survey_lost_change(row.survey, row.points[0], &percent, &margin)) {
-        util_table_add(cells, "-");
-    } else if (margin >= 0.5) {
-        util_table_format(cells, "%s%lld %s %.0f%%", percent >= 0.5 ? "+" : "", llround(percent),
-                          b->style->utf8 ? "\xc2\xb1" : "+/-", margin);
-    } else {
-        util_table_format(cells, "%s%lld%%", percent >= 0.5 ? "+" : "", llround(percent));
+    struct results_change_percent change = {.value = RESULTS_UNKNOWN};
+    if (row.n == 1 && row.points[0] != row.survey->fixed) {
+        change = survey_lost_change(row.survey, row.points[0]);
     }
+    util_table_add(cells, isnan(change.value) ? "-" : results_change_range(change).text);
 }
 
 void table_add_losses(const struct table_builder *b, struct row row, struct sweep_table *table)
@@ -74,7 +68,7 @@ void table_add_losses(const struct table_builder *b, struct row row, struct swee
                                      e.n > 0 ? e.mean : (double)NAN, margin)
                            .text);
         if (table->kind == SWEEP_TABLE_CHANGES && metrics[m] == SURVEY_LOST_WORK) {
-            add_change(b, row, &table->cells);
+            add_change(row, &table->cells);
         }
     }
 }
@@ -132,9 +126,7 @@ struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
 
 bool table_has_changes(const struct survey *survey)
 {
-    double percent;
-    double margin;
-    return survey->n_points > 1 && survey_lost_change(survey, survey->fixed, &percent, &margin);
+    return survey->n_points > 1 && !isnan(survey_lost_change(survey, survey->fixed).value);
 }
 
 // Next to the change, the headings have no room for units, so the caption names them.

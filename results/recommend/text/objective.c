@@ -210,7 +210,6 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
 {
     char mean[RESULTS_UNITS_SIZE + 2];
     struct span by_t;
-    struct span by_bootstrap;
     const char *unit = goal_unit(t);
     char verdict[64] = "";
 
@@ -225,9 +224,8 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
     if (!t->page.style.verbose) {
         return;
     }
-    if (d->n > 0 && !isnan(d->bootstrap.low)) {
-        say(t, "", RESULTS_PLAIN, "Bootstrap: %s. Wilcoxon test: p = %.2g.",
-            interval(&by_bootstrap, unit, &d->bootstrap, true), d->wilcoxon);
+    if (d->n > 1) {
+        say(t, "", RESULTS_PLAIN, "Wilcoxon test: p = %.2g.", d->wilcoxon);
     }
     if (d->n > 1 && d->runs_independent >= 1.0 && d->runs_independent < 1e12) {
         say(t, "", RESULTS_DIM,

@@ -30,7 +30,7 @@ static struct results_difference difference(int64_t from, int64_t to, size_t cha
         baseline[i] = from;
         candidate[i] = i < changed ? to : from;
     }
-    results_difference_of(baseline, candidate, NULL, PAIRS, &result);
+    results_difference_of(baseline, candidate, NULL, PAIRS, RESULTS_STUDENT, &result);
     return result;
 }
 

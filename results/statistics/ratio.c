@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Fieller's interval (JRSS B 16, 1954) has each ratio r for which the mean of candidate - r *
+// baseline does not differ from zero. Dividing the interval of the difference by the baseline's
+// mean would ignore the error of that mean, which dominates for a large change.
+#include "results/statistics/ratio.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <gsl/gsl_cdf.h>
+
+#include "util/allocate.h"
+
+// The residual is candidate - ratio * baseline, whose mean is zero. In its terms, nothing cancels
+// if the two sets of runs are nearly equal.
+struct ratio_estimate {
+    double ratio, baseline_mean;
+    struct results_mean_error residual;
+    double baseline_variance, covariance; // of the means of the baseline and the residual
+};
+
+static struct results_change_percent without_interval(double ratio)
+{
+    return (struct results_change_percent){100 * (ratio - 1), {RESULTS_UNKNOWN, RESULTS_UNKNOWN}};
+}
+
+// Solves a d^2 + 2 b d - c = 0 for the distance d from the estimated ratio.
+static struct results_change_percent solve(const struct ratio_estimate *e)
+{
+    struct results_change_percent change = without_interval(e->ratio);
+    if (e->residual.variance <= 0) {
+        change.interval = (struct results_interval){change.value, change.value};
+        return change;
+    }
+    double t = gsl_cdf_tdist_Qinv((1 - RESULTS_CONFIDENCE) / 2, e->residual.freedom);
+    double a = e->baseline_mean * e->baseline_mean - t * t * e->baseline_variance;
+    double b = t * t * e->covariance;
+    double c = t * t * e->residual.variance;
+    change.interval = (struct results_interval){-HUGE_VAL, HUGE_VAL};
+    if (a > 0) {
+        double root = sqrt(b * b + a * c);
+        change.interval.low = change.value + 100 * (-b - root) / a;
+        change.interval.high = change.value + 100 * (-b + root) / a;
+    }
+    change.interval.low = e->ratio >= 0 ? fmax(change.interval.low, -100) : change.interval.low;
+    return change;
+}
+
+struct results_change_percent results_change_of_pairs(const int64_t *baseline,
+                                                      const int64_t *candidate,
+                                                      const uint32_t *positions, size_t n)
+{
+    double sums[2] = {0, 0};
+    for (size_t i = 0; i < n; i++) {
+        sums[0] += (double)baseline[i];
+        sums[1] += (double)candidate[i];
+    }
+    if (sums[0] <= 0 || n < 2) {
+        return without_interval(sums[0] > 0 ? sums[1] / sums[0] : RESULTS_UNKNOWN);
+    }
+    struct ratio_estimate e = {.ratio = sums[1] / sums[0], .baseline_mean = sums[0] / (double)n};
+    double *bases = util_calloc(3 * n, sizeof(*bases));
+    double *residuals = bases + n;
+    double *totals = residuals + n;
+    for (size_t i = 0; i < n; i++) {
+        bases[i] = (double)baseline[i];
+        residuals[i] = (double)candidate[i] - e.ratio * bases[i];
+        totals[i] = bases[i] + residuals[i];
+    }
+    e.residual = results_difference_error(residuals, positions, n);
+    if (e.residual.variance > 0) {
+        e.baseline_variance = results_difference_error(bases, positions, n).variance;
+        e.covariance = (results_difference_error(totals, positions, n).variance - e.baseline_variance -
+                        e.residual.variance) /
+                       2;
+    }
+    free(bases);
+    return solve(&e);
+}
+
+struct results_change_percent results_change_of_samples(const struct results_sample *baseline,
+                                                        const struct results_sample *candidate)
+{
+    struct results_moments before;
+    struct results_moments after;
+    results_sample_moments(baseline, &before);
+    results_sample_moments(candidate, &after);
+    if (!(before.mean > 0) || baseline->n < 2 || candidate->n < 2) {
+        return without_interval(before.mean > 0 ? after.mean / before.mean : RESULTS_UNKNOWN);
+    }
+    struct ratio_estimate e = {.ratio = after.mean / before.mean,
+                               .baseline_mean = before.mean,
+                               .baseline_variance = before.sd * before.sd / (double)baseline->n};
+    double scaled = e.ratio * e.ratio * e.baseline_variance;
+    double own = after.sd * after.sd / (double)candidate->n;
+    e.covariance = -e.ratio * e.baseline_variance;
+    e.residual.variance = scaled + own;
+    // Welch's degrees of freedom.
+    e.residual.freedom =
+        e.residual.variance * e.residual.variance /
+        (scaled * scaled / (double)(baseline->n - 1) + own * own / (double)(candidate->n - 1));
+    return solve(&e);
+}
+
+struct results_change_text results_change_range(struct results_change_percent change)
+{
+    struct results_change_text range;
+    bool has_interval = !isnan(change.interval.low);
+    // Adding zero turns a negative zero into a positive one.
+    double low = round(has_interval ? change.interval.low : change.value) + 0.0;
+    double high = round(has_interval ? change.interval.high : change.value) + 0.0;
+    if (isinf(high)) {
+        (void)snprintf(range.text, sizeof(range.text), "too few runs");
+    } else if (low < high) {
+        (void)snprintf(range.text, sizeof(range.text), "%s%.0f to %s%.0f%%", low > 0 ? "+" : "", low,
+                       high > 0 && low <= 0 ? "+" : "", high);
+    } else {
+        (void)snprintf(range.text, sizeof(range.text), "%s%.0f%%", low > 0 ? "+" : "", low);
+    }
+    return range;
+}
