@@ -21,10 +21,10 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
     return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
 }
 
-static enum advise_status run_sweep(void *context, const struct advise_job *job,
-                                    const struct scenario_sweep *sweep,
-                                    int (*finished)(void *context, struct survey *survey),
-                                    void *finished_context)
+static enum advise_status
+run_sweep(void *context, const struct advise_job *job, const struct scenario_sweep *sweep,
+          int (*finished)(void *context, struct survey *survey, struct study *study),
+          void *finished_context)
 {
     struct cli_advisor *c = context;
     struct cli_sweeper sweeper;

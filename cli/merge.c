@@ -38,11 +38,11 @@ static int merge_one(struct results_database *database, const char *path)
 }
 
 // The merged runs can change what a sweep recommends.
-static bool store_roles(struct results_database *database)
+static bool store_decisions(struct results_database *database)
 {
     int code = results_database_execute(database, "BEGIN IMMEDIATE");
 
-    code = code == 0 ? study_store_all_roles(database, false) : code;
+    code = code == 0 ? study_store_all(database, false) : code;
     code = code == 0 ? results_database_execute(database, "COMMIT") : code;
     if (code != 0) {
         results_database_fail(database, code);
@@ -60,7 +60,7 @@ static int merge_all(const struct cli_arguments *arguments)
         for (uint32_t i = 1; code == CLI_DONE && i < arguments->n_words; i++) {
             code = merge_one(&database, arguments->words[i]);
         }
-        if (!results_merge_finish(&database) || !store_roles(&database)) {
+        if (!results_merge_finish(&database) || !store_decisions(&database)) {
             cli_complain("%s", results_text_string(&database.message));
             code = cli_worse(code, CLI_OUTSIDE);
         }

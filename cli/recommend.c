@@ -13,8 +13,10 @@
 static const struct cli_option recommend_options[] = {
     {"at-most", "'METRIC [mean|max|pN] VALUE'", CLI_TEXT, true,
      "upper bound on a metric, such as 'delay p95 5 min'"},
-    {"minimize", "METRIC|PRICE", CLI_TEXT, false,
-     "metric whose mean is minimized, or a weighted sum of metrics"},
+    {"minimize", "'METRIC [mean|max|pN]'|PRICE", CLI_TEXT, false,
+     "what to minimize: 'lost-work p95', or a weighted sum of means"},
+    {"across", "AXIS,...", CLI_TEXT, false,
+     "choose one setting for all values of these conditions"},
     {"where", "EXPR", CLI_TEXT, false, "consider only the points that match: 'size == 240'"},
     {"sweep", "NAME", CLI_TEXT, false, "sweep to use if the database contains several"},
     {"profile", "NAME", CLI_CHOICE(SCENARIO_PROFILES), false,
@@ -121,20 +123,21 @@ static int answer(const struct cli_arguments *arguments, const struct recommend_
     return code;
 }
 
-static int print_study(const struct cli_arguments *arguments, struct survey *survey)
+static int print_study(const struct cli_arguments *arguments, struct recommendation *r)
 {
+    const struct survey *survey = r->survey;
     struct study study;
     struct tradeoff_changes changes = {0};
     struct cli_screen screen;
     char today[CLI_DATE_SIZE];
-    int error = study_init(&study, survey);
+    int error = study_read(&study, survey);
 
     error = error == 0 ? study_changes_init(&changes, &study, NULL, cli_today(today)) : error;
     warn_of_old_model(survey);
     cli_screen_open(&screen, arguments);
     if (error != 0) {
-        results_database_fail(&survey->database, error);
-        cli_complain("%s", results_text_string(&survey->database.message));
+        results_database_fail(&r->opened.database, error);
+        cli_complain("%s", results_text_string(&r->opened.database.message));
     } else if (screen.is_json) {
         study_json(&study, &changes, &screen.text);
     } else {
@@ -150,22 +153,16 @@ static int print_study(const struct cli_arguments *arguments, struct survey *sur
 static int answer_without_objective(const struct cli_arguments *arguments,
                                     const struct recommend_question *question)
 {
-    struct survey survey;
-    struct scenario_where where = {0};
-    enum survey_status status = survey_read_one(&survey, arguments->words[0], question->sweep);
+    struct recommendation r;
+    enum recommend_status status = recommend_open(&r, arguments->words[0], question);
+    int code = status == RECOMMEND_USAGE ? CLI_USAGE : CLI_OUTSIDE;
 
-    if (status == SURVEY_OK && question->where != NULL) {
-        status = survey_where(&survey, question->where, &where);
-    }
-    int code = status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
-
-    if (status == SURVEY_OK) {
-        code = print_study(arguments, &survey);
+    if (status == RECOMMEND_FOUND) {
+        code = print_study(arguments, &r);
     } else {
-        complain(&survey, &where);
+        complain(&r.opened, &r.where);
     }
-    scenario_where_release(&where);
-    survey_release(&survey);
+    recommendation_release(&r);
     return code;
 }
 
@@ -183,6 +180,7 @@ static int recommend_execute(const struct cli_program *program,
     question.today = cli_today(today);
     question.sweep = cli_arguments_value(arguments, "sweep");
     question.where = cli_arguments_value(arguments, "where");
+    question.across = cli_arguments_value(arguments, "across");
     question.profile = cli_arguments_value(arguments, "profile");
     if (cli_arguments_value(arguments, "minimize") == NULL && question.profile == NULL &&
         cli_arguments_value(arguments, "at-most") == NULL) {
@@ -196,17 +194,19 @@ static int recommend_execute(const struct cli_program *program,
 
 const struct cli_command cli_recommend = {
     .name = "recommend",
-    .usage = "DB [--minimize METRIC|PRICE [--at-most 'METRIC [mean|max|pN] VALUE']...]",
+    .usage = "DB [--across AXIS] [--minimize GOAL [--at-most BOUND]...]",
     .summary = "Select the best configuration from sweep results",
     .about =
         "Without --minimize, it prints the sweep's tables again, and the options that balance lost "
-        "work and I/O. Settings are compared within each condition, such as a job size.\n\n"
-        "With --minimize, it selects the point with the lowest mean, over all conditions, among "
-        "those in which every "
+        "work and I/O. Settings are compared within each condition, such as a job size. --across "
+        "averages over a condition instead, and requires the bounds in each of its values.\n\n"
+        "With --minimize, it selects the point with the lowest objective among those in which "
+        "every "
         "run finishes and every bound holds, but keeps a current value unless another is clearly "
-        "better. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h "
-        "+ bytes * 0.02 usd/gb'. The exit code is 1 if no point qualifies. The database is only "
-        "read.\n\n",
+        "better. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h + bytes * 0.02 usd/gb'. "
+        "faultless-bytes, faultless-requests and faultless-price are the I/O without a failure. "
+        "The "
+        "exit code is 1 if no point qualifies. The database is only read.\n\n",
     .options = recommend_options,
     .n_options = sizeof(recommend_options) / sizeof(recommend_options[0]),
     .words_min = 1,

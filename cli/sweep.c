@@ -30,7 +30,7 @@ static const struct cli_option sweep_options[] = {
     CLI_FAILURE_OPTION,
     CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "runs per row (40); more with --vary or for a close choice"},
+     "runs per row (40); twice as many with --vary"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
@@ -218,19 +218,15 @@ static void describe_limits(const struct sweep_command *c, const struct scenario
     }
 }
 
-static int describe_results(void *context, struct survey *survey)
+static int describe_results(void *context, struct survey *survey, struct study *study)
 {
     struct sweep_command *c = context;
     const struct advise_job *job = c->sweeper.job;
     struct results_style style;
     struct results_page page;
-    struct study study = {0};
     struct tradeoff_changes changes = {0};
-    int code = job != NULL ? advice_adopt_tuning(&c->advice, survey) : 0;
+    int code = job != NULL ? advice_adopt_tuning(&c->advice, survey, study) : 0;
 
-    // Options that were not tested for harm must not be printed.
-    survey_set_interrupted(survey,
-                           survey->is_interrupted || (job != NULL && job->status != ADVISE_OK));
     if (code == 0 && c->advice.with_held.n_findings > 0) {
         code = survey_note_held_fixes(survey);
     }
@@ -239,16 +235,14 @@ static int describe_results(void *context, struct survey *survey)
     }
     cli_style(&style, c->arguments);
     results_page_init(&page, &c->screen, &style);
-    code = code == 0 ? study_init(&study, survey) : code;
-    code = code == 0 ? study_changes_init(&changes, &study, job != NULL ? &job->context : NULL,
+    code = code == 0 ? study_changes_init(&changes, study, job != NULL ? &job->context : NULL,
                                           cli_today(c->advisor.today))
                      : code;
     if (code == 0) {
-        study_print(&study, &changes, &page);
+        study_print(study, &changes, &page);
         describe_limits(c, changes.context.scenario, &page);
     }
     tradeoff_changes_release(&changes);
-    study_release(&study);
     return code;
 }
 
@@ -412,9 +406,9 @@ const struct cli_command cli_sweep = {
         "several JobManager faults keeps them. Recoup fixes known issues and varies the snapshot "
         "pause, flush interval, buffer size and timeouts. It prints a table for each setting, and "
         "the options to paste.\n\n"
-        "SWEEP is a sweep file; `recoup list sweep` describes its keys. --failure and "
-        "--longest-pause override its keys. The other options from --config to --print-sweep apply "
-        "only to a JOB.\n\n"
+        "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
+        "--failure and --longest-pause override its keys. --vary, --set, --runs, --seed and "
+        "--print-sweep apply only to a JOB.\n\n"
         "Repeat the command to resume a sweep. The first SIGINT stops it after the current runs, "
         "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5.\n\n",
     .options = sweep_options,

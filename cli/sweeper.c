@@ -28,10 +28,10 @@ static bool is_interrupted(void *context)
     return cli_signals_came(&sweeper->shared->signals);
 }
 
-static int finish(void *context, struct survey *survey)
+static int finish(void *context, struct survey *survey, struct study *study)
 {
     const struct cli_sweeper *sweeper = context;
-    return sweeper->finished(sweeper->finished_context, survey);
+    return sweeper->finished(sweeper->finished_context, survey, study);
 }
 
 static const struct results_record *find_run(void *context, const char *key, uint64_t seed)

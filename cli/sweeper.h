@@ -12,7 +12,7 @@ struct cli_sweeper { // must not be moved
     struct cli_many *shared;
     struct campaign_sweep_options options; // with one shard and without a database at first
     struct campaign_sweep_outcome outcome; // to be released
-    int (*finished)(void *context, struct survey *survey); // as in the options
+    int (*finished)(void *context, struct survey *survey, struct study *study); // as in the options
     void *finished_context;
     const struct advise_job *job; // whose trials are stored instead of being repeated; or NULL
 };

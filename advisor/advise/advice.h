@@ -10,10 +10,12 @@
 
 #include "advisor/advise/experiments/harm.h"
 #include "advisor/advise/experiments/monthly.h"
+#include "advisor/advise/timeout_options.h"
 #include "results/run/fault_counts.h"
 
 #define ADVICE_ALTERNATIVES_MAX 24u // the fixed ones, and one for each fix that can be withheld
-#define ADVICE_TIMEOUT_TRIALS_MAX 8u
+#define ADVICE_CANDIDATES_MAX 20u
+#define ADVICE_SKIPPED_MAX 47u
 #define ADVICE_REMEDIES_MAX 6u
 #define ADVICE_TITLE_SIZE 64u
 
@@ -71,12 +73,25 @@ struct advice_duplicates {
     bool does_compaction_help;
 };
 
-// A setting of the timeouts that was simulated.
-struct advice_timeouts {
+// A plan is a function of these choices, so candidates can be built and tried without keeping them.
+struct advice_choice {
+    const struct hazard *skipped[ADVICE_SKIPPED_MAX + 1]; // ends with NULL
+    bool raises_parallelism;                              // to what the job has in the simulation
+    bool delays_restart;                                  // until a lost TaskManager is noticed
+    struct advice_tolerances timeouts;
+};
+
+// A setting of the timeouts on which the advice has decided. The tables of a sweep show these.
+struct advice_candidate {
+    const char *key; // of its one option; NULL if it has the options of `tolerances`
+    int64_t value_ns;
+    struct advice_tolerances tolerances;
+    char reason[HAZARD_VALUE_SIZE]; // why the plan does not have it, as a clause
+    bool is_tried, is_chosen;
+    // Of a trial of the fix TIMEOUTS; `fix` is empty for any other candidate.
     struct hazard_fix fix;
     enum scenario_failure_type failure;
     struct results_summary summary;
-    bool is_chosen;
 };
 
 // Where most of the work is lost with the recommended options.
@@ -94,8 +109,9 @@ struct advice {
     struct hazard_report risks;    // what remains with the plan
     struct advice_withheld *withheld;
     uint32_t n_withheld, withheld_capacity;
-    struct advice_timeouts timeouts[ADVICE_TIMEOUT_TRIALS_MAX];
-    uint32_t n_timeouts;
+    struct advice_choice choice; // of the plan, before it is tuned
+    struct advice_candidate candidates[ADVICE_CANDIDATES_MAX];
+    uint32_t n_candidates;
     struct advice_effect effects[SCENARIO_FAILURE_COUNT];
     struct results_fault_counts faults; // of a single job's own faults, without the changes
     struct advice_alternative alternatives[ADVICE_ALTERNATIVES_MAX];
@@ -113,7 +129,7 @@ struct advice {
 // Finds the advice. It can be printed after ADVISE_OK and ADVISE_INTERRUPTED, and must be released
 // in any case.
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input);
-// The same for a job, but sets only `plan`, `withheld` and `timeouts`.
+// The same for a job, but sets only `plan`, `choice`, `withheld` and `candidates`.
 enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input);
 // Frees the advice. Accepts a zeroed one.
 void advice_release(struct advice *advice);

@@ -1,20 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A plan is a function of a few choices, so candidates can be built and tried without keeping them.
+// Builds and tries the plan of a struct advice_choice.
 #ifndef RECOUP_ADVISOR_ADVISE_CHOICE_H
 #define RECOUP_ADVISOR_ADVISE_CHOICE_H
 
 #include "advisor/advise/advice.h"
-#include "advisor/advise/timeout_options.h"
-
-#define ADVICE_SKIPPED_MAX 47u
-
-struct advice_choice {
-    const struct hazard *skipped[ADVICE_SKIPPED_MAX + 1]; // ends with NULL
-    bool raises_parallelism;                              // to what the job has in the simulation
-    bool delays_restart;                                  // until a lost TaskManager is noticed
-    struct advice_tolerances timeouts;
-};
 
 // Whether a choice skips the fix of a hazard.
 bool advice_choice_skips(const struct advice_choice *choice, const struct hazard *hazard);

@@ -253,7 +253,6 @@ static void complete_timeouts(struct chooser *c)
 {
     struct advice *advice = c->advice;
     const struct advice_choice before = c->choice;
-    const uint32_t n_timeouts = advice->n_timeouts;
     if (!advice_choice_skips(&c->choice, hazard_find("NO-RESTART")) ||
         !advice_prevent_pause_failures(advice, &c->current, &c->choice)) {
         return;
@@ -261,7 +260,7 @@ static void complete_timeouts(struct chooser *c)
     if (hazard_forbids_duplicates(&advice->job.context) &&
         find_second_commit(c, ADVISE_ONLY(SCENARIO_FAILURE_PAUSED)) != NO_TYPE) {
         c->choice = before;
-        advice->n_timeouts = n_timeouts;
+        advice->candidates[advice->n_candidates - 1].is_chosen = false;
     }
 }
 
@@ -290,6 +289,7 @@ void advice_choose_plan(struct advice *advice)
     job->is_choosing = false;
     // Options that were not tested for harm must not be printed.
     if (job->status == ADVISE_OK) {
+        advice->choice = c.choice;
         advice_build_plan(advice, &c.choice, &advice->plan);
     }
 }

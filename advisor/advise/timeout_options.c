@@ -143,6 +143,13 @@ static void describe_cost(const struct setting *s)
     }
 }
 
+// A faster failover is not worth a hang after a longer pause than the user expects.
+const struct hazard *advice_rule_against_short_session(const struct hazard_context *context)
+{
+    const struct hazard *rule = hazard_find("LEADER-LATCH");
+    return hazard_applies(context, rule) ? rule : NULL;
+}
+
 void advice_timeouts_fix(const struct hazard_context *context, const struct hazard_report *fixes,
                          const struct advice_tolerances *choice, struct hazard_finding *finding)
 {
@@ -159,8 +166,7 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
             // The client pings after a third of the session timeout and suspends its connection
             // after two thirds, so a pause that begins just before a ping has only one third.
             struct advice_tolerances session = *choice;
-            // A faster failover is not worth a hang after a longer pause than the user expects.
-            if (hazard_applies(&fixed, hazard_find("LEADER-LATCH"))) {
+            if (advice_rule_against_short_session(&fixed) != NULL) {
                 session.lowered_to_ns = 0;
             }
             s.choice = &session;

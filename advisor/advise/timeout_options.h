@@ -23,6 +23,8 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
 void advice_timeouts_complete(const struct hazard_context *context,
                               const struct hazard_report *plan, struct hazard_finding *finding);
 
+// The rule for which the ZooKeeper session is never shortened, or NULL.
+const struct hazard *advice_rule_against_short_session(const struct hazard_context *context);
 // Whether a template sets one of the timeouts that depend on each other.
 bool advice_timeouts_have_template(const struct hazard_context *context);
 // Whether the user sweeps one of them.

@@ -8,6 +8,6 @@
 #include "advisor/advise/advice.h"
 
 // Appends the key `sensitivity` of the default sweep, unless no timeout can be varied.
-void advice_write_timeout_sweeps(const struct advice *advice, struct results_text *text);
+void advice_write_timeout_sweeps(struct advice *advice, struct results_text *text);
 
 #endif

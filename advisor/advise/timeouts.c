@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/timeouts.h"
 
+#include <stdarg.h>
+#include <stdio.h>
+
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
 #define TOLERANCE_MIN_NS (15 * NS_PER_S) // gives the shortest heartbeat.timeout that lint accepts
 #define LONG_WORKER_WAIT_NS (2 * NS_PER_MIN)
+// These are always too short. They show in the tables what such a value gains and risks.
+#define SHORT_SESSION_NS (15 * NS_PER_S)
+#define SHORT_WORKER_WAIT_NS NS_PER_S
 
 static int64_t larger(int64_t a, int64_t b)
 {
@@ -18,21 +24,52 @@ struct search {
     struct hazard_finding finding; // of the last candidate
 };
 
-// Simulates and records a candidate. Returns its difference from the choice so far, which has no
+// Gives the last candidate the reason why it is not chosen.
+static void reject(struct search *s, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+static void reject(struct search *s, const char *format, ...)
+{
+    struct advice_candidate *last = &s->advice->candidates[s->advice->n_candidates - 1];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(last->reason, sizeof(last->reason), format, arguments);
+    va_end(arguments);
+}
+
+// Lists one value of an option or, if `key` is NULL, the timeouts of a choice.
+static struct advice_candidate *list(struct search *s, const struct advice_choice *choice,
+                                     const char *key, int64_t value_ns)
+{
+    SIM_ALWAYS(s->advice->n_candidates < ADVICE_CANDIDATES_MAX);
+    struct advice_candidate *listed = &s->advice->candidates[s->advice->n_candidates++];
+    *listed =
+        (struct advice_candidate){.key = key, .value_ns = value_ns, .tolerances = choice->timeouts};
+    reject(s, "a later test ruled it out"); // this remains if it is chosen here
+    return listed;
+}
+
+static void reject_as_short(struct search *s)
+{
+    int64_t pause_ns = scenario_failure_pause_ns(&s->advice->job.input.failure);
+    reject(s, "it is too short for a pause of %s (--longest-pause)",
+           hazard_duration(larger(pause_ns, TOLERANCE_MIN_NS)).text);
+}
+
+// Lists and simulates a candidate. Returns its difference from the choice so far, which has no
 // pairs if the candidate changes no option.
 static struct results_comparison try_setting(struct search *s,
-                                             const struct advice_choice *candidate,
+                                             const struct advice_choice *candidate, const char *key,
                                              enum scenario_failure_type type)
 {
     struct advice *advice = s->advice;
     const struct advise_trial *before = advice_try(advice, s->choice, ADVISE_ONLY(type)).of[type];
     const struct advise_trial *after = advice_try(advice, candidate, ADVISE_ONLY(type)).of[type];
+    struct advice_candidate *listed = list(s, candidate, key, candidate->timeouts.worker_wait_ns);
     struct hazard_report plan = {0};
     advice_build_plan(advice, candidate, &plan);
     const struct hazard_finding *finding = hazard_report_find(&plan, hazard_find("TIMEOUTS"));
-    bool is_new = finding != NULL && after != before;
-    if (is_new) {
-        SIM_ALWAYS(advice->n_timeouts < ADVICE_TIMEOUT_TRIALS_MAX);
+    listed->is_tried = finding != NULL && after != before;
+    if (listed->is_tried) {
         s->finding = *finding;
         // If the candidate is withheld, it is offered alone, and needs the lease that followed it.
         const struct hazard_option *lease = hazard_plan_option(&plan, KEY_LEASE);
@@ -41,19 +78,25 @@ static struct results_comparison try_setting(struct search *s,
             hazard_fix_set(&advice->job.context, &s->finding.fix, lease->processes, KEY_LEASE,
                            lease->value);
         }
-        advice->timeouts[advice->n_timeouts++] = (struct advice_timeouts){
-            .fix = finding->fix, .failure = type, .summary = advise_summarize(&advice->job, after)};
+        listed->fix = finding->fix;
+        listed->failure = type;
+        listed->summary = advise_summarize(&advice->job, after);
     }
     hazard_report_release(&plan);
-    return advise_compare(&advice->job, before, is_new ? after : NULL);
+    return advise_compare(&advice->job, before, listed->is_tried ? after : NULL);
 }
 
-static void accept(struct search *s, const struct advice_choice *candidate)
+// Accepts the last candidate, unless it harms a type of failure. Returns whether it does not.
+static bool accept(struct search *s, const struct advice_choice *candidate,
+                   enum scenario_failure_type harmed)
 {
-    if (s->advice->job.status == ADVISE_OK) {
+    if (harmed != SCENARIO_FAILURE_COUNT) {
+        reject(s, "it adds failures or delay %s", scenario_failure_occasion(harmed).text);
+    } else if (s->advice->job.status == ADVISE_OK) {
         *s->choice = *candidate;
-        s->advice->timeouts[s->advice->n_timeouts - 1].is_chosen = true;
+        s->advice->candidates[s->advice->n_candidates - 1].is_chosen = true;
     }
+    return harmed == SCENARIO_FAILURE_COUNT;
 }
 
 // Returns a type that the candidate makes clearly worse, or SCENARIO_FAILURE_COUNT.
@@ -71,8 +114,12 @@ static bool gains(struct search *s, const struct advice_choice *candidate,
 {
     const struct advise_test test = {
         .harm = ADVISE_HARM_DELAY, .needs_gain = true, .types = ADVISE_ONLY(type)};
-    return change->pairs > 0 &&
-           advice_test(s->advice, s->choice, candidate, test) == SCENARIO_FAILURE_COUNT;
+    bool has_gain = change->pairs > 0 &&
+                    advice_test(s->advice, s->choice, candidate, test) == SCENARIO_FAILURE_COUNT;
+    if (!has_gain) {
+        reject(s, "it does not clearly help %s", scenario_failure_occasion(type).text);
+    }
+    return has_gain;
 }
 
 static int64_t tolerance_ns(const struct advice *advice)
@@ -88,41 +135,77 @@ static void raise_timeouts(struct search *s)
     struct advice_choice candidate = *s->choice;
     // For an assumed pause, that option is only an alternative.
     candidate.timeouts.split_wait_ns = s->advice->job.input.failure.pause_ns;
+    bool helped = false;
     for (size_t i = 0; i < sizeof(percents) / sizeof(percents[0]); i++) {
         candidate.timeouts.raised_for_ns =
             advice_timeout_round_up(tolerance_ns(s->advice) / 100 * percents[i]);
-        struct results_comparison change = try_setting(s, &candidate, SCENARIO_FAILURE_PAUSED);
-        if (!gains(s, &candidate, &change, SCENARIO_FAILURE_PAUSED)) {
+        if (helped) {
+            (void)list(s, &candidate, NULL, 0);
+            reject(s, "shorter timeouts already help after a pause");
             continue;
         }
+        struct results_comparison change =
+            try_setting(s, &candidate, NULL, SCENARIO_FAILURE_PAUSED);
+        helped = gains(s, &candidate, &change, SCENARIO_FAILURE_PAUSED);
         bool is_needed = s->advice->job.input.failure.pause_ns > 0 ||
                          results_judge_outcomes(&change) == RESULTS_CLEARLY_BETTER;
         enum scenario_failure_type harmed =
-            find_harm(s, &candidate, is_needed ? 0 : ADVISE_ONLY(SCENARIO_FAILURE_KILLED));
-        if (harmed == SCENARIO_FAILURE_COUNT) {
-            accept(s, &candidate);
-        } else {
+            helped ? find_harm(s, &candidate, is_needed ? 0 : ADVISE_ONLY(SCENARIO_FAILURE_KILLED))
+                   : SCENARIO_FAILURE_COUNT;
+        if (helped && !accept(s, &candidate, harmed)) {
             advice_withhold(s->advice,
                             &(struct advice_withheld){s->finding, ADVISE_HARM_DELAY, harmed, 0});
         }
-        return;
     }
 }
 
-// The outage decides, because it does not depend on the snapshot pause, which is tuned later.
-static void lower_if_harmless(struct search *s, const struct advice_choice *candidate,
-                              enum scenario_failure_type type)
+// Returns whether a shorter timeout clearly helps after this failure. If the JobManager fails, the
+// outage decides, because it does not depend on the snapshot pause, which is tuned later.
+static bool lower_if_harmless(struct search *s, const struct advice_choice *candidate,
+                              const char *key, enum scenario_failure_type type)
 {
-    struct results_comparison change = try_setting(s, candidate, type);
-    if (results_prefer(&change, RESULTS_COST_OUTAGE) == RESULTS_CLEARLY_BETTER &&
-        find_harm(s, candidate, advise_usual_types(&s->advice->job)) == SCENARIO_FAILURE_COUNT) {
-        accept(s, candidate);
+    bool has_outage = type != SCENARIO_FAILURE_WORKER_NODE_LOST;
+    if (s->advice->job.input.failure.pause_ns == 0) {
+        (void)list(s, candidate, key, candidate->timeouts.worker_wait_ns);
+        reject(s, "timeouts are shortened only with --longest-pause");
+        return false;
+    }
+    struct results_comparison change = try_setting(s, candidate, key, type);
+    if (results_prefer(&change, has_outage ? RESULTS_COST_OUTAGE : RESULTS_COST_EFFECTIVE_DELAY) !=
+        RESULTS_CLEARLY_BETTER) {
+        reject(s, "it does not clearly shorten the %s %s", has_outage ? "failover" : "delay",
+               scenario_failure_occasion(type).text);
+        return false;
+    }
+    (void)accept(s, candidate, find_harm(s, candidate, advise_usual_types(&s->advice->job)));
+    return true;
+}
+
+// The election decides the delay after a crash, and the heartbeat that after a silent TaskManager.
+static void lower_timeouts(struct search *s, const struct hazard_context *planned)
+{
+    const struct hazard *rule = advice_rule_against_short_session(planned);
+    struct advice_choice candidate = *s->choice;
+    candidate.timeouts.lowered_to_ns = larger(
+        TOLERANCE_MIN_NS, larger(tolerance_ns(s->advice), s->choice->timeouts.raised_for_ns));
+    if (!lower_if_harmless(s, &candidate, NULL, SCENARIO_FAILURE_KILLED)) {
+        (void)lower_if_harmless(s, &candidate, NULL, SCENARIO_FAILURE_WORKER_NODE_LOST);
+    }
+    candidate.timeouts = (struct advice_tolerances){.lowered_to_ns = TOLERANCE_MIN_NS};
+    (void)list(s, &candidate, NULL, 0);
+    reject_as_short(s);
+    (void)list(s, s->choice, KEY_SESSION_TIMEOUT, SHORT_SESSION_NS);
+    if (rule != NULL) {
+        reject(s, "%s (%s)", rule->title, rule->name);
+    } else {
+        reject_as_short(s);
     }
 }
 
 // The recovery timeout expires when a TaskManager is lost together with the JobManager.
 static void tune_worker_wait(struct search *s)
 {
+    const enum scenario_failure_type type = SCENARIO_FAILURE_NODE_LOST;
     const struct advise_job *job = &s->advice->job;
     int64_t wait_ns =
         hazard_value(&(struct hazard_check){.context = &job->context}, KEY_WORKER_WAIT).number;
@@ -130,42 +213,55 @@ static void tune_worker_wait(struct search *s)
     struct advice_choice candidate = *s->choice;
     candidate.timeouts.worker_wait_ns =
         advice_timeout_round_up(larger(3 * report_ns, tolerance_ns(s->advice) + report_ns));
-    if (job->input.failure.pause_ns > 0 &&
-        advice_timeout_is_too_long(wait_ns, candidate.timeouts.worker_wait_ns)) {
-        lower_if_harmless(s, &candidate, SCENARIO_FAILURE_NODE_LOST);
+    if (advice_timeout_is_too_long(wait_ns, candidate.timeouts.worker_wait_ns)) {
+        (void)lower_if_harmless(s, &candidate, KEY_WORKER_WAIT, type);
     }
     if (s->choice->timeouts.worker_wait_ns == 0 && wait_ns < LONG_WORKER_WAIT_NS) {
         candidate.timeouts.worker_wait_ns = LONG_WORKER_WAIT_NS;
-        struct results_comparison change = try_setting(s, &candidate, SCENARIO_FAILURE_NODE_LOST);
-        if (gains(s, &candidate, &change, SCENARIO_FAILURE_NODE_LOST)) {
-            accept(s, &candidate);
+        struct results_comparison change = try_setting(s, &candidate, KEY_WORKER_WAIT, type);
+        if (gains(s, &candidate, &change, type)) {
+            (void)accept(s, &candidate, SCENARIO_FAILURE_COUNT);
         }
     }
+    (void)list(s, s->choice, KEY_WORKER_WAIT, SHORT_WORKER_WAIT_NS);
+    reject_as_short(s);
 }
 
 // Saved work is not enough, because the delay also slows down every other restart.
-static void tune_restart_delay(struct search *s)
+static void tune_restart_delay(struct search *s, struct hazard_check *planned)
 {
     const enum scenario_failure_type type = SCENARIO_FAILURE_WORKER_LOST;
+    const char *key = hazard_restart_delay_key(planned);
+    const int64_t noticed_ns = hazard_loss_noticed_ns(planned);
     struct advice_choice candidate = *s->choice;
-    struct hazard_report plan = {0};
-    candidate.delays_restart = true;
-    advice_build_plan(s->advice, &candidate, &plan);
-    if (hazard_report_find(&plan, hazard_find("RESTART-DELAY")) != NULL) {
-        const struct advise_trial *before =
-            advice_try(s->advice, s->choice, ADVISE_ONLY(type)).of[type];
-        const struct advise_trial *after =
-            advice_try(s->advice, &candidate, ADVISE_ONLY(type)).of[type];
-        struct results_comparison change = advise_compare(&s->advice->job, before, after);
-        s->choice->delays_restart =
-            results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) == RESULTS_CLEARLY_BETTER;
+    if (key == NULL) {
+        return;
     }
-    hazard_report_release(&plan);
+    candidate.delays_restart = true;
+    const struct advise_trial *before =
+        advice_try(s->advice, s->choice, ADVISE_ONLY(type)).of[type];
+    const struct advise_trial *after =
+        advice_try(s->advice, &candidate, ADVISE_ONLY(type)).of[type];
+    struct results_comparison change = advise_compare(&s->advice->job, before, after);
+    list(s, &candidate, key, noticed_ns)->is_tried = after != before;
+    if (after == before) {
+        reject(s, noticed_ns < hazard_value(planned, key).number
+                      ? "the advice never shortens a restart delay"
+                      : "the fix RESTART-DELAY does not apply");
+    } else if (results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) != RESULTS_CLEARLY_BETTER) {
+        reject(s, "it does not clearly shorten the delay %s", scenario_failure_occasion(type).text);
+    } else {
+        (void)accept(s, &candidate, SCENARIO_FAILURE_COUNT);
+    }
+    (void)list(s, &candidate, key, 2 * noticed_ns);
+    reject(s, "a lost TaskManager is noticed within %s", hazard_duration(noticed_ns).text);
 }
 
 void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice)
 {
     struct search s = {.advice = advice, .choice = choice};
+    struct hazard_report plan = {0};
+    struct hazard_context planned = advice->job.context;
     if (advice_timeouts_are_varied(&advice->job.input)) {
         return;
     }
@@ -173,14 +269,13 @@ void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice)
     if (!advice->job.input.tunes) {
         return;
     }
-    if (advice->job.input.failure.pause_ns > 0) {
-        struct advice_choice candidate = *choice;
-        candidate.timeouts.lowered_to_ns =
-            larger(TOLERANCE_MIN_NS, larger(tolerance_ns(advice), choice->timeouts.raised_for_ns));
-        lower_if_harmless(&s, &candidate, SCENARIO_FAILURE_KILLED);
-    }
+    planned.applied = &plan;
+    advice_build_plan(advice, choice, &plan);
+    lower_timeouts(&s, &planned);
     tune_worker_wait(&s);
-    tune_restart_delay(&s);
+    advice_build_plan(advice, choice, &plan);
+    tune_restart_delay(&s, &(struct hazard_check){.context = &planned});
+    hazard_report_release(&plan);
 }
 
 // The ask timeout comes first, because it does not slow down a failover.
@@ -200,9 +295,8 @@ bool advice_prevent_pause_failures(struct advice *advice, const struct advise_va
     }
     candidate.timeouts.split_wait_ns = scenario_failure_pause_ns(&advice->job.input.failure);
     for (int step = 0; step < 2; step++) {
-        if (try_setting(&s, &candidate, type).pairs > 0 &&
-            advice_test(advice, NULL, &candidate, adds_failures) == SCENARIO_FAILURE_COUNT) {
-            accept(&s, &candidate);
+        if (try_setting(&s, &candidate, NULL, type).pairs > 0 &&
+            accept(&s, &candidate, advice_test(advice, NULL, &candidate, adds_failures))) {
             return true;
         }
         candidate.timeouts.raised_for_ns =

@@ -7,7 +7,8 @@
 
 #include "advisor/advise/choice.h"
 
-// Simulates settings under the failure types that they affect, and adds the best to the choice.
+// Lists the candidates, simulates those that no rule excludes under the failure types that they
+// affect, and adds the best to the choice.
 void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice);
 // Adds the timeouts that prevent the failures after a pause that the choice has, but `current` has
 // not. Returns whether it has changed the choice.

@@ -63,7 +63,9 @@ static int adopt_choice(struct advice *advice, struct survey *survey,
     if (harmed != SCENARIO_FAILURE_COUNT && advice->job.status == ADVISE_OK) {
         advice_withhold(advice,
                         &(struct advice_withheld){*tuning, ADVISE_HARM_FAILURES, harmed, 0});
-        code = survey_reject(survey, tradeoff->balanced, harmed);
+        code = survey_reject(
+            survey, survey_point_index(survey, tradeoff->survey->points[tradeoff->balanced].id),
+            harmed);
     } else if (code == SQLITE_OK && advice->job.status == ADVISE_OK) {
         struct hazard_report untuned = advice->plan;
         advice->plan = tuned;
@@ -73,21 +75,25 @@ static int adopt_choice(struct advice *advice, struct survey *survey,
     return code;
 }
 
-int advice_adopt_tuning(struct advice *advice, struct survey *survey)
+int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct study *study)
 {
-    struct study study;
-    int code = study_init(&study, survey);
-    if (code == SQLITE_OK && study_has_options(&study)) {
-        code = adopt_choice(advice, survey->conditions[study.shown].survey,
-                            &study.tradeoffs[study.shown]);
+    uint32_t n_withheld = advice->n_withheld;
+    int code = study_has_options(study)
+                   ? adopt_choice(advice, survey, &study->tradeoffs[study->shown])
+                   : SQLITE_OK;
+    if (code != SQLITE_OK ||
+        (advice->n_withheld == n_withheld && advice->job.status == ADVISE_OK)) {
+        return code;
     }
-    study_release(&study);
-    return code;
+    // Options that were not tested for harm must not be printed.
+    survey_set_interrupted(survey, survey->is_interrupted || advice->job.status != ADVISE_OK);
+    study_release(study);
+    return study_decide(study, survey, NULL);
 }
 
-static int adopt(void *advice, struct survey *survey)
+static int adopt(void *advice, struct survey *survey, struct study *study)
 {
-    return advice_adopt_tuning(advice, survey);
+    return advice_adopt_tuning(advice, survey, study);
 }
 
 void advice_tune(struct advice *advice)

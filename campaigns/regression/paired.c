@@ -149,8 +149,8 @@ static void compare_type(const struct campaign_paired *paired, struct campaign_p
         }
     }
     // The tests of significance.c are calibrated for Student's intervals.
-    results_compare_runs_with(before, paired->n_pairs, type->after, paired->n_pairs, RESULTS_STUDENT,
-                              &type->comparison);
+    results_compare_runs_with(before, paired->n_pairs, type->after, paired->n_pairs,
+                              RESULTS_STUDENT, &type->comparison);
     free(before);
 }
 

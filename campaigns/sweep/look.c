@@ -256,7 +256,7 @@ static void say_replications(const struct scenario_replications *r, struct resul
 
     if (r->tuning > 0) {
         results_text_format(text, "Runs per point: %" PRIu32 ", %s\n", r->tuning,
-                            r->is_stepwise ? "or up to four times as many if a choice is close"
+                            r->is_stepwise ? "and as many new seeds to confirm the choice"
                                            : "and as many to confirm");
         return;
     }
@@ -281,7 +281,7 @@ static double growth(const struct scenario_sweep *sweep)
 {
     const struct scenario_replications *r = &sweep->replications;
 
-    return r->is_stepwise ? TRADEOFF_CLOSE_RUNS_FACTOR : (double)r->at_most / r->at_least;
+    return (double)r->at_most / r->at_least;
 }
 
 static void say_runs(const struct sweep_campaign *campaign, struct results_text *text)
@@ -291,7 +291,10 @@ static void say_runs(const struct sweep_campaign *campaign, struct results_text 
     const uint64_t *n = campaign->outcome->states;
 
     results_text_format(text, "Runs: %s%" PRIu64 " to do, %" PRIu64 " done\n",
-                        campaign->total > 0 && growth(campaign->sweep) > 1 ? "at least " : "",
+                        campaign->total > 0 && (growth(campaign->sweep) > 1 ||
+                                                campaign->sweep->replications.is_stepwise)
+                            ? "at least "
+                            : "",
                         campaign->total, n[RESULTS_PLAN_DONE] + n[RESULTS_PLAN_FINDING]);
     for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
         if (n[states[i]] > 0 && campaign->options->retry != states[i]) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Makes the runs that a stepwise sweep needs, in all its conditions at once. The rule that chooses
-// the values and asks for more runs is in results/recommend/selection.c.
+// the values is in results/recommend/selection.c.
 //
 // Each decision uses only complete steps, so it does not depend on the number of workers, on shards
 // or on interruptions.
@@ -16,8 +16,7 @@
 struct search {
     const struct scenario_sweep *sweep;
     uint32_t *runs; // by point: the replications that it needs; 0 if it does not run
-    // By condition: the point that the last step has chosen, and the runs that this choice needs.
-    uint32_t *centers, *needed_runs;
+    uint32_t *centers; // by condition: the point that the last step has chosen
 };
 
 // The sweep's point for one of a survey, or SCENARIO_SWEEP_NO_POINT.
@@ -32,9 +31,8 @@ static uint32_t point_of(const struct sweep_campaign *campaign, const struct sur
     return SCENARIO_SWEEP_NO_POINT;
 }
 
-// Reads the result of a step. `chosen` receives each condition's point.
-static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search *search,
-                   uint32_t *chosen)
+// Moves each condition to the choice of a step.
+static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
 {
     struct survey survey;
     int code = survey_read_open(&survey, &campaign->database, campaign->plan.sweep_id);
@@ -44,39 +42,19 @@ static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search
         code = tradeoff_follow_path(part, &path);
         uint32_t point = point_of(campaign, part, axis > 0 ? path.centers[axis - 1] : path.end);
         if (code == SQLITE_OK && point != SCENARIO_SWEEP_NO_POINT) {
-            chosen[search->sweep->points[point].condition] = point;
-            search->needed_runs[search->sweep->points[point].condition] = path.runs[axis];
+            search->centers[search->sweep->points[point].condition] = point;
         }
     }
     survey_release(&survey);
     return code == SQLITE_OK || sweep_failed(campaign, code);
 }
 
-static void raise_runs(struct search *search, uint32_t point, uint32_t runs)
+// Every point has the same runs, so that a configuration has one figure in all tables.
+static void mark_point(struct search *search, uint32_t point)
 {
-    if (point != SCENARIO_SWEEP_NO_POINT && search->runs[point] < runs) {
-        search->runs[point] = runs;
+    if (point != SCENARIO_SWEEP_NO_POINT) {
+        search->runs[point] = search->sweep->replications.tuning;
     }
-}
-
-// Gives so many runs to the points of a step, in each condition that needs them. The current points
-// get them too, because every row is compared with these. Returns whether there is such a
-// condition.
-static bool mark_step(struct search *search, uint32_t axis, uint32_t runs)
-{
-    const struct scenario_sweep *sweep = search->sweep;
-    bool has_any = false;
-    for (uint32_t p = 0; p < sweep->n_points; p++) {
-        uint32_t c = sweep->points[p].condition;
-        if (search->needed_runs[c] >= runs &&
-            results_point_is_in_step(sweep, search->centers[c], axis, p)) {
-            raise_runs(search, p, runs);
-            raise_runs(search, sweep->conditions[c].fixed_point, runs);
-            raise_runs(search, sweep->conditions[c].current_point, runs);
-            has_any = true;
-        }
-    }
-    return has_any;
 }
 
 static bool has_step(const struct scenario_sweep *sweep, uint32_t axis)
@@ -103,8 +81,8 @@ void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs)
 {
     struct search search = {.sweep = sweep, .runs = runs};
     for (uint32_t c = 0; c < sweep->n_conditions; c++) {
-        raise_runs(&search, sweep->conditions[c].fixed_point, sweep->replications.tuning);
-        raise_runs(&search, sweep->conditions[c].current_point, sweep->replications.tuning);
+        mark_point(&search, sweep->conditions[c].fixed_point);
+        mark_point(&search, sweep->conditions[c].current_point);
     }
 }
 
@@ -112,25 +90,17 @@ static bool take_step(struct sweep_campaign *campaign, uint32_t axis, struct sea
 {
     const struct scenario_sweep *sweep = search->sweep;
     struct campaign_sweep_outcome *outcome = campaign->outcome;
-    uint32_t *chosen = util_calloc(sweep->n_conditions, sizeof(*chosen));
-    uint32_t runs = sweep->replications.tuning;
-    bool ok = true;
-    for (uint32_t c = 0; c < sweep->n_conditions; c++) {
-        chosen[c] = search->centers[c];
-        search->needed_runs[c] = runs;
+    for (uint32_t p = 0; p < sweep->n_points; p++) {
+        if (results_point_is_in_step(sweep, search->centers[sweep->points[p].condition], axis, p)) {
+            mark_point(search, p);
+        }
     }
     sweep_progress_begin_step(campaign, sweep->axes[axis].name);
-    for (; ok && !outcome->drained && mark_step(search, axis, runs); runs *= 2) {
-        campaign->step.detail = runs > sweep->replications.tuning ? "more runs" : NULL;
-        // Each round counts all runs of the sweep again.
-        memset(outcome->states, 0, sizeof(outcome->states));
-        outcome->bugs = 0;
-        outcome->wrong = 0;
-        ok = sweep_run_one(campaign, sweep, search->runs) && choose(campaign, axis, search, chosen);
-    }
-    memcpy(search->centers, chosen, sweep->n_conditions * sizeof(*chosen));
-    free(chosen);
-    return ok;
+    // Each step counts all runs of the sweep again.
+    memset(outcome->states, 0, sizeof(outcome->states));
+    outcome->bugs = 0;
+    outcome->wrong = 0;
+    return sweep_run_one(campaign, sweep, search->runs) && choose(campaign, axis, search);
 }
 
 // The runs that test the choices are a sweep of their own, so that the rows keep their seeds.
@@ -142,8 +112,8 @@ static bool confirm(struct sweep_campaign *campaign, struct search *search)
     memset(search->runs, 0, sweep->n_points * sizeof(*search->runs));
     for (uint32_t c = 0; c < sweep->n_conditions; c++) {
         if (search->centers[c] != sweep->conditions[c].fixed_point) {
-            raise_runs(search, search->centers[c], sweep->replications.tuning);
-            raise_runs(search, sweep->conditions[c].fixed_point, sweep->replications.tuning);
+            mark_point(search, search->centers[c]);
+            mark_point(search, sweep->conditions[c].fixed_point);
             has_change = true;
         }
     }
@@ -165,10 +135,7 @@ bool sweep_search(struct sweep_campaign *campaign)
 {
     struct scenario_sweep *sweep = &campaign->derived;
     *sweep = *campaign->options->sweep;
-    // Otherwise the further runs of an interrupted step would count as no longer wanted.
-    sweep->replications.at_most = TRADEOFF_CLOSE_RUNS_FACTOR * sweep->replications.tuning;
     struct search search = {sweep, util_calloc((size_t)sweep->n_points + 1, sizeof(uint32_t)),
-                            util_calloc(sweep->n_conditions, sizeof(uint32_t)),
                             util_calloc(sweep->n_conditions, sizeof(uint32_t))};
     sweep_search_mark_start(sweep, search.runs);
     for (uint32_t c = 0; c < sweep->n_conditions; c++) {
@@ -181,6 +148,5 @@ bool sweep_search(struct sweep_campaign *campaign)
     ok = ok && (campaign->outcome->drained || confirm(campaign, &search));
     free(search.runs);
     free(search.centers);
-    free(search.needed_runs);
     return ok;
 }

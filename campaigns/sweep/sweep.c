@@ -131,21 +131,6 @@ static bool open_database(struct sweep_campaign *campaign)
                              "PRAGMA wal_autocheckpoint = 16000");
 }
 
-// Plans the replications by which some points exceed the sweep's own number.
-static bool plan_further_runs(struct sweep_campaign *campaign, const uint32_t *runs)
-{
-    const struct scenario_sweep *sweep = campaign->sweep;
-    int code = results_database_execute(&campaign->database, "BEGIN IMMEDIATE");
-
-    for (uint32_t p = 0; code == SQLITE_OK && p < sweep->n_points; p++) {
-        if (runs[p] > sweep->replications.at_least) {
-            code = results_plan_add(&campaign->plan, &campaign->database, p,
-                                    sweep->replications.at_least, runs[p]);
-        }
-    }
-    return code == SQLITE_OK ? execute(campaign, "COMMIT") : sweep_failed(campaign, code);
-}
-
 // `runs` is as for sweep_run_one.
 static bool write_plan(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
                        const uint32_t *runs)
@@ -166,7 +151,7 @@ static bool write_plan(struct sweep_campaign *campaign, const struct scenario_sw
     campaign->plan.options.wanted = NULL;
     free(wanted);
     if (is_written) {
-        return runs == NULL || plan_further_runs(campaign, runs);
+        return true;
     }
     campaign->outcome->refused = campaign->plan.refused;
     campaign->outcome->failed = !campaign->plan.refused;
@@ -267,7 +252,7 @@ static bool finish(struct sweep_campaign *campaign)
 }
 
 static int store_results(struct sweep_campaign *campaign, const struct survey *survey,
-                         int64_t sweep_id)
+                         const struct study *study, int64_t sweep_id)
 {
     struct results_database *database = &campaign->database;
     int code = results_database_execute(database, "BEGIN IMMEDIATE");
@@ -276,24 +261,27 @@ static int store_results(struct sweep_campaign *campaign, const struct survey *s
     if (code == SQLITE_OK && !survey->is_interrupted) {
         code = results_plan_set_resume_command(database, sweep_id, "");
     }
-    code = code == SQLITE_OK ? study_store_roles(survey) : code;
-    code = code == SQLITE_OK ? study_store_all_roles(database, true) : code;
+    code = code == SQLITE_OK ? study_store(survey, survey->n_runs > 0 ? study : NULL) : code;
+    code = code == SQLITE_OK ? study_store_all(database, true) : code;
     return code == SQLITE_OK ? results_database_execute(database, "COMMIT") : code;
 }
 
-// `finished` can reject a point, so the sweep is complete and has its roles only after it.
+// `finished` can reject a point, so the sweep is complete and is stored only after it.
 static bool deliver(struct sweep_campaign *campaign, int64_t sweep_id)
 {
     struct survey survey;
+    struct study study = {0};
     int code = survey_read_open(&survey, &campaign->database, sweep_id);
 
     survey_set_interrupted(&survey, campaign->outcome->drained);
+    code = code == SQLITE_OK && survey.n_runs > 0 ? study_decide(&study, &survey, NULL) : code;
     if (code == SQLITE_OK && survey.n_runs > 0 && campaign->options->finished != NULL) {
-        code = campaign->options->finished(campaign->options->context, &survey);
+        code = campaign->options->finished(campaign->options->context, &survey, &study);
     }
     if (code == SQLITE_OK && campaign->options->database != NULL) {
-        code = store_results(campaign, &survey, sweep_id);
+        code = store_results(campaign, &survey, &study, sweep_id);
     }
+    study_release(&study);
     survey_release(&survey);
     return code == SQLITE_OK || sweep_failed(campaign, code);
 }

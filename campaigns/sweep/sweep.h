@@ -7,7 +7,7 @@
 #define RECOUP_CAMPAIGNS_SWEEP_SWEEP_H
 
 #include "results/database/plan.h"
-#include "results/survey/survey.h"
+#include "results/recommend/study.h"
 #include "util/page.h"
 
 #define CAMPAIGN_ATTEMPTS_MAX 5u // of one run, by --retry
@@ -27,9 +27,10 @@ struct campaign_sweep_options {
     void (*progress)(void *context, const char *line, int64_t now_ns);
     // A remark that is to be seen: a warning, a crash. May be NULL.
     void (*remark)(void *context, const char *line);
-    // Receives the results before the database is closed, unless there is no run. It sets
-    // `is_interrupted` if it could not finish its own work. Returns a SQLite code. May be NULL.
-    int (*finished)(void *context, struct survey *survey);
+    // Receives the results and their decision before it is stored, unless there is no run. It may
+    // reject a point, or set `is_interrupted` if it could not finish its own work, and must then
+    // decide again. Returns a SQLite code. May be NULL.
+    int (*finished)(void *context, struct survey *survey, struct study *study);
     // Returns a run that the caller has already made without invariant checks, or NULL. `key` is
     // that of the point's scenario. Sensitivity sweeps and those in memory store such runs as they
     // are. May be NULL.

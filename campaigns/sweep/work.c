@@ -203,17 +203,6 @@ bool sweep_work_is_unchecked(const struct sweep_campaign *campaign)
     return campaign->sweep->parent != NULL || campaign->options->database == NULL;
 }
 
-static bool needs_twin(const struct model_config *config)
-{
-    for (uint32_t i = 0; i < config->n_faults; i++) {
-        if (config->faults[i].trigger == MODEL_TRIGGER_AT_SHARE) {
-            return true;
-        }
-    }
-    // Without a time to stop at, it comes from the makespan.
-    return config->stop_at_ns == 0;
-}
-
 // Points that differ only in their faults have the same twin. A new entry replaces the one in its
 // place.
 static struct campaign_twin *find_twin(struct sweep_worker *worker,
@@ -264,7 +253,7 @@ void sweep_work_run(void *context, void *out, uint64_t item, struct campaign_rep
         return;
     }
     const struct model_config *config = &entry->scenario.config;
-    bool has_twin = config->n_faults > 0 && (sweep->measure_delay || needs_twin(config));
+    bool has_twin = config->n_faults > 0; // every sweep has the I/O without a failure
     struct campaign_twin *twin = find_twin(worker, entry);
     struct campaign_trunk trunk = {.use = has_twin ? CAMPAIGN_TRUNK_ONCE : CAMPAIGN_TRUNK_ALONE,
                                    .invariants = sweep_work_is_unchecked(campaign)

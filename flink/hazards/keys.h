@@ -41,6 +41,8 @@
 #define KEY_RELEASE_PARTITIONS "jobmanager.partition.release-during-job-execution"
 
 #define KEY_RESTART "restart-strategy.type"
+#define KEY_FIXED_DELAY "restart-strategy.fixed-delay.delay"
+#define KEY_RATE_DELAY "restart-strategy.failure-rate.delay"
 #define KEY_INITIAL_BACKOFF "restart-strategy.exponential-delay.initial-backoff"
 #define KEY_MAX_BACKOFF "restart-strategy.exponential-delay.max-backoff"
 

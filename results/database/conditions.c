@@ -36,7 +36,7 @@ static int write_origins(const struct results_plan *plan, struct results_databas
     struct results_statement s;
 
     results_statement_init(&s, database->connection,
-                           "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?)");
+                           "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL)");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         uint32_t condition = sweep->points[p].condition;
 
@@ -83,10 +83,11 @@ int results_database_write_conditions(struct results_database *database,
     for (uint32_t a = 0; code == SQLITE_OK && a < plan->sweep->n_axes; a++) {
         code = write_with(plan, database, a);
     }
-    return code == SQLITE_OK ? write_origins(plan, database) : code;
+    code = code == SQLITE_OK ? write_origins(plan, database) : code;
+    return code == SQLITE_OK ? results_database_label_conditions(database) : code;
 }
 
-// --- from a database of an earlier version -------------------------------------------------------
+// --- from the stored points ----------------------------------------------------------------------
 
 static const char *text_argument(sqlite3_value *argument)
 {
@@ -112,6 +113,33 @@ static void label_value(sqlite3_context *context, int n_arguments, sqlite3_value
 
     (void)n_arguments;
     sqlite3_result_text(context, value != NULL ? value : "", (int)size, SQLITE_TRANSIENT);
+}
+
+// Creating a function again would fail while any statement is running.
+static int add_functions(struct results_database *database)
+{
+    if (results_database_execute(database, "SELECT default_role(''), label_value('', '')") ==
+        SQLITE_OK) {
+        return SQLITE_OK;
+    }
+    int code = sqlite3_create_function(database->connection, "default_role", 1, SQLITE_UTF8, NULL,
+                                       default_role, NULL, NULL);
+
+    return code == SQLITE_OK ? sqlite3_create_function(database->connection, "label_value", 2,
+                                                       SQLITE_UTF8, NULL, label_value, NULL, NULL)
+                             : code;
+}
+
+int results_database_label_conditions(struct results_database *database)
+{
+    static const char sql[] =
+        "UPDATE point_origin SET condition_label = coalesce((SELECT group_concat(part, ', ') FROM"
+        " (SELECT name || '=' || label_value(label, name) AS part FROM point JOIN axis"
+        "  USING (sweep_id) WHERE point.id = point_id AND role = 'condition' ORDER BY axis.n)), '')"
+        " WHERE condition_label IS NULL";
+    int code = add_functions(database);
+
+    return code == SQLITE_OK ? results_database_execute(database, sql) : code;
 }
 
 // A point's values on the axes of one role. Only their labels distinguish two values that differ
@@ -145,12 +173,7 @@ int results_database_derive_conditions(struct results_database *database)
         " FROM place AS p JOIN start ON start.id = p.sweep_id"
         " LEFT JOIN place AS c ON c.id = current_id LEFT JOIN place AS f ON f.id = fixed_id;"
         "DROP TABLE temp.place;";
-    int code = sqlite3_create_function(database->connection, "default_role", 1, SQLITE_UTF8, NULL,
-                                       default_role, NULL, NULL);
+    int code = add_functions(database);
 
-    if (code == SQLITE_OK) {
-        code = sqlite3_create_function(database->connection, "label_value", 2, SQLITE_UTF8, NULL,
-                                       label_value, NULL, NULL);
-    }
     return code == SQLITE_OK ? results_database_execute(database, sql) : code;
 }

@@ -183,9 +183,9 @@ static bool refuse(struct results_database *database, int64_t application, int64
 bool results_database_has_tables(struct results_database *database, int64_t version)
 {
     static const char *const tables[] = {
-        "sweep",     "point",      "run",        "lost_work",    "failover",  "finding",
-        "execution", "build",      "metric",     "summary",      "info",      "plan",
-        "axis",      "axis_value", "point_role", "point_origin", "axis_with", "fault"};
+        "sweep",      "point",        "run",       "lost_work", "failover", "finding", "execution",
+        "build",      "metric",       "summary",   "info",      "plan",     "axis",    "axis_value",
+        "point_role", "point_origin", "axis_with", "fault",     "decision", "step"};
     uint32_t n = version == 1   ? 10
                  : version <= 5 ? 14
                  : version <= 7 ? 15

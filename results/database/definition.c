@@ -98,6 +98,10 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
         results_json_put_string(json, "current_value", sweep->current_value);
         results_json_put_string(json, "fixed_value", sweep->fixed_value);
     }
+    if (sweep->value_reasons != NULL) {
+        results_json_put_strings(json, "value_reasons", sweep->value_reasons,
+                                 sweep->axes[0].n_values);
+    }
     results_json_end_object(json);
 }
 
@@ -158,7 +162,7 @@ void results_sweep_definition(const struct scenario_sweep *sweep, struct results
     define_replications(&sweep->replications, &json);
     results_json_put_string(&json, "random_numbers", scenario_sweep_random_numbers(sweep));
     results_json_put_u64(&json, "seed", sweep->seed);
-    results_json_put_bool(&json, "measure_delay", sweep->measure_delay);
+    results_json_put_bool(&json, "measure_delay", true); // optional up to 0.6.0
     results_json_put_i64(&json, "wall_time_ns", sweep->wall_time_ns);
     if (sweep->memory_bytes > 0) {
         results_json_put_i64(&json, "memory_bytes", sweep->memory_bytes);
@@ -166,11 +170,6 @@ void results_sweep_definition(const struct scenario_sweep *sweep, struct results
     results_json_key(&json, "origin");
     define_origin(sweep, &json);
     results_json_end_object(&json);
-}
-
-bool results_axis_is_given(const char *path)
-{
-    return strncmp(path, "faults", strlen("faults")) == 0 || strcmp(path, "scenario") == 0;
 }
 
 const char *results_axis_title(const char *name, const char *path)

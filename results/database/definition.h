@@ -26,10 +26,6 @@ void results_sweep_definition(const struct scenario_sweep *sweep, struct results
 
 const char *results_axis_kind_name(enum scenario_axis_kind kind); // "ns"
 
-// Whether an axis with this path is given, and no setting that one chooses: what fails, or which
-// job runs.
-bool results_axis_is_given(const char *path);
-
 // What tables call an axis: its name, unless that is only the last word of a Flink option. Then
 // the last two, as in "heartbeat.timeout". Points into `name` or `path`.
 const char *results_axis_title(const char *name, const char *path);

@@ -37,10 +37,12 @@ static const char *const copy_conditions[] = {
     " WHERE o.selection > h.selection",
     "UPDATE main.axis SET role = o.role FROM newer JOIN source.axis AS o ON o.sweep_id = there"
     " WHERE axis.sweep_id = here AND axis.n = o.n",
-    "INSERT INTO point_origin SELECT m.here, o.is_current, o.is_fixed, o.is_own_condition"
-    " FROM source.point_origin AS o JOIN point_map AS m ON m.there = o.point_id WHERE true"
+    "INSERT INTO point_origin SELECT m.here, o.is_current, o.is_fixed, o.is_own_condition,"
+    " o.condition_label FROM source.point_origin AS o JOIN point_map AS m ON m.there = o.point_id "
+    "WHERE true"
     " ON CONFLICT DO UPDATE SET is_current = excluded.is_current, is_fixed = excluded.is_fixed,"
-    " is_own_condition = excluded.is_own_condition WHERE (SELECT sweep_id FROM main.point"
+    " is_own_condition = excluded.is_own_condition, condition_label = excluded.condition_label"
+    " WHERE (SELECT sweep_id FROM main.point"
     " WHERE id = excluded.point_id) IN (SELECT here FROM newer)",
     "INSERT INTO axis_with SELECT m.here, h.id, w.n, w.path, w.text FROM source.axis_with AS w"
     " JOIN source.axis AS a ON a.id = w.axis_id JOIN point_map AS m ON m.there = w.point_id"

@@ -167,7 +167,7 @@ static void mask_urls(sqlite3_context *context, int n_arguments, sqlite3_value *
 }
 
 // Version 8 did not record the faults of a run, so its runs have no rows there. Its commands could
-// have the credentials of a swept URL.
+// have the credentials of a swept URL. The next sweep or merge stores its decisions.
 static int from_version_8(struct results_database *database)
 {
     struct results_text sql = {0};
@@ -178,12 +178,14 @@ static int from_version_8(struct results_database *database)
         return code;
     }
     results_schema_faults(&sql);
+    results_schema_decisions(&sql);
     results_text_add(&sql, "UPDATE point SET command = masked(command) WHERE instr(command, '://');"
                            "UPDATE sweep SET resume_command = masked(resume_command)"
                            "  WHERE instr(resume_command, '://');");
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
-    return results_database_execute_text(database, &sql);
+    code = results_database_execute_text(database, &sql);
+    return code == SQLITE_OK ? results_database_label_conditions(database) : code;
 }
 
 int results_database_migrate(struct results_database *database, int64_t version)

@@ -41,6 +41,8 @@ int results_database_build(struct results_database *database, int64_t *build);
 // code.
 int results_database_write_conditions(struct results_database *database,
                                       const struct results_plan *plan);
+// Fills in point_origin.condition_label where it is missing. Returns a SQLite code.
+int results_database_label_conditions(struct results_database *database);
 // Derives axis.role and point_origin for the sweeps of an earlier version. Returns a SQLite code.
 int results_database_derive_conditions(struct results_database *database);
 

@@ -77,8 +77,7 @@ void results_plan_keys(struct results_plan *plan, const struct scenario_sweep *s
                    sweep->seed);
     for (uint32_t i = 0; i < sweep->n_points; i++) {
         const char *const parts[] = {"sweep point", results_model_name(options->model, model),
-                                     sweep->name,   sweep->points[i].key,
-                                     seed,          sweep->measure_delay ? "delay" : ""};
+                                     sweep->name, sweep->points[i].key, seed};
 
         results_key(parts, sizeof(parts) / sizeof(parts[0]), plan->point_keys[i]);
     }

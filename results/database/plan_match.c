@@ -19,7 +19,6 @@ struct held {
     uint32_t model;
     char random_numbers[16];
     uint64_t seed;
-    bool measure_delay;
     int64_t points; // that the sweep has not, as far as is known
 };
 
@@ -29,7 +28,7 @@ static int read_held(struct results_database *database, const char *name, struct
 
     results_statement_init(&s, database->connection,
                            "SELECT id, model, definition ->> '$.random_numbers',"
-                           " definition ->> '$.seed', definition ->> '$.measure_delay',"
+                           " definition ->> '$.seed',"
                            " (SELECT count(*) FROM point WHERE sweep_id = sweep.id)"
                            " FROM sweep WHERE kind = 'sweep' AND name = ?");
     results_statement_text(&s, name);
@@ -39,8 +38,7 @@ static int read_held(struct results_database *database, const char *name, struct
         (void)snprintf(held->random_numbers, sizeof(held->random_numbers), "%s",
                        results_column_text(s.statement, 2));
         held->seed = (uint64_t)sqlite3_column_int64(s.statement, 3);
-        held->measure_delay = sqlite3_column_int(s.statement, 4) != 0;
-        held->points = sqlite3_column_int64(s.statement, 5);
+        held->points = sqlite3_column_int64(s.statement, 4);
     }
     return results_statement_release(&s);
 }
@@ -309,9 +307,6 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
     } else if (strcmp(held->random_numbers, scenario_sweep_random_numbers(sweep)) != 0) {
         results_text_format(reason, "its random-numbers changed from %s to %s",
                             held->random_numbers, scenario_sweep_random_numbers(sweep));
-    } else if (held->measure_delay != sweep->measure_delay) {
-        results_text_format(reason, "it %s 'measure: [delay]'",
-                            held->measure_delay ? "had" : "did not have");
     } else if (difference->size > 0) {
         results_text_format(reason, "the scenario has changed: %s",
                             results_text_string(difference));
@@ -345,7 +340,7 @@ bool results_plan_match(struct results_plan *plan, struct results_database *data
     *code = match_keys(plan, database, &held);
     if (*code == SQLITE_OK && held.points > 0 && plan->sweep->common &&
         strcmp(held.random_numbers, scenario_sweep_random_numbers(plan->sweep)) == 0 &&
-        held.seed == plan->sweep->seed && held.measure_delay == plan->sweep->measure_delay) {
+        held.seed == plan->sweep->seed) {
         *code = match_labels(plan, database, &held, &difference);
     }
     if (*code == SQLITE_OK && held.points > 0) {

@@ -2,14 +2,17 @@
 #include "results/database/rerun.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "models/run.h"
+#include "scenarios/loader/storage_profiles.h"
 #include "sim/arena.h"
 #include "sim/error.h"
 #include "sim/fingerprint.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
+#include "util/names.h"
 
 #define DEPTH_MAX 12u // of a path
 
@@ -100,13 +103,33 @@ static bool is_left_out(const char *line, size_t size)
     return false;
 }
 
+// An override can give a scenario another storage than its directory has, which a file cannot.
+static bool contradicts_storage(const char *line, const char *canonical)
+{
+    static const char directory[] = "config.high-availability.storageDir = ";
+    const struct scenario_storage_scheme *scheme =
+        util_starts_with(line, directory) ? scenario_storage_scheme_of(line + strlen(directory))
+                                          : NULL;
+    char profile[64];
+
+    if (scheme == NULL || scheme->kind == MODEL_STORAGE_POSIX) {
+        return scheme != NULL && strstr(canonical, "\nstorage.profile = posix\n") == NULL &&
+               strstr(canonical, "\nstorage.profile = nfs\n") == NULL;
+    }
+    (void)snprintf(profile, sizeof(profile), "\nstorage.profile = %s\n",
+                   scenario_storage_profile(scheme->kind)->name);
+    return strstr(canonical, profile) == NULL;
+}
+
 static bool read_lines(struct sim_arena *arena, struct node *root, const char *canonical)
 {
+    const char *whole = canonical;
+
     while (*canonical != '\0') {
         size_t size = strcspn(canonical, "\n");
         const char *equals = strstr(canonical, " = ");
 
-        if (size > 0 && !is_left_out(canonical, size)) {
+        if (size > 0 && !is_left_out(canonical, size) && !contradicts_storage(canonical, whole)) {
             size_t path;
 
             if (equals == NULL || equals > canonical + size) {

@@ -222,6 +222,26 @@ void results_schema_faults(struct results_text *sql)
                           "  BEGIN DELETE FROM fault WHERE run_id = old.id; END;\n");
 }
 
+// What was concluded from the runs. A decision is identified by the point that it shows.
+void results_schema_decisions(struct results_text *sql)
+{
+    results_text_add(sql, "ALTER TABLE point_origin ADD COLUMN condition_label TEXT;"
+                          "ALTER TABLE point_role ADD COLUMN lost_change_low_percent REAL;"
+                          "ALTER TABLE point_role ADD COLUMN lost_change_high_percent REAL;"
+                          "ALTER TABLE point_role ADD COLUMN verdict TEXT;"
+                          "ALTER TABLE point_role ADD COLUMN rule TEXT;"
+                          "ALTER TABLE point_role ADD COLUMN reason TEXT;"
+                          "ALTER TABLE point_role ADD COLUMN is_common INTEGER;"
+                          "ALTER TABLE point_role ADD COLUMN judged_runs INTEGER;\n"
+                          "CREATE TABLE decision("
+                          "  point_id INTEGER PRIMARY KEY, least_point_id INTEGER NOT NULL,"
+                          "  verdict TEXT NOT NULL, new_seeds INTEGER NOT NULL) STRICT;\n"
+                          "CREATE TABLE step("
+                          "  point_id INTEGER NOT NULL, axis_n INTEGER NOT NULL,"
+                          "  center_point_id INTEGER NOT NULL, runs INTEGER NOT NULL,"
+                          "  PRIMARY KEY(point_id, axis_n)) STRICT, WITHOUT ROWID;\n");
+}
+
 // The screens show the I/O of the fault-free run for the same sweeps.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -237,9 +257,13 @@ void results_schema_settings(struct results_text *sql, const char *columns)
         "    avg(coalesce(iif(is_usual, io_faultless_event_store_bytes, NULL),"
         "      io_event_store_bytes)) AS bytes_written,"
         "    avg(coalesce(iif(is_usual, io_faultless_server_requests, NULL), " RESULTS_REQUESTS_SQL
-        ")) AS requests, is_current, is_recommended, is_stopped, point.id AS point_id,"
-        "    lost_change_percent, lost_change_margin_percent"
+        ")) AS requests, point_role.is_current, is_recommended, is_stopped, point.id AS point_id,"
+        "    lost_change_percent, lost_change_margin_percent, lost_change_low_percent,"
+        "    lost_change_high_percent, point_role.verdict, point_role.reason, is_common,"
+        "    condition_label, avg(io_faultless_event_store_bytes) AS faultless_bytes,"
+        "    avg(io_faultless_server_requests) AS faultless_requests"
         "  FROM point JOIN kind ON kind.id = point.sweep_id JOIN run ON run.point_id = point.id"
+        "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",
         columns);
 }
@@ -281,19 +305,14 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
         "  WITH finished AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
         "      avg(run.job_lost_work_ns) AS lost_work_ns,"
         "      avg(run.io_event_store_bytes) AS event_store_bytes,"
-        "      (SELECT group_concat(part, char(31)) FROM (SELECT text || coalesce("
-        "          (SELECT group_concat(char(30) || w.text, '') FROM axis_with AS w"
-        "            WHERE w.point_id = v.point_id AND w.axis_id = v.axis_id), '') AS part"
-        "        FROM axis_value AS v JOIN axis ON axis.id = v.axis_id"
-        "        WHERE v.point_id = run.point_id AND role = 'condition' ORDER BY axis.n))"
-        "        AS conditions"
+        "      (SELECT condition_label FROM point_origin WHERE point_id = point.id) AS conditions"
         "    FROM run JOIN point ON point.id = run.point_id"
         "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
         // The mean of a point with only some of a tuning sweep's runs is too rough.
         "      AND count(*) > (SELECT coalesce(" RESULTS_SWEEP_TUNING_SQL ", 0)"
         "        - (" RESULTS_SWEEP_IS_STEPWISE_SQL
         ") FROM sweep WHERE sweep.id = point.sweep_id)),"
-        // A close choice doubles the runs of its points, and the others cannot be ranked with them.
+        // In 0.6.0, a close choice doubled the runs of its points, which the others cannot match.
         "    mean AS (SELECT * FROM (SELECT *, max(n) OVER (PARTITION BY sweep_id, conditions)"
         "      AS most FROM finished) WHERE 2 * n > most"
         "      OR NOT (SELECT " RESULTS_SWEEP_IS_STEPWISE_SQL
@@ -325,4 +344,5 @@ void results_schema(struct results_text *sql)
     results_schema_changes(sql);
     results_schema_conditions(sql);
     results_schema_faults(sql);
+    results_schema_decisions(sql);
 }

@@ -102,23 +102,6 @@ void figure_name_held(const struct survey *survey, uint32_t anchor, uint32_t cen
     }
 }
 
-// A point of several steps can have more runs than its neighbours, and would stand out from their
-// line by chance. It is therefore drawn with only the runs that they all have.
-static uint32_t count_common_runs(const struct survey *survey, const struct figure_cell *cell,
-                                  uint32_t through)
-{
-    uint32_t runs = survey_count_ended(&survey->points[through]);
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-        if (figure_is_drawn(point) && point->condition == survey->points[through].condition &&
-            count_differences(survey, i, through, cell->axis, cell->other) == 0 &&
-            survey_count_ended(point) < runs) {
-            runs = survey_count_ended(point);
-        }
-    }
-    return runs;
-}
-
 void figure_average(const struct survey *survey, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate)
 {
@@ -134,13 +117,6 @@ void figure_average(const struct survey *survey, const struct figure_cell *cell,
              count_differences(survey, i, cell->anchor, cell->axis, cell->other) == 0)) {
             points[n++] = i;
         }
-    }
-    if (n == 1 && survey->has_close_runs) {
-        struct survey_point head;
-        survey_take_first_runs(&survey->points[points[0]],
-                               count_common_runs(survey, cell, points[0]), &head);
-        *estimate = head.all[metric];
-        return;
     }
     survey_average(survey, points, n, metric, estimate);
 }

@@ -56,7 +56,7 @@ static bool split(const char *text, bool operators, struct words *w)
 
 static const struct scenario_metric *find_metric(const char *name, struct results_text *message)
 {
-    const struct scenario_metric *metric = scenario_metric_find(name);
+    const struct scenario_metric *metric = survey_find_metric(name);
     struct scenario_nearest nearest;
 
     if (metric != NULL) {
@@ -65,6 +65,8 @@ static const struct scenario_metric *find_metric(const char *name, struct result
     char unknown[SCENARIO_METRIC_MESSAGE_SIZE];
 
     scenario_nearest_init(&nearest, name);
+    scenario_nearest_offer(&nearest, "faultless-bytes");
+    scenario_nearest_offer(&nearest, "faultless-requests");
     results_text_add(message, scenario_metric_unknown(&nearest, name, unknown));
     return NULL;
 }
@@ -210,12 +212,14 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
 
     memset(goal, 0, sizeof(*goal));
     if (!split(text, true, &w) || w.n == 0) {
-        results_text_format(message,
-                            "cannot minimize '%s'; expected a metric, or a sum such as "
-                            "'io-cost-nanousd + lost-work * 0.05 usd/h'",
-                            text);
+        results_text_format(
+            message,
+            "cannot minimize '%s'; expected 'METRIC [mean|max|pN]', or a sum such as "
+            "'io-cost-nanousd + lost-work * 0.05 usd/h'",
+            text);
         return false;
     }
+    w.n -= w.n == 2 && scenario_statistic_parse(w.words[1], &goal->statistic) ? 1 : 0;
     while (next < w.n) {
         bool has_price = false;
 
@@ -227,7 +231,10 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
             bare = goal->terms[goal->n_terms - 1].metric->name;
         }
         if (next < w.n && (strcmp(w.words[next], "+") != 0 || next + 1 == w.n)) {
-            results_text_format(message, "expected '+' and a metric at '%s'", w.words[next]);
+            results_text_format(message,
+                                "expected '+' and a metric at '%s'; only a single metric can have "
+                                "a statistic, as in 'lost-work p95'",
+                                w.words[next]);
             return false;
         }
         next++;
@@ -235,11 +242,14 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
     goal->priced = goal->priced || goal->n_terms > 1;
     if (goal->priced && bare != NULL) {
         results_text_format(message, "in a sum, %s must be multiplied by %s", bare,
-                            price_example(scenario_metric_find(bare)->unit));
+                            price_example(survey_find_metric(bare)->unit));
         return false;
     }
     goal->unit = goal->priced ? "nano-usd" : goal->terms[0].metric->unit;
-    (void)snprintf(goal->text, sizeof(goal->text), "%s",
-                   goal->priced ? text : goal->terms[0].metric->name);
+    bool is_mean = goal->statistic.kind == SCENARIO_MEAN;
+
+    (void)snprintf(goal->text, sizeof(goal->text), "%s%s%s",
+                   goal->priced ? text : goal->terms[0].metric->name, is_mean ? "" : " ",
+                   is_mean ? "" : w.words[1]);
     return true;
 }

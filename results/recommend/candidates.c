@@ -1,16 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Applies a question to a survey: which points are candidates, and what each of their runs costs.
+#include <stdlib.h>
 #include <string.h>
 
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
+#include "results/recommend/selection.h"
+#include "util/allocate.h"
 #include "util/label.h"
 #include "util/sort.h"
 
 void *recommend_alloc(struct recommendation *r, size_t count, size_t size)
 {
-    return sim_arena_alloc_zero(&r->arena, count > 0 ? count : 1, size, 16);
+    void *memory = sim_arena_alloc_zero(&r->arena, count > 0 ? count : 1, size, 16);
+
+    if (memory == NULL) {
+        util_out_of_memory();
+    }
+    return memory;
 }
 
 static int64_t round_clamped(double value)
@@ -72,11 +80,12 @@ static bool select_points(struct recommendation *r)
     // Older tuning sweeps stopped points for their lost work.
     // They may still be best at anything else.
     bool weighs_stopped = q->goal.priced || q->n_bounds > 0 ||
+                          q->goal.statistic.kind != SCENARIO_MEAN ||
                           strcmp(q->goal.terms[0].metric->name, "lost-work") != 0;
 
-    r->omits_stopped = r->survey->selection == 1 && !weighs_stopped;
+    r->omits_stopped = selection_rule_of(r->survey)->has_stopped && !weighs_stopped;
     r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
-    for (uint32_t i = 0; r->points != NULL && i < r->survey->n_points; i++) {
+    for (uint32_t i = 0; i < r->survey->n_points; i++) {
         const struct survey_point *source = &r->survey->points[i];
         bool failed = false;
         bool is_selected = profile == NULL || has_profile(r->survey, source, profile, &failed);
@@ -92,22 +101,31 @@ static bool select_points(struct recommendation *r)
             continue;
         }
         r->points[r->n_points++] =
-            (struct recommend_point){.source = source, .label = label_of(source)};
+            (struct recommend_point){.source = source,
+                                     .label = label_of(source),
+                                     .n_parts = source->n_members > 0 ? source->n_members : 1};
+        r->selects_condition |= source->condition != r->points[0].source->condition;
     }
-    return r->points != NULL;
+    return true;
 }
 
-static bool list_seeds(struct recommendation *r)
+static const struct survey_point *part_of(const struct survey_point *point, uint32_t index)
 {
-    int64_t *seeds = recommend_alloc(r, r->survey->n_runs, sizeof(*seeds));
+    return point->n_members > 0 ? point->members[index] : point;
+}
+
+static void list_seeds(struct recommendation *r)
+{
+    int64_t *seeds = recommend_alloc(r, r->opened.n_runs, sizeof(*seeds));
     size_t n = 0;
 
-    if (seeds == NULL) {
-        return false;
-    }
     for (uint32_t i = 0; i < r->n_points; i++) {
-        for (uint32_t k = 0; k < r->points[i].source->n_runs; k++) {
-            seeds[n++] = r->points[i].source->runs[k].seed;
+        for (uint32_t m = 0; m < r->points[i].n_parts; m++) {
+            const struct survey_point *part = part_of(r->points[i].source, m);
+
+            for (uint32_t k = 0; k < part->n_runs; k++) {
+                seeds[n++] = part->runs[k].seed;
+            }
         }
     }
     util_sort_i64(seeds, n);
@@ -118,67 +136,80 @@ static bool list_seeds(struct recommendation *r)
     }
     r->seeds = seeds;
     r->common = r->n_points > 1 && r->n_seeds < n; // independent points never share a seed
-    return true;
 }
 
-// Rankings use the effective delay, so a question about `delay` means that.
-static int read_metric(struct recommendation *r, const struct recommend_point *point,
-                       const struct scenario_metric *metric, struct results_value *values)
+struct scenario_statistic recommend_statistic(const struct recommend_question *q, uint32_t index)
 {
-    bool delay = strcmp(metric->name, "delay") == 0;
-    int code = survey_read_metric(r->survey, point->source,
-                                  delay ? scenario_metric_find("effective-delay") : metric, values);
+    return index == RECOMMEND_GOAL ? q->goal.statistic : q->bounds[index].statistic;
+}
 
-    for (uint32_t i = 0; r->missing == NULL && i < point->source->n_runs; i++) {
-        r->missing = values[i].null ? metric : NULL;
+// Reads the values of a bound or of the goal. Rankings use the effective delay, so a question about
+// `delay` means that.
+static int read_values(struct recommendation *r, struct recommend_runs *runs, uint32_t index)
+{
+    const struct recommend_question *q = r->question;
+    bool is_goal = index == RECOMMEND_GOAL;
+    uint32_t n = runs->source->n_runs;
+    struct results_value *read = util_calloc(n, sizeof(*read));
+    double *prices = util_calloc(n, sizeof(*prices));
+    int64_t *values = runs->values[index] = recommend_alloc(r, n, sizeof(*values));
+    int code = SQLITE_OK;
+
+    for (uint32_t t = 0; code == SQLITE_OK && t < (is_goal ? q->goal.n_terms : 1); t++) {
+        const struct scenario_metric *metric =
+            is_goal ? q->goal.terms[t].metric : q->bounds[index].metric;
+        bool is_delay = strcmp(metric->name, "delay") == 0;
+
+        code =
+            survey_read_metric(r->survey, runs->source,
+                               is_delay ? scenario_metric_find("effective-delay") : metric, read);
+        for (uint32_t i = 0; i < n; i++) {
+            r->missing = r->missing == NULL && read[i].null ? metric : r->missing;
+            prices[i] += (double)read[i].value * q->goal.terms[t].nanousd;
+            values[i] = is_goal && q->goal.priced ? round_clamped(prices[i]) : read[i].value;
+        }
     }
+    free(read);
+    free(prices);
     return code;
 }
 
-static int evaluate_runs(struct recommendation *r, struct recommend_point *point)
+static int read_runs(struct recommendation *r, const struct survey_point *source,
+                     struct recommend_runs *runs)
 {
-    const struct recommend_question *q = r->question;
-    uint32_t n = point->source->n_runs;
-    struct results_value *values = recommend_alloc(r, n, sizeof(*values));
-    double *prices = recommend_alloc(r, n, sizeof(*prices));
-    int64_t *columns = recommend_alloc(r, (size_t)n * (q->n_bounds + 1), sizeof(*columns));
-    uint32_t *positions = recommend_alloc(r, n, sizeof(*positions));
-    int code = SQLITE_OK;
+    uint32_t *positions = recommend_alloc(r, source->n_runs, sizeof(*positions));
 
-    point->seeds = recommend_alloc(r, n, sizeof(*point->seeds));
-    if (values == NULL || prices == NULL || columns == NULL || positions == NULL ||
-        point->seeds == NULL) {
-        return SQLITE_NOMEM;
+    *runs =
+        (struct recommend_runs){.source = source,
+                                .seeds = recommend_alloc(r, source->n_runs, sizeof(*runs->seeds)),
+                                .positions = r->survey->is_stratified ? positions : NULL};
+    for (uint32_t i = 0; i < source->n_runs; i++) {
+        positions[i] = source->runs[i].position;
+        runs->seeds[i] = seed_index(r, source->runs[i].seed);
     }
-    point->goal_values = columns;
-    point->positions = r->survey->is_stratified ? positions : NULL;
-    for (uint32_t i = 0; i < n; i++) {
-        positions[i] = point->source->runs[i].position;
-        point->seeds[i] = seed_index(r, point->source->runs[i].seed);
-    }
-    for (uint32_t b = 0; code == SQLITE_OK && b < q->n_bounds; b++) {
-        code = read_metric(r, point, q->bounds[b].metric, values);
-        point->bound_values[b] = columns + (size_t)n * (b + 1);
-        for (uint32_t i = 0; i < n; i++) {
-            point->bound_values[b][i] = values[i].value;
-        }
-    }
-    for (uint32_t t = 0; code == SQLITE_OK && t < q->goal.n_terms; t++) {
-        code = read_metric(r, point, q->goal.terms[t].metric, values);
-        for (uint32_t i = 0; i < n; i++) {
-            prices[i] += (double)values[i].value * q->goal.terms[t].nanousd;
-            point->goal_values[i] = q->goal.priced ? round_clamped(prices[i]) : values[i].value;
-        }
+    int code = read_values(r, runs, RECOMMEND_GOAL);
+
+    for (uint32_t b = 0; code == SQLITE_OK && source->n_members == 0 && b < r->question->n_bounds;
+         b++) {
+        code = read_values(r, runs, b);
     }
     return code;
 }
 
 int recommend_select(struct recommendation *r)
 {
-    int code = select_points(r) && list_seeds(r) ? SQLITE_OK : SQLITE_NOMEM;
+    int code = select_points(r) ? SQLITE_OK : SQLITE_NOMEM;
 
+    list_seeds(r);
     for (uint32_t i = 0; code == SQLITE_OK && i < r->n_points; i++) {
-        code = evaluate_runs(r, &r->points[i]);
+        struct recommend_point *point = &r->points[i];
+        uint32_t n = point->source->n_members;
+
+        point->parts = n > 0 ? recommend_alloc(r, n, sizeof(*point->parts)) : &point->runs;
+        code = read_runs(r, point->source, &point->runs);
+        for (uint32_t m = 0; code == SQLITE_OK && m < n; m++) {
+            code = read_runs(r, point->source->members[m], &point->parts[m]);
+        }
     }
     return code;
 }

@@ -10,16 +10,13 @@
 #include "sim/assert.h"
 
 // Counts the values that the candidates have on an axis. `levels`, unless NULL, receives the rank
-// of each candidate's value among them. Returns RECOMMEND_NONE when out of memory.
+// of each candidate's value among them.
 static uint32_t count_levels(struct recommendation *r, uint32_t axis, uint32_t *levels)
 {
     uint32_t n_values = r->survey->axes[axis].n_values;
     uint32_t *ranks = recommend_alloc(r, n_values, sizeof(*ranks)); // from 1; 0: not used
     uint32_t n = 0;
 
-    if (ranks == NULL) {
-        return RECOMMEND_NONE;
-    }
     for (uint32_t i = 0; i < r->n_points; i++) {
         if (r->points[i].source->values[axis] != SURVEY_NONE) {
             ranks[r->points[i].source->values[axis]] = 1;
@@ -108,20 +105,10 @@ bool recommend_find_neighbours(struct recommendation *r)
         most += r->survey->axes[axis].numeric ? 2 : r->survey->axes[axis].n_values;
     }
     r->neighbours = recommend_alloc(r, most, sizeof(*r->neighbours));
-    if (r->neighbours == NULL) {
-        return false;
-    }
     for (uint32_t axis = 0; ok && axis < r->survey->n_axes; axis++) {
-        uint32_t n_levels = count_levels(r, axis, NULL);
-
-        ok = n_levels != RECOMMEND_NONE;
-        if (!ok || is_sampled(r, axis, n_levels)) {
-            continue;
-        }
-        if (r->survey->axes[axis].numeric) {
-            ok = add_beside(r, axis, -1) && add_beside(r, axis, 1);
-        } else {
-            ok = add_others(r, axis);
+        if (!is_sampled(r, axis, count_levels(r, axis, NULL))) {
+            ok = r->survey->axes[axis].numeric ? add_beside(r, axis, -1) && add_beside(r, axis, 1)
+                                               : add_others(r, axis);
         }
     }
     return ok;
@@ -140,15 +127,15 @@ struct table {
 // Whether the run before it has the same seed (one with and one without invariants, say).
 static bool repeats(const struct recommend_point *point, uint32_t run)
 {
-    return run > 0 && point->seeds[run - 1] == point->seeds[run];
+    return run > 0 && point->runs.seeds[run - 1] == point->runs.seeds[run];
 }
 
-static bool common_runs(struct recommendation *r, struct table *table, uint32_t *held)
+static void common_runs(struct recommendation *r, struct table *table, uint32_t *held)
 {
     table->n_runs = 0;
     for (uint32_t i = 0; i < r->n_points; i++) {
         for (uint32_t k = 0; k < r->points[i].source->n_runs; k++) {
-            held[r->points[i].seeds[k]] += repeats(&r->points[i], k) ? 0 : 1;
+            held[r->points[i].runs.seeds[k]] += repeats(&r->points[i], k) ? 0 : 1;
         }
     }
     for (uint32_t seed = 0; seed < r->n_seeds; seed++) {
@@ -161,28 +148,26 @@ static bool common_runs(struct recommendation *r, struct table *table, uint32_t 
         table->n_runs = i == 0 || n < table->n_runs ? n : table->n_runs;
     }
     table->values = recommend_alloc(r, (size_t)r->n_points * table->n_runs, sizeof(int64_t));
-    return table->values != NULL;
 }
 
-static bool fill_table(struct recommendation *r, struct table *table)
+static void fill_table(struct recommendation *r, struct table *table)
 {
     uint32_t *held = recommend_alloc(r, r->n_seeds, sizeof(*held));
 
-    if (held == NULL || !common_runs(r, table, held)) {
-        return false;
-    }
+    common_runs(r, table, held);
     for (uint32_t i = 0; i < r->n_points; i++) {
         const struct recommend_point *point = &r->points[i];
         uint32_t n = 0;
 
         for (uint32_t k = 0; k < point->source->n_runs && n < table->n_runs; k++) {
-            if (!table->blocks || (held[point->seeds[k]] == r->n_points && !repeats(point, k))) {
-                table->values[(size_t)i * table->n_runs + n++] = point->goal_values[k];
+            if (!table->blocks ||
+                (held[point->runs.seeds[k]] == r->n_points && !repeats(point, k))) {
+                table->values[(size_t)i * table->n_runs + n++] =
+                    point->runs.values[RECOMMEND_GOAL][k];
             }
         }
         SIM_ASSERT(n == table->n_runs);
     }
-    return true;
 }
 
 // The variance of a point's mean that is neither the point's own nor its seeds'.
@@ -216,15 +201,12 @@ static double noise_of_means(const struct recommendation *r, const struct table 
     return sum / ((table->blocks ? points - 1.0 : points) * (n - 1.0)) / n;
 }
 
-static bool find_indices(struct recommendation *r, const struct table *table)
+static void find_indices(struct recommendation *r, const struct table *table)
 {
     const int64_t **inputs = recommend_alloc(r, r->survey->n_axes, sizeof(*inputs));
     double *means = recommend_alloc(r, r->n_points, sizeof(*means));
 
     r->indices = recommend_alloc(r, r->survey->n_axes, sizeof(*r->indices));
-    if (inputs == NULL || means == NULL || r->indices == NULL) {
-        return false;
-    }
     for (uint32_t i = 0; i < r->n_points; i++) {
         for (uint32_t run = 0; run < table->n_runs; run++) {
             means[i] += (double)table->values[(size_t)i * table->n_runs + run] / table->n_runs;
@@ -233,9 +215,6 @@ static bool find_indices(struct recommendation *r, const struct table *table)
     for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
         int64_t *input = recommend_alloc(r, r->n_points, sizeof(*input));
 
-        if (input == NULL) {
-            return false;
-        }
         for (uint32_t i = 0; i < r->n_points; i++) {
             input[i] = r->points[i].source->settings[axis].number;
         }
@@ -246,10 +225,9 @@ static bool find_indices(struct recommendation *r, const struct table *table)
     if (isnan(r->indices[0].first)) {
         r->indices = NULL; // all points are the same, so that no axis matters
     }
-    return true;
 }
 
-bool recommend_find_effects(struct recommendation *r)
+void recommend_find_effects(struct recommendation *r)
 {
     struct results_factor factors[RECOMMEND_AXES_MAX];
     struct table table;
@@ -259,36 +237,33 @@ bool recommend_find_effects(struct recommendation *r)
     for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
         for (uint32_t i = 0; i < r->n_points; i++) {
             if (r->points[i].source->values[axis] == SURVEY_NONE) {
-                return true; // an explicit point without this axis: no design
+                return; // an explicit point without this axis: no design
             }
         }
     }
     r->too_large = r->n_points >= 2 && r->survey->n_axes > RECOMMEND_AXES_MAX;
-    if (r->survey->n_axes == 0 || r->n_points < 2 || r->too_large) {
-        return true;
+    // An analysis of variance explains means.
+    if (r->survey->n_axes == 0 || r->n_points < 2 || r->too_large ||
+        r->question->goal.statistic.kind != SCENARIO_MEAN) {
+        return;
     }
     for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
         uint32_t *levels = recommend_alloc(r, r->n_points, sizeof(*levels));
-        uint32_t n_levels = levels != NULL ? count_levels(r, axis, levels) : RECOMMEND_NONE;
+        uint32_t n_levels = count_levels(r, axis, levels);
 
-        if (n_levels == RECOMMEND_NONE) {
-            return false;
-        }
         factors[axis] = (struct results_factor){r->survey->axes[axis].name, n_levels, levels};
         numeric = numeric && r->survey->axes[axis].numeric;
         sampled = sampled || is_sampled(r, axis, n_levels);
     }
-    if (!fill_table(r, &table)) {
-        return false;
-    }
+    fill_table(r, &table);
     // In a sample some axis has another value at every point; counts (workers, say) may repeat.
     if (sampled && numeric && r->survey->n_axes >= 2 &&
         r->n_points <= RESULTS_SENSITIVITY_POINTS_MAX) {
-        return find_indices(r, &table);
+        find_indices(r, &table);
+        return;
     }
     enum results_factorial_status status =
         results_factorial_analyse(factors, r->survey->n_axes, table.values, r->n_points,
                                   table.n_runs, table.blocks, &r->effects);
     r->too_large = status == RESULTS_FACTORIAL_TOO_LARGE;
-    return true;
 }

@@ -51,6 +51,8 @@ static void put_question(struct writer *w)
     results_json_put_string(&w->json, "sweep", w->r->survey->name);
     results_json_put_string(&w->json, "about", w->r->survey->about);
     results_json_put_string(&w->json, "minimize", q->goal.text);
+    results_json_put_string(&w->json, "across", q->across);
+    results_json_put_bool(&w->json, "selects_condition", w->r->selects_condition);
     put_unit(w, q->goal.unit);
     results_json_key(&w->json, "at_most");
     results_json_array(&w->json);
@@ -76,6 +78,15 @@ static void put_levels(struct writer *w, const struct recommend_point *point)
     results_json_end_object(&w->json);
 }
 
+static void put_worst(struct writer *w, const char *unit, const struct recommend_measured *measured)
+{
+    if (w->r->question->across != NULL) {
+        results_json_put_string(&w->json, "worst_condition",
+                                w->r->opened.conditions[measured->worst->condition].label);
+        put_value(w, "worst", unit, measured->worst_value);
+    }
+}
+
 static void put_point(struct writer *w, uint32_t index)
 {
     const struct recommend_question *q = w->r->question;
@@ -93,7 +104,9 @@ static void put_point(struct writer *w, uint32_t index)
                             point->source->flagged != NULL ? point->source->flagged->name : NULL);
     results_outcomes_json(&point->source->outcomes, &w->json);
     results_json_put_u64(&w->json, "failed_over", point->source->n_failover);
-    put_value(w, "mean", q->goal.unit, point->goal.value);
+    put_value(w, q->goal.statistic.kind == SCENARIO_MEAN ? "mean" : "value", q->goal.unit,
+              point->goal.value);
+    put_worst(w, q->goal.unit, &point->goal);
     put_interval(w, "", q->goal.unit, &point->goal.interval);
     put_value(w, "mean_failover", q->goal.unit, point->goal_hit.value);
     put_interval(w, "failover_", q->goal.unit, &point->goal_hit.interval);
@@ -103,6 +116,7 @@ static void put_point(struct writer *w, uint32_t index)
         results_json_object(&w->json);
         put_value(w, "value", q->bounds[b].metric->unit, point->bounds[b].value);
         put_interval(w, "", q->bounds[b].metric->unit, &point->bounds[b].interval);
+        put_worst(w, q->bounds[b].metric->unit, &point->bounds[b]);
         results_json_put_bool(&w->json, "meets", point->bounds[b].meets);
         results_json_end_object(&w->json);
     }

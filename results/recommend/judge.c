@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <gsl/gsl_cdf.h>
-
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
 #include "results/statistics/bootstrap.h"
@@ -15,75 +13,102 @@
 #include "sim/assert.h"
 #include "util/allocate.h"
 
-static void sample_point(const struct recommend_point *point, const int64_t *values,
-                         struct results_sample *sample)
+static bool is_of_mean(const struct recommendation *r)
 {
-    results_sample_init(sample, values, point->source->n_runs);
-    sample->positions = point->positions;
+    return r->question->goal.statistic.kind == SCENARIO_MEAN;
 }
 
-static void measure(const struct results_sample *sample, const struct recommend_bound *bound,
-                    struct recommend_measured *measured)
+static struct recommend_measured measure(const struct results_sample *sample,
+                                         struct scenario_statistic statistic)
 {
+    struct recommend_measured measured = {
+        (double)sample->max, {RESULTS_UNKNOWN, RESULTS_UNKNOWN}, true, NULL, 0};
     struct results_spread spread;
 
-    switch (bound == NULL ? SCENARIO_MEAN : bound->statistic.kind) {
-    case SCENARIO_MEAN:
+    if (statistic.kind == SCENARIO_MEAN) {
         results_sample_spread(sample, &spread);
-        measured->value = spread.mean;
-        measured->interval = (struct results_interval){spread.low_95, spread.high_95};
-        break;
-    case SCENARIO_QUANTILE:
-        measured->value = results_sample_quantile(sample, bound->statistic.share);
-        results_sample_quantile_interval(sample, bound->statistic.share, RESULTS_CONFIDENCE,
-                                         &measured->interval);
-        break;
-    case SCENARIO_MAX:
-        measured->value = (double)sample->max;
-        measured->interval = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
-        break;
+        measured.value = spread.mean;
+        measured.interval = (struct results_interval){spread.low_95, spread.high_95};
+    } else if (statistic.kind == SCENARIO_QUANTILE) {
+        measured.value = results_sample_quantile(sample, statistic.share);
+        results_sample_quantile_interval(sample, statistic.share, RESULTS_CONFIDENCE,
+                                         &measured.interval);
     }
-    measured->meets = bound == NULL || measured->value <= (double)bound->limit;
+    return measured;
 }
 
-// The goal over the runs alone that a failure of a master hit.
-static void measure_hit(struct recommend_point *point)
+// Measures a bound or the goal, and sorts the runs for the resamples of a quantile.
+static struct recommend_measured measure_runs(struct recommendation *r, struct recommend_runs *runs,
+                                              uint32_t index)
 {
-    struct results_sample sample = {0};
-    int64_t *values = util_malloc((point->source->n_runs + 1) * sizeof(*values));
-    size_t n = 0;
-
-    for (uint32_t i = 0; i < point->source->n_runs; i++) {
-        if (point->source->runs[i].failovers > 0) {
-            values[n++] = point->goal_values[i];
-        }
-    }
-    results_sample_init(&sample, values, n);
-    measure(&sample, NULL, &point->goal_hit);
-    results_sample_release(&sample);
-    free(values);
-}
-
-static void measure_point(const struct recommend_question *q, struct recommend_point *point)
-{
-    const struct survey_point *source = point->source;
+    const struct scenario_statistic statistic = recommend_statistic(r->question, index);
     struct results_sample sample;
 
-    sample_point(point, point->goal_values, &sample);
-    measure(&sample, NULL, &point->goal);
+    results_sample_init(&sample, runs->values[index], runs->source->n_runs);
+    sample.positions = runs->positions;
+    struct recommend_measured measured = measure(&sample, statistic);
+
+    if (statistic.kind != SCENARIO_MEAN) {
+        runs->orders[index] = recommend_alloc(r, sample.n, sizeof(uint32_t));
+        results_sample_order(&sample, runs->orders[index]);
+    }
+    results_sample_release(&sample);
+    measured.worst = runs->source;
+    measured.worst_value = measured.value;
+    return measured;
+}
+
+static struct recommend_measured measure_parts(struct recommendation *r,
+                                               struct recommend_point *point, uint32_t index)
+{
+    struct recommend_measured worst = {.value = -HUGE_VAL};
+    struct recommend_measured mean = {0};
+
+    for (uint32_t m = 0; m < point->n_parts; m++) {
+        const struct recommend_measured part = measure_runs(r, &point->parts[m], index);
+
+        worst = part.value > worst.value ? part : worst;
+        mean.value += part.value / point->n_parts;
+        mean.interval.low += part.interval.low / point->n_parts;
+        mean.interval.high += part.interval.high / point->n_parts;
+    }
+    if (index != RECOMMEND_GOAL) {
+        worst.meets = worst.value <= (double)r->question->bounds[index].limit;
+        return worst;
+    }
+    // The pooled runs give a mean a narrower interval than the parts do.
+    mean = is_of_mean(r) ? measure_runs(r, &point->runs, index) : mean;
+    return (struct recommend_measured){mean.value, mean.interval, true, worst.worst, worst.value};
+}
+
+static void measure_point(struct recommendation *r, struct recommend_point *point)
+{
+    const struct survey_point *source = point->source;
+    const int64_t *values = point->runs.values[RECOMMEND_GOAL];
+    int64_t *hit = util_calloc(source->n_runs, sizeof(*hit)); // by a failure of a master
+    struct results_sample sample;
+    size_t n = 0;
+
+    point->goal = measure_parts(r, point, RECOMMEND_GOAL);
+    results_sample_init(&sample, values, source->n_runs);
     point->warnings = results_sample_warnings(&sample);
     results_sample_release(&sample);
     point->warnings |= source->n_failover == 0 ? RESULTS_WARNING_NO_FAILURE : 0;
     point->warnings |=
         source->outcomes.counts[MODEL_OUTCOME_HUNG] > 0 ? RESULTS_WARNING_CENSORED : 0;
     point->meets = source->outcomes.bad == 0;
-    for (uint32_t b = 0; b < q->n_bounds; b++) {
-        sample_point(point, point->bound_values[b], &sample);
-        measure(&sample, &q->bounds[b], &point->bounds[b]);
+    for (uint32_t b = 0; b < r->question->n_bounds; b++) {
+        point->bounds[b] = measure_parts(r, point, b);
         point->meets = point->meets && point->bounds[b].meets;
-        results_sample_release(&sample);
     }
-    measure_hit(point);
+    for (uint32_t i = 0; i < source->n_runs; i++) {
+        hit[n] = values[i];
+        n += source->runs[i].failovers > 0 ? 1 : 0;
+    }
+    results_sample_init(&sample, hit, n);
+    point->goal_hit = measure(&sample, (struct scenario_statistic){SCENARIO_MEAN, 0});
+    results_sample_release(&sample);
+    free(hit);
 }
 
 // By how much of its limits a point misses: the worst bound counts.
@@ -101,50 +126,43 @@ static double excess_of(const struct recommend_question *q, const struct recomme
     return worst;
 }
 
-static uint32_t count_changes(const struct survey *survey, const struct survey_point *point)
+// Writes the goal in the runs with common seeds, and returns their number. Both lists are sorted by
+// seed.
+static size_t pair_up(const struct recommend_runs *a, const struct recommend_runs *b, int64_t *left,
+                      int64_t *right)
 {
-    uint32_t n = 0;
+    size_t n = 0;
 
-    for (uint32_t a = 0; survey->fixed != SURVEY_NONE && a < survey->n_axes; a++) {
-        n += point->values[a] != survey->points[survey->fixed].values[a];
-    }
-    return n;
-}
-
-// The mean goal of a point. After a close choice, points differ in their runs, and only those that
-// the other point has too can be compared. Both lists are sorted by seed.
-static double goal_beside(const struct recommendation *r, const struct recommend_point *point,
-                          const struct recommend_point *other)
-{
-    uint32_t n_others = other->source->n_runs;
-    double sum = 0;
-    uint32_t n = 0;
-
-    if (!r->survey->has_close_runs || point->source->n_runs <= n_others) {
-        return point->goal.value;
-    }
-    for (uint32_t i = 0, j = 0; i < point->source->n_runs; i++) {
-        while (j < n_others && other->seeds[j] < point->seeds[i]) {
+    for (uint32_t i = 0, j = 0; i < a->source->n_runs; i++) {
+        while (j < b->source->n_runs && b->seeds[j] < a->seeds[i]) {
             j++;
         }
-        if (j < n_others && other->seeds[j] == point->seeds[i]) {
-            sum += (double)point->goal_values[i];
-            n++;
+        if (j < b->source->n_runs && b->seeds[j] == a->seeds[i]) {
+            left[n] = a->values[RECOMMEND_GOAL][i];
+            right[n++] = b->values[RECOMMEND_GOAL][j++];
         }
     }
-    return n > 0 ? sum / n : point->goal.value;
+    return n;
 }
 
 // Of equal points, the one that needs fewer changes, so that no option without an effect is pasted.
 static bool is_better(const struct recommendation *r, const struct recommend_point *a,
                       const struct recommend_point *b)
 {
-    double goal_a = goal_beside(r, a, b);
-    double goal_b = goal_beside(r, b, a);
+    double goal_a = a->goal.value;
+    double goal_b = b->goal.value;
 
+    // In a sweep of 0.6.0, points can differ in their runs.
+    if (r->survey->has_close_runs && a->source->n_runs != b->source->n_runs) {
+        struct recommend_difference difference;
+
+        recommend_compare(r, (uint32_t)(a - r->points), (uint32_t)(b - r->points), &difference);
+        goal_a = goal_b + difference.mean;
+    }
     return survey_ranks_before(a->source, goal_a, b->source, goal_b) ||
            (!survey_ranks_before(b->source, goal_b, a->source, goal_a) &&
-            count_changes(r->survey, a->source) < count_changes(r->survey, b->source));
+            survey_count_changes(r->survey, a->source) <
+                survey_count_changes(r->survey, b->source));
 }
 
 // A run that did not finish is worse than any excess; of points that miss alike the better one.
@@ -191,15 +209,6 @@ static const struct survey_point *pending_choice(const struct recommendation *r)
     return point->pending ? point : NULL;
 }
 
-// Whether `simple` is `point` with some of its changes undone.
-static bool undoes_changes(const struct survey *survey, const struct survey_point *simple,
-                           const struct survey_point *point)
-{
-    return simple != point &&
-           count_changes(survey, simple) + survey_distance(survey, simple, point) ==
-               count_changes(survey, point);
-}
-
 static bool is_negligible(const struct recommendation *r, const struct recommend_point *point,
                           double gain)
 {
@@ -216,11 +225,12 @@ static bool keep_current_values(struct recommendation *r)
     for (uint32_t i = 0;
          best != RECOMMEND_NONE && r->survey->fixed != SURVEY_NONE && i < r->n_points; i++) {
         const struct recommend_point *point = &r->points[i];
-        uint32_t changes = count_changes(r->survey, point->source);
-        uint32_t fewest = count_changes(r->survey, r->points[r->best].source);
+        uint32_t changes = survey_count_changes(r->survey, point->source);
+        uint32_t fewest = survey_count_changes(r->survey, r->points[r->best].source);
         struct recommend_difference difference;
 
-        if (!point->meets || !undoes_changes(r->survey, point->source, r->points[best].source) ||
+        if (!point->meets ||
+            !survey_undoes_changes(r->survey, point->source, r->points[best].source) ||
             changes > fewest || (changes == fewest && !is_better(r, point, &r->points[r->best]))) {
             continue;
         }
@@ -228,9 +238,10 @@ static bool keep_current_values(struct recommendation *r)
             return false;
         }
         recommend_compare(r, best, i, &difference);
-        // One run gives no interval, and so no evidence that the gain is not real.
-        if (point->source->flagged == NULL && (is_negligible(r, point, difference.mean) ||
-                                               (!difference.clear && !isnan(difference.t.low)))) {
+        // One run gives a mean no interval, and so no evidence that the gain is not real.
+        if (point->source->flagged == NULL &&
+            (is_negligible(r, point, difference.mean) ||
+             (!difference.clear && (!isnan(difference.t.low) || !is_of_mean(r))))) {
             r->best = i;
             r->runner_up = best;
             r->keeps_values = true;
@@ -242,7 +253,7 @@ static bool keep_current_values(struct recommendation *r)
 bool recommend_judge(struct recommendation *r)
 {
     for (uint32_t i = 0; i < r->n_points; i++) {
-        measure_point(r->question, &r->points[i]);
+        measure_point(r, &r->points[i]);
     }
     for (choose(r); pending_choice(r) != NULL; choose(r)) {
         if (survey_flag_point(r->survey, pending_choice(r)) != SQLITE_OK) {
@@ -285,56 +296,17 @@ uint32_t recommend_answer(const struct recommendation *r)
 
 // --- differences ---------------------------------------------------------------------------------
 
-// Both lists are sorted by seed.
-static size_t pair_up(const struct recommend_point *a, const struct recommend_point *b,
-                      int64_t *left, int64_t *right)
-{
-    size_t n = 0;
-    uint32_t j = 0;
-
-    for (uint32_t i = 0; i < a->source->n_runs; i++) {
-        while (j < b->source->n_runs && b->seeds[j] < a->seeds[i]) {
-            j++;
-        }
-        if (j < b->source->n_runs && b->seeds[j] == a->seeds[i]) {
-            left[n] = a->goal_values[i];
-            right[n++] = b->goal_values[j++];
-        }
-    }
-    return n;
-}
-
-static void compare_paired(const int64_t *left, const int64_t *right, const uint32_t *positions,
-                           size_t n, enum results_method method, struct recommend_difference *d)
+static void test_pairs(const int64_t *left, const int64_t *right, struct recommend_difference *d)
 {
     struct results_pairs pairs;
     struct results_pairs_tests tests = {0};
-    struct results_difference difference;
-    results_pairs_init(&pairs, left, right, n);
-    results_difference_of(right, left, positions, n, method, &difference);
 
-    d->n = n;
-    d->mean = difference.mean;
-    d->t = difference.interval;
-    d->clear = difference.clear;
+    results_pairs_init(&pairs, left, right, d->n);
     d->runs_independent = pairs.runs_independent;
     results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap);
     results_pairs_test(&pairs, &tests);
     d->wilcoxon = tests.wilcoxon;
     results_pairs_release(&pairs);
-}
-
-// Two samples without common seeds: Welch's interval.
-static void compare_independent(const struct recommend_point *a, const struct recommend_point *b,
-                                struct recommend_difference *d)
-{
-    struct results_difference difference;
-
-    results_difference_of_samples(b->goal_values, b->source->n_runs, a->goal_values,
-                                  a->source->n_runs, &difference);
-    d->mean = difference.mean;
-    d->t = difference.interval;
-    d->clear = difference.clear;
 }
 
 static bool excludes_zero(const struct results_interval *interval)
@@ -347,56 +319,46 @@ void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
 {
     const struct recommend_point *a = &r->points[point];
     const struct recommend_point *b = &r->points[other];
-    int64_t *left = util_malloc((a->source->n_runs + 1) * sizeof(*left));
-    int64_t *right = util_malloc((b->source->n_runs + 1) * sizeof(*right));
+    const struct results_interval unknown = {RESULTS_UNKNOWN, RESULTS_UNKNOWN};
+    struct results_difference difference;
 
-    memset(d, 0, sizeof(*d));
-    d->bootstrap = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
-    d->t = d->bootstrap;
-    d->wilcoxon = d->runs_independent = RESULTS_UNKNOWN;
-    size_t n = r->common ? pair_up(a, b, left, right) : 0;
-
-    if (n > 0) {
-        compare_paired(left, right, n == a->source->n_runs ? a->positions : NULL, n,
-                       a->source->method, d);
-    } else {
-        compare_independent(a, b, d);
+    // A difference of quantiles has no exact interval. The resamples say how sure the choice is.
+    *d = (struct recommend_difference){.mean = a->goal.value - b->goal.value,
+                                       .t = unknown,
+                                       .bootstrap = unknown,
+                                       .wilcoxon = RESULTS_UNKNOWN,
+                                       .runs_independent = RESULTS_UNKNOWN};
+    if (!is_of_mean(r)) {
+        d->clear = fabs(d->mean) > RESULTS_CLEAR_SHARE * fabs(b->goal.value);
+        return;
     }
+    int64_t *left = util_calloc(2 * (size_t)a->source->n_runs, sizeof(*left));
+    int64_t *right = left + a->source->n_runs;
+
+    d->n = r->common ? pair_up(&a->runs, &b->runs, left, right) : 0;
+    if (d->n > 0) {
+        results_difference_of(right, left, d->n == a->source->n_runs ? a->runs.positions : NULL,
+                              d->n, a->source->method, &difference);
+        test_pairs(left, right, d);
+    } else {
+        results_difference_of_samples(b->runs.values[RECOMMEND_GOAL], b->source->n_runs,
+                                      a->runs.values[RECOMMEND_GOAL], a->source->n_runs,
+                                      &difference);
+    }
+    d->mean = difference.mean;
+    d->t = difference.interval;
+    d->clear = difference.clear;
     d->certain = excludes_zero(&d->t) && (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
     free(left);
-    free(right);
 }
 
 // --- resamples -----------------------------------------------------------------------------------
 
-struct resampling {
-    uint32_t *weights; // of each seed in the current resample
-    uint32_t **orders; // [bound]: runs of all points, each point's by that value
-    uint32_t *offsets; // of each point in them
-    double *goals;     // of each point in the current resample; NAN: it does not keep the bounds
-};
-
-static double weighted_mean(const struct recommend_point *point, const uint32_t *weights,
-                            const int64_t *values, uint64_t *total)
-{
-    double sum = 0.0;
-    uint64_t n = 0;
-
-    for (uint32_t i = 0; i < point->source->n_runs; i++) {
-        uint32_t weight = weights[point->seeds[i]];
-
-        sum += weight * (double)values[i];
-        n += weight;
-    }
-    *total = n;
-    return n > 0 ? sum / (double)n : HUGE_VAL;
-}
-
 // As gsl_stats_quantile_from_sorted_data over the values, each as often as its weight.
-static double weighted_quantile(const struct recommend_point *point, const uint32_t *order,
-                                const uint32_t *weights, const int64_t *values, double share,
-                                uint64_t total)
+static double weighted_quantile(const struct recommend_runs *runs, uint32_t index,
+                                const uint32_t *weights, double share, uint64_t total)
 {
+    const uint32_t *order = runs->orders[index];
     double position = share * (double)(total - 1);
     uint64_t left = (uint64_t)position;
     double fraction = position - (double)left;
@@ -404,10 +366,10 @@ static double weighted_quantile(const struct recommend_point *point, const uint3
     uint64_t seen = 0;
     bool found = false;
 
-    for (uint32_t i = 0; i < point->source->n_runs; i++) {
-        double value = (double)values[order[i]];
+    for (uint32_t i = 0; i < runs->source->n_runs; i++) {
+        double value = (double)runs->values[index][order[i]];
 
-        seen += weights[point->seeds[order[i]]];
+        seen += weights[runs->seeds[order[i]]];
         if (!found && seen > left) {
             low = value;
             found = true;
@@ -419,111 +381,84 @@ static double weighted_quantile(const struct recommend_point *point, const uint3
     return low;
 }
 
-static bool meets(const struct recommend_question *q, const struct recommend_point *point,
-                  const struct resampling *s, uint32_t offset)
+// A bound or the goal in a resample that has each seed as often as its weight. It is infinite if
+// the resample has none of these runs.
+static double resample(const struct recommend_question *q, const struct recommend_runs *runs,
+                       uint32_t index, const uint32_t *weights)
 {
-    for (uint32_t i = 0; point->source->outcomes.bad > 0 && i < point->source->n_runs; i++) {
-        if (point->source->runs[i].outcome != MODEL_OUTCOME_FINISHED &&
-            s->weights[point->seeds[i]] > 0) {
-            return false;
-        }
-    }
-    for (uint32_t b = 0; b < q->n_bounds; b++) {
-        const struct recommend_bound *bound = &q->bounds[b];
-        uint64_t total;
-        double value = weighted_mean(point, s->weights, point->bound_values[b], &total);
+    const struct scenario_statistic statistic = recommend_statistic(q, index);
+    double sum = 0.0;
+    uint64_t n = 0;
 
-        if (total > 0 && bound->statistic.kind != SCENARIO_MEAN) {
-            double share = bound->statistic.kind == SCENARIO_MAX ? 1.0 : bound->statistic.share;
-
-            value = weighted_quantile(point, &s->orders[b][offset], s->weights,
-                                      point->bound_values[b], share, total);
-        }
-        if (!(value <= (double)bound->limit)) {
-            return false;
-        }
+    for (uint32_t i = 0; i < runs->source->n_runs; i++) {
+        sum += weights[runs->seeds[i]] * (double)runs->values[index][i];
+        n += weights[runs->seeds[i]];
     }
-    return true;
+    if (n == 0 || statistic.kind == SCENARIO_MEAN) {
+        return n > 0 ? sum / (double)n : HUGE_VAL;
+    }
+    return weighted_quantile(runs, index, weights,
+                             statistic.kind == SCENARIO_MAX ? 1.0 : statistic.share, n);
 }
 
-static void judge_resample(struct recommendation *r, const struct resampling *s)
+// Returns the goal, or infinity unless every part meets the requirements.
+static double resample_point(const struct recommend_question *q,
+                             const struct recommend_point *point, const uint32_t *weights)
+{
+    double goal = 0;
+
+    for (const struct recommend_runs *runs = point->parts; runs < point->parts + point->n_parts;
+         runs++) {
+        for (uint32_t i = 0; runs->source->outcomes.bad > 0 && i < runs->source->n_runs; i++) {
+            if (runs->source->runs[i].outcome != MODEL_OUTCOME_FINISHED &&
+                weights[runs->seeds[i]] > 0) {
+                return HUGE_VAL;
+            }
+        }
+        for (uint32_t b = 0; b < q->n_bounds; b++) {
+            if (!(resample(q, runs, b, weights) <= (double)q->bounds[b].limit)) {
+                return HUGE_VAL;
+            }
+        }
+        goal += resample(q, runs, RECOMMEND_GOAL, weights) / point->n_parts;
+    }
+    return goal;
+}
+
+static void judge_resample(struct recommendation *r, const uint32_t *weights, double *goals)
 {
     double least = HUGE_VAL;
     bool any = false;
 
     for (uint32_t i = 0; i < r->n_points; i++) {
-        struct recommend_point *point = &r->points[i];
-        uint64_t total;
-        double goal = weighted_mean(point, s->weights, point->goal_values, &total);
+        double goal = resample_point(r->question, &r->points[i], weights);
 
-        s->goals[i] = RESULTS_UNKNOWN;
-        if (total > 0 && meets(r->question, point, s, s->offsets[i])) {
-            s->goals[i] = competes(r, point) ? goal : RESULTS_UNKNOWN;
-            least = s->goals[i] < least ? goal : least;
-            any = true;
-            point->kept++;
-        }
+        goals[i] = isfinite(goal) && competes(r, &r->points[i]) ? goal : RESULTS_UNKNOWN;
+        least = goals[i] < least ? goal : least;
+        any = any || isfinite(goal);
+        r->points[i].kept += isfinite(goal) ? 1 : 0;
     }
     for (uint32_t i = 0; i < r->n_points; i++) {
-        r->points[i].wins += s->goals[i] <= least ? 1 : 0; // several, where they are equal
+        r->points[i].wins += goals[i] <= least ? 1 : 0; // several, where they are equal
     }
     r->none_met += any ? 0 : 1;
 }
 
-static void sort_runs(struct recommendation *r, uint32_t bound, const uint32_t *offsets,
-                      uint32_t *order)
-{
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        struct results_sample sample;
-
-        sample_point(&r->points[i], r->points[i].bound_values[bound], &sample);
-        results_sample_order(&sample, &order[offsets[i]]);
-        results_sample_release(&sample);
-    }
-}
-
-static bool prepare(struct recommendation *r, struct resampling *s)
-{
-    const struct recommend_question *q = r->question;
-    uint32_t n = 0;
-
-    s->weights = recommend_alloc(r, r->n_seeds, sizeof(*s->weights));
-    s->offsets = recommend_alloc(r, r->n_points, sizeof(*s->offsets));
-    s->orders = recommend_alloc(r, RECOMMEND_BOUNDS_MAX, sizeof(*s->orders));
-    s->goals = recommend_alloc(r, r->n_points, sizeof(*s->goals));
-    if (s->weights == NULL || s->offsets == NULL || s->orders == NULL || s->goals == NULL) {
-        return false;
-    }
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        s->offsets[i] = n;
-        n += r->points[i].source->n_runs;
-    }
-    for (uint32_t b = 0; b < q->n_bounds; b++) {
-        s->orders[b] = recommend_alloc(r, n, sizeof(*s->orders[b]));
-        if (s->orders[b] == NULL) {
-            return false;
-        }
-        sort_runs(r, b, s->offsets, s->orders[b]);
-    }
-    return true;
-}
-
 // A resample is a list of seeds, drawn with replacement, that all points share: what one world did
 // to all of them stays together.
-bool recommend_resample(struct recommendation *r)
+void recommend_resample(struct recommendation *r)
 {
+    uint32_t *weights = recommend_alloc(r, r->n_seeds, sizeof(*weights));
+    double *goals = recommend_alloc(r, r->n_points, sizeof(*goals));
     struct results_resampler resampler;
-    struct resampling s;
-    bool ok = prepare(r, &s);
 
     results_resampler_init(&resampler);
-    for (uint32_t b = 0; ok && b < RECOMMEND_RESAMPLES; b++) {
-        memset(s.weights, 0, r->n_seeds * sizeof(*s.weights));
+    for (uint32_t b = 0; b < RECOMMEND_RESAMPLES; b++) {
+        memset(weights, 0, r->n_seeds * sizeof(*weights));
         for (uint32_t i = 0; i < r->n_seeds; i++) {
-            s.weights[results_resampler_pick(&resampler, b, i, r->n_seeds)]++;
+            weights[results_resampler_pick(&resampler, b, i, r->n_seeds)]++;
         }
-        judge_resample(r, &s);
+        judge_resample(r, weights, goals);
     }
     results_resampler_release(&resampler);
-    return ok;
 }

@@ -12,20 +12,24 @@ int recommend_select(struct recommendation *r);
 // Causes of lost work, phases of the outage and the scenario of a point. A SQLite code.
 int recommend_read_point(struct recommendation *r, uint32_t point);
 
-// Memory of the recommendation, cleared; NULL when out of it.
+// Returns cleared memory that belongs to the recommendation.
 void *recommend_alloc(struct recommendation *r, size_t count, size_t size);
 
+// The statistic of a bound, or of RECOMMEND_GOAL.
+struct scenario_statistic recommend_statistic(const struct recommend_question *q, uint32_t index);
+// A value of the goal in words, in the recommendation's memory.
+const char *recommend_goal_text(struct recommendation *r, double value);
 // Measures every point and finds the best, the nearest and the runner-up. False: out of memory.
 bool recommend_judge(struct recommendation *r);
 // The difference of two points in the goal.
 void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
                        struct recommend_difference *difference);
-// Counts in how many resamples each point meets and is the best. False: out of memory.
-bool recommend_resample(struct recommendation *r);
+// Counts in how many resamples each point meets and is the best.
+void recommend_resample(struct recommendation *r);
 // The points that differ from the answer in one axis. False: out of memory.
 bool recommend_find_neighbours(struct recommendation *r);
-// Which axis matters for the goal. False: out of memory.
-bool recommend_find_effects(struct recommendation *r);
+// Which axis matters for the goal.
+void recommend_find_effects(struct recommendation *r);
 // Copies a stored YAML scalar without its quotes. Returns false if it does not fit.
 bool recommend_unquote(const char *text, char *value, size_t size);
 // Writes a stored value of a Flink option in Flink's syntax. A sampled value is rounded.

@@ -1,38 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The values of a recovery setting that are equally good, in words.
-#include <sqlite3.h>
-#include <string.h>
-
-#include "flink/hazards/keys.h"
 #include "results/recommend/selection.h"
-#include "util/allocate.h"
 #include "util/shown.h"
 
-bool tradeoff_is_log_setting(const struct survey_axis *axis)
-{
-    return axis->key != NULL &&
-           (strcmp(axis->key, KEY_MIN_PAUSE) == 0 || strcmp(axis->key, KEY_FLUSH_INTERVAL) == 0 ||
-            strcmp(axis->key, KEY_BUFFER_SIZE) == 0);
-}
+enum value_grade { UNTRIED, POOR, GOOD };
 
 // Returns false if the axis has no equally good values.
 static bool grade(const struct tradeoff *tradeoff, uint32_t axis,
-                  enum selection_grade grades[SURVEY_GROUPS_MAX])
+                  enum value_grade grades[SURVEY_GROUPS_MAX])
 {
     const struct survey *survey = tradeoff->survey;
     const struct survey_axis *values = &survey->axes[axis];
-    // An older sweep was judged by another rule, and an objective has its own. Where the choice was
-    // overruled, its equally good values are no longer an alternative.
+    // An objective has its own rule. Where the choice was overruled, its equally good values are no
+    // longer an alternative.
     bool stands = tradeoff->verdict == TRADEOFF_KEEP || tradeoff->verdict == TRADEOFF_CONFIRMED ||
                   tradeoff->verdict == TRADEOFF_UNCONFIRMED;
-    if (!tradeoff_is_log_setting(values) || values->is_condition || !values->numeric || !stands ||
-        survey->selection == 1 || values->n_values > SURVEY_GROUPS_MAX || survey->is_sensitivity) {
+    if (!values->is_log_setting || values->is_condition || !values->numeric || !stands ||
+        selection_rule_of(survey)->has_stopped || values->n_values > SURVEY_GROUPS_MAX ||
+        survey->is_sensitivity) {
         return false;
     }
-    int code = selection_grade_values(tradeoff, axis, grades);
-    if (code != SQLITE_OK) {
-        util_fatal(sqlite3_errstr(code));
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        uint32_t value = survey->points[i].values[axis];
+        // The choice of a step has the grade of a later step.
+        bool is_good = tradeoff->rows[i].grade == TRADEOFF_EQUALLY_GOOD ||
+                       value == survey->points[tradeoff->balanced].values[axis];
+        if (value != SURVEY_NONE && tradeoff_is_in_table(tradeoff, axis, i)) {
+            grades[value] = is_good ? GOOD : POOR;
+        }
     }
     return true;
 }
@@ -40,11 +36,11 @@ static bool grade(const struct tradeoff *tradeoff, uint32_t axis,
 uint32_t tradeoff_find_good_values(const struct tradeoff *tradeoff, uint32_t axis,
                                    bool is_good[SURVEY_GROUPS_MAX])
 {
-    enum selection_grade grades[SURVEY_GROUPS_MAX] = {SELECTION_UNTRIED};
+    enum value_grade grades[SURVEY_GROUPS_MAX] = {UNTRIED};
     uint32_t n_good = 0;
     (void)grade(tradeoff, axis, grades);
     for (uint32_t v = 0; v < SURVEY_GROUPS_MAX; v++) {
-        is_good[v] = grades[v] == SELECTION_GOOD;
+        is_good[v] = grades[v] == GOOD;
         n_good += is_good[v] ? 1 : 0;
     }
     return n_good;
@@ -54,7 +50,7 @@ uint32_t tradeoff_describe_range(const struct tradeoff *tradeoff, uint32_t axis,
                                  struct results_text *text)
 {
     const struct survey_axis *values = &tradeoff->survey->axes[axis];
-    enum selection_grade grades[SURVEY_GROUPS_MAX] = {SELECTION_UNTRIED};
+    enum value_grade grades[SURVEY_GROUPS_MAX] = {UNTRIED};
     uint32_t n_good = 0;
     if (!grade(tradeoff, axis, grades)) {
         return 0;
@@ -62,13 +58,13 @@ uint32_t tradeoff_describe_range(const struct tradeoff *tradeoff, uint32_t axis,
     for (uint32_t first = 0, end = 0; first < values->n_values; first = end + 1) {
         uint32_t last = first;
         end = first;
-        if (grades[first] != SELECTION_GOOD) {
+        if (grades[first] != GOOD) {
             continue;
         }
         results_text_add(text, n_good > 0 ? ", " : "");
-        for (; end < values->n_values && grades[end] != SELECTION_POOR; end++) {
-            last = grades[end] == SELECTION_GOOD ? end : last;
-            n_good += grades[end] == SELECTION_GOOD ? 1 : 0;
+        for (; end < values->n_values && grades[end] != POOR; end++) {
+            last = grades[end] == GOOD ? end : last;
+            n_good += grades[end] == GOOD ? 1 : 0;
         }
         results_shown(text, values->texts[first]);
         if (last > first) {

@@ -8,12 +8,39 @@
 #include "results/database/parts.h"
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
+#include "scenarios/loader/loader.h"
 
-static void begin(struct recommendation *r, const struct survey *survey,
-                  const struct recommend_question *question)
+// The tables have the means of lost work, delay and I/O. Any other objective gets a column.
+static bool needs_column(const struct recommend_goal *goal)
 {
-    *r = (struct recommendation){.survey = survey, .question = question};
-    sim_arena_init(&r->arena, 0);
+    static const char shown[] =
+        "lost-work|delay|effective-delay|io-event-store-bytes|io-server-requests";
+
+    return goal->priced || goal->statistic.kind != SCENARIO_MEAN ||
+           scenario_choice_index(shown, goal->terms[0].metric->name, false) < 0;
+}
+
+// Passes the verdict on each point to the study, from which the tables are made.
+static int decide(struct recommendation *r)
+{
+    const struct survey_point *answer = r->points[recommend_answer(r)].source;
+    enum tradeoff_grade *grades = recommend_alloc(r, r->survey->n_points, sizeof(*grades));
+    const char **cells = recommend_alloc(r, r->survey->n_points, sizeof(*cells));
+
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        const struct recommend_point *point = &r->points[i];
+
+        grades[point->source - r->survey->points] = point->meets ? TRADEOFF_NOT_BEST
+                                                    : point->source->outcomes.bad > 0
+                                                        ? TRADEOFF_MORE_FAILURES
+                                                        : TRADEOFF_EXCEEDS_BOUND;
+        cells[point->source - r->survey->points] = recommend_goal_text(r, point->goal.value);
+    }
+    r->objective = (struct study_objective){
+        (uint32_t)(answer - r->survey->points),
+        r->best != RECOMMEND_NONE && answer->flagged == NULL, grades,
+        needs_column(&r->question->goal) ? r->question->goal.text : NULL, cells};
+    return study_decide(&r->study, r->survey, &r->objective);
 }
 
 static int find_settings(struct recommendation *r)
@@ -29,19 +56,10 @@ static int find_settings(struct recommendation *r)
     const struct survey_point *answer = r->points[recommend_answer(r)].source;
 
     code = survey_review_init(&r->review, r->survey, answer);
-    code = code == SQLITE_OK
-               ? tradeoff_find(&r->tradeoff, r->survey->conditions[answer->condition].survey)
-               : code;
-    code = code == SQLITE_OK
-               ? study_init_chosen(&r->study, r->survey, (uint32_t)(answer - r->survey->points))
-               : code;
+    code = code == SQLITE_OK ? decide(r) : code;
     if (code == SQLITE_OK && r->best != RECOMMEND_NONE &&
         strcmp(answer->profile, "hardened") != 0) {
         code = study_changes_init(&r->changes, &r->study, NULL, r->question->today);
-    }
-    // The options that are sound are printed, but the tables do not call such a point recommended.
-    if (code == SQLITE_OK && (r->best == RECOMMEND_NONE || answer->flagged != NULL)) {
-        r->study.tradeoffs[r->study.shown].verdict = TRADEOFF_ALL_FLAGGED;
     }
     return code;
 }
@@ -58,35 +76,49 @@ static bool check_answerable(struct recommendation *r)
     }
     if (r->missing != NULL) {
         results_text_format(&database->message,
-                            "%s: %s was not computed for the runs of '%s'; add `measure: [delay]` "
-                            "to the sweep and run it again",
+                            "%s: %s was not computed for the runs of '%s'; run the sweep again "
+                            "into another database",
                             database->path, r->missing->name, r->survey->name);
     }
     return r->missing == NULL;
 }
 
-enum recommend_status recommend(struct recommendation *r, const char *path,
-                                const struct recommend_question *question)
+enum recommend_status recommend_open(struct recommendation *r, const char *path,
+                                     const struct recommend_question *question)
 {
-    enum survey_status status;
-    int code;
+    *r = (struct recommendation){.survey = &r->opened, .question = question};
+    sim_arena_init(&r->arena, 0);
+    enum survey_status status = survey_read_one(&r->opened, path, question->sweep);
 
-    begin(r, &r->opened, question);
-    status = survey_read_one(&r->opened, path, question->sweep);
     if (status == SURVEY_OK && question->where != NULL) {
         status = survey_where(&r->opened, question->where, &r->where);
     }
-    if (status != SURVEY_OK) {
-        return status == SURVEY_USAGE ? RECOMMEND_USAGE : RECOMMEND_OUTSIDE;
+    if (status == SURVEY_OK && question->across != NULL) {
+        status = survey_pool_named(&r->pooled, &r->opened, question->across);
+        r->survey = &r->pooled;
     }
-    code = find_settings(r);
+    return status == SURVEY_OK      ? RECOMMEND_FOUND
+           : status == SURVEY_USAGE ? RECOMMEND_USAGE
+                                    : RECOMMEND_OUTSIDE;
+}
+
+enum recommend_status recommend(struct recommendation *r, const char *path,
+                                const struct recommend_question *question)
+{
+    enum recommend_status status = recommend_open(r, path, question);
+
+    if (status != RECOMMEND_FOUND) {
+        return status;
+    }
+    int code = find_settings(r);
+
     if (code == SQLITE_OK && !check_answerable(r)) {
         return RECOMMEND_USAGE;
     }
     if (code == SQLITE_OK) {
-        code = recommend_resample(r) && recommend_find_effects(r)
-                   ? recommend_read_point(r, recommend_answer(r))
-                   : SQLITE_NOMEM;
+        recommend_resample(r);
+        recommend_find_effects(r);
+        code = recommend_read_point(r, recommend_answer(r));
     }
     if (code != SQLITE_OK) {
         results_database_fail(&r->opened.database, code);
@@ -101,6 +133,7 @@ void recommendation_release(struct recommendation *r)
     tradeoff_changes_release(&r->changes);
     study_release(&r->study);
     scenario_where_release(&r->where);
+    survey_release(&r->pooled);
     survey_release(&r->opened);
     sim_arena_release(&r->arena);
 }

@@ -38,8 +38,9 @@ struct recommend_term { // of a price: metric times nano-USD
     double nanousd; // per ns, byte, or piece
 };
 
-// Always the mean over runs: of one metric in its unit, or of a price in nano-USD.
+// A statistic of one metric in its unit, or the mean of a price in nano-USD.
 struct recommend_goal {
+    struct scenario_statistic statistic;
     bool priced;
     uint32_t n_terms;
     struct recommend_term terms[RECOMMEND_TERMS_MAX];
@@ -51,6 +52,7 @@ struct recommend_question {
     const char *today;   // as in struct hazard_context
     const char *sweep;   // a name, or the beginning of a key; NULL: the only one
     const char *where;   // selects points; NULL: all
+    const char *across;  // conditions to average over, as for survey_pool_named; or NULL
     const char *profile; // points of this one alone; NULL: of all
     uint32_t n_bounds;
     struct recommend_bound bounds[RECOMMEND_BOUNDS_MAX];
@@ -65,20 +67,33 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
 
 // --- what there is (candidates.c) ----------------------------------------------------------------
 
-struct recommend_measured { // one number over the runs of a point
+// One number over the runs of a point. Across conditions, the goal is the mean of theirs, and a
+// bound has the highest.
+struct recommend_measured {
     double value;
     struct results_interval interval; // 95 %
     bool meets;                       // of a bound
+    const struct survey_point *worst; // the member with the highest value, or the point itself
+    double worst_value;
 };
 
-// What the question adds to a point of the survey. The arrays follow the order of its runs.
+#define RECOMMEND_GOAL RECOMMEND_BOUNDS_MAX // its index after those of the bounds
+
+struct recommend_runs { // of a point; the arrays follow their order
+    const struct survey_point *source;
+    int64_t *values[RECOMMEND_GOAL + 1];  // a price is in nano-USD
+    uint32_t *orders[RECOMMEND_GOAL + 1]; // ascending by those values; NULL for a mean
+    uint32_t *seeds;                      // indices into the seeds of the recommendation
+    uint32_t *positions;                  // as in struct results_sample
+};
+
+// What the question adds to a point of the survey.
 struct recommend_point {
     const struct survey_point *source;
-    const char *label;                           // never empty
-    int64_t *goal_values;                        // nano-USD where it is a price
-    int64_t *bound_values[RECOMMEND_BOUNDS_MAX]; // of each bound's metric
-    uint32_t *seeds;                             // indices into the seeds of the recommendation
-    uint32_t *positions;                         // as in struct results_sample
+    const char *label; // never empty
+    struct recommend_runs runs;
+    struct recommend_runs *parts; // of each member of a pooled point; otherwise `runs` alone
+    uint32_t n_parts;
     struct recommend_measured goal;
     struct recommend_measured goal_hit; // over the runs that a failure hit; NAN without any
     struct recommend_measured bounds[RECOMMEND_BOUNDS_MAX];
@@ -89,7 +104,7 @@ struct recommend_point {
 };
 
 struct recommend_difference { // point less the best, in the goal
-    uint64_t n;               // pairs; 0: the points share no seeds
+    uint64_t n;               // pairs; 0: the points share no seeds, or the goal is no mean
     double mean;
     struct results_interval t;
     struct results_interval bootstrap; // NAN without pairs
@@ -113,7 +128,8 @@ struct recommend_cause {
 struct recommendation {
     struct sim_arena arena; // owns everything below
     struct survey opened;   // by recommend(); its database has the error message
-    const struct survey *survey;               // `opened`, or borrowed
+    struct survey pooled;   // across the conditions of the question, if it has some
+    const struct survey *survey;               // one of these two
     const struct scenario_metric *missing;     // asked for, but not measured
     const struct recommend_question *question; // borrowed
     bool common;                               // points share seeds: differences are paired
@@ -135,7 +151,8 @@ struct recommendation {
     uint32_t n_neighbours;
     struct survey_review review;         // of the answer's point
     struct scenario_where where;         // has the errors of the question's expression
-    struct tradeoff tradeoff;            // of the answer's condition, without the objective
+    bool selects_condition;              // the candidates have several conditions
+    struct study_objective objective;
     struct study study;                  // with the answer as its choice
     struct tradeoff_changes changes;     // the options that give the best point, if Flink has it
     struct results_factorial effects;    // n_effects is 0 where there is nothing to tell
@@ -153,6 +170,9 @@ enum recommend_status {
     RECOMMEND_OUTSIDE   // `database.message`: the file, or memory
 };
 
+// Only reads the sweep that the question selects, into `survey`. To be released always.
+enum recommend_status recommend_open(struct recommendation *r, const char *path,
+                                     const struct recommend_question *question);
 // Answers the question from the database at `path`, which is never changed. To be released always.
 enum recommend_status recommend(struct recommendation *r, const char *path,
                                 const struct recommend_question *question);

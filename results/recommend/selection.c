@@ -5,14 +5,17 @@
 //   1. A candidate has no value that `lint` rejects, fits the JobManager's heap and, with `tune`,
 //      does not slow down a run without a failure.
 //   2. Candidates are equally good if they add neither bad outcomes nor wrong output, and lose at
-//      most 10% more work than the best one.
+//      most 10% more work than the best one, or less than what the job does in 10 s more.
+//      Among points that differ only in timeouts, a clearly shorter delay decides first, and lost
+//      work counts only if it differs clearly. Across conditions, their means count, but if some
+//      of these points are also that good in every single condition, only they remain.
 //   3. The current values stay if they are among these. Otherwise the choice has the fewest
 //      changes, unless those take over twice the bytes, and then the least I/O.
-//   4. A choice is close if moving the 10% by two standard errors would change it, or if it has no
-//      wrong output although another candidate has. With `tune`, it is then made again with twice
-//      the runs: once in a grid, and up to twice in a step.
+//   4. With `tune`, half of a grid's runs choose, or all if the choice is close: moving the 10% by
+//      two standard errors would change it, or it has no wrong output although another candidate
+//      has. The rows of a stepwise sweep all have the same runs.
 //   5. With `tune`, seeds that did not choose test the choice. It stands unless they show that it
-//      is clearly worse than the current values.
+//      is clearly worse than the current values, or that only it has wrong output.
 //   6. If the current values are no candidate and the choice clearly has more bad outcomes than
 //      they have, nothing is recommended.
 //
@@ -26,6 +29,7 @@
 
 #include "util/allocate.h"
 
+#define LOST_WORK_MARGIN 0.10
 #define IO_MARGIN 0.05      // bytes or requests within this share of the fewest count as equal
 #define INTERVAL_ERRORS 4.0 // standard errors in the width of a 95% interval
 #define CLOSE_ERRORS 2.0
@@ -71,31 +75,40 @@ static bool is_toward_sound_value(const struct survey *survey, uint32_t axis, ui
 
 // The fixes of a tuning sweep have dealt with the current values, which the user may have accepted.
 // A value that has less of the same problem is then acceptable too.
-const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
-                                             const struct survey_point *point, uint32_t axis)
+static const struct hazard *rule_against_value(const struct survey *survey,
+                                               const struct survey_point *point, uint32_t axis)
 {
     const struct hazard *rule = point->settings[axis].flagged;
     if (rule == NULL || survey->tuning == 0 || survey->fixed == SURVEY_NONE) {
         return rule;
     }
     const struct survey_point *fixed = &survey->points[survey->fixed];
-    bool is_accepted = point->values[axis] == fixed->values[axis] ||
-                       (survey->selection >= 3 && rule == fixed->settings[axis].flagged &&
-                        is_toward_sound_value(survey, axis, point->values[axis]));
+    bool is_accepted =
+        point->values[axis] == fixed->values[axis] ||
+        (selection_rule_of(survey)->has_safeguards && rule == fixed->settings[axis].flagged &&
+         is_toward_sound_value(survey, axis, point->values[axis]));
     return is_accepted ? NULL : rule;
 }
 
-bool selection_is_flagged(const struct selection *s, const struct survey_point *point)
+const struct hazard *selection_rejecting_rule(const struct survey *survey,
+                                              const struct survey_point *point)
 {
-    for (uint32_t a = 0; a < s->survey->n_axes; a++) {
-        if (tradeoff_rejecting_rule(s->survey, point, a) != NULL) {
-            return true;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (rule_against_value(survey, point, a) != NULL) {
+            return rule_against_value(survey, point, a);
         }
     }
-    return survey_exceeds_heap(point);
+    return survey_exceeds_heap(point) ? hazard_find("HEAP") : NULL;
 }
 
-static struct selection_score score_of(const struct survey_point *point, uint32_t runs)
+static bool is_flagged(const struct selection *s, uint32_t point)
+{
+    return selection_rejecting_rule(s->survey, &s->survey->points[point]) != NULL;
+}
+
+// Returns the number of runs that were scored.
+static double score_point(const struct survey_point *point, uint32_t runs,
+                          struct selection_score *score)
 {
     struct selection_score sum = {0};
     double n = 0;
@@ -105,18 +118,23 @@ static struct selection_score score_of(const struct survey_point *point, uint32_
             sum.bad += run->outcome != MODEL_OUTCOME_FINISHED ? 1 : 0;
             sum.wrong += run->outcome == MODEL_OUTCOME_WRONG_OUTPUT ? 1 : 0;
             sum.lost_ns += run->values[SURVEY_LOST_WORK];
+            sum.delay_ns += run->values[SURVEY_DELAY];
             sum.bytes += run->values[SURVEY_BYTES];
             sum.requests += run->values[SURVEY_REQUESTS];
             n++;
         }
     }
-    return n > 0 ? (struct selection_score){sum.bad / n,
-                                            sum.lost_ns / n,
-                                            sum.bytes / n,
-                                            sum.requests / n,
-                                            !point->is_stopped && !point->is_excluded,
-                                            sum.wrong / n}
-                 : sum;
+    double d = fmax(n, 1);
+    *score = (struct selection_score){sum.bad / d,         sum.wrong / d,    sum.lost_ns / d,
+                                      sum.delay_ns / d,    sum.bytes / d,    sum.requests / d,
+                                      score->is_candidate, score->slows_job, false};
+    // A pooled run has only the worst outcome of its members.
+    if (point->n_members > 0) {
+        score->bad = results_outcomes_bad_share(&point->outcomes);
+        score->wrong =
+            (double)point->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] / point->outcomes.runs;
+    }
+    return n;
 }
 
 // Frequent large snapshots slow every run down, which neither lost work nor delay shows.
@@ -134,17 +152,19 @@ void selection_init(struct selection *s, const struct survey *survey)
 {
     *s = (struct selection){.survey = survey,
                             .runs = survey->tuning > 0 ? survey->tuning : SELECTION_ALL_RUNS,
-                            .shift = survey->selection < 3 ? SELECTION_VERSION_2_SHIFT : 0,
+                            .rule = selection_rule_of(survey),
+                            .shift = selection_rule_of(survey)->shift,
                             .scores = util_calloc((size_t)survey->n_points + 1, sizeof(*s->scores)),
                             .fixed = survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed]
                                                                   : NULL};
     s->anchor = s->fixed;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        s->scores[i] = score_of(point, s->runs);
-        if (s->scores[i].is_candidate) {
+        if (score_point(point, s->runs, &s->scores[i]) > 0 && !point->is_stopped &&
+            !point->is_excluded) {
             s->anchor = s->anchor != NULL ? s->anchor : point;
-            s->scores[i].is_candidate = is_comparable(s, point) && !is_too_slow(s, point);
+            s->scores[i].slows_job = is_comparable(s, point) && is_too_slow(s, point);
+            s->scores[i].is_candidate = is_comparable(s, point) && !s->scores[i].slows_job;
         }
     }
 }
@@ -152,9 +172,7 @@ void selection_init(struct selection *s, const struct survey *survey)
 static void select_by(struct selection *s, uint32_t runs)
 {
     for (uint32_t i = 0; runs != s->runs && i < s->survey->n_points; i++) {
-        bool is_candidate = s->scores[i].is_candidate;
-        s->scores[i] = score_of(&s->survey->points[i], runs);
-        s->scores[i].is_candidate = is_candidate;
+        (void)score_point(&s->survey->points[i], runs, &s->scores[i]);
     }
     s->runs = runs;
 }
@@ -167,7 +185,7 @@ void selection_release(struct selection *s)
 
 uint32_t selection_count_changes(const struct selection *s, uint32_t point)
 {
-    return s->fixed != NULL ? survey_distance(s->survey, &s->survey->points[point], s->fixed) : 0;
+    return survey_count_changes(s->survey, &s->survey->points[point]);
 }
 
 struct results_comparison selection_compare(const struct selection *s, uint32_t baseline,
@@ -205,33 +223,63 @@ static uint32_t find_least(const struct selection *s)
     return least;
 }
 
-// Lists the points with runs that differ from `center` at most in one axis. Returns their number.
-static uint32_t list_row(const struct survey *survey, uint32_t center, uint32_t axis,
-                         uint32_t *points)
+// --- the equally good points ---------------------------------------------------------------------
+
+bool selection_differ_in_timeouts(const struct survey *survey, uint32_t a, uint32_t b)
 {
-    const struct survey_point *middle = &survey->points[center];
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-        uint32_t own = point->values[axis] != middle->values[axis] ? 1 : 0;
-        if (point->n_runs > 0 && survey_distance(survey, middle, point) == own) {
-            points[n++] = i;
+    for (uint32_t axis = 0; axis < survey->n_axes; axis++) {
+        if (!survey->axes[axis].is_timeout &&
+            survey->points[a].values[axis] != survey->points[b].values[axis]) {
+            return false;
         }
     }
-    return n;
+    return a != b && survey->n_axes > 0 && selection_rule_of(survey)->weighs_delay;
 }
 
-// --- the equally good points ---------------------------------------------------------------------
+static bool is_safe(const struct selection *s, const struct choice *choice, uint32_t point)
+{
+    const struct selection_score *score = &s->scores[point];
+    return score->is_candidate && score->bad <= choice->bad_max &&
+           score->wrong <= choice->wrong_max;
+}
+
+// The test is that of the advisor's timeouts, so that a sweep does not contradict the advice.
+static bool is_slower(const struct selection *s, const uint32_t *points, uint32_t n,
+                      const struct choice *choice, uint32_t point)
+{
+    uint32_t fastest = point;
+    for (uint32_t i = 0; i < n; i++) {
+        if (s->scores[points[i]].delay_ns < s->scores[fastest].delay_ns &&
+            is_safe(s, choice, points[i]) &&
+            selection_differ_in_timeouts(s->survey, point, points[i])) {
+            fastest = points[i];
+        }
+    }
+    if (fastest == point) {
+        return false;
+    }
+    struct results_comparison change = selection_compare(s, point, fastest);
+    return results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) == RESULTS_CLEARLY_BETTER;
+}
+
+static bool weighs_delay(const struct selection *s)
+{
+    bool has_timeout = false;
+    for (uint32_t a = 0; a < s->survey->n_axes; a++) {
+        has_timeout |= s->survey->axes[a].is_timeout && s->survey->axes[a].n_values > 1;
+    }
+    return has_timeout && s->rule->weighs_delay;
+}
 
 // One failure more or less is often chance, so the kept point may have the bad outcomes that it
 // has, unless another point clearly has fewer. No other point may have more.
-static void find_best(const struct selection *s, const uint32_t *points, uint32_t n, uint32_t kept,
+static void find_best(struct selection *s, const uint32_t *points, uint32_t n, uint32_t kept,
                       struct choice *choice)
 {
     uint32_t safest = SURVEY_NONE;
     // Wrong output is worse than a failure, so it is never accepted in exchange for one.
     double wrong_max =
-        s->survey->selection >= 3 && kept != SURVEY_NONE && s->scores[kept].is_candidate
+        s->rule->has_safeguards && kept != SURVEY_NONE && s->scores[kept].is_candidate
             ? s->scores[kept].wrong
             : 1;
     for (uint32_t i = 0; i < n; i++) {
@@ -251,32 +299,88 @@ static void find_best(const struct selection *s, const uint32_t *points, uint32_
             choice->bad_max = s->scores[kept].bad;
         }
     }
+    for (uint32_t i = 0; weighs_delay(s) && i < n; i++) {
+        s->scores[points[i]].is_slower = is_slower(s, points, n, choice, points[i]);
+    }
     for (uint32_t i = 0; i < n; i++) {
         const struct selection_score *score = &s->scores[points[i]];
-        if (score->is_candidate && score->bad <= choice->bad_max && score->wrong <= wrong_max &&
-            score->lost_ns < s->scores[choice->best].lost_ns) {
+        const struct selection_score *best = &s->scores[choice->best];
+        if (is_safe(s, choice, points[i]) && !score->is_slower &&
+            (best->is_slower || score->lost_ns < best->lost_ns)) {
             choice->best = points[i];
         }
     }
 }
 
-static bool is_good(const struct selection *s, const struct choice *choice, uint32_t point)
+// A share of the best shrinks to nothing if the best loses little, and would then buy seconds with
+// many times the bytes. The work of a few seconds is the floor of the margin.
+static bool loses_little_more(const struct selection *s, uint32_t best, uint32_t point)
 {
-    const struct selection_score *score = &s->scores[point];
-    if (choice->best == SURVEY_NONE || !score->is_candidate || score->bad > choice->bad_max ||
-        score->wrong > choice->wrong_max || selection_is_flagged(s, &s->survey->points[point])) {
-        return false;
-    }
-    double excess_ns = score->lost_ns - s->scores[choice->best].lost_ns;
-    double margin_ns = TRADEOFF_LOST_WORK_MARGIN * s->scores[choice->best].lost_ns;
-    if (fabs(s->shift) > 0) {
-        struct results_comparison change = selection_compare(s, choice->best, point);
-        const struct results_interval *interval = &change.costs[RESULTS_COST_LOST_WORK].interval;
-        double error_ns = (interval->high - interval->low) / INTERVAL_ERRORS;
+    double excess_ns = s->scores[point].lost_ns - s->scores[best].lost_ns;
+    double margin_ns = LOST_WORK_MARGIN * s->scores[best].lost_ns;
+    bool needs_clear_loss = selection_differ_in_timeouts(s->survey, best, point);
+    if (fabs(s->shift) > 0 || needs_clear_loss) {
+        struct results_comparison change = selection_compare(s, best, point);
+        const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
+        double error_ns = (lost->interval.high - lost->interval.low) / INTERVAL_ERRORS;
+        if (needs_clear_loss && !lost->clear) {
+            return true;
+        }
         // With few runs, the shift alone would make every value good.
         margin_ns += isfinite(error_ns) ? fmin(s->shift * error_ns, margin_ns) : 0;
     }
-    return point == choice->best || excess_ns <= margin_ns;
+    return point == best || excess_ns <= margin_ns ||
+           (excess_ns >= 0 &&
+            excess_ns < s->rule->negligible_ns * s->survey->points[best].busy_slots);
+}
+
+static enum tradeoff_grade grade_of(const struct selection *s, const struct choice *choice,
+                                    uint32_t point)
+{
+    const struct selection_score *score = &s->scores[point];
+    if (choice->best != SURVEY_NONE && score->bad > choice->bad_max) {
+        return TRADEOFF_MORE_FAILURES;
+    }
+    if (choice->best == SURVEY_NONE || !score->is_candidate) {
+        return score->slows_job ? TRADEOFF_SLOWS_JOB : TRADEOFF_NOT_COMPARED;
+    }
+    return score->wrong > choice->wrong_max            ? TRADEOFF_WRONG_OUTPUT
+           : score->is_slower                          ? TRADEOFF_MORE_DELAY
+           : loses_little_more(s, choice->best, point) ? TRADEOFF_EQUALLY_GOOD
+                                                       : TRADEOFF_MORE_LOST_WORK;
+}
+
+// A mean hides the small jobs. Keeps those of n good points that lose little more than the best of
+// them in every condition, unless none does. Returns their number.
+static uint32_t keep_good_everywhere(struct selection *s, uint32_t *good, uint32_t n)
+{
+    const struct survey_point *points = s->survey->points;
+    struct selection_score *scores = util_calloc((size_t)n + 1, sizeof(*scores));
+    bool *falls_short = util_calloc((size_t)n + 1, sizeof(*falls_short));
+    uint32_t left = 0;
+    for (uint32_t m = 0; n > 0 && m < points[good[0]].n_members; m++) {
+        double least_ns = (double)INFINITY;
+        for (uint32_t i = 0; i < n; i++) {
+            (void)score_point(points[good[i]].members[m], s->runs, &scores[i]);
+            least_ns = fmin(least_ns, scores[i].lost_ns);
+        }
+        double margin_ns = fmax(LOST_WORK_MARGIN * least_ns,
+                                s->rule->negligible_ns * points[good[0]].members[m]->busy_slots);
+        for (uint32_t i = 0; i < n; i++) {
+            falls_short[i] |= scores[i].lost_ns - least_ns > margin_ns;
+        }
+    }
+    bool has_any = memchr(falls_short, false, n) != NULL;
+    for (uint32_t i = 0; i < n; i++) {
+        if (!has_any || !falls_short[i]) {
+            good[left++] = good[i];
+        } else if (s->rows != NULL) {
+            s->rows[good[i]].grade = TRADEOFF_MORE_LOST_WORK;
+        }
+    }
+    free(scores);
+    free(falls_short);
+    return left;
 }
 
 // --- the choice ----------------------------------------------------------------------------------
@@ -301,7 +405,7 @@ static double measure(const struct selection *s, enum criterion criterion, uint3
     const struct survey *survey = s->survey;
     const double values[CRITERIA] = {
         [IS_CHANGED] = point != kept,
-        [EXCESS_BYTES] = survey->selection >= 3 ? s->scores[point].bytes : 0,
+        [EXCESS_BYTES] = s->rule->has_safeguards ? s->scores[point].bytes : 0,
         [CHANGES] = kept != SURVEY_NONE
                         ? survey_distance(survey, &survey->points[point], &survey->points[kept])
                         : 0,
@@ -344,22 +448,28 @@ static int choose_among(struct selection *s, const uint32_t *points, uint32_t n,
     uint32_t *good = util_calloc((size_t)n + 1, sizeof(*good));
     int code = SQLITE_OK;
     // Large sweeps are checked against the catalogue lazily, so a chosen point may turn out
-    // flagged.
+    // flagged. With timeouts, any point can rule out another.
+    for (uint32_t i = 0; code == SQLITE_OK && weighs_delay(s) && i < n; i++) {
+        code = survey_flag_point(survey, &survey->points[points[i]]);
+    }
     while (code == SQLITE_OK) {
         uint32_t n_good = 0;
         for (uint32_t i = 0; i < n; i++) {
-            struct selection_score *score = &s->scores[points[i]];
-            score->is_candidate =
-                score->is_candidate && !selection_is_flagged(s, &survey->points[points[i]]);
+            s->scores[points[i]].is_candidate &= !is_flagged(s, points[i]);
         }
         find_best(s, points, n, kept, choice);
+        for (uint32_t i = 0; i < n; i++) {
+            enum tradeoff_grade grade = grade_of(s, choice, points[i]);
+            good[n_good] = points[i];
+            n_good += grade == TRADEOFF_EQUALLY_GOOD ? 1 : 0;
+            if (s->rows != NULL) {
+                s->rows[points[i]].grade = grade;
+            }
+        }
         if (choice->best == SURVEY_NONE) {
             break;
         }
-        for (uint32_t i = 0; i < n; i++) {
-            good[n_good] = points[i];
-            n_good += is_good(s, choice, points[i]) ? 1 : 0;
-        }
+        n_good = weighs_delay(s) ? n_good : keep_good_everywhere(s, good, n_good);
         choice->chosen = pick(s, good, n_good, kept);
         const struct survey_point *unchecked =
             &survey->points[survey->points[choice->best].pending ? choice->best : choice->chosen];
@@ -383,7 +493,7 @@ static bool may_hide_wrong_output(const struct selection *s, const uint32_t *poi
         has_wrong =
             has_wrong || (s->scores[points[i]].is_candidate && s->scores[points[i]].wrong > 0);
     }
-    return s->survey->selection >= 4 && has_wrong && chosen != SURVEY_NONE &&
+    return s->rule->checks_output && has_wrong && chosen != SURVEY_NONE &&
            s->scores[chosen].wrong <= 0;
 }
 
@@ -408,11 +518,9 @@ static int choose_with_enough_runs(struct selection *s, const uint32_t *points, 
 {
     const struct survey *survey = s->survey;
     uint32_t runs = survey->tuning > 0 ? survey->tuning : SELECTION_ALL_RUNS;
-    // A selection from a stepwise sweep mixes the rows of several steps, whose runs differ.
-    uint32_t factor = survey->is_stepwise      ? TRADEOFF_CLOSE_RUNS_FACTOR
-                      : survey->has_close_runs ? 1
-                                               : 2;
-    bool is_close = survey->selection >= 3;
+    // A selection from a stepwise sweep has no further runs that all its points share.
+    uint32_t factor = survey->is_stepwise ? s->rule->step_factor : survey->has_steps ? 1 : 2;
+    bool is_close = s->rule->has_safeguards;
     int code = SQLITE_OK;
     select_by(s, runs);
     while (code == SQLITE_OK && is_close && s->runs < factor * survey->tuning) {
@@ -436,7 +544,7 @@ static int choose_in_grid(struct selection *s, struct choice *choice)
     return code;
 }
 
-// Steps can differ in their runs, so their best points are compared in pairs.
+// In older sweeps, steps can differ in their runs, so their best points are compared in pairs.
 static bool loses_less(const struct survey *survey, uint32_t point, uint32_t other)
 {
     struct results_comparison change;
@@ -445,30 +553,30 @@ static bool loses_less(const struct survey *survey, uint32_t point, uint32_t oth
                                                  : change.costs[RESULTS_COST_LOST_WORK].mean < 0;
 }
 
-// Repeats the choices of a stepwise sweep, with the points that it has.
-static int follow_path(struct selection *s, struct tradeoff_path *path)
+static int follow_path(struct selection *s, struct tradeoff *t)
 {
     const struct survey *survey = s->survey;
+    struct tradeoff_path *path = &t->path;
     uint32_t *row = util_calloc((size_t)survey->n_points + 1, sizeof(*row));
     int code = SQLITE_OK;
-    *path = (struct tradeoff_path){.end = survey->fixed, .least = survey->fixed};
-    for (uint32_t axis = 0; axis < SURVEY_AXES_MAX; axis++) {
-        path->centers[axis] = SURVEY_NONE;
-    }
-    for (uint32_t axis = survey->n_axes;
-         code == SQLITE_OK && path->end != SURVEY_NONE && axis-- > 0;) {
+    path->end = s->best_of_steps = survey->fixed;
+    for (uint32_t axis = survey->n_axes; code == SQLITE_OK && axis-- > 0;) {
         struct choice choice = {.best = SURVEY_NONE, .chosen = SURVEY_NONE};
-        uint32_t n = list_row(survey, path->end, axis, row);
+        uint32_t n = 0;
         path->centers[axis] = path->end;
+        for (uint32_t i = 0; path->end != SURVEY_NONE && i < survey->n_points; i++) {
+            row[n] = i;
+            n += tradeoff_is_in_table(t, axis, i) ? 1 : 0;
+        }
         code = choose_with_enough_runs(s, row, n, path->end, &choice);
         path->runs[axis] = s->runs;
         for (uint32_t i = 0; s->runs > survey->tuning && i < n; i++) {
-            path->lacks_runs |= survey_count_ended(&survey->points[row[i]]) < s->runs;
+            s->lacks_runs |= survey_count_ended(&survey->points[row[i]]) < s->runs;
         }
         if (choice.chosen != SURVEY_NONE) {
-            bool is_least = !s->scores[path->least].is_candidate ||
-                            loses_less(survey, choice.best, path->least);
-            path->least = is_least ? choice.best : path->least;
+            bool is_best = !s->scores[s->best_of_steps].is_candidate ||
+                           loses_less(survey, choice.best, s->best_of_steps);
+            s->best_of_steps = is_best ? choice.best : s->best_of_steps;
             path->end = choice.chosen;
         }
     }
@@ -478,9 +586,11 @@ static int follow_path(struct selection *s, struct tradeoff_path *path)
 
 int tradeoff_follow_path(const struct survey *survey, struct tradeoff_path *path)
 {
+    struct tradeoff t = {.survey = survey};
     struct selection s;
     selection_init(&s, survey);
-    int code = follow_path(&s, path);
+    int code = follow_path(&s, &t);
+    *path = t.path;
     selection_release(&s);
     return code;
 }
@@ -490,48 +600,24 @@ int selection_choose(struct selection *s, struct tradeoff *t)
     const struct survey *survey = s->survey;
     uint32_t fallback = find_least(s);
     struct choice choice = {.best = SURVEY_NONE, .chosen = SURVEY_NONE};
+    s->rows = t->rows;
     int code = choose_in_grid(s, &choice);
     t->balanced = choice.chosen;
     t->least = find_least(s);
     while (code == SQLITE_OK && t->least != SURVEY_NONE && survey->points[t->least].pending) {
         code = survey_flag_point(survey, &survey->points[t->least]);
-        s->scores[t->least].is_candidate = !selection_is_flagged(s, &survey->points[t->least]);
+        s->scores[t->least].is_candidate = !is_flagged(s, t->least);
         t->least = find_least(s);
     }
     if (code == SQLITE_OK && survey->is_stepwise && survey->fixed != SURVEY_NONE) {
-        code = follow_path(s, &t->path);
+        code = follow_path(s, t);
         t->balanced = s->scores[t->path.end].is_candidate ? t->path.end : SURVEY_NONE;
-        t->least = survey->has_close_runs ? t->path.least : t->least;
+        t->least = survey->has_close_runs ? s->best_of_steps : t->least;
     }
     if (t->balanced == SURVEY_NONE) {
         t->least = t->balanced = fallback != SURVEY_NONE ? fallback : survey->best;
         t->verdict = TRADEOFF_ALL_FLAGGED;
     }
-    return code;
-}
-
-// The values are graded by the very choice that recommends one of them.
-int selection_grade_values(const struct tradeoff *t, uint32_t axis, enum selection_grade *grades)
-{
-    const struct survey *survey = t->survey;
-    bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
-    uint32_t center = has_steps ? t->path.centers[axis] : t->balanced;
-    uint32_t *row = util_calloc((size_t)survey->n_points + 1, sizeof(*row));
-    uint32_t n = list_row(survey, center, axis, row);
-    struct choice choice;
-    struct selection s;
-    selection_init(&s, survey);
-    int code = has_steps ? choose_with_enough_runs(&s, row, n, center, &choice)
-                         : choose_in_grid(&s, &choice);
-    for (uint32_t i = 0; code == SQLITE_OK && i < n; i++) {
-        uint32_t value = survey->points[row[i]].values[axis];
-        code = survey_flag_point(survey, &survey->points[row[i]]);
-        if (value != SURVEY_NONE) {
-            grades[value] = is_good(&s, &choice, row[i]) ? SELECTION_GOOD : SELECTION_POOR;
-        }
-    }
-    selection_release(&s);
-    free(row);
     return code;
 }
 
@@ -569,43 +655,44 @@ static bool test_choice(const struct selection *s, const struct tradeoff *t,
 
 // The choice may be only a little better than a current value just outside the equally good ones,
 // so any gain counts that is not due to chance.
-static bool is_improvement(const struct results_comparison *change)
+static bool is_improvement(const struct results_comparison *change, enum results_cost cost)
 {
     if (results_judge_outcomes(change) != RESULTS_NO_CLEAR_DIFFERENCE) {
         return results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER;
     }
-    return change->costs[RESULTS_COST_LOST_WORK].interval.high < 0 &&
-           change->wrong.after <= change->wrong.before;
+    return change->costs[cost].interval.high < 0 && change->wrong.after <= change->wrong.before;
 }
 
-void selection_confirm(const struct selection *s, struct tradeoff *t)
+bool selection_confirm(const struct selection *s, struct tradeoff *t,
+                       struct results_comparison *test)
 {
     const struct survey *survey = t->survey;
-    struct results_comparison test;
+    struct results_comparison all;
     t->verdict = t->balanced == survey->fixed ? TRADEOFF_KEEP : TRADEOFF_UNCONFIRMED;
     if (survey->fixed == SURVEY_NONE || t->verdict == TRADEOFF_KEEP) {
-        return;
+        return false;
     }
-    if (!test_choice(s, t, &test)) {
+    if (!test_choice(s, t, test)) {
         t->verdict = TRADEOFF_INCOMPLETE;
-        return;
+        return false;
     }
-    t->n_new_seeds = survey->tuning > 0 ? test.pairs : 0;
-    // Sentences quote the figures of the tables.
-    survey_compare(&survey->points[survey->fixed], &survey->points[t->balanced], 0,
-                   SELECTION_ALL_RUNS, &t->change);
+    t->n_new_seeds = survey->tuning > 0 ? test->pairs : 0;
+    survey_compare(s->fixed, &survey->points[t->balanced], 0, SELECTION_ALL_RUNS, &all);
+    // The test is of what the current values were given up for.
+    enum results_cost cost =
+        s->scores[survey->fixed].is_slower ? RESULTS_COST_EFFECTIVE_DELAY : RESULTS_COST_LOST_WORK;
     bool may_stay = s->scores[survey->fixed].is_candidate;
-    if (!may_stay && survey->selection >= 3 &&
-        results_judge_outcomes(&t->change) == RESULTS_CLEARLY_WORSE) {
+    bool adds_wrong_output = s->rule->checks_output && t->n_new_seeds > 0 &&
+                             test->wrong.after > 0 && test->wrong.before + all.wrong.before == 0;
+    if (!may_stay && s->rule->has_safeguards &&
+        results_judge_outcomes(&all) == RESULTS_CLEARLY_WORSE) {
         t->verdict = TRADEOFF_HARMFUL;
-        t->balanced = survey->fixed;
-    } else if (!may_stay || (test.pairs > 0 && is_improvement(&test))) {
+    } else if (!may_stay || (test->pairs > 0 && !adds_wrong_output && is_improvement(test, cost))) {
         t->verdict = t->n_new_seeds > 0 ? TRADEOFF_CONFIRMED : TRADEOFF_UNCONFIRMED;
-    } else if (survey->selection < 3) {
-        selection_fall_back_version_2(&test, t);
-    } else if (t->n_new_seeds > 0 &&
-               results_prefer(&test, RESULTS_COST_LOST_WORK) == RESULTS_CLEARLY_WORSE) {
+        return false;
+    } else if (adds_wrong_output ||
+               (t->n_new_seeds > 0 && results_prefer(test, cost) == RESULTS_CLEARLY_WORSE)) {
         t->verdict = TRADEOFF_REFUTED;
-        t->balanced = survey->fixed;
     }
+    return may_stay;
 }

@@ -9,27 +9,54 @@
 
 #define SELECTION_ALL_RUNS UINT32_MAX
 
+struct selection;
+
+// What the rules of the releases differ in. A stored sweep keeps the rule that made it.
+struct selection_rule {
+    double shift;         // as in struct selection
+    double negligible_ns; // lost work may exceed the best by what the job does in this time
+    uint32_t step_factor; // by which a close step can increase its runs
+    bool has_safeguards;  // against wrong output, many bytes, close choices and harmful changes
+    bool weighs_delay;    // of timeouts
+    bool checks_output;   // new seeds or further runs must not show wrong output either
+    bool has_stopped;     // only the finalists have all runs, and no values are equally good
+    // Replaces selection_confirm, or is NULL. Returns a SQLite code.
+    int (*conclude)(struct selection *s, struct tradeoff *t);
+};
+
+// The rule of a survey (earlier_rules.c).
+const struct selection_rule *selection_rule_of(const struct survey *survey);
+
 struct selection_score { // means over the selecting runs
-    double bad, lost_ns, bytes, requests;
+    double bad, wrong;   // the shares of runs with a bad outcome, and with wrong output
+    double lost_ns, delay_ns, bytes, requests;
     bool is_candidate;
-    double wrong; // the share of runs with wrong output
+    bool slows_job; // without a failure
+    bool is_slower; // other timeouts alone clearly shorten the delay
 };
 
 struct selection {
     const struct survey *survey;
+    const struct selection_rule *rule;
     uint32_t runs; // the replications below this number select
     double shift;  // standard errors by which the margin of lost work is moved; normally 0
     struct selection_score *scores;
     const struct survey_point *fixed;  // may be NULL
     const struct survey_point *anchor; // has the values of the given axes
+    struct tradeoff_row *rows;         // receive the grades; may be NULL
+    uint32_t best_of_steps;
+    bool lacks_runs; // a close step does not have all its further runs
 };
 
 // Scores all points. A candidate has run in full and is comparable with the current setting.
 void selection_init(struct selection *s, const struct survey *survey);
 // Frees the scores.
 void selection_release(struct selection *s);
-// Whether a rule rejects a value of the point, or its need for heap.
-bool selection_is_flagged(const struct selection *s, const struct survey_point *point);
+// The rule that rejects a value of the point, or its need for heap; or NULL.
+const struct hazard *selection_rejecting_rule(const struct survey *survey,
+                                              const struct survey_point *point);
+// Whether two points differ, and only in timeouts.
+bool selection_differ_in_timeouts(const struct survey *survey, uint32_t a, uint32_t b);
 // Compares two points over the selecting runs.
 struct results_comparison selection_compare(const struct selection *s, uint32_t baseline,
                                             uint32_t candidate);
@@ -38,25 +65,12 @@ uint32_t selection_count_changes(const struct selection *s, uint32_t point);
 // Orders by bad outcomes, lost work, bytes and changes. `b` may be SURVEY_NONE.
 bool selection_ranks_before(const struct selection *s, uint32_t a, uint32_t b);
 
-// Sets `least`, `balanced` and the path. If every point is flagged, both are the best of these, and
-// the verdict says so. Returns a SQLite code.
+// Sets `least`, `balanced`, the path and the grades. If every point is flagged, both are the best
+// of these, and the verdict says so. Returns a SQLite code.
 int selection_choose(struct selection *s, struct tradeoff *t);
-// Tests the choice, and sets the verdict and `change`.
-void selection_confirm(const struct selection *s, struct tradeoff *t);
-
-enum selection_grade { SELECTION_UNTRIED, SELECTION_POOR, SELECTION_GOOD };
-
-// Grades each value of an axis by the point that has it in the axis's table. Returns a SQLite code.
-int selection_grade_values(const struct tradeoff *t, uint32_t axis, enum selection_grade *grades);
-
-// --- earlier rules, which stored sweeps keep (selection_v1.c, selection_v2.c) --------------------
-
-#define SELECTION_VERSION_2_SHIFT 1.0
-
-// Sets the points and the verdict of a complete tuning sweep of Recoup 0.4.0 or earlier, as that
-// release did. Returns a SQLite code.
-int selection_repeat_version_1(struct selection *s, struct tradeoff *t);
-// Returns to the current values where Recoup 0.5.0 did, given the test of its choice.
-void selection_fall_back_version_2(const struct results_comparison *test, struct tradeoff *t);
+// Tests the choice, and sets the verdict. `test` receives the comparison with the current values.
+// Returns whether that was inconclusive, although the current values could stay.
+bool selection_confirm(const struct selection *s, struct tradeoff *t,
+                       struct results_comparison *test);
 
 #endif

@@ -88,8 +88,8 @@ void recommend_place_option(const struct hazard_context *context, struct hazard_
     }
 }
 
-// `fix` tells the findings apart. Returns false when out of memory.
-static bool add_option(struct reader *r, int64_t fix, const struct hazard_finding *empty,
+// `fix` tells the findings apart.
+static void add_option(struct reader *r, int64_t fix, const struct hazard_finding *empty,
                        struct hazard_option *option)
 {
     struct hazard_report *plan = r->plan;
@@ -105,7 +105,7 @@ static bool add_option(struct reader *r, int64_t fix, const struct hazard_findin
     struct hazard_fix *last = &plan->findings[plan->n_findings - 1].fix;
     if (r->context == NULL) {
         last->options[last->n_options++] = *option;
-        return true;
+        return;
     }
     // As when the plan was chosen, the earlier fixes count as made.
     const struct hazard_report earlier = {.findings = plan->findings,
@@ -116,7 +116,6 @@ static bool add_option(struct reader *r, int64_t fix, const struct hazard_findin
         (void)restore_value(&context, empty->hazard, option);
     }
     recommend_place_option(&context, last, option);
-    return true;
 }
 
 static int read_reason(struct reader *r, sqlite3_stmt *row)
@@ -140,10 +139,11 @@ static int read_reason(struct reader *r, sqlite3_stmt *row)
     finding.warning = warning[0] != '\0' ? keep(r->arena, warning, strlen(warning)) : NULL;
     (void)snprintf(finding.fix.cost, sizeof(finding.fix.cost), "%s", results_column_text(row, 2));
     (void)snprintf(option.value, sizeof(option.value), "%s", value);
-    return option.key != NULL && (finding.warning != NULL || warning[0] == '\0') &&
-                   add_option(r, sqlite3_column_int64(row, 0), &finding, &option)
-               ? SQLITE_OK
-               : SQLITE_NOMEM;
+    if (option.key == NULL || (finding.warning == NULL && warning[0] != '\0')) {
+        return SQLITE_NOMEM;
+    }
+    add_option(r, sqlite3_column_int64(row, 0), &finding, &option);
+    return SQLITE_OK;
 }
 
 static int read_reasons(struct reader *r, const struct survey *survey)
@@ -183,7 +183,8 @@ static int read_unexplained(struct reader *r, const char *set)
     if (!recommend_unquote(set + length + 1, option.value, sizeof(option.value))) {
         return SQLITE_TOOBIG;
     }
-    return add_option(r, -1, &finding, &option) ? SQLITE_OK : SQLITE_NOMEM;
+    add_option(r, -1, &finding, &option);
+    return SQLITE_OK;
 }
 
 int recommend_read_plan(const struct survey *survey, const struct hazard_context *context,

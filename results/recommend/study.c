@@ -27,16 +27,19 @@ static void begin(struct study *study, const struct survey *survey)
     *study =
         (struct study){.survey = survey,
                        .tradeoffs = util_calloc(survey->n_conditions, sizeof(*study->tradeoffs)),
+                       .rows = util_calloc(survey->n_points, sizeof(*study->rows)),
                        .shown = SURVEY_NONE,
+                       .common = SURVEY_NONE,
                        // Single runs differ without having axes.
                        .has_choice = survey->conditions[0].label[0] == '\0',
                        .agrees = true};
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+    for (uint32_t c = 0, n = 0; c < survey->n_conditions; n += survey->conditions[c++].n_points) {
         const struct survey_condition *condition = &survey->conditions[c];
         study->tradeoffs[c] = (struct tradeoff){.survey = condition->survey,
                                                 .least = condition->survey->best,
                                                 .balanced = condition->survey->best,
-                                                .verdict = TRADEOFF_INCOMPLETE};
+                                                .verdict = TRADEOFF_INCOMPLETE,
+                                                .rows = study->rows + n};
         if (study_has_runs(study, c)) {
             study->n_with_runs++;
             study->shown = study->shown == SURVEY_NONE || condition->is_own ? c : study->shown;
@@ -74,51 +77,114 @@ static void withhold_choice(struct tradeoff *t)
     t->balanced = t->least = survey->fixed != SURVEY_NONE ? survey->fixed : survey->best;
 }
 
-int study_init(struct study *study, const struct survey *survey)
+static int adopt_objective(struct study *study, uint32_t c)
+{
+    const struct survey_condition *condition = &study->survey->conditions[c];
+    const struct study_objective *objective = study->objective;
+    struct tradeoff *t = &study->tradeoffs[c];
+    int code = t->survey->is_stepwise ? tradeoff_follow_path(t->survey, &t->path) : SQLITE_OK;
+    for (uint32_t i = 0; i < condition->n_points; i++) {
+        t->rows[i].grade = objective->grades[condition->points[i]];
+        if (condition->points[i] == objective->point) {
+            study->shown = c;
+            t->balanced = t->least = i;
+            t->verdict = objective->is_recommended ? TRADEOFF_CHOSEN : TRADEOFF_ALL_FLAGGED;
+        }
+    }
+    return code == SQLITE_OK ? tradeoff_grade_rows(t) : code;
+}
+
+// One configuration may have to serve all conditions. It is chosen by the same rule, from their
+// means. `stored` is as `common` of study_load, or NULL to decide.
+static int find_common(struct study *study, const uint32_t *stored)
+{
+    const struct survey *survey = study->survey;
+    bool is_pooled[SURVEY_AXES_MAX];
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        is_pooled[a] = survey->axes[a].is_condition;
+    }
+    struct survey *pooled = study->pooled = util_calloc(1, sizeof(*pooled));
+    int code = survey_pool(pooled, survey, is_pooled);
+    if (code == SQLITE_OK && stored != NULL && *stored != SURVEY_NONE) {
+        study->common = survey_point_index(pooled, survey->points[*stored].id);
+    } else if (code == SQLITE_OK && stored == NULL && pooled->n_points > 0) {
+        struct tradeoff t = {.survey = pooled,
+                             .rows = util_calloc(pooled->n_points, sizeof(*t.rows))};
+        code = tradeoff_decide(&t);
+        study->common = tradeoff_recommends(&t) ? t.balanced : SURVEY_NONE;
+        free(t.rows);
+    }
+    return code;
+}
+
+static int conclude(struct study *study, const uint32_t *stored_common)
 {
     uint32_t first = SURVEY_NONE;
-    int code = SQLITE_OK;
-    begin(study, survey);
-    for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
-        struct tradeoff *t = &study->tradeoffs[c];
-        if (study_has_runs(study, c) && study->has_choice) {
-            code = tradeoff_find(t, t->survey);
-        } else if (study_has_runs(study, c)) {
-            withhold_choice(t);
+    for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
+        if (study_has_runs(study, c)) {
+            tradeoff_measure(&study->tradeoffs[c]);
         }
-        if (code == SQLITE_OK && tradeoff_is_conclusive(t)) {
+        if (tradeoff_recommends(&study->tradeoffs[c])) {
             first = first != SURVEY_NONE ? first : c;
             study->agrees = study->agrees && recommend_the_same(study, first, c);
         }
     }
-    return code;
+    return study->agrees ? SQLITE_OK : find_common(study, stored_common);
 }
 
-int study_init_chosen(struct study *study, const struct survey *survey, uint32_t point)
+int study_decide(struct study *study, const struct survey *survey,
+                 const struct study_objective *objective)
 {
+    int code = SQLITE_OK;
     begin(study, survey);
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        if (study_has_runs(study, c)) {
+    study->objective = objective;
+    for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
+        if (study_has_runs(study, c) && study->has_choice && objective == NULL) {
+            code = tradeoff_decide(&study->tradeoffs[c]);
+        } else if (study_has_runs(study, c)) {
             withhold_choice(&study->tradeoffs[c]);
+            code = objective != NULL ? adopt_objective(study, c) : code;
         }
     }
-    study->shown = survey->points[point].condition;
-    struct tradeoff *t = &study->tradeoffs[study->shown];
-    t->balanced = t->least = survey_point_index(t->survey, survey->points[point].id);
-    t->verdict = TRADEOFF_CHOSEN;
-    study->is_chosen = true;
-    int code = SQLITE_OK;
-    for (uint32_t c = 0; code == SQLITE_OK && survey->is_stepwise && c < survey->n_conditions;
-         c++) {
-        code = tradeoff_follow_path(study->tradeoffs[c].survey, &study->tradeoffs[c].path);
+    return code == SQLITE_OK ? conclude(study, NULL) : code;
+}
+
+int study_read(struct study *study, const struct survey *survey)
+{
+    bool is_stored = false;
+    uint32_t common = SURVEY_NONE;
+    begin(study, survey);
+    bool may_be_stored = study->has_choice && !survey->is_selection && !survey->lacks_runs &&
+                         !tradeoff_is_incomplete(survey);
+    int code = may_be_stored ? study_load(study, &is_stored, &common) : SQLITE_OK;
+    if (code != SQLITE_OK || is_stored) {
+        return code == SQLITE_OK ? conclude(study, &common) : code;
     }
-    return code;
+    study_release(study);
+    return study_decide(study, survey, NULL);
 }
 
 void study_release(struct study *study)
 {
+    if (study->pooled != NULL) {
+        survey_release(study->pooled);
+    }
+    free(study->pooled);
     free(study->tradeoffs);
-    study->tradeoffs = NULL;
+    free(study->rows);
+    *study = (struct study){0};
+}
+
+struct tradeoff_row study_row(const struct study *study, uint32_t point)
+{
+    const struct survey_point *own = &study->survey->points[point];
+    const struct tradeoff *t = &study->tradeoffs[own->condition];
+    return t->rows[survey_point_index(t->survey, own->id)];
+}
+
+const struct survey *study_compared_in(const struct study *study, uint32_t condition)
+{
+    return study->has_choice ? study->tradeoffs[condition].survey : study->survey;
 }
 
 bool study_is_incomplete(const struct study *study)
@@ -128,7 +194,7 @@ bool study_is_incomplete(const struct study *study)
 
 bool study_has_options(const struct study *study)
 {
-    if (study->survey->conditions[study->shown].is_own || study->is_chosen) {
+    if (study->survey->conditions[study->shown].is_own || study->objective != NULL) {
         return true;
     }
     // A condition in which every value is rejected has not agreed to anything.
@@ -146,6 +212,9 @@ int study_changes_init(struct tradeoff_changes *changes, const struct study *stu
                        const struct hazard_context *known, const char *today)
 {
     struct tradeoff shown = study->tradeoffs[study->shown];
-    shown.verdict = study_has_options(study) ? shown.verdict : TRADEOFF_NO_CHOICE;
+    // An objective's options that are sound are printed, even if its point is not recommended.
+    shown.verdict = study->objective != NULL   ? TRADEOFF_CHOSEN
+                    : study_has_options(study) ? shown.verdict
+                                               : TRADEOFF_NO_CHOICE;
     return tradeoff_changes_init(changes, &shown, known, today);
 }

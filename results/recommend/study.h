@@ -1,11 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The result of a whole sweep: one trade-off for each condition, and what they have in common.
-// `sweep`, `recommend`, `report` and the view v_setting all take it from here.
+// A sweep decides once and stores the decision. `recommend`, `report` and v_setting read it.
 #ifndef RECOUP_RESULTS_RECOMMEND_STUDY_H
 #define RECOUP_RESULTS_RECOMMEND_STUDY_H
 
 #include "results/recommend/tradeoff.h"
+
+struct study_objective { // the answer to a user's objective; the arrays are by point
+    uint32_t point;
+    bool is_recommended;
+    const enum tradeoff_grade *grades;
+    const char *name;         // of the objective if the tables need a column for it; or NULL
+    const char *const *cells; // of that column; NULL for a point that is no candidate
+};
 
 struct study {
     const struct survey *survey; // borrowed
@@ -15,18 +23,28 @@ struct study {
     uint32_t n_with_runs;
     uint32_t shown;  // the scenario's own condition if it has runs, or else the first that has
     bool has_choice; // false if only conditions are varied, so that nothing is recommended
-    bool is_chosen;  // by an objective
     bool agrees;     // all conditions that recommend a setting recommend the same one
+    const struct study_objective *objective; // borrowed; NULL if the sweep's own rule chooses
+    // If the conditions do not agree: the survey that is pooled over them, and its choice.
+    struct survey *pooled;
+    uint32_t common;           // SURVEY_NONE if there is none
+    struct tradeoff_row *rows; // of all trade-offs
 };
 
-// Finds the trade-offs of a survey with runs. Returns a SQLite code. To be released in all cases.
-int study_init(struct study *study, const struct survey *survey);
-// The same for the point of the survey that an objective has chosen. Its condition is the shown
-// one, and the others recommend nothing.
-int study_init_chosen(struct study *study, const struct survey *survey, uint32_t point);
+// Decides on a survey with runs, by its rule or by an objective. With an objective, only the
+// condition of its point recommends something. Returns a SQLite code. To be released in all cases.
+int study_decide(struct study *study, const struct survey *survey,
+                 const struct study_objective *objective);
+// Reads the stored decision instead, unless the survey is a selection or has other runs.
+int study_read(struct study *study, const struct survey *survey);
 // Frees a study. Accepts a zeroed one.
 void study_release(struct study *study);
 
+// The row of a point of the whole survey.
+struct tradeoff_row study_row(const struct study *study, uint32_t point);
+// The survey in which a condition's points are compared with the current values. Without a
+// setting, that is the whole one.
+const struct survey *study_compared_in(const struct study *study, uint32_t condition);
 // Whether a setting has several values in a survey.
 bool study_varies_a_setting(const struct survey *survey);
 // Whether a condition has runs, and so a trade-off.
@@ -39,13 +57,18 @@ bool study_has_options(const struct study *study);
 int study_changes_init(struct tradeoff_changes *changes, const struct study *study,
                        const struct hazard_context *known, const char *today);
 
-// --- the roles of the points (roles.c) -----------------------------------------------------------
+// --- the stored decision (stored_decision.c) -----------------------------------------------------
 
-// Writes the table point_role for a survey and its sensitivity sweeps. Returns a SQLite code.
-int study_store_roles(const struct survey *survey);
-// The same for every sweep of a database or, with `is_missing_only`, for those that lack roles. It
-// does nothing in a file of an earlier version.
-int study_store_all_roles(struct results_database *database, bool is_missing_only);
+// Replaces the decision of a study that study_read has begun by the stored one. Sets `is_complete`
+// if that covers the very runs of the survey. `common` receives a point of the common choice, or
+// SURVEY_NONE. Returns a SQLite code.
+int study_load(struct study *study, bool *is_complete, uint32_t *common);
+// Stores a decision, with the rows of the sensitivity sweeps. `study` is NULL for a survey without
+// runs. Returns a SQLite code.
+int study_store(const struct survey *survey, const struct study *study);
+// Decides and stores every sweep of a database or, with `is_missing_only`, those that lack a
+// decision. It does nothing in a file of an earlier version.
+int study_store_all(struct results_database *database, bool is_missing_only);
 
 // --- bounds, and what had no effect (text/validity.c) --------------------------------------------
 
@@ -74,7 +97,10 @@ void study_describe_model(const struct survey *survey, struct results_text *text
 // Appends the whole screen.
 void study_print(const struct study *study, const struct tradeoff_changes *changes,
                  struct results_page *page);
-// Appends the same as one JSON object; see docs/results.md.
+// Writes the verdict on a point, and its I/O without a failure, as members of an object.
+void study_row_json(const struct survey *survey, uint32_t point, struct tradeoff_row row,
+                    struct results_json *json);
+// Appends the screen as one JSON object; see docs/results.md.
 void study_json(const struct study *study, const struct tradeoff_changes *changes,
                 struct results_text *text);
 

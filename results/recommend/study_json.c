@@ -57,20 +57,9 @@ static void put_lines(struct results_json *json, const struct tradeoff_changes *
 
 static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff)
 {
-    static const char *const verdicts[] = {[TRADEOFF_KEEP] = "keep",
-                                           [TRADEOFF_UNCLEAR] = "unclear",
-                                           [TRADEOFF_CONFIRMED] = "confirmed",
-                                           [TRADEOFF_UNCONFIRMED] = "unconfirmed",
-                                           [TRADEOFF_REFUTED] = "refuted",
-                                           [TRADEOFF_CHOSEN] = "chosen",
-                                           [TRADEOFF_INCOMPLETE] = "incomplete",
-                                           [TRADEOFF_NO_FAILOVER] = "no-failover",
-                                           [TRADEOFF_ALL_FLAGGED] = "all-flagged",
-                                           [TRADEOFF_HARMFUL] = "harmful",
-                                           [TRADEOFF_NO_CHOICE] = "no-settings"};
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
-    results_json_put_string(json, "verdict", verdicts[tradeoff->verdict]);
+    results_json_put_string(json, "verdict", tradeoff_verdict_name(tradeoff->verdict));
     for (uint32_t c = 0, n = tradeoff_columns(tradeoff, columns); c < n; c++) {
         put_setting(json, survey, &columns[c]);
     }
@@ -115,6 +104,37 @@ static void put_condition(struct results_json *json, const struct study *study, 
     results_json_end_object(json);
 }
 
+void study_row_json(const struct survey *survey, uint32_t point, struct tradeoff_row row,
+                    struct results_json *json)
+{
+    struct results_text reason = {0};
+    tradeoff_describe_reason(survey, point, row, &reason);
+    results_json_put_string(json, "verdict", tradeoff_grade_name(row.grade));
+    results_json_put_string(json, "rule", row.rule != NULL ? row.rule->name : NULL);
+    results_json_put_string(json, "reason", results_text_string(&reason));
+    results_json_put_rounded(json, "faultless_bytes", survey->points[point].faultless_bytes);
+    results_json_put_rounded(json, "faultless_requests", survey->points[point].faultless_requests);
+    results_text_release(&reason);
+}
+
+static void put_rows(struct results_json *json, const struct study *study)
+{
+    const struct survey *whole = study->survey;
+    results_json_put_array(json, "rows");
+    for (uint32_t k = 0; k <= (whole->hides_sensitivities ? 0 : whole->n_sensitivities); k++) {
+        const struct survey *survey = k > 0 ? &whole->sensitivities[k - 1] : whole;
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            results_json_object(json);
+            results_json_put_string(json, "sweep", survey->name);
+            results_json_put_string(json, "point", survey->points[i].stored_label);
+            study_row_json(survey, i,
+                           k > 0 ? tradeoff_sensitivity_row(survey, i) : study_row(study, i), json);
+            results_json_end_object(json);
+        }
+    }
+    results_json_end_array(json);
+}
+
 void study_json(const struct study *study, const struct tradeoff_changes *changes,
                 struct results_text *text)
 {
@@ -135,6 +155,12 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
         }
     }
     results_json_end_array(&json);
+    if (study->common != SURVEY_NONE) {
+        put_setting(
+            &json, study->pooled,
+            &(struct tradeoff_column){"common", NULL, &study->pooled->points[study->common]});
+    }
+    put_rows(&json, study);
     study_validity_json(survey, &json);
     results_json_end_object(&json);
     results_text_char(text, '\n');

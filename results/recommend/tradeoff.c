@@ -47,7 +47,7 @@ static void find_effects(struct tradeoff *t)
 bool tradeoff_is_incomplete(const struct survey *survey)
 {
     // The definition of an older tuning sweep does not give the runs of each point.
-    for (uint32_t i = 0; survey->selection == 1 && i < survey->n_points; i++) {
+    for (uint32_t i = 0; selection_rule_of(survey)->has_stopped && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         if (point->n_runs > 0 && !point->is_stopped &&
             survey_count_ended(point) < 2 * survey->tuning) {
@@ -62,7 +62,8 @@ bool tradeoff_is_incomplete(const struct survey *survey)
 static bool has_failures(const struct survey *survey)
 {
     return survey->n_failover_runs > 0 ||
-           ((survey->tuning > 0 || survey->selection >= 3) && survey->n_causes > 0);
+           ((survey->tuning > 0 || selection_rule_of(survey)->has_safeguards) &&
+            survey->n_causes > 0);
 }
 
 // A difference below the three digits that are shown does not justify a separate setting.
@@ -74,62 +75,156 @@ static bool loses_as_little(const struct selection *s, uint32_t point, uint32_t 
            lost->mean <= 0.001 * lost->baseline_mean;
 }
 
+// Without the current values, nothing is known about them, and a tie is no reason to leave them.
+static bool is_tie_of_timeouts(const struct tradeoff *t)
+{
+    uint32_t n_good = 0;
+    for (uint32_t i = 0; t->survey->fixed == SURVEY_NONE && i < t->survey->n_points; i++) {
+        bool is_rival = t->rows[i].grade != TRADEOFF_NOT_COMPARED && i != t->balanced;
+        if (is_rival && (t->rows[i].grade != TRADEOFF_EQUALLY_GOOD ||
+                         !selection_differ_in_timeouts(t->survey, i, t->balanced))) {
+            return false;
+        }
+        n_good += is_rival ? 1 : 0;
+    }
+    return n_good > 0;
+}
+
+static void overrule(struct tradeoff *t, enum tradeoff_verdict verdict)
+{
+    t->rows[t->balanced].grade = TRADEOFF_OVERRULED;
+    t->balanced = t->survey->fixed;
+    t->verdict = verdict;
+}
+
 static int select_and_confirm(struct selection *s, struct tradeoff *t)
 {
+    const struct survey *survey = t->survey;
+    struct results_comparison test;
     int code = selection_choose(s, t);
-    if (tradeoff_is_incomplete(s->survey) || t->path.lacks_runs) {
+    if (tradeoff_is_incomplete(survey) || s->lacks_runs) {
         t->verdict = TRADEOFF_INCOMPLETE;
-    } else if (!has_failures(s->survey)) {
+    } else if (!has_failures(survey)) {
         t->verdict = TRADEOFF_NO_FAILOVER;
     }
     if (code != SQLITE_OK || !tradeoff_is_conclusive(t)) {
         return code;
     }
-    if (s->survey->selection == 1) {
-        code = selection_repeat_version_1(s, t);
+    if (s->rule->conclude != NULL) {
+        code = s->rule->conclude(s, t);
     } else {
-        selection_confirm(s, t);
+        (void)selection_confirm(s, t, &test);
+    }
+    t->verdict = is_tie_of_timeouts(t) ? TRADEOFF_KEEP : t->verdict;
+    if (t->verdict == TRADEOFF_REFUTED || t->verdict == TRADEOFF_UNCLEAR ||
+        t->verdict == TRADEOFF_HARMFUL) {
+        overrule(t, t->verdict);
     }
     t->least = loses_as_little(s, t->balanced, t->least) ? t->balanced : t->least;
-    find_effects(t);
+    if (tradeoff_is_conclusive(t) && survey->fixed != SURVEY_NONE &&
+        t->balanced == survey->rejected) {
+        overrule(t, TRADEOFF_REFUTED);
+    }
     return code;
+}
+
+struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point)
+{
+    const struct survey_point *own = &survey->points[point];
+    const char *value = survey->n_axes > 0 ? own->settings[0].text : NULL;
+    return (struct tradeoff_row){.grade = value != NULL && strcmp(value, survey->fixed_value) == 0
+                                              ? TRADEOFF_RECOMMENDED
+                                          : own->reason != NULL ? TRADEOFF_NOT_ADVISED
+                                                                : TRADEOFF_NOT_COMPARED};
 }
 
 // One failure type shows only one side of a timeout, so a sensitivity sweep selects nothing.
 static void keep_fixed_value(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    for (uint32_t i = survey->n_points; survey->n_axes > 0 && i-- > 0;) {
-        const char *value = survey->points[i].settings[0].text;
-        if (survey->points[i].n_runs > 0 && value != NULL &&
-            strcmp(value, survey->fixed_value) == 0) {
+    for (uint32_t i = survey->n_points; i-- > 0;) {
+        t->rows[i] = tradeoff_sensitivity_row(survey, i);
+        if (survey->points[i].n_runs > 0 && t->rows[i].grade == TRADEOFF_RECOMMENDED) {
             t->balanced = i;
         }
     }
     t->verdict = survey->lacks_runs ? TRADEOFF_INCOMPLETE : TRADEOFF_KEEP;
 }
 
-int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey)
+int tradeoff_decide(struct tradeoff *tradeoff)
 {
     struct selection s;
-    *tradeoff = (struct tradeoff){.survey = survey};
-    selection_init(&s, survey);
+    selection_init(&s, tradeoff->survey);
+    tradeoff->verdict = TRADEOFF_KEEP;
     int code = select_and_confirm(&s, tradeoff);
-    if (code == SQLITE_OK && tradeoff_is_conclusive(tradeoff) && survey->fixed != SURVEY_NONE &&
-        tradeoff->balanced == survey->rejected) {
-        tradeoff->verdict = TRADEOFF_REFUTED;
-        tradeoff->balanced = survey->fixed;
-        tradeoff->is_rejected = true;
-    }
-    if (code == SQLITE_OK && survey->is_sensitivity) {
+    selection_release(&s);
+    if (code == SQLITE_OK && tradeoff->survey->is_sensitivity) {
         keep_fixed_value(tradeoff);
     }
-    if (code == SQLITE_OK && survey->current != SURVEY_NONE && tradeoff_is_conclusive(tradeoff)) {
-        survey_compare(&survey->points[survey->current], &survey->points[tradeoff->balanced], 0,
-                       SELECTION_ALL_RUNS, &tradeoff->overall);
+    return code == SQLITE_OK ? tradeoff_grade_rows(tradeoff) : code;
+}
+
+int tradeoff_grade_rows(struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    int code = SQLITE_OK;
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+        struct tradeoff_row *row = &t->rows[i];
+        bool is_shown = row->grade == TRADEOFF_EQUALLY_GOOD;
+        for (uint32_t a = 0; !is_shown && a < survey->n_axes; a++) {
+            is_shown = tradeoff_is_in_table(t, a, i);
+        }
+        code = is_shown ? survey_flag_point(survey, &survey->points[i]) : SQLITE_OK;
+        row->rule = selection_rejecting_rule(survey, &survey->points[i]);
+        if (row->rule != NULL && row->grade != TRADEOFF_MORE_FAILURES && !survey->is_sensitivity) {
+            row->grade = TRADEOFF_FLAGGED;
+        }
     }
-    selection_release(&s);
+    bool is_tie = t->verdict == TRADEOFF_KEEP && survey->fixed == SURVEY_NONE;
+    if (tradeoff_is_conclusive(t) && (!is_tie || survey->is_sensitivity)) {
+        t->rows[t->balanced].grade = TRADEOFF_RECOMMENDED;
+    }
     return code;
+}
+
+void tradeoff_measure(struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *balanced = &survey->points[t->balanced];
+    if (t->verdict == TRADEOFF_CHOSEN ||
+        (!tradeoff_is_conclusive(t) && t->verdict != TRADEOFF_HARMFUL)) {
+        return;
+    }
+    if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
+        survey_compare(&survey->points[survey->fixed], balanced, 0, SELECTION_ALL_RUNS, &t->change);
+    }
+    if (survey->current != SURVEY_NONE && tradeoff_is_conclusive(t)) {
+        survey_compare(&survey->points[survey->current], balanced, 0, SELECTION_ALL_RUNS,
+                       &t->overall);
+    }
+    find_effects(t);
+}
+
+uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis)
+{
+    const struct survey *survey = tradeoff->survey;
+    return survey->is_stepwise && survey->fixed != SURVEY_NONE ? tradeoff->path.centers[axis]
+                                                               : tradeoff->balanced;
+}
+
+bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)
+{
+    const struct survey_point *center = &tradeoff->survey->points[tradeoff_center(tradeoff, axis)];
+    const struct survey_point *own = &tradeoff->survey->points[point];
+    return own->n_runs > 0 && survey_distance(tradeoff->survey, center, own) ==
+                                  (own->values[axis] != center->values[axis] ? 1 : 0);
+}
+
+bool tradeoff_recommends(const struct tradeoff *tradeoff)
+{
+    return tradeoff->verdict == TRADEOFF_CHOSEN ||
+           (tradeoff_is_conclusive(tradeoff) &&
+            tradeoff->rows[tradeoff->balanced].grade == TRADEOFF_RECOMMENDED);
 }
 
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)
@@ -141,7 +236,7 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis)
 {
     const struct survey *survey = tradeoff->survey;
     uint32_t value = survey->points[tradeoff->balanced].values[axis];
-    if (!tradeoff_is_conclusive(tradeoff) || value == SURVEY_NONE ||
+    if (!tradeoff_recommends(tradeoff) || value == SURVEY_NONE ||
         tradeoff_is_given(&survey->axes[axis])) {
         return false;
     }

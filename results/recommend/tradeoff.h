@@ -10,9 +10,6 @@
 #include "results/survey/review.h"
 #include "util/page.h"
 
-#define TRADEOFF_LOST_WORK_MARGIN 0.10
-#define TRADEOFF_CLOSE_RUNS_FACTOR 4u // by which a close step can increase its runs
-
 enum tradeoff_verdict {
     TRADEOFF_KEEP,        // the balanced setting is the survey's `fixed` point
     TRADEOFF_UNCLEAR,     // it stays only because no other is clearly better; in older sweeps
@@ -28,52 +25,82 @@ enum tradeoff_verdict {
     TRADEOFF_NO_CHOICE // the sweep varies only conditions, or an objective chose another one
 };
 
+enum tradeoff_grade { // the verdict on one point
+    TRADEOFF_NOT_COMPARED,
+    TRADEOFF_RECOMMENDED,
+    TRADEOFF_EQUALLY_GOOD,
+    TRADEOFF_MORE_FAILURES,
+    TRADEOFF_FLAGGED,
+    TRADEOFF_SLOWS_JOB,
+    TRADEOFF_WRONG_OUTPUT,
+    TRADEOFF_MORE_DELAY,
+    TRADEOFF_MORE_LOST_WORK,
+    TRADEOFF_OVERRULED,     // it was selected, but a later test went against it
+    TRADEOFF_EXCEEDS_BOUND, // of the user's objective, like the next
+    TRADEOFF_NOT_BEST,
+    TRADEOFF_NOT_ADVISED, // a value of a sensitivity sweep that has its own reason
+    TRADEOFF_GRADES
+};
+
+struct tradeoff_row {
+    enum tradeoff_grade grade;
+    // The rule that rejects the point. In a large sweep, only the points that are shown or equally
+    // good are checked.
+    const struct hazard *rule;
+};
+
 struct tradeoff_path { // of a stepwise sweep; SURVEY_NONE while the current values have no runs
     uint32_t centers[SURVEY_AXES_MAX]; // by axis: the point around which it is varied
-    uint32_t runs[SURVEY_AXES_MAX];    // by axis: the runs that its choice needs
+    uint32_t runs[SURVEY_AXES_MAX];    // by axis: the runs that made its choice
     uint32_t end;                      // the choice of the last step
-    uint32_t least;                    // the best point of all steps
-    bool lacks_runs;                   // a close step does not have all its further runs
 };
 
 struct tradeoff {
     const struct survey *survey; // borrowed; `current` and `fixed` are its members
     uint32_t least, balanced;    // indices of points
     enum tradeoff_verdict verdict;
-    bool is_rejected; // it is TRADEOFF_REFUTED because of the survey's `rejected` point
-    // From the fixed point to the selected one. `pairs` is 0 if nothing was compared.
-    struct results_comparison change;
-    uint32_t n_new_seeds;              // that tested the choice
+    uint32_t n_new_seeds;      // that tested the choice
+    struct tradeoff_path path; // of a stepwise sweep with a `fixed` point
+    struct tradeoff_row *rows; // by point; in a stepwise sweep, from the last step that had it
+    // The members above are the decision, which is stored. The others describe it.
+    struct results_comparison change;  // from the fixed point; `pairs` is 0 if it is balanced
     struct results_comparison overall; // the same from the current point
     // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
     bool has_no_effect[SURVEY_AXES_MAX];
-    struct tradeoff_path path; // of a stepwise sweep with a `fixed` point
 };
 
-// Selects the settings of one condition that has runs. Returns a SQLite code.
-int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey);
+// Selects the settings of one condition that has runs. The caller has set `survey` and `rows`.
+// Returns a SQLite code.
+int tradeoff_decide(struct tradeoff *tradeoff);
+// Completes the rows once the verdict is known. Returns a SQLite code.
+int tradeoff_grade_rows(struct tradeoff *tradeoff);
+// Fills in the members that describe a decision.
+void tradeoff_measure(struct tradeoff *tradeoff);
 // Whether the verdict allows a recommendation.
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff);
+// Whether the balanced point is recommended. A tie without the current values recommends none.
+bool tradeoff_recommends(const struct tradeoff *tradeoff);
+// The point around which the table of an axis varies it.
+uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
+// Whether a point has runs, and differs from that center at most in the axis.
+bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);
+// The row of a point of a sensitivity sweep, on which the sweep file has decided.
+struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point);
 // Whether the balanced setting needs the user to change the value of this axis.
 bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
 // Whether an axis is not the user's choice: a condition, or the fixes.
 bool tradeoff_is_given(const struct survey_axis *axis);
-// The rule that excludes a point's value of an axis from the choice, or NULL.
-const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
-                                             const struct survey_point *point, uint32_t axis);
 
 // Whether runs are missing without which nothing may be recommended.
 bool tradeoff_is_incomplete(const struct survey *survey);
 
-// Repeats the choices of a stepwise sweep, with the points that it has. Returns a SQLite code.
+// Makes the choices of a stepwise sweep, with the points that it has. Returns a SQLite code.
 int tradeoff_follow_path(const struct survey *survey, struct tradeoff_path *path);
 
 // --- the equally good values (range.c) -----------------------------------------------------------
 
-// Whether an axis is the snapshot pause, the flush interval or the buffer size.
-bool tradeoff_is_log_setting(const struct survey_axis *axis);
-// Marks the equally good values of such an axis, and returns their number. It is 0 for any other
-// axis, and without a recommendation.
+// Marks the equally good values of a setting of the event log, and returns their number. It is 0
+// for any other axis, and without a recommendation.
 uint32_t tradeoff_find_good_values(const struct tradeoff *tradeoff, uint32_t axis,
                                    bool is_good[SURVEY_GROUPS_MAX]);
 // Appends those values, as in "0 s to 1 min", and returns their number.
@@ -105,7 +132,7 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
 // Frees the changes. Accepts zeroed ones.
 void tradeoff_changes_release(struct tradeoff_changes *changes);
 
-// --- output (tradeoff_text.c) --------------------------------------------------------------------
+// --- output (text/tradeoff.c) --------------------------------------------------------------------
 
 #define TRADEOFF_COLUMNS_MAX 4u
 
@@ -115,21 +142,29 @@ struct tradeoff_column {
     const struct survey_point *point;
 };
 
+// The name of a verdict or a grade in JSON and SQL.
+const char *tradeoff_verdict_name(enum tradeoff_verdict verdict);
+const char *tradeoff_grade_name(enum tradeoff_grade grade);
+// Appends why a point has its grade, as a clause.
+void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struct tradeoff_row row,
+                              struct results_text *text);
 // Lists the settings to show, in order. Returns their number.
 uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
                           struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX]);
 // Appends sentences on the bad outcomes of the current and the balanced setting, if there are any.
 void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text);
-// Appends the balanced values of the varied settings, as in "min-pause=10 s".
-void tradeoff_describe_values(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends a point's values of the varied settings, as in "min-pause=10 s".
+void tradeoff_describe_values(const struct survey *survey, uint32_t index,
+                              struct results_text *text);
 // Appends a sentence on the gain of the fixes, if it is clear, and then the result.
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends a sentence if the sweep lacks runs.
 void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text);
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.
 void tradeoff_print_resume(const struct survey *survey, struct results_page *page);
-// Appends the cost of the tuned options, with a short first sentence.
-void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends the cost of the tuned options, with a short first sentence. `swept` is the failure type.
+void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failure_type swept,
+                            struct results_text *text);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);
 

@@ -37,7 +37,7 @@ static void remove_option(struct hazard_report *plan, const char *key)
 }
 
 // Adds an option to the plan's last finding if that has this rule, and otherwise to a new one.
-static bool add_option(const struct hazard_context *context, struct hazard_report *plan,
+static void add_option(const struct hazard_context *context, struct hazard_report *plan,
                        const struct hazard *rule, const struct hazard_option *option,
                        const char *cost)
 {
@@ -52,7 +52,6 @@ static bool add_option(const struct hazard_context *context, struct hazard_repor
     if (!extends && fix->n_options > 0) {
         hazard_report_add(plan, &added);
     }
-    return true;
 }
 
 // Adds the options without which the changed values would cause a known issue.
@@ -72,11 +71,10 @@ static int add_companions(const struct tradeoff *t, const struct hazard_context 
     }
     for (uint32_t i = 0; code == SQLITE_OK && i < needed.n_findings; i++) {
         const struct hazard_finding *finding = &needed.findings[i];
-        for (uint32_t k = 0; code == SQLITE_OK && k < finding->fix.n_options; k++) {
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
             const struct hazard_option *option = &finding->fix.options[k];
-            if (hazard_plan_option(plan, option->key) == NULL &&
-                !add_option(context, plan, finding->hazard, option, finding->fix.cost)) {
-                code = SQLITE_NOMEM;
+            if (hazard_plan_option(plan, option->key) == NULL) {
+                add_option(context, plan, finding->hazard, option, finding->fix.cost);
             }
         }
     }
@@ -100,26 +98,24 @@ struct tuned_value {
     bool is_sampled;
 };
 
-// Returns a SQLite code.
-static int add_tuned(const struct hazard_context *context, const struct tuned_value *value,
-                     const char *cost, struct hazard_report *plan)
+static void add_tuned(const struct hazard_context *context, const struct tuned_value *value,
+                      const char *cost, struct hazard_report *plan)
 {
     const char *key = tradeoff_option_of(value->path, value->text);
     if (key == NULL) {
-        return SQLITE_OK;
+        return;
     }
     struct hazard_option option = {.key = key, .processes = hazard_processes_of(key)};
     remove_option(plan, key);
     recommend_flink_value(key, value->text, value->is_sampled, option.value);
-    bool is_current = value->current != NULL && strcmp(value->current, value->text) == 0;
-    return is_current || add_option(context, plan, hazard_find("TUNING"), &option, cost)
-               ? SQLITE_OK
-               : SQLITE_NOMEM;
+    if (value->current == NULL || strcmp(value->current, value->text) != 0) {
+        add_option(context, plan, hazard_find("TUNING"), &option, cost);
+    }
 }
 
 // The row was simulated with the values of `with`, so they belong to its option.
-static int add_axis(const struct tradeoff *t, uint32_t a, const struct hazard_context *context,
-                    const char *cost, struct hazard_report *plan)
+static void add_axis(const struct tradeoff *t, uint32_t a, const struct hazard_context *context,
+                     const char *cost, struct hazard_report *plan)
 {
     const struct survey *survey = t->survey;
     const struct survey_setting *chosen = &survey->points[t->balanced].settings[a];
@@ -128,14 +124,13 @@ static int add_axis(const struct tradeoff *t, uint32_t a, const struct hazard_co
     struct tuned_value value = {survey->axes[a].path, chosen->text,
                                 current != NULL ? current->text : NULL,
                                 survey->axes[a].n_values > SURVEY_GROUPS_MAX};
-    int code = add_tuned(context, &value, cost, plan);
-    for (uint32_t i = 0; code == SQLITE_OK && i < chosen->n_with; i++) {
+    add_tuned(context, &value, cost, plan);
+    for (uint32_t i = 0; i < chosen->n_with; i++) {
         bool has_current = current != NULL && i < current->n_with;
         value = (struct tuned_value){chosen->with[i].path, chosen->with[i].text,
                                      has_current ? current->with[i].text : NULL, false};
-        code = add_tuned(context, &value, cost, plan);
+        add_tuned(context, &value, cost, plan);
     }
-    return code;
 }
 
 int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_context *context,
@@ -144,13 +139,14 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     struct results_text cost = {0};
-    int code = SQLITE_OK;
-    tradeoff_describe_cost(tradeoff, &cost);
+    struct survey_setup setup;
+    int code = survey_read_setup(survey, balanced, &setup);
+    tradeoff_describe_cost(tradeoff, setup.failure, &cost);
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         bool is_rejected = tradeoff->verdict == TRADEOFF_CHOSEN &&
                            (balanced->settings[a].flagged != NULL || survey_exceeds_heap(balanced));
         if (tradeoff_changes_axis(tradeoff, a) && !is_rejected) {
-            code = add_axis(tradeoff, a, context, results_text_string(&cost), plan);
+            add_axis(tradeoff, a, context, results_text_string(&cost), plan);
         }
     }
     results_text_release(&cost);

@@ -250,6 +250,7 @@ static void json_point(const struct study *study, uint32_t index, struct results
         results_json_put_string(json, "flagged",
                                 point->flagged != NULL ? point->flagged->name : NULL);
     }
+    study_row_json(survey, index, study_row(study, index), json);
     results_outcomes_json(&point->outcomes, json);
     results_json_put_u64(json, "runs_with_failover", point->n_failover);
     results_json_put_u64(json, "runs_with_findings", point->n_findings);
@@ -329,7 +330,7 @@ int overview_json(struct survey *survey, struct results_text *text)
     struct results_statement s;
     struct results_json json;
     struct study study;
-    int code = study_init(&study, survey);
+    int code = study_read(&study, survey);
 
     if (code == SQLITE_OK) {
         results_json_begin(&json, text);

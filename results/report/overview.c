@@ -106,7 +106,7 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
 {
     struct study *study = &overview->study;
     *overview = (struct overview){.survey = survey, .program = program};
-    int code = study_init(study, survey);
+    int code = study_read(study, survey);
     if (code != SQLITE_OK) {
         return code;
     }

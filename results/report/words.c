@@ -298,31 +298,13 @@ void overview_query_points(const struct survey *survey, struct results_text *tex
                  ")\n ORDER BY point_id, metric", text);
 }
 
-// Appends an expression that is equal for the points of one condition.
-static void query_condition(const struct survey *survey, const char *point,
-                            struct results_text *text)
-{
-    const char *separator = "";
-
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (figure_is_condition(survey, a)) {
-            results_text_format(text,
-                                "%s\n    coalesce((SELECT text FROM axis_value WHERE point_id = %s"
-                                " AND axis_id = %" PRId64 "), '')",
-                                separator, point, survey->axes[a].id);
-            separator = " || ', ' ||";
-        }
-    }
-}
+#define CONDITION_SQL(id) "(SELECT condition_label FROM point_origin WHERE point_id = " id ")"
 
 // Appends a last column `condition`, if the sweep has several.
 static void query_condition_column(const struct survey *survey, struct results_text *text)
 {
-    if (survey->n_conditions > 1) {
-        results_text_char(text, ',');
-        query_condition(survey, "point.id", text);
-        results_text_add(text, " AS condition");
-    }
+    results_text_add(
+        text, survey->n_conditions > 1 ? ",\n    " CONDITION_SQL("point.id") " AS condition" : "");
 }
 
 // The front that the page shows first, for each condition.
@@ -371,10 +353,8 @@ static void query_differences(const struct survey *survey, struct results_text *
         "   AND b.point_id IN (SELECT id FROM point p WHERE p.sweep_id = point.sweep_id)",
         survey->where);
     if (survey->n_conditions > 1) {
-        results_text_add(text, " AND");
-        query_condition(survey, "a.point_id", text);
-        results_text_add(text, " =");
-        query_condition(survey, "b.point_id", text);
+        results_text_add(
+            text, "\n   AND " CONDITION_SQL("a.point_id") " =\n    " CONDITION_SQL("b.point_id"));
     }
     results_text_add(text, "\n GROUP BY a.point_id, b.point_id;");
 }
@@ -424,6 +404,10 @@ void overview_query(const struct survey *survey, enum overview_figure figure,
     };
 
     SIM_ASSERT(figure <= OVERVIEW_TIMELINE);
+    if (survey->n_conditions > 1 && survey->selection < RESULTS_SELECTION_VERSION &&
+        figure < OVERVIEW_CAUSES) {
+        results_text_add(text, "-- For a file of 0.6.0 or earlier, run `recoup merge` first.\n");
+    }
     if (figure == OVERVIEW_PARETO) {
         query_front(survey, text);
     } else if (figure == OVERVIEW_DIFFERENCE) {

@@ -71,8 +71,8 @@ struct results_change_percent results_change_of_pairs(const int64_t *baseline,
     e.residual = results_difference_error(residuals, positions, n);
     if (e.residual.variance > 0) {
         e.baseline_variance = results_difference_error(bases, positions, n).variance;
-        e.covariance = (results_difference_error(totals, positions, n).variance - e.baseline_variance -
-                        e.residual.variance) /
+        e.covariance = (results_difference_error(totals, positions, n).variance -
+                        e.baseline_variance - e.residual.variance) /
                        2;
     }
     free(bases);
@@ -113,8 +113,8 @@ struct results_change_text results_change_range(struct results_change_percent ch
     if (isinf(high)) {
         (void)snprintf(range.text, sizeof(range.text), "too few runs");
     } else if (low < high) {
-        (void)snprintf(range.text, sizeof(range.text), "%s%.0f to %s%.0f%%", low > 0 ? "+" : "", low,
-                       high > 0 && low <= 0 ? "+" : "", high);
+        (void)snprintf(range.text, sizeof(range.text), "%s%.0f to %s%.0f%%", low > 0 ? "+" : "",
+                       low, high > 0 && low <= 0 ? "+" : "", high);
     } else {
         (void)snprintf(range.text, sizeof(range.text), "%s%.0f%%", low > 0 ? "+" : "", low);
     }

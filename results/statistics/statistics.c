@@ -105,9 +105,9 @@ static struct results_mean_error stratified_error(const double *observed,
     }
     free(positions);
     double freedom_max = fmax(1, 2 * (double)(n - 1) / 3);
-    return (struct results_mean_error){
-        sum / 2 / (double)n / (double)n,
-        sum > 0 ? fmin(2 * sum * sum / sum_of_squares, freedom_max) : freedom_max};
+    return (struct results_mean_error){sum / 2 / (double)n / (double)n,
+                                       sum > 0 ? fmin(2 * sum * sum / sum_of_squares, freedom_max)
+                                               : freedom_max};
 }
 
 // Two similar settings differ in only a few runs, so their variance rests on those few. Student's
@@ -133,7 +133,8 @@ struct results_mean_error results_difference_error(const double *values,
             : (struct results_mean_error){squares / (double)(n - 1) / (double)n, (double)(n - 1)};
     double spread = fourth_powers - squares * squares / (double)n;
 
-    error.freedom = spread > 0 ? fmin(error.freedom, 2 * squares * squares / spread) : error.freedom;
+    error.freedom =
+        spread > 0 ? fmin(error.freedom, 2 * squares * squares / spread) : error.freedom;
     return error;
 }
 

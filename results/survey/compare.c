@@ -44,6 +44,34 @@ static size_t observe_point(const struct survey_point *point, uint32_t from, uin
     return n;
 }
 
+// A pooled run has only the worst outcome of its members, which would hide the failures of one
+// condition behind those of another. So the outcomes of all members are compared.
+static void compare_member_outcomes(const struct survey_point *const points[2], uint32_t from,
+                                    uint32_t to, struct results_comparison *comparison)
+{
+    struct results_observation *runs =
+        util_calloc((size_t)points[0]->outcomes.runs + points[1]->outcomes.runs + 1, sizeof(*runs));
+    struct results_comparison all;
+    size_t ends[2];
+    for (size_t side = 0, n = 0; side < 2; ends[side++] = n) {
+        for (uint32_t m = 0; m < points[side]->n_members; m++) {
+            const struct survey_point *member = points[side]->members[m];
+            for (uint32_t i = 0; i < member->n_runs; i++) {
+                const struct survey_run *run = &member->runs[i];
+                if (run->replication >= from && run->replication < to) {
+                    runs[n++] = (struct results_observation){
+                        .seed = (uint64_t)m << 32 | run->replication, .outcome = run->outcome};
+                }
+            }
+        }
+    }
+    results_compare_runs(runs, ends[0], runs + ends[0], ends[1] - ends[0], &all);
+    comparison->bad = all.bad;
+    comparison->hung = all.hung;
+    comparison->wrong = all.wrong;
+    free(runs);
+}
+
 void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
                     uint32_t from, uint32_t to, struct results_comparison *comparison)
 {
@@ -54,32 +82,15 @@ void survey_compare(const struct survey_point *baseline, const struct survey_poi
     results_compare_runs_with(runs, n_before, runs + n_before, n_after, baseline->method,
                               comparison);
     free(runs);
+    if (baseline->n_members > 0) {
+        compare_member_outcomes((const struct survey_point *const[]){baseline, candidate}, from, to,
+                                comparison);
+    }
 }
 
 uint32_t survey_count_ended(const struct survey_point *point)
 {
     return point->n_runs + point->n_broken[SURVEY_CRASHED] + point->n_broken[SURVEY_CUT];
-}
-
-void survey_take_first_runs(const struct survey_point *point, uint32_t replications,
-                            struct survey_point *head)
-{
-    struct survey_run *runs = util_calloc((size_t)point->n_runs + 1, sizeof(*runs));
-    *head = *point;
-    head->runs = runs;
-    head->n_runs = 0;
-    head->outcomes = (struct results_outcomes){0};
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        if (point->runs[i].replication < replications) {
-            runs[head->n_runs++] = point->runs[i];
-            results_outcomes_add(&head->outcomes, point->runs[i].outcome, point->runs[i].cause);
-        }
-    }
-    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-        survey_estimate_runs(head, metric, 0, &head->all[metric]);
-    }
-    head->runs = NULL;
-    free(runs);
 }
 
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
@@ -90,6 +101,21 @@ uint32_t survey_distance(const struct survey *survey, const struct survey_point 
         n += a->values[axis] != b->values[axis] ? 1 : 0;
     }
     return n;
+}
+
+uint32_t survey_count_changes(const struct survey *survey, const struct survey_point *point)
+{
+    return survey->fixed != SURVEY_NONE
+               ? survey_distance(survey, point, &survey->points[survey->fixed])
+               : 0;
+}
+
+bool survey_undoes_changes(const struct survey *survey, const struct survey_point *simple,
+                           const struct survey_point *point)
+{
+    return survey->fixed != SURVEY_NONE && simple != point &&
+           survey_count_changes(survey, simple) + survey_distance(survey, simple, point) ==
+               survey_count_changes(survey, point);
 }
 
 struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point)

@@ -11,6 +11,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "flink/hazards/keys.h"
 #include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
@@ -42,6 +43,13 @@ static void read_kind(const char *name, struct survey_axis *axis)
     axis->quantity = quantities[axis->kind];
 }
 
+static bool is_log_setting(const char *key)
+{
+    return key != NULL &&
+           (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
+            strcmp(key, KEY_BUFFER_SIZE) == 0);
+}
+
 static int load_axis_names(struct survey *survey)
 {
     struct results_statement s;
@@ -66,6 +74,9 @@ static int load_axis_names(struct survey *survey)
         axis->path = survey_column(survey, &s, 2);
         axis->key = scenario_flink_key_of_path(axis->path);
         read_kind(results_column_text(s.statement, 3), axis);
+        axis->is_log_setting = is_log_setting(axis->key);
+        axis->is_timeout =
+            axis->key != NULL && axis->kind == SCENARIO_AXIS_NS && !axis->is_log_setting;
         axis->is_condition = sqlite3_column_int(s.statement, 5) != 0;
         axis->unit = survey_column(survey, &s, 4);
         survey->n_axes++;
@@ -300,8 +311,7 @@ static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *poi
     return code;
 }
 
-// What tells a point from the others: the axes that have several values.
-static int label_point(struct survey *survey, struct survey_point *point)
+int survey_label_point(struct survey *survey, struct survey_point *point)
 {
     struct results_text label;
 
@@ -329,7 +339,7 @@ static int label_points(struct survey *survey)
     int code = SQLITE_OK;
 
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
-        code = label_point(survey, &survey->points[i]);
+        code = survey_label_point(survey, &survey->points[i]);
     }
     return code;
 }

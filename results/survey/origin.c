@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How the points of a sweep relate to its scenario, and what was noted about them after their runs.
+#include <string.h>
+
 #include "results/database/definition.h"
 #include "results/survey/parts.h"
 
@@ -80,9 +82,32 @@ static int load_with(struct survey *survey, uint32_t axis)
     return results_statement_release(&s);
 }
 
+// The reasons are in the order of the values of the first axis.
+static int load_reasons(struct survey *survey)
+{
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT definition ->> ('$.axes[0].values[' || key || ']'), value"
+                           " FROM sweep, json_each(definition, '$.origin.value_reasons')"
+                           " WHERE sweep_key = ? AND value <> ''");
+    results_statement_text(&s, survey->key);
+    while (results_statement_row(&s)) {
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            const char *value = survey->points[i].settings[0].text;
+            if (value != NULL && strcmp(value, results_column_text(s.statement, 0)) == 0) {
+                survey->points[i].reason = survey_column(survey, &s, 1);
+            }
+        }
+    }
+    return results_statement_release(&s);
+}
+
 int survey_load_origins(struct survey *survey)
 {
     int code = load_marks(survey);
+    if (code == SQLITE_OK && survey->is_sensitivity && survey->n_axes > 0) {
+        code = load_reasons(survey);
+    }
     if (survey->selection == 1) {
         mark_stopped(survey);
     }
@@ -108,8 +133,11 @@ static int note(const struct survey *survey, const char *path, const char *text)
 
 int survey_reject(struct survey *survey, uint32_t point, enum scenario_failure_type failure)
 {
-    survey->rejected = point;
-    survey->rejected_after = failure;
+    for (uint32_t c = 0; c <= survey->n_conditions; c++) {
+        struct survey *part = c < survey->n_conditions ? survey->conditions[c].survey : survey;
+        part->rejected = survey_point_index(part, survey->points[point].id);
+        part->rejected_after = failure;
+    }
     int code = note(survey, "$.origin.rejected", survey->points[point].stored_label);
     return code == SQLITE_OK
                ? note(survey, "$.origin.rejected_after", scenario_failure_info(failure)->name)

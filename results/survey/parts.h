@@ -26,6 +26,17 @@ int survey_digest(struct survey *survey);
 int survey_split(struct survey *survey);
 // Does what survey_where describes, for at least one selected point. Returns a SQLite code.
 int survey_select(struct survey *survey, const bool *is_selected);
+// Makes `part` the survey of n > 0 points of `whole`, without its digest and without crashes. Its
+// memory is that of `owner`. Returns false when out of memory.
+bool survey_take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
+                        uint32_t n, struct survey *part);
+// Labels a point by the axes that have several values, if there are any. Returns a SQLite code.
+int survey_label_point(struct survey *survey, struct survey_point *point);
+// Gives a pooled point the known issues that its members have so far.
+void survey_pool_flags(const struct survey *pooled, struct survey_point *point);
+// Does what survey_read_metric describes, for a pooled point.
+int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
+                       const struct scenario_metric *metric, struct results_value *values);
 // Sets the groups of an axis from its values. Returns false when out of memory.
 bool survey_group_values(struct survey *survey, struct survey_axis *axis);
 

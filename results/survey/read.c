@@ -11,6 +11,7 @@
 #include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
+#include "scenarios/loader/vocabulary.h"
 #include "sim/assert.h"
 #include "util/label.h"
 
@@ -299,6 +300,25 @@ static int load_violations(struct survey *survey)
     return results_statement_release(&s);
 }
 
+const struct scenario_metric *survey_find_metric(const char *name)
+{
+    static const struct scenario_metric faultless[] = {
+        {"faultless-bytes", "io_faultless_event_store_bytes", "bytes", RESULTS_QUANTITY_SIZE,
+         "lower", "Bytes that the event log writes with the same seed and no faults."},
+        {"faultless-requests", "io_faultless_server_requests", "count", RESULTS_QUANTITY_COUNT,
+         "lower", "Its requests."},
+        {"faultless-price", "io_faultless_cost_nanousd", "nano-usd", RESULTS_QUANTITY_PRICE,
+         "lower", "Their price."}};
+
+    for (size_t i = 0; i < sizeof(faultless) / sizeof(faultless[0]); i++) {
+        if (scenario_name_matches(name, faultless[i].name) ||
+            scenario_name_matches(name, faultless[i].column)) {
+            return &faultless[i];
+        }
+    }
+    return scenario_metric_find(name);
+}
+
 static void add_metric_sql(const struct survey *survey, const struct scenario_metric *metric,
                            struct results_text *sql)
 {
@@ -322,6 +342,9 @@ int survey_read_metric(const struct survey *survey, const struct survey_point *p
     struct results_statement s;
     struct results_text sql;
 
+    if (point->n_members > 0) {
+        return survey_pool_metric(survey, point, metric, values);
+    }
     results_text_init(&sql);
     results_text_add(&sql, "SELECT ");
     add_metric_sql(survey, metric, &sql);
@@ -384,14 +407,25 @@ bool survey_exceeds_heap(const struct survey_point *point)
            (point->heap_stated_bytes != 0 ? point->heap_stated_bytes : MODEL_HEAP_ASSUMED_BYTES);
 }
 
-static int load_heaps(struct survey *survey)
+static double real_or_unknown(sqlite3_stmt *row, int column)
+{
+    return sqlite3_column_type(row, column) != SQLITE_NULL ? sqlite3_column_double(row, column)
+                                                           : RESULTS_UNKNOWN;
+}
+
+// What is needed of each point, but not of each run.
+static int load_aggregates(struct survey *survey)
 {
     struct results_statement s;
 
-    survey_statement(survey, &s,
-                     "SELECT point.id, max(jobmanager_heap_needed_bytes),"
-                     " max(jobmanager_heap_limit_bytes) FROM run JOIN point"
-                     " ON point.id = run.point_id WHERE %s GROUP BY 1");
+    survey_statement(
+        survey, &s,
+        "SELECT point.id, max(jobmanager_heap_needed_bytes),"
+        " max(jobmanager_heap_limit_bytes), avg(iif(state = 'FINISHED', 1.0 *"
+        " job_useful_ns / coalesce(job_faultless_makespan_ns, job_makespan_ns), NULL)),"
+        " avg(io_faultless_event_store_bytes), avg(io_faultless_server_requests)"
+        " FROM run JOIN point"
+        " ON point.id = run.point_id WHERE %s GROUP BY 1");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
 
@@ -400,6 +434,9 @@ static int load_heaps(struct survey *survey)
 
             point->heap_needed_bytes = (uint64_t)sqlite3_column_int64(s.statement, 1);
             point->heap_stated_bytes = (uint64_t)sqlite3_column_int64(s.statement, 2);
+            point->busy_slots = sqlite3_column_double(s.statement, 3);
+            point->faultless_bytes = real_or_unknown(s.statement, 4);
+            point->faultless_requests = real_or_unknown(s.statement, 5);
             point->flagged = survey_exceeds_heap(point) ? hazard_find("HEAP") : NULL;
         }
     }
@@ -420,7 +457,7 @@ static int survey_load_points(struct survey *survey)
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
         estimate_point(&survey->points[i]);
     }
-    code = code == SQLITE_OK ? load_heaps(survey) : code;
+    code = code == SQLITE_OK ? load_aggregates(survey) : code;
     code = code == SQLITE_OK && survey->is_sweep ? find_missing_runs(survey) : code;
     return code == SQLITE_OK ? load_violations(survey) : code;
 }

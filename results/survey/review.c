@@ -8,6 +8,7 @@
 #include "flink/hazards/print.h"
 #include "results/database/rerun.h"
 #include "results/database/statement.h"
+#include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "util/allocate.h"
 
@@ -134,8 +135,16 @@ int survey_review_value(const struct survey_review *review, const char *path,
 static int flag_point(const struct survey *survey, struct survey_point *point)
 {
     struct survey_review review;
-    int code = survey_review_init(&review, survey, point);
+    int code = SQLITE_OK;
 
+    if (point->n_members > 0) {
+        for (uint32_t m = 0; code == SQLITE_OK && m < point->n_members; m++) {
+            code = survey_flag_point(survey->source, point->members[m]);
+        }
+        survey_pool_flags(survey, point);
+        return code;
+    }
+    code = survey_review_init(&review, survey, point);
     point->pending = false;
     point->unchecked = !review.restored;
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {

@@ -89,9 +89,7 @@ static const char *select_in_sql(struct survey *owner, const struct survey *part
     return copy;
 }
 
-// Makes `part` the survey of n > 0 points of `whole`, without its digest and without crashes. Its
-// memory is that of `owner`. Returns false when out of memory.
-static bool take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
+bool survey_take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
                         uint32_t n, struct survey *part)
 {
     struct sim_arena *arena = &owner->arena;
@@ -211,7 +209,7 @@ static int make_part(struct survey *whole, struct survey_condition *condition)
     memset(&part->arena, 0, sizeof(part->arena));
     part->conditions = NULL;
     part->n_conditions = part->n_sensitivities = 0;
-    if (!take_points(whole, whole, condition->points, condition->n_points, part)) {
+    if (!survey_take_points(whole, whole, condition->points, condition->n_points, part)) {
         return SQLITE_NOMEM;
     }
     find_current(part, false);
@@ -286,10 +284,11 @@ int survey_select(struct survey *survey, const bool *is_selected)
         has_own = has_own || (is_kept[i] && survey->points[i].has_own_condition);
     }
     const struct survey whole = *survey;
-    bool ok = take_points(survey, &whole, points, n, survey);
+    bool ok = survey_take_points(survey, &whole, points, n, survey);
     free(is_kept);
     free(points);
     // They were simulated under the scenario's own condition.
     survey->hides_sensitivities = !has_own;
+    survey->is_selection = true;
     return ok ? survey_split(survey) : SQLITE_NOMEM;
 }

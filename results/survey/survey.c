@@ -105,7 +105,8 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->is_interrupted = survey->resume_command[0] != '\0';
         survey->selection = survey->is_sweep ? (uint32_t)sqlite3_column_int64(s.statement, 12)
                                              : RESULTS_SELECTION_VERSION;
-        survey->has_close_runs = survey->is_stepwise && survey->selection >= 3;
+        survey->has_steps = survey->is_stepwise;
+        survey->has_close_runs = survey->is_stepwise && survey->selection == 3;
         survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
         survey->has_held_fixes = sqlite3_column_int(s.statement, 14) != 0;
     }

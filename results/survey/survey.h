@@ -116,7 +116,13 @@ struct survey_point {
     bool has_own_condition;
     bool is_excluded;              // by survey_select; it stays only to be compared with
     const struct survey_run *runs; // by seed
-    enum results_method method;    // of its differences; a stored sweep keeps that of its release
+    // Of a pooled point: the points that it averages, in the order of their conditions.
+    const struct survey_point *const *members;
+    uint32_t n_members;
+    const char *reason; // in a sensitivity sweep: why its value was not chosen; may be NULL
+    double busy_slots;  // useful work per time of the fault-free run; 0 if no run finished
+    double faultless_bytes, faultless_requests; // means; NAN if they were not measured
+    enum results_method method; // of its differences; a stored sweep keeps that of its release
     uint32_t n_runs;
     uint32_t n_failover; // runs with a failover
     uint32_t n_findings; // runs with findings
@@ -159,6 +165,8 @@ struct survey_axis {
     const char *path;
     const char *key; // the Flink option that it varies, or NULL
     const char *unused; // a sentence if no point's cluster uses that option; otherwise NULL
+    bool is_timeout;    // that is a duration, but none of the event log
+    bool is_log_setting; // it is the snapshot pause, the flush interval or the buffer size
     bool is_condition; // it describes the circumstances, and is not a setting to choose
     bool is_varied;    // it has several values in the sweep, if not in this part of it
     enum scenario_axis_kind kind;
@@ -211,7 +219,10 @@ struct survey {
     bool has_usual_io;
     bool is_borrowed;    // the database's connection belongs to someone else
     bool is_stepwise;    // as in struct scenario_replications
-    bool has_close_runs; // the points of a close step have more runs than the others
+    bool has_steps;      // the same, but it stays when a selection is judged as a grid
+    bool has_close_runs; // as in 0.6.0, the points of a close step have more runs than the others
+    bool is_selection;   // survey_where or survey_pool made it, so no stored decision applies
+    const struct survey *source; // of a pooled survey: the one that has its members; or NULL
     bool is_interrupted; // the process that made it has not reached its end
     // It has fewer points or runs than its definition, with its sensitivity sweeps and
     // confirmation.
@@ -316,11 +327,25 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
 // Any other error is in `survey->database.message`.
 enum survey_status survey_where(struct survey *survey, const char *text,
                                 struct scenario_where *where);
+// Makes a survey whose points are the means over all values of some conditions. `is_pooled` marks
+// their axes. A setting that lacks runs under one of those values is left out, so the result may
+// have no points. It borrows from `source`, and is to be released. Returns a SQLite code.
+int survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled);
+// The same for the axes that a list such as "scenario,storage" names. `source->database.message`
+// has any error.
+enum survey_status survey_pool_named(struct survey *pooled, struct survey *source,
+                                     const char *names);
+// Whether a survey is pooled over this axis of its source.
+bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis);
+// Finds a metric by its name. A survey also has the I/O of the fault-free run: faultless-bytes,
+// faultless-requests and faultless-price. Returns NULL if there is none.
+const struct scenario_metric *survey_find_metric(const char *name);
 // Sets `is_interrupted` in a survey and its conditions.
 void survey_set_interrupted(struct survey *survey, bool is_interrupted);
 // Records in the survey and its database that fixes await a decision. Returns a SQLite code.
 int survey_note_held_fixes(struct survey *survey);
-// Records in the survey and its database that a point did harm. Returns a SQLite code.
+// Records in the survey, its conditions and its database that a point did harm. Returns a SQLite
+// code.
 int survey_reject(struct survey *survey, uint32_t point, enum scenario_failure_type failure);
 void survey_release(struct survey *survey); // accepts a zeroed one
 
@@ -352,10 +377,6 @@ void survey_estimate_runs(const struct survey_point *point, enum survey_metric m
 
 // The number of replications that a point has ended, with or without a result.
 uint32_t survey_count_ended(const struct survey_point *point);
-// Makes `head` a copy of a point with the outcomes and estimates of only its first replications. It
-// has no list of runs.
-void survey_take_first_runs(const struct survey_point *point, uint32_t replications,
-                            struct survey_point *head);
 
 // A copy in the survey's memory; NULL when out of memory.
 const char *survey_copy(struct survey *survey, const char *string);
@@ -368,6 +389,11 @@ double survey_shown_low(const struct survey_estimate *estimate);
 // The number of axes in which two points differ.
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
                          const struct survey_point *b);
+// The same from the survey's `fixed` point; 0 if it has none.
+uint32_t survey_count_changes(const struct survey *survey, const struct survey_point *point);
+// Whether `simple` is `point` with some of its changes from the `fixed` point undone.
+bool survey_undoes_changes(const struct survey *survey, const struct survey_point *simple,
+                           const struct survey_point *point);
 // The change in lost work from the survey's `fixed` point. Its value is NAN if there is no such
 // point or it loses nothing.
 struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point);

@@ -37,12 +37,12 @@ static const struct scenario_node *ha_default(struct scenario_loader *loader)
 
 // Whether `node` comes from the command line and so replaces the scenario's own Flink option.
 static bool overrides_option(const struct scenario_loader *loader, const struct scenario_node *node,
-                             const char *key)
+                             const char *key, bool also_of_file)
 {
     const struct scenario_node *option =
         scenario_config_node(scenario_node_find(loader->root, "config"), key);
-    return node->origin == SCENARIO_OVERRIDE && option != NULL && !option->from_file
-           && option->origin != SCENARIO_OVERRIDE;
+    return node->origin == SCENARIO_OVERRIDE && option != NULL &&
+           (option->from_file ? also_of_file : option->origin != SCENARIO_OVERRIDE);
 }
 
 static void bind_ha_kind(struct scenario_loader *loader, const struct scenario_node *node,
@@ -54,8 +54,8 @@ static void bind_ha_kind(struct scenario_loader *loader, const struct scenario_n
         return;
     }
     int asked = loader->draft.ha_type;
-    if (given && asked >= 0 && asked != (int)kind
-        && !overrides_option(loader, node, "high-availability.type")) {
+    if (given && asked >= 0 && asked != (int)kind &&
+        !overrides_option(loader, node, "high-availability.type", false)) {
         scenario_error(loader, node->place, "ha is %s, but config's high-availability.type is %s",
                        canonical, scenario_choice_text(loader, HA_KINDS, asked));
     }
@@ -207,8 +207,8 @@ static bool bind_profile(struct scenario_loader *loader, const struct scenario_n
         return false;
     }
     const char *uri = loader->draft.storage_dir;
-    if (given != NULL && uri != NULL && contradicts((int)*kind, scheme_profile(uri))
-        && !overrides_option(loader, node, "high-availability.storageDir")) {
+    if (given != NULL && uri != NULL && contradicts((int)*kind, scheme_profile(uri)) &&
+        !overrides_option(loader, node, "high-availability.storageDir", true)) {
         scenario_error(loader, node->place,
                        "storage is %s, but config's high-availability.storageDir is '%s'; set or "
                        "vary high-availability.storageDir instead",

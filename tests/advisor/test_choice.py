@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The default sweep of long jobs: its choice of the pause, and what its screen explains."""
+import lzma
 import pathlib
 import re
 import shutil
@@ -28,27 +29,23 @@ class Choice(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.user = User(folder.name)
 
-    def test_a_close_choice_gets_more_runs_and_stands(self):
+    def test_all_rows_have_the_same_runs(self):
         self.user.write('job.yaml', generate_job(116))
         screen = self.user.run('sweep', 'job.yaml').stdout
         result = self.user.json('recommend', 'job.db')
         pause = result['balanced']['values']['min-pause']
         self.assertIn(pause, ('20 s', '30 s'))
         self.assertIn(pause, result['equally_good']['min-pause'])
-        # Within a table, all rows have the same runs, also the point that the tables share.
         tables = re.split(r'\n(?:min-pause|flush-interval|buffer-size) +Failed.*', screen)[1:4]
         runs = [set(re.findall(r' \d+/(\d+) ', table.split('\n\n')[0])) for table in tables]
-        self.assertEqual(runs[1:], [{'40'}, {'40'}])
-        self.assertIn(runs[0], ({'80'}, {'160'}))
+        self.assertEqual(runs, [{'40'}] * 3)
         self.assertIn(f'min-pause: "{pause}"', self.user.run('advise', 'job.yaml').stdout)
 
-    def test_charts_and_rankings_compare_equal_numbers_of_runs(self):
-        self.user.write('job.yaml', generate_job(116))
-        self.assertIn('Close choices', self.user.run('sweep', 'job.yaml', '--runs', '10').stdout)
+    def test_rankings_of_an_earlier_close_choice_compare_equal_numbers_of_runs(self):
+        stored = ROOT / 'tests' / 'compatibility' / 'release-0.6.0' / 'tuned.db.xz'
+        (self.user.folder / 'job.db').write_bytes(lzma.decompress(stored.read_bytes()))
+        self.assertIn('Rows differ in', prose(self.user.run('recommend', 'job.db').stdout))
         page = self.user.run('report', 'job.db', '-o', '-').stdout
-        # The flush interval has no effect here, but its current value also has the pause's runs.
-        lost = dict(re.findall(r'<title>flush-interval=([^:]*): (\S+) slot-h', page))
-        self.assertEqual(lost['1 s'], lost['100 ms'])
         # If the further runs happen to be costly, the points without them only seem better.
         self.user.sql('job.db', 'UPDATE run SET job_lost_work_ns = 9 * job_lost_work_ns'
                       ' WHERE replication >= 10')
@@ -60,15 +57,15 @@ class Choice(unittest.TestCase):
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(40,)])
         self.assertIn('count(*) &gt; 20)', page, 'the SQL of the front omits the same points')
 
-    def test_an_unfinished_close_step_recommends_nothing(self):
+    def test_an_unfinished_step_recommends_nothing(self):
         self.user.write('job.yaml', generate_job(116))
         self.user.run('sweep', 'job.yaml', '--runs', '10')
         whole = self.user.run('sweep', '--hash', 'job.db').stdout
         for table in 'lost_work', 'failover', 'finding', 'execution':
             self.user.sql('job.db', f'DELETE FROM {table} WHERE run_id IN'
-                          ' (SELECT id FROM run WHERE replication >= 15)')
-        self.user.sql('job.db', 'DELETE FROM run WHERE replication >= 15')
-        self.user.sql('job.db', "UPDATE plan SET state = 'planned' WHERE replication >= 15")
+                          ' (SELECT id FROM run WHERE replication >= 5)')
+        self.user.sql('job.db', 'DELETE FROM run WHERE replication >= 5')
+        self.user.sql('job.db', "UPDATE plan SET state = 'planned' WHERE replication >= 5")
         self.assertIn('incomplete', self.user.run('recommend', 'job.db', codes=(4,)).stdout)
         self.user.run('sweep', 'job.yaml', '--runs', '10')
         self.assertEqual(self.user.run('sweep', '--hash', 'job.db').stdout, whole)
@@ -97,7 +94,7 @@ class Choice(unittest.TestCase):
         pulls = ('The subtasks of read request splits until none is left, so all finish at the end '
                  'of the stage (source.assignment: pull).')
         self.assertIn('Assumed ' + pulls, screen)
-        self.assertRegex(screen, r'100 s also sets lease-duration=125 s\.')
+        self.assertRegex(screen, r'70 s also sets lease-duration=95 s')
         self.assertRegex(screen, r'With 15 s, \d of 6 runs failed \(K8S-RACE\) only after a '
                          r'mean of \d\d\.\d h with restarts')
         advice = self.user.run('advise', 'long.yaml', '--no-tune').stdout

@@ -115,6 +115,7 @@ class OnePlan(Case):
         self.user.sql('a.db', "UPDATE sweep SET definition = json_set(definition,"
                               f" '$.origin.rejected', '{point}',"
                               " '$.origin.rejected_after', 'paused')")
+        self.user.sql('a.db', 'DELETE FROM decision')
         self.assertNotIn(PAUSE, self.stored())
         self.assertIn('after a JobManager pause',
                       unwrapped(self.user.run('recommend', 'a.db').stdout))

@@ -79,8 +79,7 @@ class RestartDelay(unittest.TestCase):
         delays = [float(row[3].split()[0]) for row in rows]
         self.assertEqual(min(delays), delays[1])
         self.assertRegex(' '.join(screen.split()),
-                         r'15 s was not chosen: \d+ of 40 runs hung \(LEADER-LATCH\) after a '
-                         r'JobManager pause\.')
+                         r'15 s was not chosen: [^.]*\(LEADER-LATCH\)\.')
         self.assertLessEqual(len(screen.splitlines()), 90)
         self.assertIn('was not chosen', self.user.run('report', 'job.db', '-o', '-').stdout)
 

@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tables of a sweep, and the view v_setting."""
-import contextlib
 import os
 import pathlib
 import re
@@ -96,13 +95,14 @@ class StoredSweep:
         self.same(number, point['bytes_written'] / UNITS[unit])
         self.same(cells[4], point['requests'])
 
-    def first_runs(self, point, runs):
-        """The row of a point, had it only its first runs."""
-        with contextlib.closing(sqlite3.connect(self.case.user.folder / self.database)) as db:
-            db.row_factory = sqlite3.Row
-            db.execute('DELETE FROM run WHERE replication >= ?', (runs,))  # never committed
-            return dict(db.execute('SELECT * FROM v_setting WHERE point_id = ?',
-                                   (point['point_id'],)).fetchone())
+    def same_change(self, cell, point):
+        low, high = point['lost_change_low_percent'], point['lost_change_high_percent']
+        if cell == 'too few runs':
+            self.case.assertIsNone(high)
+            return
+        ends = ['0'] if cell == '-' else cell.split(' to ')
+        self.same(ends[0], low)
+        self.same(ends[-1], high)
 
     def only(self, **values):
         (point,) = (each for each in self.points if values.items() <= each.items())
@@ -128,14 +128,9 @@ def assert_screen_equals_sql(case, screen, database):
     for title, column in SETTINGS:
         rows = table(screen, title)
         shown = [stored.only(sweep=name, **{**held, column: quantity(row[0])}) for row in rows]
-        # The point that the tables share also has the runs of a close choice in another table.
-        runs = min(point['runs'] for point in shown)
-        case.assertLessEqual(sum(point['runs'] > runs for point in shown), 1)
-        for row, whole in zip(rows, shown):
-            point = whole if whole['runs'] == runs else stored.first_runs(whole, runs)
+        for row, point in zip(rows, shown):
             stored.same_costs([*row[1:3], *row[4:]], point)
-            stored.same('0' if row[3] == '-' else row[3],
-                        point['lost_change_percent'], point['lost_change_margin_percent'])
+            stored.same_change(row[3], point)
             case.assertEqual('recommended' in row[0], point[column] == recommended[column])
         held[column] = recommended[column]
     for sweep in {each['sweep'] for each in points} - {name, f'{name}/confirmation'}:
@@ -174,7 +169,8 @@ class Tables(Case):
                 points = self.user.sql('a.db', f'SELECT {column}, failure, is_recommended FROM'
                                        f" v_setting WHERE sweep = 'job/{title.replace('.', '-')}'")
                 rows = table(screen, title)
-                self.assertGreaterEqual(len(rows), 3)
+                # ZooKeeper caps a longer session like the current one.
+                self.assertGreaterEqual(len(rows), 2 if title == 'session-timeout' else 3)
                 self.assertEqual(len(points), 2 * len(rows))
                 self.assertEqual({failure for _, failure, _ in points}, failures)
                 self.assertEqual(len({value for value, _, marked in points if marked}), 1)
@@ -244,7 +240,7 @@ class Tables(Case):
         screen = self.sweep(SAFE, '--runs', 10)
         rows = table(screen, 'buffer-size')
         self.assertEqual([row[0] for row in rows], ['64 kb', '1 mb current', '4 mb recommended'])
-        self.assertLess(int(rows[2][3].split()[0]), -30)
+        self.assertLess(int(rows[2][3].split()[-1].rstrip('%')), -20)
         self.assertEqual(rows[2][5], rows[1][5], 'it writes no more')
         self.assertIn('These rows have buffer-size 4 mb.', screen)
         self.assertIn('job-event.store.write-buffer.size: 4 mb', screen)
@@ -335,12 +331,6 @@ class Tables(Case):
                             'flush-interval=100ms,1s', '--runs', 2)
         self.assertEqual([(row[0], row[1].split(' ')[0]) for row in table(screen, 'min-pause')],
                          [('10 s', '100'), ('10 s', '1'), ('3 min', '100'), ('3 min', '1')])
-
-    def test_a_conflict_of_storage_names_the_option_to_vary(self):
-        self.user.write('config.yaml', formats.flat(SAFE))
-        done = self.user.run('sweep', 'job.yaml', '--config', 'config.yaml', '--vary',
-                             'storage=s3,hdfs', codes=(2,))
-        self.assertIn('vary high-availability.storageDir instead', done.stderr)
 
 
 if __name__ == '__main__':

@@ -283,6 +283,7 @@ expect: {lost-work: {at-most: 1 s}}
         self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '0 s'))
+        self.user.sql('wave.db', 'DELETE FROM decision')
         self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1 WHERE replication >= 40')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], PAUSE in options(result)), ('unconfirmed', True))
@@ -335,7 +336,7 @@ expect: {lost-work: {at-most: 1 s}}
     def test_a_sweep_file(self):
         user = self.user
         table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout
-        self.assertRegex(table, r'\nmin-pause +recovery-timeout +Failed +Lost +Change')
+        self.assertRegex(table, r'\nmin-\s?pause +recovery-timeout +Failed +Lost +Change')
         self.assertEqual(len(re.findall(r'(?m)^\d+ (s|min) .* 0/20 ', table)), 8)
         result = user.json('recommend', 'sweep.db')
         self.assertEqual((result['verdict'], result['current']['values']['min-pause']),

@@ -89,11 +89,10 @@ static void estimate(const struct results_observation *baseline,
     results_compare_runs(baseline, n, candidate, n, &comparison);
     const struct results_spread *mean = &summary.costs[RESULTS_COST_LOST_WORK];
     const struct results_difference *change = &comparison.costs[RESULTS_COST_LOST_WORK];
-    *e = (struct estimates){
-        {mean->mean, mean->p50, mean->p95, change->mean, change->percent.value},
-        {[MEAN] = {mean->low_95, mean->high_95},
-         [DIFFERENCE] = change->interval,
-         [CHANGE] = change->percent.interval}};
+    *e = (struct estimates){{mean->mean, mean->p50, mean->p95, change->mean, change->percent.value},
+                            {[MEAN] = {mean->low_95, mean->high_95},
+                             [DIFFERENCE] = change->interval,
+                             [CHANGE] = change->percent.interval}};
     for (size_t i = 0; i < n; i++) {
         values[i] = candidate[i].costs[RESULTS_COST_LOST_WORK];
     }

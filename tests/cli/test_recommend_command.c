@@ -141,7 +141,7 @@ static void help(void **state)
     (void)state;
     support_program_call(&p, CALL("recommend", "--help"));
     assert_code(&p, 0);
-    assert_has(p.out, "Usage: recoup recommend DB [--minimize");
+    assert_has(p.out, "Usage: recoup recommend DB [--across AXIS] [--minimize");
     assert_has(p.out, "--at-most");
     assert_has(p.out, "The exit code is 1");
     support_program_release(&p);

@@ -6,7 +6,8 @@
 
 The reference is `run --runs` on a file that has the overrides written into it, so it does not rest
 on the code that applies them. The others are `run --runs` with --set, `sweep JOB`, a sweep file and
-a baseline. The sweeps are read with SQL.
+a baseline. The sweeps are read with SQL. Their recommendations and reasons must also be the same
+in SQL, JSON and on the screen, whether they were stored or are made again.
 """
 import copy
 import json
@@ -134,6 +135,41 @@ class Routes(Workspace):
         is_covered = (len(changed) == 1 and 'at' in changed[0]
                       and bool({'kill', 'terminate'} & changed[0].keys()))
         self.assertEqual(recorded, {} if is_covered else expected)
+
+    def decision(self, database, *words):
+        result = self.json('recommend', database, *words, codes=ANY)
+        return (result['verdict'], result['balanced']['values']['min-pause'],
+                [(line['key'], line['value'], line['cost']) for line in result['lines']],
+                sorted((row['point'], row['verdict'], row['reason']) for row in result['rows']))
+
+    def compare_decisions(self, generator):
+        self.scenario('job.yaml', generate_faults(generator))
+        values = ','.join(generator.sample(['0s', '10s', '1min', '10min', '30min'], 3))
+        job = ('job.yaml', '--runs', 2 * RUNS, '--vary', f'min-pause={values}')
+        for name in ('job.db', 'file.db', 'merged.db'):
+            (self.folder / name).unlink(missing_ok=True)
+        screen = self.recoup('sweep', *job, codes=ANY)
+        expected = self.decision('job.db')
+        _, pause, _, rows = expected
+        self.assertEqual(rows, sorted(self.sql(
+            'job.db', 'SELECT label, verdict, reason FROM v_setting JOIN point ON id = point_id')))
+        self.assertEqual(self.decision('job.db', '--where', 'min-pause >= 0 s'), expected)
+        self.recoup('merge', 'merged.db', 'job.db')
+        self.assertEqual(self.decision('merged.db'), expected)
+        is_recommended = any(verdict == 'recommended' for _, verdict, _ in rows)
+        self.assertEqual(bool(re.search(f'{pause} (current, )?recommended', screen)),
+                         is_recommended, screen)
+        # Only `sweep JOB` tests its choice under other failures.
+        if not any(verdict == 'overruled' for _, verdict, _ in rows):
+            self.write('sweep.yaml', self.output('sweep', *job, '--print-sweep'))
+            self.recoup('sweep', 'sweep.yaml', '--db', 'file.db', codes=ANY)
+            self.assertEqual(self.decision('file.db'), expected)
+
+    def test_the_routes_recommend_the_same(self):
+        self.configure(ADVISED)
+        for seed in range(SCENARIOS // 2):
+            with self.subTest(seed=seed):
+                self.compare_decisions(random.Random(seed))
 
     def test_the_routes_agree(self):
         self.configure(ADVISED)

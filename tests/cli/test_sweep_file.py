@@ -116,8 +116,8 @@ class SweepFile(unittest.TestCase):
     def test_defaults_of_a_failure(self):
         for text, wanted in (('failure: crash\n', (True, 'stratified')),
                              ('failure: crash\nmeasure: []\nrandom-numbers: common\n',
-                              (False, 'common')),
-                             ('failure: none\n', (False, 'common'))):
+                              (True, 'common')),
+                             ('failure: none\n', (True, 'common'))):
             self.sweep(text + PAUSES)
             definition = self.definition()
             self.assertEqual((definition['measure_delay'], definition['random_numbers']), wanted)
@@ -280,6 +280,10 @@ class SweepFile(unittest.TestCase):
             connection.executescript(
                 'DROP TRIGGER run_deleted; DROP VIEW v_fault; DROP TABLE fault;'
                 'DROP VIEW v_pareto; DROP TABLE point_origin; DROP TABLE axis_with;'
+                'DROP VIEW v_setting; DROP TABLE decision; DROP TABLE step;'
+                + ''.join(f'ALTER TABLE point_role DROP COLUMN {column};' for column in (
+                    'lost_change_low_percent', 'lost_change_high_percent', 'verdict', 'rule',
+                    'reason', 'is_common', 'judged_runs')) +
                 'ALTER TABLE axis DROP COLUMN role; ALTER TABLE sweep DROP COLUMN selection;'
                 "UPDATE sweep SET definition = json_replace(definition,"
                 " '$.replications.selection', 2); PRAGMA user_version = 7")

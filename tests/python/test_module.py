@@ -122,7 +122,7 @@ class Module(unittest.TestCase):
         self.assertNotIn('heartbeat-timeout', frame[0])
         settings = recoup.settings(database)
         self.assertEqual(sum(row['runs'] for row in settings if row['sweep'] == 'job'), len(frame))
-        self.assertEqual({row['heartbeat_timeout_s'] for row in settings}, {None, 20, 50, 100})
+        self.assertEqual({row['heartbeat_timeout_s'] for row in settings}, {None, 20, 50, 70})
 
     @mock.patch.dict(sys.modules, pandas=types.SimpleNamespace(read_sql_query=rows))
     def test_settings_of_an_earlier_release(self):

@@ -71,9 +71,11 @@ def noise(point, seed):
 def set_origin(path, current, own):
     """Marks the points whose labels contain `current`, and the condition that contains `own`."""
     with contextlib.closing(sqlite3.connect(path)) as connection, connection:
-        connection.execute("INSERT INTO point_origin SELECT id, instr(label, ?1) > 0,"
-                           " instr(label, ?1) > 0, instr(label || ',', ?2 || ',') > 0 FROM point",
-                           (current, own))
+        axis = own.partition('=')[0] + '='
+        for point, label in connection.execute('SELECT id, label FROM point').fetchall():
+            condition = next(part for part in label.split(', ') if part.startswith(axis))
+            connection.execute('INSERT INTO point_origin VALUES(?, ?, ?, ?, ?)', (
+                point, current in label, current in label, condition == own, condition))
 
 
 def grow(path, points, seeds, axes=(), about='A question?', name='grown'):

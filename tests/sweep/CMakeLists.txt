@@ -33,5 +33,7 @@ add_test(NAME sweep.conditions COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_conditions.py)
 add_test(NAME sweep.conditions_property COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/conditions_property.py $<IF:$<BOOL:${RECOUP_SMALL_SAMPLES}>,6,60>)
-set_tests_properties(sweep.conditions sweep.conditions_property
+add_test(NAME sweep.decisions COMMAND ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/test_decisions.py)
+set_tests_properties(sweep.conditions sweep.conditions_property sweep.decisions
     PROPERTIES ENVIRONMENT RECOUP=${recoup})

@@ -78,8 +78,9 @@ class Conditions(Case):
         self.user.write('job.yaml',
                         JOB.replace('{lognormal: {median: 1 min, sigma: 0.3}}', '1 min'))
         screen = self.sweep(DURATIONS % '4 h, 1 min', PAUSES)
-        self.assertIn("depends on task. 10 s is among the equally good values in all of them. For "
-                      "the scenario's task=1 min:", prose(screen))
+        # The mean, which the long job dominates, would keep 3 min.
+        self.assertIn('on task. One setting for all of them: min-pause=10 s.', prose(screen))
+        self.assertIn("For the scenario's task=1 min:", prose(screen))
         self.assertIn(f'\n{PAUSE}: 10 s\n', screen)
         result = self.user.json('recommend', 's.db')
         self.assertEqual(result['balanced']['values'], {'task': '1 min', 'min-pause': '10 s'})
@@ -181,7 +182,12 @@ class Conditions(Case):
         self.user.run('sweep', ROOT / 'scenarios/sweeps/min-pause-flush-storage-q72.yaml', '--db',
                       's.db', '--where', 'store == hdfs and min-pause != 5 s and min-pause != 30 s'
                       ' and flush-interval <= 1 s')
-        self.assertEqual(self.recommended('min_pause_s, flush_interval_s'), [(1, 0.1)])
+        # No gain of this short job reaches the work of 10 s.
+        self.assertEqual(self.recommended('min_pause_s, flush_interval_s'), [(180, 1)])
+        self.user.sql('s.db', 'UPDATE run SET job_lost_work_ns = 100 * job_lost_work_ns')
+        self.user.sql('s.db', 'DELETE FROM decision')
+        values = self.user.json('recommend', 's.db')['balanced']['values']
+        self.assertEqual((values['min-pause'], values['flush-interval']), ('1 s', '100 ms'))
 
     def test_a_sweep_without_the_current_values_gives_a_reason(self):
         screen = self.sweep('{path: min-pause, values: [10 s, 10 min]}')

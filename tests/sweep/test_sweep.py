@@ -342,8 +342,7 @@ class Growing(SweepCase):
                                   'to: 3 s}}\' now'])
         self.write('tiny.yaml', SCENARIO)
         for more, why in (('seed: 5', 'its seed changed from 1 to 5'),
-                          ('random-numbers: independent', 'changed from common to independent'),
-                          ('measure: [delay]', "it did not have 'measure: [delay]'")):
+                          ('random-numbers: independent', 'changed from common to independent')):
             self.sweep_file(more=more)
             self.sweep(code=2, words=[why])
             self.sweep('--dry-run', code=2, words=[why])

@@ -22,6 +22,7 @@ enum advise_status {
 
 struct advise_job;
 struct advise_trials;
+struct study;
 
 struct advise_input { // everything is borrowed
     const char *path; // of the job's scenario; NULL: there is no job
@@ -48,7 +49,8 @@ struct advise_input { // everything is borrowed
     // NULL: only the timeouts are tuned.
     enum advise_status (*sweep)(void *context, const struct advise_job *job,
                                 const struct scenario_sweep *sweep,
-                                int (*finished)(void *context, struct survey *survey),
+                                int (*finished)(void *context, struct survey *survey,
+                                                struct study *study),
                                 void *finished_context);
     void *execute_context; // of both
 };

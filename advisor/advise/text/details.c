@@ -91,15 +91,19 @@ static void describe_month(const struct advice *advice, struct results_text *tex
 static void describe_timeouts(const struct advice *advice, struct results_text *text)
 {
     const struct advise_input *input = &advice->job.input;
+    bool has_trials = false;
+    for (uint32_t i = 0; i < advice->n_candidates; i++) {
+        has_trials = has_trials || advice->candidates[i].fix.n_options > 0;
+    }
     if (hazard_report_find(&advice->plan, hazard_find("TIMEOUTS")) != NULL) {
         results_text_add(text, "The timeouts were tuned for a pause and for a node loss.");
-    } else if (advice->n_timeouts > 0) {
+    } else if (has_trials) {
         results_text_add(text,
                          "Other timeouts were not clearly better after a pause or a node loss.");
     }
     if (input->failure.pause_ns == 0) {
         results_text_format(text, "%sShorter timeouts are tried only with --longest-pause.",
-                            advice->n_timeouts > 0 ? " " : "");
+                            has_trials ? " " : "");
     }
 }
 

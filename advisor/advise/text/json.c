@@ -98,13 +98,17 @@ void advice_effects_json(const struct advice *advice, struct results_json *json)
 static void put_timeouts(struct results_json *json, const struct advice *advice)
 {
     results_json_put_array(json, "timeouts");
-    for (uint32_t i = 0; i < advice->n_timeouts; i++) {
-        const struct advice_timeouts *setting = &advice->timeouts[i];
+    for (uint32_t i = 0; i < advice->n_candidates; i++) {
+        const struct advice_candidate *setting = &advice->candidates[i];
+        if (setting->fix.n_options == 0) {
+            continue;
+        }
         results_json_object(json);
         hazard_fix_json(NULL, &setting->fix, "options", json);
         results_json_put_string(json, "death", scenario_failure_info(setting->failure)->name);
         put_summary(json, "result", &setting->summary);
         results_json_put_bool(json, "chosen", setting->is_chosen);
+        results_json_put_string(json, "reason", setting->is_chosen ? NULL : setting->reason);
         results_json_end_object(json);
     }
     results_json_end_array(json);

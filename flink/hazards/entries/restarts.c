@@ -10,9 +10,7 @@
 #include "scenarios/loader/loader.h"
 
 #define KEY_FIXED_ATTEMPTS "restart-strategy.fixed-delay.attempts"
-#define KEY_FIXED_DELAY "restart-strategy.fixed-delay.delay"
 #define KEY_RATE_FAILURES "restart-strategy.failure-rate.max-failures-per-interval"
-#define KEY_RATE_DELAY "restart-strategy.failure-rate.delay"
 #define KEY_BACKOFF_ATTEMPTS "restart-strategy.exponential-delay.attempts-before-reset-backoff"
 
 // A lost TaskManager fails its own tasks, and then tasks that read its partitions.

@@ -9,45 +9,36 @@
 
 #define COST_COLUMNS 5u
 
-static bool is_cut(struct row row)
-{
-    return row.n == 1 && row.runs > 0 && row.survey->points[row.points[0]].n_runs > row.runs;
-}
-
 static struct survey_estimate estimate_of(struct row row, enum survey_metric metric)
 {
-    struct survey_estimate estimate = {0};
-    if (is_cut(row)) {
-        struct survey_point head;
-        survey_take_first_runs(&row.survey->points[row.points[0]], row.runs, &head);
-        return head.all[metric];
-    }
-    if (row.n == 1) {
-        return row.survey->points[row.points[0]].all[metric];
-    }
-    if (row.n > 1) {
-        survey_average(row.survey, row.points, row.n, metric, &estimate);
-    }
+    struct survey_estimate estimate;
+    survey_average(row.survey, row.points, row.n, metric, &estimate);
     return estimate;
 }
 
 struct results_outcomes table_count_outcomes(struct row row)
 {
     struct results_outcomes sum = {0};
-    if (is_cut(row)) {
-        struct survey_point head;
-        survey_take_first_runs(&row.survey->points[row.points[0]], row.runs, &head);
-        return head.outcomes;
-    }
     for (uint32_t i = 0; i < row.n; i++) {
         results_outcomes_merge(&sum, &row.survey->points[row.points[i]].outcomes);
     }
     return sum;
 }
 
-static void add_change(struct row row, struct util_table *cells)
+static bool shows_objective(const struct table_builder *b)
+{
+    return b->study->objective != NULL && b->study->objective->name != NULL;
+}
+
+static void add_change(const struct table_builder *b, struct row row, struct util_table *cells)
 {
     struct results_change_percent change = {.value = RESULTS_UNKNOWN};
+    if (shows_objective(b) && row.n == 1) {
+        uint32_t point = survey_point_index(b->study->survey, row.survey->points[row.points[0]].id);
+        const char *cell = b->study->objective->cells[point];
+        util_table_add(cells, cell != NULL ? cell : "-");
+        return;
+    }
     if (row.n == 1 && row.points[0] != row.survey->fixed) {
         change = survey_lost_change(row.survey, row.points[0]);
     }
@@ -68,7 +59,7 @@ void table_add_losses(const struct table_builder *b, struct row row, struct swee
                                      e.n > 0 ? e.mean : (double)NAN, margin)
                            .text);
         if (table->kind == SWEEP_TABLE_CHANGES && metrics[m] == SURVEY_LOST_WORK) {
-            add_change(row, &table->cells);
+            add_change(b, row, &table->cells);
         }
     }
 }
@@ -124,9 +115,11 @@ struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
     return table;
 }
 
-bool table_has_changes(const struct survey *survey)
+enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct survey *survey)
 {
-    return survey->n_points > 1 && !isnan(survey_lost_change(survey, survey->fixed).value);
+    bool has_changes =
+        survey->n_points > 1 && !isnan(survey_lost_change(survey, survey->fixed).value);
+    return has_changes || shows_objective(b) ? SWEEP_TABLE_CHANGES : SWEEP_TABLE_COSTS;
 }
 
 // Next to the change, the headings have no room for units, so the caption names them.
@@ -136,7 +129,7 @@ void table_add_cost_headings(const struct table_builder *b, struct sweep_table *
     util_table_add(cells, "Failed");
     if (table->kind == SWEEP_TABLE_CHANGES) {
         util_table_add(cells, "Lost");
-        util_table_add(cells, "Change");
+        util_table_add(cells, shows_objective(b) ? "Objective" : "Change");
         util_table_add(cells, "Delay");
     } else {
         util_table_format(cells, "Lost %s", b->work_unit.name);

@@ -39,6 +39,7 @@ static struct columns list_columns(const struct study *study)
 static const char *explain_no_choice(const struct tradeoff *t)
 {
     return t->verdict == TRADEOFF_NO_FAILOVER   ? "no loss"
+           : t->verdict == TRADEOFF_KEEP        ? "any"
            : t->verdict == TRADEOFF_ALL_FLAGGED ? "avoid all"
            : t->verdict == TRADEOFF_HARMFUL     ? "avoid all"
                                                 : "incomplete";
@@ -66,7 +67,7 @@ static void add_row(const struct table_builder *b, const struct columns *columns
     const struct survey *whole = b->study->survey;
     const struct tradeoff *t = &b->study->tradeoffs[condition];
     const uint32_t *values = whole->points[whole->conditions[condition].points[point]].values;
-    bool has_none = b->study->has_choice && !tradeoff_is_conclusive(t);
+    bool has_none = b->study->has_choice && !tradeoff_recommends(t);
     for (uint32_t c = 0; c < columns->n; c++) {
         uint32_t a = columns->axes[c];
         struct results_text marks = {0};
@@ -85,8 +86,31 @@ static void add_row(const struct table_builder *b, const struct columns *columns
             util_table_add(&table->cells, "-");
         }
     } else {
-        table_add_costs(b, (struct row){t->survey, &point, 1, 0}, table);
+        const struct survey *survey = study_compared_in(b->study, condition);
+        point = survey_point_index(survey, t->survey->points[point].id);
+        table_add_costs(b, (struct row){survey, &point, 1}, table);
     }
+}
+
+static void add_common_row(const struct table_builder *b, const struct columns *columns,
+                           struct sweep_table *table)
+{
+    const struct study *study = b->study;
+    const struct survey_point *member = study->pooled->points[study->common].members[0];
+    for (uint32_t c = 0; c < columns->n; c++) {
+        uint32_t a = columns->axes[c];
+        char words[RESULTS_UNITS_SIZE];
+        table_add_label(&table->cells,
+                        c < columns->n_conditions ? "all"
+                        : member->values[a] != SURVEY_NONE
+                            ? survey_value(&study->survey->axes[a], member->values[a], words)
+                            : "-",
+                        NULL);
+    }
+    table_add_costs(b, (struct row){study->pooled, &study->common, 1}, table);
+    results_text_add(&table->notes, "For the tables and options of \"all\", add --across ");
+    table_name_conditions(study->survey, ",", ",", &table->notes);
+    results_text_add(&table->notes, " to `recoup recommend`.");
 }
 
 static void add_rows(const struct table_builder *b, const struct columns *columns,
@@ -110,13 +134,12 @@ struct sweep_table *table_add_conditions(struct table_builder *b)
     const struct study *study = b->study;
     const struct survey *whole = study->survey;
     const struct columns columns = list_columns(study);
-    bool has_changes = false;
+    enum sweep_table_kind kind = SWEEP_TABLE_COSTS;
     bool is_cut = study->n_with_runs > ROWS_MAX && !b->style->verbose;
-    for (uint32_t c = 0; study->has_choice && !has_changes && c < whole->n_conditions; c++) {
-        has_changes = table_has_changes(whole->conditions[c].survey);
+    for (uint32_t c = 0; kind == SWEEP_TABLE_COSTS && c < whole->n_conditions; c++) {
+        kind = table_kind_of(b, study_compared_in(study, c));
     }
-    struct sweep_table *table =
-        table_begin(b, columns.n, has_changes ? SWEEP_TABLE_CHANGES : SWEEP_TABLE_COSTS);
+    struct sweep_table *table = table_begin(b, columns.n, kind);
     for (uint32_t c = 0; c < columns.n; c++) {
         table_add_label(&table->cells, survey_axis_title(&whole->axes[columns.axes[c]]), NULL);
     }
@@ -126,10 +149,14 @@ struct sweep_table *table_add_conditions(struct table_builder *b)
             add_rows(b, &columns, c, table);
         }
     }
+    if (study->common != SURVEY_NONE) {
+        add_common_row(b, &columns, table);
+    }
     for (uint32_t c = 0; !is_cut && c < columns.n; c++) {
         table_note_with(b, whole, columns.axes[c], table_own_point(whole), &table->notes);
     }
     if (is_cut) {
+        table_begin_sentence(&table->notes);
         results_text_format(&table->notes,
                             "This is one of %" PRIu32 " conditions. `recoup report`, --verbose and "
                             "the view v_setting have them all.",

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "flink/hazards/keys.h"
+#include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
 #include "results/recommend/text/parts.h"
 #include "util/names.h"
@@ -23,14 +24,34 @@ static bool is_option(const struct survey_axis *axis, const char *key)
     return axis->key != NULL && strcmp(axis->key, key) == 0;
 }
 
-// Whether an axis has a path that starts with `prefix`, or replaces the whole scenario.
+void table_name_conditions(const struct survey *survey, const char *separator,
+                           const char *last_separator, struct results_text *text)
+{
+    uint32_t left = 0;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        left += survey->axes[a].is_condition && survey->axes[a].n_values > 1 ? 1 : 0;
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (survey->axes[a].is_condition && survey->axes[a].n_values > 1) {
+            results_shown(text, survey->axes[a].name);
+            left--;
+            results_text_add(text, left > 1 ? separator : left == 1 ? last_separator : "");
+        }
+    }
+}
+
+// Whether an axis has a path that starts with `prefix`. A scenario may differ in anything but the
+// failure that a sweep puts in its place.
 static bool varies(const struct survey *survey, const char *prefix)
 {
+    bool is_of_scenario = !survey->changes_faults ||
+                          (strcmp(prefix, "faults") != 0 && strcmp(prefix, "failure") != 0);
+    survey = survey->source != NULL ? survey->source : survey;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
         const char *path = is_option(axis, KEY_STORAGE_DIR) ? "storage" : axis->path;
         if (axis->n_values > 1 &&
-            (strncmp(path, prefix, strlen(prefix)) == 0 || strcmp(path, "scenario") == 0)) {
+            (util_starts_with(path, prefix) || (is_of_scenario && strcmp(path, "scenario") == 0))) {
             return true;
         }
     }
@@ -80,14 +101,17 @@ static void describe_faults(const struct survey_setup *c, bool has_values,
 static void describe_failure(const struct table_builder *b, struct results_text *text)
 {
     const struct survey *survey = b->study->survey;
-    const struct survey_axis *key = find_fault_key(survey);
+    const struct survey_axis *key =
+        find_fault_key(survey->source != NULL ? survey->source : survey);
     if (key != NULL && !varies(survey, "failure")) {
         describe_faults(&b->setup, false, text);
         results_text_add(text, ", with ");
         results_shown(text, key->path);
         results_text_add(text, " varied");
     } else if (varies_failure(survey)) {
-        results_text_add(text, "the failure that each row names");
+        results_text_add(text, survey->source != NULL       ? "the faults of each condition"
+                               : varies(survey, "scenario") ? "each scenario's own faults"
+                                                            : "the failure that each row names");
     } else {
         describe_faults(&b->setup, true, text);
         if (survey->n_replaced_faults > 0 && b->setup.n_faults == 1 &&
@@ -112,10 +136,19 @@ void table_describe_conditions(const struct table_builder *b, struct results_tex
         results_text_add(text, ", on ");
         results_shown(text, b->setup.storage);
     }
-    results_text_add(text, ". Means with 95% CI");
-    results_text_add(text, survey->has_usual_io ? "; I/O without a failure." : ".");
+    results_text_add(text, ". Means");
+    for (uint32_t a = 0, n = 0; survey->source != NULL && a < survey->source->n_axes; a++) {
+        if (survey_pools_axis(survey, &survey->source->axes[a])) {
+            results_text_add(text, n++ == 0 ? " over every " : " and ");
+            results_shown(text, survey->source->axes[a].name);
+        }
+    }
+    results_text_format(text, " with 95%% CI; I/O %s failure.",
+                        survey->has_usual_io || survey->n_failover_runs + survey->n_causes == 0
+                            ? "without a"
+                            : "includes the");
     if (b->center->all[SURVEY_DELAY].n == 0) {
-        results_text_add(text, " For the delay, add `measure: [delay]` to the sweep.");
+        results_text_add(text, " These runs lack the delay.");
     }
 }
 
@@ -123,14 +156,22 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
                             bool holds_others, struct results_text *text)
 {
     const struct survey *survey = b->survey;
-    bool has_stopped = false;
-    bool has_more = false;
+    bool has_other_runs = false;
     if (kind == SWEEP_TABLE_CHANGES) {
         table_begin_sentence(text);
-        results_text_format(
-            text, "%sost work in %s, its change from current%s, and delay in %s.",
-            survey->fixed != survey->current ? "With the fixes; l" : "L", b->work_unit.name,
-            b->study->n_with_runs > 1 ? " in the same condition" : "", b->delay_unit.name);
+        const struct study_objective *objective = b->study->objective;
+        results_text_format(text, "%sost work in %s, ",
+                            survey->fixed != survey->current ? "With the fixes; l" : "L",
+                            b->work_unit.name);
+        if (objective != NULL && objective->name != NULL) {
+            results_text_add(text, "the objective ");
+            results_shown(text, objective->name);
+        } else {
+            results_text_format(
+                text, "its change from current%s",
+                b->study->n_with_runs > 1 && b->study->has_choice ? " in the same condition" : "");
+        }
+        results_text_format(text, ", and delay in %s.", b->delay_unit.name);
     }
     if (holds_others && !survey->is_stepwise) {
         table_begin_sentence(text);
@@ -138,15 +179,13 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
                             tradeoff_is_conclusive(b->tradeoff) ? "as recommended" : "fixed");
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        has_stopped = has_stopped || survey->points[i].is_stopped;
-        has_more = has_more || survey->points[i].n_runs > survey->tuning;
+        has_other_runs |= survey->points[i].is_stopped ||
+                          (survey->has_close_runs && survey->points[i].n_runs > survey->tuning);
     }
-    if (has_more && survey->has_close_runs && kind == SWEEP_TABLE_CHANGES) {
-        results_text_add(text, " Close choices have more runs.");
-    }
-    if (has_stopped) {
+    // Only sweeps of 0.6.0 and earlier have such rows.
+    if (has_other_runs) {
         table_begin_sentence(text);
-        results_text_add(text, "Rows with fewer runs stopped early; compare them by their change.");
+        results_text_add(text, "Rows differ in their runs, so compare them by their change.");
     }
 }
 
@@ -192,13 +231,13 @@ void table_explain_flat(const struct table_builder *b, const struct survey_axis 
 {
     const struct survey_setup *c = &b->setup;
     bool is_wait = is_option(axis, KEY_WORKER_WAIT);
-    bool is_for_recovery = tradeoff_is_log_setting(axis) || is_wait;
+    bool is_for_recovery = axis->is_log_setting || is_wait;
     const char *reason = NULL;
     if (is_for_recovery && !c->recovers) {
         reason = "Job recovery is disabled.";
     } else if (is_for_recovery && b->center->n_failover == 0) {
         reason = "No JobManager failed.";
-    } else if (tradeoff_is_log_setting(axis)) {
+    } else if (axis->is_log_setting) {
         reason = find_log_reason(b, is_option(axis, KEY_MIN_PAUSE), losses);
     } else if (is_wait && c->failure == SCENARIO_FAILURE_KILLED && c->n_faults == 1 &&
                losses->most[MODEL_CAUSE_WORKER_LATE] <= 0) {
@@ -256,6 +295,7 @@ void table_note_late_reports(const struct survey *survey, struct results_text *t
         }
     }
     if (longest != SURVEY_NONE) {
+        table_begin_sentence(text);
         results_text_add(text, "With ");
         results_shown(text, axis->texts[longest]);
         results_text_add(text, ", live TaskManagers report too late and their work is lost.");
@@ -265,13 +305,15 @@ void table_note_late_reports(const struct survey *survey, struct results_text *t
 void table_note_other_side(const struct table_builder *b, const struct survey_axis *axis,
                            struct results_text *text)
 {
-    bool is_timeout = is_option(axis, KEY_HEARTBEAT_TIMEOUT) || is_option(axis, KEY_LEASE) ||
-                      is_option(axis, KEY_RENEW_DEADLINE) || is_option(axis, KEY_SESSION_TIMEOUT);
-    if (is_timeout && axis->unused == NULL && b->setup.failure != SCENARIO_FAILURE_PAUSED &&
-        !varies_failure(b->study->survey)) {
-        table_begin_sentence(text);
-        results_text_add(text,
-                         "A short value also turns a pause into a failure (--failure pause).");
+    const struct hazard_timeout_sides sides = hazard_timeout_sides(axis->key);
+    const enum scenario_failure_type types[] = {sides.harmed_if_shorter, sides.harmed_if_longer};
+    for (size_t i = 0; axis->unused == NULL && !varies_failure(b->study->survey) && i < 2; i++) {
+        if (types[i] != SCENARIO_FAILURE_NONE && types[i] != b->setup.failure) {
+            table_begin_sentence(text);
+            results_text_format(text, "A %s value can do harm %s (--failure %s).",
+                                i == 0 ? "short" : "long", scenario_failure_occasion(types[i]).text,
+                                scenario_failure_info(types[i])->word);
+        }
     }
 }
 
@@ -285,12 +327,10 @@ void table_note_slow_failures(struct table_builder *b, struct row row, const cha
     double elapsed_ns = 0;
     for (uint32_t i = 0; point != NULL && i < point->n_runs; i++) {
         const struct survey_run *run = &point->runs[i];
-        if (row.runs == 0 || run->replication < row.runs) {
-            bool has_failed = run->outcome == MODEL_OUTCOME_FAILED;
-            results_outcomes_add(&failed, has_failed ? run->outcome : MODEL_OUTCOME_FINISHED,
-                                 run->cause);
-            elapsed_ns += has_failed ? run->values[SURVEY_DELAY] : 0;
-        }
+        bool has_failed = run->outcome == MODEL_OUTCOME_FAILED && point->n_members == 0;
+        results_outcomes_add(&failed, has_failed ? run->outcome : MODEL_OUTCOME_FINISHED,
+                             run->cause);
+        elapsed_ns += has_failed ? run->values[SURVEY_DELAY] : 0;
     }
     if (failed.bad == 0 || b->center->outcomes.bad > 0 ||
         !(elapsed_ns / failed.bad > SLOW_FAILURE_FACTOR * normal_ns)) {

@@ -9,9 +9,8 @@
 #include <string.h>
 
 #include "flink/hazards/print.h"
-#include "results/database/definition.h"
 #include "results/recommend/parts.h"
-#include "results/recommend/text/tables.h"
+#include "results/recommend/text/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
@@ -19,6 +18,7 @@
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
 #include "util/label.h"
+#include "util/shown.h"
 #include "util/units.h"
 
 #define INDENT 13u
@@ -64,9 +64,9 @@ static const char *metric_unit(const struct scenario_metric *metric)
                : metric->unit;
 }
 
-static const char *goal_unit(const struct teller *t)
+static const char *goal_unit(const struct recommend_question *q)
 {
-    return t->q->goal.priced ? t->q->goal.unit : metric_unit(t->q->goal.terms[0].metric);
+    return q->goal.priced ? q->goal.unit : metric_unit(q->goal.terms[0].metric);
 }
 
 // A number in its unit, with its sign where `sign`. "?" where it is not known.
@@ -102,6 +102,13 @@ static const char *amount(char buffer[RESULTS_UNITS_SIZE + 2], const char *unit,
                               : "",
                    text);
     return buffer;
+}
+
+const char *recommend_goal_text(struct recommendation *r, double value)
+{
+    char *text = recommend_alloc(r, RESULTS_UNITS_SIZE + 2, 1);
+
+    return amount(text, goal_unit(r->question), value, false);
 }
 
 struct span {
@@ -148,23 +155,41 @@ static void tell_asked(struct teller *t)
     }
 }
 
+static void tell_worst(struct teller *t, const char *unit,
+                       const struct recommend_measured *measured)
+{
+    char value[RESULTS_UNITS_SIZE + 2];
+
+    if (t->q->across != NULL) {
+        say(t, "", RESULTS_PLAIN, "It is highest for %s, with %s.",
+            t->r->opened.conditions[measured->worst->condition].label,
+            amount(value, unit, measured->worst_value, false));
+    }
+}
+
 static void tell_point(struct teller *t, uint32_t index)
 {
     const struct recommend_point *point = &t->r->points[index];
     char value[RESULTS_UNITS_SIZE + 2];
     char limit[RESULTS_UNITS_SIZE + 2];
     struct span span;
-    struct results_text summary;
+    struct results_text summary = {0};
+    uint32_t n_runs = 0;
+    uint32_t n_failover = 0;
 
-    results_text_init(&summary);
+    for (uint32_t m = 0; m < point->n_parts; m++) {
+        n_runs += point->parts[m].source->n_runs;
+        n_failover += point->parts[m].source->n_failover;
+    }
     survey_describe(point->source, &t->page.style, &summary);
     say(t, "", point->source->outcomes.bad > 0 ? RESULTS_RED : RESULTS_PLAIN, "%s",
         results_text_string(&summary));
     results_text_release(&summary);
     say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
-        amount(value, goal_unit(t), point->goal.value, false),
-        interval(&span, goal_unit(t), &point->goal.interval, false), point->source->n_runs,
-        point->source->n_runs == 1 ? "run" : "runs");
+        amount(value, goal_unit(t->q), point->goal.value, false),
+        interval(&span, goal_unit(t->q), &point->goal.interval, false), n_runs,
+        n_runs == 1 ? "run" : "runs");
+    tell_worst(t, goal_unit(t->q), &point->goal);
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
         const char *unit = metric_unit(bound->metric);
@@ -174,13 +199,16 @@ static void tell_point(struct teller *t, uint32_t index)
             interval(&span, unit, &point->bounds[b].interval, false),
             point->bounds[b].meets ? "at most" : "more than",
             amount(limit, unit, (double)bound->limit, false));
+        tell_worst(t, unit, &point->bounds[b]);
     }
-    say(t, "", RESULTS_PLAIN, "The JobManager failed in %" PRIu32 " of %" PRIu32 " runs.",
-        point->source->n_failover, point->source->n_runs);
-    if (point->source->n_failover > 0 && point->source->n_failover < point->source->n_runs) {
+    say(t, "", RESULTS_PLAIN, "The JobManager failed in %" PRIu32 " of %" PRIu32 " runs. I/O %s.",
+        n_failover, n_runs,
+        t->r->survey->has_usual_io ? "is that without a failure"
+                                   : "includes the failure, unless it is named faultless");
+    if (n_failover > 0 && n_failover < n_runs && point->n_parts == 1) {
         say(t, "", RESULTS_PLAIN, "Mean of those runs: %s (%s)",
-            amount(value, goal_unit(t), point->goal_hit.value, false),
-            interval(&span, goal_unit(t), &point->goal_hit.interval, false));
+            amount(value, goal_unit(t->q), point->goal_hit.value, false),
+            interval(&span, goal_unit(t->q), &point->goal_hit.interval, false));
     }
     if (point->source->command[0] != '\0' && t->page.style.verbose) {
         results_page_left(&t->page, "Reproduce", INDENT);
@@ -192,7 +220,6 @@ static void tell_point(struct teller *t, uint32_t index)
             "values with recoup sweep --vary.",
             point->source->n_runs);
     }
-    results_text_init(&summary);
     survey_describe_flags(t->r->survey, point->source, &summary);
     results_violations_print(&t->page, "Rules", INDENT, &summary);
     study_describe_unused_options(t->r->survey, &summary);
@@ -210,7 +237,7 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
 {
     char mean[RESULTS_UNITS_SIZE + 2];
     struct span by_t;
-    const char *unit = goal_unit(t);
+    const char *unit = goal_unit(t->q);
     char verdict[64] = "";
 
     if (!d->clear && (d->t.low > 0.0 || d->t.high < 0.0)) {
@@ -231,7 +258,7 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
         say(t, "", RESULTS_DIM,
             "Paired over %" PRIu64 " seeds. Independent seeds would need %.0f runs per point.",
             d->n, d->runs_independent);
-    } else if (d->n == 0) {
+    } else if (d->n == 0 && !isnan(d->t.low)) {
         say(t, "", RESULTS_DIM, "The points share no seeds, so this is Welch's unpaired interval.");
     }
 }
@@ -328,9 +355,20 @@ static void tell_binding(struct teller *t)
 static void tell_nearest(struct teller *t)
 {
     char met[RESULTS_UNITS_SIZE];
+    uint32_t n_within = 0;
 
-    heading(t, t->q->n_bounds > 0 ? "No setting in this sweep meets the bounds. The closest is:"
-                                  : "Every setting has runs that do not finish. The closest is:");
+    for (uint32_t i = 0; i < t->r->n_points; i++) {
+        uint32_t b = 0;
+
+        while (b < t->q->n_bounds && t->r->points[i].bounds[b].meets) {
+            b++;
+        }
+        n_within += b == t->q->n_bounds ? 1 : 0;
+    }
+    heading(t, t->q->n_bounds == 0 ? "Every setting has runs that end badly. The closest is:"
+               : n_within > 0
+                   ? "Every setting within the bounds has runs that end badly. The closest is:"
+                   : "No setting in this sweep meets the bounds. The closest is:");
     say(t, "", RESULTS_YELLOW, "%s", t->r->points[t->r->nearest].label);
     tell_point(t, t->r->nearest);
     say(t, "Confidence", RESULTS_PLAIN,
@@ -359,8 +397,8 @@ static void tell_neighbours(struct teller *t)
         struct span span;
 
         say(t, "", RESULTS_PLAIN, "%s=%.*s: %s (%s)%s", r->survey->axes[n->axis].name, (int)size,
-            label != NULL ? label : text, amount(mean, goal_unit(t), n->goal.mean, true),
-            interval(&span, goal_unit(t), &n->goal.t, true),
+            label != NULL ? label : text, amount(mean, goal_unit(t->q), n->goal.mean, true),
+            interval(&span, goal_unit(t->q), &n->goal.t, true),
             point->source->outcomes.bad > 0  ? "; not every run finishes"
             : !point->meets                  ? "; exceeds a bound"
             : point->source->flagged != NULL ? "; has a known issue"
@@ -467,15 +505,9 @@ static uint32_t count_stages(const char *scenario)
 {
     uint32_t n = 0;
 
-    for (const char *at = scenario; at != NULL; at = strstr(at, "\njob.stages.")) {
-        const char *key;
+    for (const char *at = scenario; (at = strstr(at, "\njob.stages.")) != NULL;) {
+        const char *key = strstr(++at, ".parallelism = ");
 
-        at = strstr(at, "\njob.stages.");
-        if (at == NULL) {
-            break;
-        }
-        at++;
-        key = strstr(at, ".parallelism = ");
         n += key != NULL && memchr(at, '\n', (size_t)(key - at)) == NULL ? 1 : 0;
     }
     return n;
@@ -512,7 +544,14 @@ static void tell_findings(struct teller *t)
     const struct survey_point *answer = t->r->points[recommend_answer(t->r)].source;
     struct results_text lines = {0};
 
-    survey_describe_violations(t->r->survey, answer, &lines);
+    for (uint32_t m = 0; answer->n_violations > 0 && m < answer->n_members; m++) {
+        if (answer->members[m]->violations == answer->violations) {
+            answer = answer->members[m];
+            results_text_format(&lines, "Most are in %s:\n",
+                                t->r->opened.conditions[answer->condition].label);
+        }
+    }
+    survey_describe_violations(&t->r->opened, answer, &lines);
     results_violations_print(&t->page, "Problems", INDENT, &lines);
 }
 
@@ -520,36 +559,32 @@ static void tell_warnings(struct teller *t)
 {
     const struct recommendation *r = t->r;
     const struct recommend_point *answer = &r->points[recommend_answer(r)];
-    // Of quantiles only those count that a bound asks for.
-    unsigned warnings =
-        answer->warnings & ~(unsigned)(RESULTS_WARNING_FEW_FOR_P95 | RESULTS_WARNING_FEW_FOR_P99);
+    // Only the quantiles and the mean that the question asks for count.
+    unsigned unasked = RESULTS_WARNING_FEW_FOR_P95 | RESULTS_WARNING_FEW_FOR_P99 |
+                       (t->q->goal.statistic.kind != SCENARIO_MEAN
+                            ? RESULTS_WARNING_SKEWED | RESULTS_WARNING_HEAVY_TAIL
+                            : 0);
+    unsigned warnings = answer->warnings & ~unasked;
 
-    for (uint32_t b = 0; b < t->q->n_bounds; b++) {
-        const struct recommend_bound *bound = &t->q->bounds[b];
-        uint64_t needed =
-            bound->statistic.kind == SCENARIO_QUANTILE
-                ? results_quantile_runs_needed(bound->statistic.share, RESULTS_CONFIDENCE)
-                : 0;
+    for (uint32_t b = 0; b <= t->q->n_bounds; b++) {
+        bool is_goal = b == t->q->n_bounds;
+        const struct scenario_statistic statistic =
+            recommend_statistic(t->q, is_goal ? RECOMMEND_GOAL : b);
+        uint64_t needed = statistic.kind == SCENARIO_QUANTILE
+                              ? results_quantile_runs_needed(statistic.share, RESULTS_CONFIDENCE)
+                              : 0;
 
         if (answer->source->n_runs < needed) {
             say(t, "Warning", RESULTS_YELLOW,
                 "At least %" PRIu64 " runs are needed for a confidence interval of %s. Add runs "
                 "(--runs, or `replications` in a sweep file).",
-                needed, bound->text);
+                needed, is_goal ? t->q->goal.text : t->q->bounds[b].text);
         }
     }
     for (unsigned id = 0; id < RESULTS_WARNING_COUNT; id++) {
         if ((warnings & 1u << id) != 0) {
             say(t, "Warning", RESULTS_YELLOW, "%s",
                 results_warning_sentence((enum results_warning_id)id));
-        }
-    }
-    for (uint32_t i = 0; i < r->survey->n_axes; i++) {
-        if (results_axis_is_given(r->survey->axes[i].path)) {
-            say(t, "Warning", RESULTS_YELLOW,
-                "%s is a circumstance that you cannot choose. The result applies only to its most "
-                "favourable value.",
-                r->survey->axes[i].name);
         }
     }
     if (r->n_without_runs > 0) {
@@ -630,10 +665,27 @@ static void tell_tables(struct teller *t)
     sweep_tables_release(&tables);
 }
 
-static void tell_failures(struct teller *t, const struct tradeoff *tradeoff)
+// The objective is lowest where the job is smallest or the failure mildest, which nobody chooses.
+static void describe_selected_condition(const struct recommendation *r, struct results_text *text)
 {
+    results_text_add(text, "The objective also selected a condition: ");
+    results_shown(text, r->survey->conditions[r->study.shown].label);
+    results_text_add(text, ". The result holds only there.");
+    if (r->study.has_choice) {
+        results_text_add(text, " For one setting under all conditions, add --across ");
+        table_name_conditions(r->survey, ",", ",", text);
+        results_text_char(text, '.');
+    }
+}
+
+static void tell_lead(struct teller *t)
+{
+    const struct tradeoff *tradeoff = &t->r->study.tradeoffs[t->r->study.shown];
     struct results_text text = {0};
 
+    if (t->r->selects_condition) {
+        describe_selected_condition(t->r, &text);
+    }
     tradeoff_describe_gaps(tradeoff->survey, &text);
     tradeoff_describe_failures(tradeoff, &text);
     if (text.size > 0) {
@@ -648,7 +700,7 @@ void recommend_text(const struct recommendation *r, const struct results_style *
     struct teller t = {r, r->question, {0}};
 
     results_page_init(&t.page, text, style);
-    tell_failures(&t, &r->tradeoff);
+    tell_lead(&t);
     if (r->best != RECOMMEND_NONE) {
         tell_best(&t);
     } else {

@@ -11,7 +11,6 @@ struct row { // the points that a row stands for
     const struct survey *survey;
     const uint32_t *points;
     uint32_t n;
-    uint32_t runs; // of a single point, only so many replications are shown; 0: all
 };
 
 // By cause: the least and the largest share of the lost work in any point of a table.
@@ -54,8 +53,9 @@ void table_add_losses(const struct table_builder *b, struct row row, struct swee
 void table_add_costs(const struct table_builder *b, struct row row, struct sweep_table *table);
 // The outcomes of the runs that a row shows.
 struct results_outcomes table_count_outcomes(struct row row);
-// Whether the points of a survey can be compared with its current values.
-bool table_has_changes(const struct survey *survey);
+// The kind of a table of a survey's points. It has a further column for their change from the
+// current values, or for an objective.
+enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct survey *survey);
 
 // --- tables (settings.c, conditions.c, timeouts.c) -----------------------------------------------
 
@@ -67,10 +67,13 @@ struct sweep_table *table_add_conditions(struct table_builder *b);
 // Adds a table for each sensitivity sweep.
 void table_add_sensitivities(struct table_builder *b);
 
-// --- sentences (notes.c, rival.c, with.c) --------------------------------------------------------
+// --- sentences (notes.c, with.c) --------------------------------------------------------
 
 // Appends a space unless the text is empty.
 void table_begin_sentence(struct results_text *text);
+// Appends the names of the conditions that have several values.
+void table_name_conditions(const struct survey *survey, const char *separator,
+                           const char *last_separator, struct results_text *text);
 // Appends sentences on the failure and the storage that were simulated.
 void table_describe_conditions(const struct table_builder *b, struct results_text *text);
 // Appends sentences on the columns and rows of the tables of settings.
@@ -91,10 +94,6 @@ void table_note_earlier_steps(const struct table_builder *b, const struct survey
                               struct results_text *text);
 // Appends a sentence if a short value of a sensitivity sweep loses the work of live TaskManagers.
 void table_note_late_reports(const struct survey *survey, struct results_text *text);
-// Appends a sentence on why the row of a table with two sides that looks best was not chosen,
-// unless that is the recommended one. `own` is the index of the recommended value.
-void table_note_rival(struct table_builder *b, const struct survey *survey, uint32_t own,
-                      struct results_text *text);
 // The point with the scenario's own values, including the fixes; or NULL.
 const struct survey_point *table_own_point(const struct survey *survey);
 // Appends a sentence for each value of an axis that changes further paths, with those that differ
@@ -108,7 +107,7 @@ void table_note_slow_failures(struct table_builder *b, struct row row, const cha
 // Sets is_wide[kind] for each kind of table that exceeds the terminal. Returns whether one is new.
 bool sweep_tables_find_wide(struct sweep_tables *tables, const struct results_style *style,
                             bool is_wide[SWEEP_TABLE_KINDS]);
-// Appends a sentence if the simulated failure shows only one side of an axis.
+// Appends a sentence if the simulated failure shows only one side of a timeout.
 void table_note_other_side(const struct table_builder *b, const struct survey_axis *axis,
                            struct results_text *text);
 

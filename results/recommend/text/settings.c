@@ -38,11 +38,6 @@ static bool is_varied(const struct survey *survey, uint32_t axis)
     return false;
 }
 
-static enum sweep_table_kind setting_kind(const struct table_builder *b)
-{
-    return table_has_changes(b->survey) ? SWEEP_TABLE_CHANGES : SWEEP_TABLE_COSTS;
-}
-
 // Many numbers are shown in groups. Any other value is a group of its own.
 static uint32_t group_of(const struct survey_axis *axis, uint32_t value)
 {
@@ -57,9 +52,7 @@ static bool is_grouped(const struct survey_axis *axis)
 // The point around which an axis is varied.
 static const struct survey_point *center_of(const struct table_builder *b, uint32_t axis)
 {
-    return b->survey->is_stepwise && b->survey->fixed != SURVEY_NONE
-               ? &b->survey->points[b->tradeoff->path.centers[axis]]
-               : b->center;
+    return &b->survey->points[tradeoff_center(b->tradeoff, axis)];
 }
 
 // An axis with many values cannot be held at one of them, so rows average over it.
@@ -74,7 +67,7 @@ static bool departs(const struct table_builder *b, const struct survey_point *po
 static struct row select_row(const struct table_builder *b, uint32_t axis, uint32_t group)
 {
     const struct survey *survey = b->survey;
-    struct row row = {survey, b->selected, 0, 0};
+    struct row row = {survey, b->selected, 0};
     uint32_t least = UINT32_MAX;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
@@ -95,21 +88,14 @@ static struct row select_row(const struct table_builder *b, uint32_t axis, uint3
     return row;
 }
 
-static bool fails_more(const struct results_outcomes *than, const struct results_outcomes *outcomes)
+// Whether the decision has found more bad outcomes in any point of a row.
+static bool fails_more(const struct table_builder *b, struct row row)
 {
-    return results_outcomes_bad_share(outcomes) >
-           (1 + RESULTS_CLEAR_SHARE) * results_outcomes_bad_share(than);
-}
-
-// A point of several steps can have more runs than the other rows of a table. Means over different
-// failure times cannot be compared, so the table shows only the runs that all its rows have.
-static uint32_t limit_runs(struct row row, uint32_t runs)
-{
-    for (uint32_t i = 0; row.survey->has_close_runs && i < row.n; i++) {
-        uint32_t ended = survey_count_ended(&row.survey->points[row.points[i]]);
-        runs = runs == 0 || ended < runs ? ended : runs;
+    bool fails = false;
+    for (uint32_t i = 0; i < row.n; i++) {
+        fails = fails || b->tradeoff->rows[row.points[i]].grade == TRADEOFF_MORE_FAILURES;
     }
-    return runs;
+    return fails;
 }
 
 static bool is_alike(const struct survey_point *center, struct row row)
@@ -154,8 +140,10 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
     // The headline is about one condition.
     bool is_named =
         b->condition == SURVEY_NONE || b->study->survey->conditions[b->condition].is_own;
-    if (all.bad > 0 && fails_more(&b->center->outcomes, &shown) && text->size < WARNINGS_MAX &&
-        !survey->is_stepwise && is_named) {
+    // It begins with the failures of the current setting.
+    bool is_told = row.points[0] == survey->current && all.runs == shown.runs;
+    if (all.bad > 0 && fails_more(b, row) && text->size < WARNINGS_MAX && !survey->is_stepwise &&
+        is_named && !is_told) {
         table_begin_sentence(text);
         results_text_add(text, "With ");
         results_shown(text, survey_axis_title(&survey->axes[axis]));
@@ -167,21 +155,6 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
     }
 }
 
-// The rule that rejects a point's value of one axis, or of any if `axis` is SURVEY_NONE.
-static const struct hazard *flag_of(struct table_builder *b, const struct survey_point *point,
-                                    uint32_t axis)
-{
-    b->code = b->code == SQLITE_OK ? survey_flag_point(b->survey, point) : b->code;
-    for (uint32_t a = 0; a < b->survey->n_axes; a++) {
-        const struct hazard *rule = tradeoff_rejecting_rule(b->survey, point, a);
-        if (rule != NULL && (a == axis || axis == SURVEY_NONE)) {
-            return rule;
-        }
-    }
-    bool is_to_blame = axis == SURVEY_NONE || !survey_exceeds_heap(b->center);
-    return survey_exceeds_heap(point) && is_to_blame ? point->flagged : NULL;
-}
-
 static void note_rule(const struct hazard *rule, const struct survey_point *point,
                       struct results_text *notes)
 {
@@ -190,27 +163,23 @@ static void note_rule(const struct hazard *rule, const struct survey_point *poin
     }
     table_begin_sentence(notes);
     results_text_format(notes, "Avoid: %s (%s).", rule->title, rule->name);
-    if (rule == point->flagged && survey_exceeds_heap(point)) {
+    if (rule == hazard_find("HEAP") && survey_exceeds_heap(point)) {
         results_text_format(
             notes, " The first such row needs %s.",
             hazard_heap_words(point->heap_needed_bytes, point->heap_stated_bytes).text);
     }
 }
 
-static void describe_verdict(const struct survey_point *recommended, struct row row,
-                             const struct hazard *rule, struct results_text *text)
+static void describe_verdict(const struct table_builder *b, struct row row,
+                             struct results_text *text)
 {
-    const uint32_t index = (uint32_t)(recommended - row.survey->points);
-    struct results_outcomes usual =
-        table_count_outcomes((struct row){row.survey, &index, 1, row.runs});
-    struct results_outcomes outcomes = table_count_outcomes(row);
-    // A row can exchange failures for wrong output, which its count of bad outcomes does not show.
-    bool adds_wrong = (uint64_t)outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] * usual.runs >
-                      (uint64_t)usual.counts[MODEL_OUTCOME_WRONG_OUTPUT] * outcomes.runs;
-    const char *word = fails_more(&usual, &outcomes) ? "fails"
-                       : rule != NULL                ? "avoid"
-                       : adds_wrong                  ? "wrong output"
-                                                     : NULL;
+    static const char *const words[TRADEOFF_GRADES] = {[TRADEOFF_FLAGGED] = "avoid",
+                                                       [TRADEOFF_WRONG_OUTPUT] = "wrong output",
+                                                       [TRADEOFF_SLOWS_JOB] = "slows job",
+                                                       [TRADEOFF_EXCEEDS_BOUND] = "over limit"};
+    const char *word = fails_more(b, row) ? "fails"
+                       : row.n == 1       ? words[b->tradeoff->rows[row.points[0]].grade]
+                                          : NULL;
     bool misses_bound = false;
     if (word != NULL) {
         results_text_format(text, "%s %s", text->size > 0 ? "," : "", word);
@@ -224,19 +193,19 @@ static void describe_verdict(const struct survey_point *recommended, struct row 
 }
 
 static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, struct row row,
-                          const struct survey_point *recommended, struct sweep_table *table)
+                          struct sweep_table *table)
 {
     const struct survey *survey = b->survey;
     const struct survey_axis *axis = &survey->axes[a];
     const struct survey_point *first = &survey->points[row.points[0]];
-    const struct hazard *rule = row.n == 1 ? flag_of(b, first, a) : NULL;
+    const struct hazard *rule = row.n == 1 ? b->tradeoff->rows[row.points[0]].rule : NULL;
     struct results_text rest = {0};
     table_describe_marks(survey->current != SURVEY_NONE &&
                              group_of(axis, survey->points[survey->current].values[a]) == group,
-                         tradeoff_is_conclusive(b->tradeoff) && !tradeoff_is_given(axis) &&
+                         tradeoff_recommends(b->tradeoff) && !tradeoff_is_given(axis) &&
                              axis->unused == NULL && group_of(axis, b->center->values[a]) == group,
                          &rest);
-    describe_verdict(recommended, row, rule, &rest);
+    describe_verdict(b, row, &rest);
     note_rule(rule, first, &table->notes);
     for (uint32_t other = 0; is_in_grid(survey, row.points[0]) && other < survey->n_axes; other++) {
         if (departs(b, first, a, other) && first->values[other] != SURVEY_NONE) {
@@ -249,37 +218,20 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     table_add_costs(b, row, table);
 }
 
-// The row of an axis's table that has the recommended value. In a stepwise sweep, it lacks the
-// choices of the later steps.
-static const struct survey_point *find_recommended_row(const struct table_builder *b, uint32_t a)
-{
-    struct row row = {0};
-    if (b->survey->is_stepwise && b->center->values[a] != SURVEY_NONE) {
-        row = select_row(b, a, group_of(&b->survey->axes[a], b->center->values[a]));
-    }
-    return row.n == 1 ? &b->survey->points[row.points[0]] : b->center;
-}
-
 // Adds the notes on an axis to a table and, unless that is a whole grid, its rows.
 static void add_axis(struct table_builder *b, uint32_t a, bool is_grid, struct sweep_table *table)
 {
     const struct survey_axis *axis = &b->survey->axes[a];
-    const struct survey_point *recommended = find_recommended_row(b, a);
     struct results_text notes = {0};
     struct table_losses losses = {0};
     struct results_text details = {0};
     uint32_t n_groups = axis->n_groups > 0 ? axis->n_groups : axis->n_values;
-    uint32_t runs = 0;
     bool is_flat = true;
-    for (uint32_t g = 0; g < n_groups; g++) {
-        runs = limit_runs(select_row(b, a, g), runs);
-    }
     for (uint32_t g = 0; g < n_groups; g++) {
         struct row row = select_row(b, a, g);
         if (row.n == 0) {
             continue;
         }
-        row.runs = runs;
         table_note_slow_failures(b, row, group_text(axis, g), &details);
         if (is_in_grid(b->survey, row.points[0])) {
             is_flat = is_flat && is_alike(center_of(b, a), row);
@@ -287,14 +239,14 @@ static void add_axis(struct table_builder *b, uint32_t a, bool is_grid, struct s
         }
         note_failures(b, a, g, row);
         if (!is_grid) {
-            add_value_row(b, a, g, row, recommended, table);
+            add_value_row(b, a, g, row, table);
         }
     }
     table_note_earlier_steps(b, center_of(b, a), &notes);
     bool has_range = table_note_range(b, a, &notes);
     // A value that a rule rejects has an effect, even if these runs do not show it.
     if (is_flat && b->tradeoff->verdict != TRADEOFF_INCOMPLETE &&
-        (is_grid || table->notes.size == 0 || tradeoff_is_log_setting(axis))) {
+        (is_grid || table->notes.size == 0 || axis->is_log_setting)) {
         table_explain_flat(b, axis, &losses, has_range, results_text_string(&table->notes), &notes);
     }
     table_note_other_side(b, axis, &notes);
@@ -344,25 +296,23 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
                                       uint32_t n_axes)
 {
     const struct survey *survey = b->survey;
-    uint32_t runs = limit_runs((struct row){survey, b->selected, n, 0}, 0);
-    struct sweep_table *table = table_begin(b, n_axes > 0 ? n_axes : 1, setting_kind(b));
+    struct sweep_table *table = table_begin(b, n_axes > 0 ? n_axes : 1, table_kind_of(b, survey));
     for (uint32_t c = 0; c < (n_axes > 0 ? n_axes : 1); c++) {
         table_add_label(&table->cells,
                         n_axes > 0 ? survey_axis_title(&survey->axes[axes[c]]) : "Setting", NULL);
     }
     table_add_cost_headings(b, table);
     for (uint32_t i = 0; i < n; i++) {
-        const struct row row = {survey, &b->selected[i], 1, runs};
+        const struct row row = {survey, &b->selected[i], 1};
         const struct survey_point *point = &survey->points[b->selected[i]];
-        const struct hazard *rule = flag_of(b, point, SURVEY_NONE);
         const char *last = point->label;
         struct results_text rest = {0};
         char value[RESULTS_UNITS_SIZE];
         table_describe_marks(b->selected[i] == survey->current,
-                             point == b->center && tradeoff_is_conclusive(b->tradeoff) && n > 1,
+                             point == b->center && tradeoff_recommends(b->tradeoff) && n > 1,
                              &rest);
-        describe_verdict(b->center, row, rule, &rest);
-        note_rule(rule, point, &table->notes);
+        describe_verdict(b, row, &rest);
+        note_rule(b->tradeoff->rows[b->selected[i]].rule, point, &table->notes);
         for (uint32_t c = 0; c < n_axes; c++) {
             uint32_t index = point->values[axes[c]];
             last = index != SURVEY_NONE ? survey_value(&survey->axes[axes[c]], index, value) : "-";
@@ -407,13 +357,12 @@ static void add_comparison(struct table_builder *b)
     if (survey->current == SURVEY_NONE || is_in_grid(survey, survey->current)) {
         return;
     }
-    uint32_t runs = limit_runs((struct row){survey, points, 2, 0}, 0);
     struct sweep_table *table = table_begin(b, 1, SWEEP_TABLE_COSTS);
     util_table_add(&table->cells, "Configuration");
     table_add_cost_headings(b, table);
     for (uint32_t i = 0; i < (tradeoff_is_conclusive(b->tradeoff) ? 2 : 1); i++) {
         util_table_add(&table->cells, i == 0 ? "current" : "recommended, with fixes");
-        table_add_costs(b, (struct row){survey, &points[i], 1, runs}, table);
+        table_add_costs(b, (struct row){survey, &points[i], 1}, table);
     }
 }
 
@@ -438,7 +387,7 @@ uint32_t table_add_settings(struct table_builder *b, bool *holds_others)
     struct sweep_table *table = is_whole ? add_points(b, n, axes, n_axes) : NULL;
     for (uint32_t c = 0; c < n_axes; c++) {
         if (!is_whole) {
-            table = table_begin(b, 1, setting_kind(b));
+            table = table_begin(b, 1, table_kind_of(b, survey));
             table_add_label(&table->cells, survey_axis_title(&survey->axes[axes[c]]), NULL);
             table_add_cost_headings(b, table);
         }

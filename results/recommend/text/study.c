@@ -9,29 +9,13 @@
 #include "flink/hazards/print.h"
 #include "models/version.h"
 #include "results/recommend/text/parts.h"
+#include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/shown.h"
 
 #define OWN_LEAD "For the scenario's "
 
 // --- the headline --------------------------------------------------------------------------------
-
-// Appends "size" or "size and storage": the conditions that have several values.
-static void name_conditions(const struct survey *survey, const char *last_separator,
-                            struct results_text *text)
-{
-    uint32_t left = 0;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        left += survey->axes[a].is_condition && survey->axes[a].n_values > 1 ? 1 : 0;
-    }
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (survey->axes[a].is_condition && survey->axes[a].n_values > 1) {
-            results_shown(text, survey_axis_title(&survey->axes[a]));
-            left--;
-            results_text_add(text, left > 1 ? ", " : left == 1 ? last_separator : "");
-        }
-    }
-}
 
 // Appends sentences on the shown condition, and names it unless the sweep has no conditions.
 static void add_about_shown(const struct study *study, struct results_text *sentences,
@@ -94,12 +78,12 @@ void study_describe_failures(const struct study *study, struct results_text *tex
     }
 }
 
-static const struct tradeoff *find_conclusive(const struct study *study, uint32_t *n)
+static const struct tradeoff *find_recommending(const struct study *study, uint32_t *n)
 {
     const struct tradeoff *first = NULL;
     *n = 0;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        if (tradeoff_is_conclusive(&study->tradeoffs[c])) {
+        if (tradeoff_recommends(&study->tradeoffs[c])) {
             first = first != NULL ? first : &study->tradeoffs[c];
             ++*n;
         }
@@ -107,64 +91,84 @@ static const struct tradeoff *find_conclusive(const struct study *study, uint32_
     return first;
 }
 
-static bool is_equally_good(const struct tradeoff *t, uint32_t axis, const char *value)
+// The least lost work of the settings that are as safe, in the condition of a pooled point's
+// member.
+static double find_least_loss(const struct survey *pooled, const struct survey_point *point,
+                              uint32_t m)
 {
-    bool is_good[SURVEY_GROUPS_MAX];
-    uint32_t n_good = tradeoff_find_good_values(t, axis, is_good);
-    for (uint32_t v = 0; n_good > 0 && v < t->survey->axes[axis].n_values; v++) {
-        if (is_good[v] && strcmp(survey_stored_value(t->survey, axis, v), value) == 0) {
-            return true;
+    double least_ns = point->members[m]->all[SURVEY_LOST_WORK].mean;
+    for (uint32_t i = 0; i < pooled->n_points; i++) {
+        const struct survey_point *other = &pooled->points[i];
+        if (other->condition == point->condition && other->flagged == NULL &&
+            other->members[m]->outcomes.bad <= point->members[m]->outcomes.bad) {
+            least_ns = fmin(least_ns, other->members[m]->all[SURVEY_LOST_WORK].mean);
         }
     }
-    return false;
+    return least_ns;
 }
 
-// One configuration may have to serve all conditions. With several settings, each one's equally
-// good values hold only beside the recommended values of the others, so nothing is claimed.
-static void describe_compromise(const struct study *study, struct results_text *text)
+// The largest job always loses the most. So the worst condition is the one with the most bad
+// outcomes, and then the one that is farthest from its own best.
+static void describe_worst_condition(const struct survey *pooled, uint32_t index,
+                                     struct results_text *text)
 {
-    const struct survey *survey = study->survey;
-    uint32_t axis = SURVEY_NONE;
-    uint32_t n_settings = 0;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (!tradeoff_is_given(&survey->axes[a]) && survey->axes[a].n_values > 1) {
-            axis = a;
-            n_settings++;
+    const struct survey_point *point = &pooled->points[index];
+    const struct survey_point *worst = NULL;
+    double worst_ratio = 0;
+    double least_ns = 0;
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        const struct survey_point *member = point->members[m];
+        double own_ns = find_least_loss(pooled, point, m);
+        double ratio = member->all[SURVEY_LOST_WORK].mean / fmax(own_ns, 1);
+        if (worst == NULL ||
+            results_rank(results_outcomes_bad_share(&member->outcomes), ratio,
+                         results_outcomes_bad_share(&worst->outcomes), worst_ratio) > 0) {
+            worst = member;
+            worst_ratio = ratio;
+            least_ns = own_ns;
         }
     }
-    // The largest value comes first, because it has the least I/O.
-    for (uint32_t v = n_settings == 1 ? survey->axes[axis].n_values : 0; v-- > 0;) {
-        const char *value = survey_stored_value(survey, axis, v);
-        bool suits_all = true;
-        for (uint32_t c = 0; suits_all && c < survey->n_conditions; c++) {
-            suits_all =
-                !study_has_runs(study, c) || is_equally_good(&study->tradeoffs[c], axis, value);
-        }
-        if (suits_all) {
-            results_text_char(text, ' ');
-            results_shown(text, survey->axes[axis].texts[v]);
-            results_text_add(text, " is among the equally good values in all of them.");
-            return;
-        }
+    SIM_ALWAYS(worst != NULL);
+    const double means_ns[] = {point->all[SURVEY_LOST_WORK].mean, worst->all[SURVEY_LOST_WORK].mean,
+                               least_ns};
+    struct util_estimate means[3];
+    for (size_t i = 0; i < 3; i++) {
+        means[i] =
+            util_estimate_in(NULL, util_slot_time_unit(means_ns[i > 0]), means_ns[i], (double)NAN);
     }
+    results_text_format(text, " It loses a mean of %s. Its worst condition is ", means[0].text);
+    results_shown(text, pooled->source->conditions[worst->condition].label);
+    if (worst->outcomes.bad > 0) {
+        results_text_add(text, ", where ");
+        results_outcomes_explain(&worst->outcomes, text);
+    } else {
+        results_text_format(text, ", with %s where the best setting loses %s", means[1].text,
+                            means[2].text);
+    }
+    results_text_char(text, '.');
 }
 
 static void describe_dependence(const struct study *study, struct results_text *text)
 {
     uint32_t n = 0;
-    const struct tradeoff *first = find_conclusive(study, &n);
+    const struct tradeoff *first = find_recommending(study, &n);
     table_begin_sentence(text);
     if (n > 1) {
         results_text_add(text, study->agrees ? "The recommended setting does not depend on "
                                              : "The recommended setting depends on ");
-        name_conditions(study->survey, study->agrees ? " or " : " and ", text);
+        table_name_conditions(study->survey, ", ", study->agrees ? " or " : " and ", text);
         results_text_add(text, study->agrees ? ": " : ".");
     }
     if (n > 1 && study->agrees) {
-        tradeoff_describe_values(first, text);
+        tradeoff_describe_values(first->survey, first->balanced, text);
         results_text_char(text, '.');
+    } else if (study->common != SURVEY_NONE) {
+        results_text_add(text, " One setting for all of them: ");
+        tradeoff_describe_values(study->pooled, study->common, text);
+        results_text_char(text, '.');
+        describe_worst_condition(study->pooled, study->common, text);
     } else if (n > 1) {
-        describe_compromise(study, text);
+        results_text_add(text, " No swept setting suits all of them.");
     }
     if (n < study->n_with_runs) {
         results_text_format(text,
@@ -232,6 +236,10 @@ void study_describe_headline(const struct study *study, struct results_text *tex
 {
     study_describe_unused_options(study->survey, text);
     describe_result(study, text);
+    const struct tradeoff *shown = &study->tradeoffs[study->shown];
+    if (study->survey->source != NULL && study->n_with_runs == 1 && tradeoff_recommends(shown)) {
+        describe_worst_condition(shown->survey, shown->balanced, text);
+    }
     study_describe_bounds(study, text);
 }
 
@@ -261,7 +269,7 @@ void study_describe_notes(const struct study *study, struct results_text *text)
         table_begin_sentence(text);
         results_text_add(text, "No options are printed, because the sweep lacks the scenario's own "
                                "value of ");
-        name_conditions(survey, " and ", text);
+        table_name_conditions(survey, ", ", " and ", text);
         results_text_add(text, ". To select a condition, add --where to `recoup recommend`.");
     }
 }
@@ -363,7 +371,7 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     }
     // A tuning sweep has fixed the known issues, and a violation can harm the output unnoticed.
     if (page->style.verbose || survey->tuning == 0) {
-        print_violations(survey, page);
+        print_violations(survey->source != NULL ? survey->source : survey, page);
     }
     for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
         if (changes->plan.findings[i].warning != NULL) {

@@ -62,7 +62,7 @@ static void add_one_of_several(struct table_builder *b, uint32_t condition)
     results_shown(caption, named->label);
     results_text_add(caption, named->is_own ? ", as in the scenario:" : ":");
     // The units are those of the first table, and an objective has no such table.
-    if (b->study->is_chosen && first == 0) {
+    if (b->study->objective != NULL && first == 0) {
         struct results_text lead = {0};
         table_describe_conditions(b, &lead);
         table_describe_columns(b, b->out->tables[first_setting].kind, false, &lead);
@@ -78,7 +78,7 @@ static void add_conditions(struct table_builder *b)
 {
     const struct study *study = b->study;
     bool shows_all = shows_all_conditions(b);
-    if (!study->is_chosen || !study->has_choice) {
+    if (study->objective == NULL || !study->has_choice) {
         struct sweep_table *table = table_add_conditions(b);
         table_describe_conditions(b, &table->caption);
         table_describe_columns(b, table->kind, false, &table->caption);
@@ -92,7 +92,7 @@ static void add_conditions(struct table_builder *b)
     }
     for (uint32_t c = 0; study->has_choice && c < study->survey->n_conditions; c++) {
         bool is_named =
-            c == study->shown && (study->survey->conditions[c].is_own || study->is_chosen);
+            c == study->shown && (study->survey->conditions[c].is_own || study->objective != NULL);
         if (study_has_runs(study, c) && (shows_all || is_named)) {
             add_one_of_several(b, c);
         }
@@ -115,7 +115,7 @@ static bool build(struct table_builder *b)
         add_conditions(b);
     }
     // They answer no objective of the user.
-    if (!study->is_chosen) {
+    if (study->objective == NULL) {
         enter_condition(b, study->shown, false);
         table_add_sensitivities(b);
     }

@@ -30,7 +30,7 @@ static void name_side(struct table_builder *b, const struct survey *survey,
 static struct row select_side(const struct table_builder *b, const struct survey *survey,
                               uint32_t value, uint32_t side)
 {
-    struct row row = {survey, b->selected, 0, 0};
+    struct row row = {survey, b->selected, 0};
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         if (point->n_runs > 0 && point->values[0] == value &&
@@ -39,6 +39,40 @@ static struct row select_side(const struct table_builder *b, const struct survey
         }
     }
     return row;
+}
+
+// Whether a point has fewer failures, or 5% less lost work or delay, than the recommended value has
+// under the same failure. A reader then wonders why it was not chosen.
+static bool looks_better(const struct survey *survey, const struct survey_point *point)
+{
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *own = &survey->points[i];
+        if (tradeoff_sensitivity_row(survey, i).grade == TRADEOFF_RECOMMENDED &&
+            survey_distance(survey, own, point) == 1 && own->n_runs > 0 && point->n_runs > 0) {
+            double share = 1 - RESULTS_CLEAR_SHARE;
+            return point->outcomes.bad < own->outcomes.bad ||
+                   point->all[SURVEY_LOST_WORK].mean < share * own->all[SURVEY_LOST_WORK].mean ||
+                   point->all[SURVEY_DELAY].mean < share * own->all[SURVEY_DELAY].mean;
+        }
+    }
+    return false;
+}
+
+static void note_reason(const struct table_builder *b, struct row row, const char *value,
+                        struct results_text *text)
+{
+    const struct tradeoff_row verdict = tradeoff_sensitivity_row(row.survey, row.points[0]);
+    bool is_shown = b->style->verbose;
+    for (uint32_t i = 0; i < row.n; i++) {
+        is_shown = is_shown || looks_better(row.survey, &row.survey->points[row.points[i]]);
+    }
+    if (is_shown && verdict.grade == TRADEOFF_NOT_ADVISED) {
+        table_begin_sentence(text);
+        results_shown(text, value);
+        results_text_add(text, " was not chosen: ");
+        tradeoff_describe_reason(row.survey, row.points[0], verdict, text);
+        results_text_char(text, '.');
+    }
 }
 
 // Two failure types go side by side. Rows average over any other axes.
@@ -64,9 +98,10 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
             continue;
         }
         const char *stored = survey->points[row.points[0]].settings[0].text;
-        own = strcmp(stored, survey->fixed_value) == 0 ? &survey->points[row.points[0]] : own;
-        table_describe_marks(strcmp(stored, survey->current_value) == 0,
-                             strcmp(stored, survey->fixed_value) == 0, &marks);
+        bool is_own = tradeoff_sensitivity_row(survey, row.points[0]).grade == TRADEOFF_RECOMMENDED;
+        own = is_own ? &survey->points[row.points[0]] : own;
+        table_describe_marks(strcmp(stored, survey->current_value) == 0, is_own, &marks);
+        note_reason(b, row, survey->axes[0].texts[v], &table->notes);
         table_add_label(&table->cells, survey->axes[0].texts[v], &marks);
         if (!has_sides) {
             table_add_costs(b, row, table);
@@ -82,10 +117,6 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
         }
     }
     table_note_late_reports(survey, &table->notes);
-    // Only the default sweep takes its recommended values from the advice.
-    if (has_sides && own != NULL && b->study->survey->is_stepwise) {
-        table_note_rival(b, survey, own->values[0], &table->notes);
-    }
     table_note_with(b, survey, 0, own, &table->notes);
     const char *const more[] = {results_text_string(&failures), survey->about};
     for (size_t i = 0; i < sizeof(more) / sizeof(more[0]); i++) {

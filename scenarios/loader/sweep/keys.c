@@ -30,10 +30,9 @@ static const struct sweep_key rows[] = {
            "files."),
     SCALAR(SWEEP_ROOT, "failure", SCENARIO_CHOICE, SCENARIO_FAILURE_CHOICES, 0, 0, false, NULL,
            "The failure of every run, at times spread over the job. It replaces the scenario's "
-           "JobManager faults, unless it is scenario. Except with none, `measure` then defaults to "
-           "[delay] and "
-           "`random-numbers` to stratified. With an axis `failure`, this key names the scenario's "
-           "own condition, and its default is crash."),
+           "JobManager faults, unless it is scenario. Except with none, `random-numbers` then "
+           "defaults to stratified. With an axis `failure`, this key names the scenario's own "
+           "condition, and its default is crash."),
     SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",
            "For the failure `pause`: the length of the pause."),
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
@@ -75,8 +74,7 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "seed", SCENARIO_COUNT64, NULL, 0, INT64_MAX, false, "1",
            "The seed from which the replications' seeds are derived."),
     OTHER(SWEEP_ROOT, "measure", SWEEP_MEASURES, NONE, false,
-          "Metrics to measure. A delay needs a second run without faults; all other metrics are "
-          "always measured."),
+          "Has no effect, because every sweep measures all metrics."),
     OTHER(SWEEP_ROOT, "limits", SWEEP_MAP, SWEEP_LIMITS, false, "Limits of one run."),
 
     SCALAR(SWEEP_AXIS, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
@@ -176,6 +174,8 @@ static const struct sweep_key rows[] = {
            "A note below its table."),
     OTHER(SWEEP_SENSITIVITY, "axes", SWEEP_LIST, SWEEP_AXIS, true,
           "The setting, and optionally a second axis with the faults."),
+    OTHER(SWEEP_SENSITIVITY, "reasons", SWEEP_VALUES, NONE, false,
+          "For each value of the setting: why it is not recommended, or ''. They change no run."),
 };
 
 uint32_t sweep_keys_count(void)

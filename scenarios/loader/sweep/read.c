@@ -193,13 +193,6 @@ static void read_half_width(struct sweep_reader *reader, const struct scenario_n
     }
 }
 
-static bool needs_fault_free_run(const struct scenario_metric *metric)
-{
-    return metric != NULL &&
-           (strcmp(metric->name, "delay") == 0 || strcmp(metric->name, "effective-delay") == 0 ||
-            strcmp(metric->name, "faultless-makespan") == 0);
-}
-
 static const struct scenario_metric *read_metric(struct sweep_reader *reader,
                                                  const struct scenario_node *node)
 {
@@ -231,11 +224,6 @@ static void read_until(struct sweep_reader *reader, const struct scenario_node *
         read_half_width(reader, width);
     }
     (void)sweep_scalar(reader, SWEEP_UNTIL, map, "confidence", &r->confidence_nano);
-    if (needs_fault_free_run(r->metric) && !reader->sweep->measure_delay) {
-        scenario_error(&reader->loader, scenario_node_find(map, "metric")->place,
-                       "%s needs a second run without faults; add 'measure: [delay]'",
-                       r->metric->name);
-    }
 }
 
 static void read_sequential(struct sweep_reader *reader, const struct scenario_node *map)
@@ -324,15 +312,14 @@ static void read_replications(struct sweep_reader *reader)
     if (tunes != 0) {
         r->tuning = (uint32_t)count;
         r->at_least = r->at_most = r->is_stepwise ? r->tuning : 2 * r->tuning;
-        reader->sweep->measure_delay = true;
     }
 }
 
+// Every metric is always measured, so the list is only checked.
 static void read_measure(struct sweep_reader *reader)
 {
     const struct scenario_node *list = scenario_node_find(reader->root, "measure");
     if (list == NULL) {
-        reader->sweep->measure_delay = sweep_adds_failure(reader);
         return;
     }
     if (list->kind != SCENARIO_NODE_LIST) {
@@ -340,9 +327,7 @@ static void read_measure(struct sweep_reader *reader)
         return;
     }
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
-        if (needs_fault_free_run(read_metric(reader, item))) {
-            reader->sweep->measure_delay = true;
-        }
+        (void)read_metric(reader, item);
     }
 }
 
@@ -448,6 +433,24 @@ static void check_sensitivity(struct sweep_reader *reader)
     reader->n_sensitivities = list->count;
 }
 
+static void read_value_reasons(struct sweep_reader *reader, const struct scenario_node *list)
+{
+    uint32_t n = reader->sweep->axes[0].n_values;
+    const char **reasons = scenario_allocate_array(&reader->loader.memory, n, sizeof(*reasons));
+    uint32_t i = 0;
+    for (const struct scenario_node *item = list->first;
+         item != NULL && i < n && item->kind == SCENARIO_NODE_SCALAR; item = item->next) {
+        reasons[i++] = item->text;
+    }
+    if (i != n || list->count != n) {
+        scenario_error(&reader->loader, list->place,
+                       "expected one text for each of the %u values of the first axis; write '' "
+                       "for a value without a reason, or remove the key",
+                       (unsigned)n);
+    }
+    reader->sweep->value_reasons = reasons;
+}
+
 // A sensitivity sweep has the file's scenario, settings, fixes and seeds, and its own axes. It
 // selects nothing, so it needs no seeds for a confirmation.
 static void read_sensitivity(struct sweep_reader *reader)
@@ -479,6 +482,10 @@ static void read_sensitivity(struct sweep_reader *reader)
         sweep_type_axes(reader);
         sweep_publish_axes(reader);
         sweep_find_own_values(reader);
+    }
+    const struct scenario_node *reasons = sweep_list(reader, map, "reasons");
+    if (reasons != NULL && reader->loader.errors_total == 0) {
+        read_value_reasons(reader, reasons);
     }
 }
 

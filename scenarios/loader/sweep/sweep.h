@@ -143,6 +143,7 @@ struct scenario_sweep {
     // Of such a sweep: the name of the file's own sweep, and the values of its first axis that the
     // scenario has without and with the fixes. Otherwise NULL.
     const char *parent, *current_value, *fixed_value;
+    const char *const *value_reasons; // its `reasons`, by value of that axis; or NULL
     // The key of the scenario with `sets` alone, or "" if that is not valid.
     char current_key[SCENARIO_SWEEP_KEY_SIZE];
     uint32_t current_point; // has that key; or SCENARIO_SWEEP_NO_POINT
@@ -154,7 +155,6 @@ struct scenario_sweep {
     uint32_t own_condition; // equals the unchanged scenario; or SCENARIO_SWEEP_NO_POINT
     bool changes_faults;    // the failure of some point differs from the scenario's own faults
     uint32_t n_replaced_faults; // the most that such a failure replaces
-    bool measure_delay;   // each run needs its twin without faults
     int64_t wall_time_ns; // limit of one run; 0: none. (Those of virtual time and events are
                           // part of each point: stop-at and events-max.)
     int64_t memory_bytes; // the same; 0: the machine's share

@@ -88,8 +88,8 @@ static void the_tables_are_those_of_the_contract(void **state)
         path,
         "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
         " WHERE type = 'table' ORDER BY name)",
-        "axis axis_value axis_with build execution failover fault finding info lost_work metric"
-        " plan point point_origin point_role run summary sweep");
+        "axis axis_value axis_with build decision execution failover fault finding info lost_work"
+        " metric plan point point_origin point_role run step summary sweep");
     assert_answer(path,
                   "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
                   " WHERE type = 'view' ORDER BY name)",

@@ -373,7 +373,7 @@ static void failing_early_wins_no_time(void **state)
          "UPDATE run SET state = 'FAILED', job_delay_ns = -70, job_makespan_ns = 30 WHERE"
          " point_id = 1 AND seed = 1",
          RECOMMEND_FOUND);
-    assert_i64(r.points[0].goal_values[0], 30);
+    assert_i64(r.points[0].runs.values[RECOMMEND_GOAL][0], 30);
     recommendation_release(&r);
 }
 
@@ -408,7 +408,7 @@ static void of_points_that_miss_alike_the_better_is_nearest(void **state)
     (void)state;
     find(&r, &question, "io-event-store-bytes", NULL, SEEDS, one_fails, RECOMMEND_NO_POINT);
     assert_text(label_of(&r, r.nearest), "min-pause=180s, store=hdfs");
-    assert_told(&r, "Every setting has runs that do not finish. The closest is:\n");
+    assert_told(&r, "Every setting has runs that end badly. The closest is:\n");
     recommendation_release(&r);
     find(&r, &question, "io-event-store-bytes", "delay mean 30 s", SEEDS, one_fails,
          RECOMMEND_NO_POINT);
@@ -465,7 +465,8 @@ static void a_price_adds_up(void **state)
     find(&r, &question, "delay * 3.6 usd/h + io-event-store-bytes * 1 usd/gb", NULL, SEEDS, NULL,
          RECOMMEND_FOUND);
     assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs");
-    assert_near(r.points[r.best].goal_values[0], 57e6 + (1000000 + 370000 + 1) * 1e9 / 0x1p30,
+    assert_near(r.points[r.best].runs.values[RECOMMEND_GOAL][0],
+                57e6 + (1000000 + 370000 + 1) * 1e9 / 0x1p30,
                 1.0); // seed 1: luck 37
     recommendation_release(&r);
 }
@@ -551,7 +552,7 @@ static void given_a_failure(void **state)
     assert_near(r.points[r.best].goal.value, 53e9 / 4.0, 1.0); // luck 33
     assert_near(r.points[r.best].goal_hit.value, 53e9, 1.0);
     assert_true(isnan(r.points[r.best].goal_hit.interval.low));
-    assert_told(&r, "failed in 1 of 4 runs.\n");
+    assert_told(&r, "failed in 1 of 4 runs. ");
     assert_told(&r, "Mean of those runs: 53 s (no interval)");
     recommendation_release(&r);
 }
@@ -613,7 +614,7 @@ static void what_cannot_be_answered(void **state)
     change(path, "UPDATE run SET job_delay_ns = NULL WHERE seed = 2");
     change(path, "INSERT INTO sweep(sweep_key, kind, name, about, definition)"
                  " VALUES('x', 'sweep', 'another', '', '')");
-    assert_refused(path, &question, RECOMMEND_USAGE, "add `measure: [delay]`");
+    assert_refused(path, &question, RECOMMEND_USAGE, "run the sweep again");
     question.sweep = NULL;
     assert_refused(path, &question, RECOMMEND_USAGE,
                    "several sweeps; select one with --sweep NAME");

@@ -100,7 +100,6 @@ static void TheExampleOfTheReference(void **state)
     assert_u64(s.replications.at_least, 200);
     assert_u64(s.replications.at_most, 200);
     assert_true(s.common);
-    assert_true(s.measure_delay);
     assert_u64(s.seed, 1);
     assert_i64(s.wall_time_ns, 0);
     assert_i64(s.memory_bytes, 0);

@@ -1,28 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The rule by which Recoup 0.4.0 and earlier selected a setting. It remains so that their tuning
-// sweeps keep their recommendations, and must not change.
-//
-// The setting writes the fewest bytes among those that have no more bad outcomes than the one with
-// the least lost work, and lose at most 15% more. Changes without a clear gain are then undone.
+// The adapter for the sweeps of earlier releases, which stored no decisions. It repeats their rules
+// so that those sweeps keep their recommendations, and must not change.
 #include <sqlite3.h>
 #include <stdlib.h>
 
 #include "results/recommend/selection.h"
+#include "sim/time_units.h"
 #include "util/allocate.h"
 
+// --- 0.4.0 and earlier ---------------------------------------------------------------------------
+
+// The setting writes the fewest bytes among those that have no more bad outcomes than the one with
+// the least lost work, and lose at most 15% more. Changes without a clear gain are then undone.
 #define LOST_WORK_MARGIN 0.15
 #define BYTES_MARGIN 0.10
-
-// Whether `simple` is `point` with some of its changes undone.
-static bool is_simplification(const struct selection *s, uint32_t simple, uint32_t point)
-{
-    const struct survey_point *points = s->survey->points;
-    return s->fixed != NULL && simple != point &&
-           selection_count_changes(s, simple) +
-                   survey_distance(s->survey, &points[simple], &points[point]) ==
-               selection_count_changes(s, point);
-}
 
 static bool is_near_least(const struct selection *s, uint32_t point, uint32_t least)
 {
@@ -72,7 +64,8 @@ static uint32_t simplify(const struct selection *s, uint32_t point)
 {
     uint32_t simplest = point;
     for (uint32_t i = 0; i < s->survey->n_points; i++) {
-        if (!s->scores[i].is_candidate || !is_simplification(s, i, point) ||
+        if (!s->scores[i].is_candidate ||
+            !survey_undoes_changes(s->survey, &s->survey->points[i], &s->survey->points[point]) ||
             selection_count_changes(s, i) > selection_count_changes(s, simplest) ||
             (selection_count_changes(s, i) == selection_count_changes(s, simplest) &&
              !selection_ranks_before(s, i, simplest))) {
@@ -91,17 +84,18 @@ static void confirm(struct tradeoff *t)
     if (survey->fixed == SURVEY_NONE || t->verdict == TRADEOFF_KEEP) {
         return;
     }
+    struct results_comparison test;
     survey_compare(&survey->points[survey->fixed], &survey->points[t->balanced], survey->tuning,
-                   SELECTION_ALL_RUNS, &t->change);
-    t->n_new_seeds = t->change.pairs;
+                   SELECTION_ALL_RUNS, &test);
+    t->n_new_seeds = test.pairs;
     bool must_change = survey_exceeds_heap(&survey->points[survey->fixed]);
-    t->verdict = must_change || is_improvement(&t->change) ? TRADEOFF_CONFIRMED : TRADEOFF_REFUTED;
+    t->verdict = must_change || is_improvement(&test) ? TRADEOFF_CONFIRMED : TRADEOFF_REFUTED;
     t->balanced = t->verdict == TRADEOFF_CONFIRMED ? t->balanced : survey->fixed;
 }
 
 // A choice whose gain is not clear gives way to a simpler setting. If that one is outside the
 // margins, the next choice is tried, and in the end the setting with the least lost work.
-int selection_repeat_version_1(struct selection *s, struct tradeoff *t)
+static int conclude_version_1(struct selection *s, struct tradeoff *t)
 {
     const struct survey *survey = s->survey;
     bool *is_passed_over = util_calloc((size_t)survey->n_points + 1, sizeof(*is_passed_over));
@@ -109,13 +103,17 @@ int selection_repeat_version_1(struct selection *s, struct tradeoff *t)
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
         if (s->scores[i].is_candidate) {
             code = survey_flag_point(survey, &survey->points[i]);
-            s->scores[i].is_candidate = !selection_is_flagged(s, &survey->points[i]);
+            s->scores[i].is_candidate =
+                selection_rejecting_rule(survey, &survey->points[i]) == NULL;
         }
+        // This rule had other margins, so only the failures of a point are a reason.
+        t->rows[i].grade = t->rows[i].grade == TRADEOFF_MORE_FAILURES ? TRADEOFF_MORE_FAILURES
+                                                                      : TRADEOFF_NOT_COMPARED;
     }
     while (code == SQLITE_OK) {
         uint32_t choice = find_balanced(s, t->least, is_passed_over);
-        *t =
-            (struct tradeoff){.survey = survey, .least = t->least, .balanced = simplify(s, choice)};
+        t->balanced = simplify(s, choice);
+        t->n_new_seeds = 0;
         confirm(t);
         bool is_near = is_near_least(s, t->balanced, t->least);
         double bytes_max = (1 + BYTES_MARGIN) * s->scores[choice].bytes;
@@ -127,4 +125,34 @@ int selection_repeat_version_1(struct selection *s, struct tradeoff *t)
     }
     free(is_passed_over);
     return code;
+}
+
+// --- later releases ------------------------------------------------------------------------------
+
+// In 0.5.0, a choice that was not shown to be better gave way to the current values.
+static int conclude_version_2(struct selection *s, struct tradeoff *t)
+{
+    struct results_comparison test;
+    if (selection_confirm(s, t, &test)) {
+        bool is_gain = test.costs[RESULTS_COST_LOST_WORK].mean < 0;
+        t->verdict = is_gain || t->survey->tuning == 0 ? TRADEOFF_UNCLEAR : TRADEOFF_REFUTED;
+    }
+    return SQLITE_OK;
+}
+
+const struct selection_rule *selection_rule_of(const struct survey *survey)
+{
+    static const struct selection_rule rules[] = {
+        {.shift = 1, .has_stopped = true, .conclude = conclude_version_1},
+        {.shift = 1, .conclude = conclude_version_2},
+        {.step_factor = 4, .has_safeguards = true}, // 0.6.0
+        {.negligible_ns = 10 * NS_PER_S,
+         .has_safeguards = true,
+         .weighs_delay = true,
+         .checks_output = true}};
+    const uint32_t n = sizeof(rules) / sizeof(rules[0]);
+    // A damaged file can have any number.
+    return &rules[survey->selection > n   ? n - 1
+                  : survey->selection > 0 ? survey->selection - 1
+                                          : 1];
 }

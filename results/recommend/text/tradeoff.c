@@ -6,12 +6,54 @@
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/print.h"
-#include "results/recommend/tradeoff.h"
+#include "flink/hazards/timeouts.h"
+#include "results/recommend/selection.h"
+#include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
-static void begin_sentence(struct results_text *text)
+const char *tradeoff_verdict_name(enum tradeoff_verdict verdict)
 {
-    results_text_add(text, text->size > 0 ? " " : "");
+    static const char *const names[] = {"keep",        "unclear", "confirmed",  "unconfirmed",
+                                        "refuted",     "chosen",  "incomplete", "no-failover",
+                                        "all-flagged", "harmful", "no-settings"};
+    return names[verdict];
+}
+
+static const struct {
+    const char *name, *reason;
+} grades[TRADEOFF_GRADES] = {
+    [TRADEOFF_NOT_COMPARED] = {"not-compared", "it took no part in a choice"},
+    [TRADEOFF_RECOMMENDED] = {"recommended", "it was chosen"},
+    [TRADEOFF_EQUALLY_GOOD] = {"equally-good", "no other setting is enough of a gain over it"},
+    [TRADEOFF_MORE_FAILURES] = {"more-failures", "more runs end badly"},
+    [TRADEOFF_FLAGGED] = {"flagged", "a rule rejects it"},
+    [TRADEOFF_SLOWS_JOB] = {"slows-job", "a run without a failure takes over 5% longer"},
+    [TRADEOFF_WRONG_OUTPUT] = {"wrong-output", "more runs have wrong output"},
+    [TRADEOFF_MORE_DELAY] = {"more-delay", "other timeouts clearly shorten the delay"},
+    [TRADEOFF_MORE_LOST_WORK] = {"more-lost-work", "it loses more work than the equally good ones"},
+    [TRADEOFF_OVERRULED] = {"overruled", "it was selected, but a further test went against it"},
+    [TRADEOFF_EXCEEDS_BOUND] = {"exceeds-bound", "it exceeds a bound"},
+    [TRADEOFF_NOT_BEST] = {"not-best", "another setting suits the objective better"},
+    [TRADEOFF_NOT_ADVISED] = {"not-advised", ""}};
+
+const char *tradeoff_grade_name(enum tradeoff_grade grade)
+{
+    return grades[grade].name;
+}
+
+void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struct tradeoff_row row,
+                              struct results_text *text)
+{
+    if (row.grade == TRADEOFF_NOT_ADVISED && survey->points[point].reason != NULL) {
+        results_shown(text, survey->points[point].reason);
+    } else if (row.grade == TRADEOFF_FLAGGED && row.rule != NULL) {
+        results_text_format(text, "%s (%s)", row.rule->title, row.rule->name);
+    } else if (row.grade == TRADEOFF_OVERRULED && point == survey->rejected) {
+        results_text_format(text, "more runs then fail or hang %s",
+                            scenario_failure_occasion(survey->rejected_after).text);
+    } else {
+        results_text_add(text, grades[row.grade].reason);
+    }
 }
 
 // Whether the fixes change any result, and so deserve a column.
@@ -59,7 +101,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     if (survey->current != SURVEY_NONE && survey->points[survey->current].outcomes.bad > 0) {
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_add(text, "With the current settings, ");
         results_outcomes_explain(&survey->points[survey->current].outcomes, text);
         results_text_char(text, '.');
@@ -68,7 +110,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
         return;
     }
     if (tradeoff->balanced != survey->current && tradeoff_is_conclusive(tradeoff)) {
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_add(text, survey->current != SURVEY_NONE &&
                                        survey->points[survey->current].outcomes.bad > 0
                                    ? "Even with the recommended setting, "
@@ -113,8 +155,19 @@ static void describe_change(const struct results_difference *d, const char *less
 static struct results_difference lost_work_gain(const struct tradeoff *t)
 {
     struct results_difference lost = t->change.costs[RESULTS_COST_LOST_WORK];
-    lost.clear = lost.clear || (t->survey->selection > 1 && -lost.mean >= lost.baseline_mean / 100);
+    lost.clear = lost.clear || -lost.mean >= lost.baseline_mean / 100;
     return lost;
+}
+
+// Whether the balanced setting has other timeouts, and clearly less delay.
+static bool saves_delay(const struct tradeoff *t)
+{
+    const struct results_difference *delay = &t->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
+    bool has_timeout = false;
+    for (uint32_t a = 0; a < t->survey->n_axes; a++) {
+        has_timeout |= t->survey->axes[a].is_timeout && tradeoff_changes_axis(t, a);
+    }
+    return has_timeout && delay->clear && delay->mean < 0;
 }
 
 static void describe_gain(const struct tradeoff *t, struct results_text *text)
@@ -123,18 +176,24 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     if (change->pairs == 0) {
         results_text_add(text, t->balanced == t->least
                                    ? "It loses the least work of the swept values."
-                                   : "It has the least I/O of the equally good values.");
+                                   : "It is among the best of the swept values.");
         results_text_add(text, " The sweep does not include the current values.");
         return;
     }
-    results_text_format(text, "Compared with the %s, the recommended setting loses ",
+    const struct results_difference *delay = &change->costs[RESULTS_COST_EFFECTIVE_DELAY];
+    results_text_format(text, "Compared with the %s, the recommended setting ",
                         fixes_matter(t->survey) ? "fixes alone" : "current values");
+    if (saves_delay(t)) {
+        results_text_add(text, "causes ");
+        describe_change(delay, "less", "delay", text);
+        results_text_add(text, ". It ");
+    }
+    results_text_add(text, "loses ");
     struct results_difference lost = lost_work_gain(t);
     describe_change(&lost, "less", "work", text);
     results_text_add(text, " and writes ");
     describe_change(&change->costs[RESULTS_COST_BYTES], "fewer", "bytes", text);
     results_text_char(text, '.');
-    const struct results_difference *delay = &change->costs[RESULTS_COST_EFFECTIVE_DELAY];
     if (delay->clear && delay->mean > 0) {
         results_text_add(text, " It causes ");
         describe_change(delay, "less", "delay", text);
@@ -148,7 +207,8 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
         change->bad.removed > change->bad.added) {
         results_text_format(text, " It prevents %" PRIu32 " failure%s in %" PRIu32 " runs.",
                             change->bad.removed - change->bad.added,
-                            change->bad.removed - change->bad.added == 1 ? "" : "s", change->pairs);
+                            change->bad.removed - change->bad.added == 1 ? "" : "s",
+                            (uint32_t)change->bad.share.n);
     }
 }
 
@@ -158,7 +218,7 @@ static void describe_doubt(const struct tradeoff *t, struct results_text *text)
     const struct survey *survey = t->survey;
     bool is_certain =
         t->change.pairs == 0 || t->change.costs[RESULTS_COST_LOST_WORK].interval.high < 0 ||
-        results_judge_outcomes(&t->change) == RESULTS_CLEARLY_BETTER ||
+        saves_delay(t) || results_judge_outcomes(&t->change) == RESULTS_CLEARLY_BETTER ||
         survey->points[survey->fixed].flagged != NULL || survey->points[survey->fixed].is_excluded;
     if (!is_certain) {
         results_text_format(text, " With %" PRIu32 " run%s, that may be chance; add more.",
@@ -188,29 +248,63 @@ static void describe_heap(const struct tradeoff *t, struct results_text *text)
     }
 }
 
+// Names the timeouts with the largest clear gain in delay, if they were not recommended.
+static bool describe_unused_gain(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey *survey = t->survey;
+    struct results_comparison change = {0};
+    uint32_t fastest = t->balanced;
+    for (uint32_t i = 0; !survey->is_sensitivity && i < survey->n_points; i++) {
+        if (survey->points[i].all[SURVEY_DELAY].n > 0 && t->rows[i].grade > TRADEOFF_EQUALLY_GOOD &&
+            survey->points[i].all[SURVEY_DELAY].mean <
+                survey->points[fastest].all[SURVEY_DELAY].mean &&
+            selection_differ_in_timeouts(survey, t->balanced, i)) {
+            fastest = i;
+        }
+    }
+    survey_compare(&survey->points[t->balanced], &survey->points[fastest], 0, UINT32_MAX, &change);
+    if (results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) != RESULTS_CLEARLY_BETTER ||
+        !change.costs[RESULTS_COST_EFFECTIVE_DELAY].clear) {
+        return false;
+    }
+    tradeoff_describe_values(survey, fastest, text);
+    results_text_add(text, " causes ");
+    describe_change(&change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay", text);
+    results_text_add(text, ", but is not recommended: ");
+    tradeoff_describe_reason(survey, fastest, t->rows[fastest], text);
+    results_text_char(text, '.');
+    return true;
+}
+
 static void describe_refutation(const struct tradeoff *t, struct results_text *text)
 {
+    uint32_t rejected = t->survey->rejected;
     results_text_add(text, "Another setting seemed better, but ");
-    if (t->is_rejected) {
-        results_text_format(text, "more runs then fail or hang %s",
-                            scenario_failure_occasion(t->survey->rejected_after).text);
+    if (rejected != SURVEY_NONE && t->rows[rejected].grade == TRADEOFF_OVERRULED) {
+        tradeoff_describe_reason(t->survey, rejected, t->rows[rejected], text);
     } else {
-        results_text_format(text, "%" PRIu32 " new seeds %s", t->n_new_seeds,
-                            t->survey->selection < 3 ? "did not confirm it" : "showed it is worse");
+        results_text_format(text, "%" PRIu32 " new seeds did not confirm it", t->n_new_seeds);
     }
     results_text_add(text, ". No tuning is recommended.");
 }
 
 static void describe_result(const struct tradeoff *tradeoff, struct results_text *text)
 {
-    begin_sentence(text);
+    table_begin_sentence(text);
+    if ((tradeoff->verdict == TRADEOFF_KEEP || tradeoff->verdict == TRADEOFF_REFUTED) &&
+        describe_unused_gain(tradeoff, text)) {
+        return;
+    }
     switch (tradeoff->verdict) {
     case TRADEOFF_KEEP:
-        results_text_add(text, tradeoff->survey->is_sensitivity
-                                   ? "This sweep shows the effect of a setting, but selects none."
-                               : fixes_matter(tradeoff->survey)
-                                   ? "No further tuning is recommended."
-                                   : "No swept value is clearly better than the current one.");
+        results_text_add(text,
+                         tradeoff->survey->is_sensitivity
+                             ? "This sweep shows the effect of a setting, but selects none."
+                         : tradeoff->survey->fixed == SURVEY_NONE
+                             ? "The swept values are equally good, so no change is recommended."
+                         : fixes_matter(tradeoff->survey)
+                             ? "No further tuning is recommended."
+                             : "No swept value is clearly better than the current one.");
         break;
     case TRADEOFF_UNCLEAR:
         results_text_add(text, "Another setting seems to lose less work, but the difference is not "
@@ -257,7 +351,7 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
 void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text)
 {
     if (survey->lacks_runs || survey->is_interrupted) {
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_add(text, "The sweep is incomplete, so this rests on only some of its runs.");
     }
 }
@@ -281,13 +375,45 @@ static void describe_briefly(const struct results_difference *d, const char *les
     }
 }
 
-// The first sentence is the one that screens show.
-void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text)
+// Appends the failure types that the changed timeouts may harm, and that were not swept. Without
+// the current value, the direction of the change is unknown.
+static void describe_other_side(const struct tradeoff *t, enum scenario_failure_type swept,
+                                struct results_text *cost)
 {
+    const struct survey *survey = t->survey;
+    unsigned named = 1U << swept | 1U << SCENARIO_FAILURE_NONE;
+    const char *lead = cost->size > 0 ? ", and it may do harm" : "It may do harm";
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct hazard_timeout_sides sides = hazard_timeout_sides(survey->axes[a].key);
+        uint32_t value = survey->points[t->balanced].values[a];
+        uint32_t own =
+            survey->fixed != SURVEY_NONE ? survey->points[survey->fixed].values[a] : value;
+        const enum scenario_failure_type types[] = {
+            value <= own ? sides.harmed_if_shorter : SCENARIO_FAILURE_NONE,
+            value >= own ? sides.harmed_if_longer : SCENARIO_FAILURE_NONE};
+        for (size_t i = 0; tradeoff_changes_axis(t, a) && i < 2; i++) {
+            if ((named & 1U << types[i]) == 0) {
+                results_text_format(cost, "%s %s", lead, scenario_failure_occasion(types[i]).text);
+                named |= 1U << types[i];
+                lead = " or";
+            }
+        }
+    }
+}
+
+// Screens show the first sentence, and the next one if it has the label of a cost.
+void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failure_type swept,
+                            struct results_text *text)
+{
+    struct results_text cost = {0};
     const struct survey *survey = tradeoff->survey;
     struct results_difference lost = lost_work_gain(tradeoff);
     const struct results_difference *bytes = &tradeoff->change.costs[RESULTS_COST_BYTES];
     bool has_cost = bytes->clear && bytes->mean > 0 && bytes->baseline_mean > 0;
+    if (saves_delay(tradeoff)) {
+        describe_briefly(&tradeoff->change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay",
+                         text);
+    }
     describe_briefly(&lost, "less", "lost work", text);
     if (!has_cost) {
         describe_briefly(bytes, "fewer", "bytes", text);
@@ -300,22 +426,27 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
         }
         results_text_release(&range);
     }
-    results_text_add(text, text->size > 0 ? "." : "");
-    if (has_cost && text->size > 0 && bytes->mean >= bytes->baseline_mean) {
-        results_text_format(text, " " HAZARD_COST_LABEL "%.1f times the bytes.",
-                            1 + bytes->mean / bytes->baseline_mean);
-    } else if (has_cost && text->size > 0) {
-        results_text_format(text, " " HAZARD_COST_LABEL "%.0f%% more bytes.",
-                            100 * bytes->mean / bytes->baseline_mean);
+    if (has_cost && bytes->mean >= bytes->baseline_mean) {
+        results_text_format(&cost, "%.1f times the bytes", 1 + bytes->percent.value / 100);
+    } else if (has_cost) {
+        results_text_format(&cost, "%.0f%% more bytes", bytes->percent.value);
     }
+    describe_other_side(tradeoff, swept, &cost);
+    results_text_add(text, text->size > 0  ? "."
+                           : cost.size > 0 ? "The best of the swept values."
+                                           : "");
+    if (cost.size > 0) {
+        results_text_format(text, " " HAZARD_COST_LABEL "%s.", results_text_string(&cost));
+    }
+    results_text_release(&cost);
     describe_result(tradeoff, text);
     describe_heap(tradeoff, text);
 }
 
-void tradeoff_describe_values(const struct tradeoff *tradeoff, struct results_text *text)
+void tradeoff_describe_values(const struct survey *survey, uint32_t index,
+                              struct results_text *text)
 {
-    const struct survey *survey = tradeoff->survey;
-    const struct survey_point *point = &survey->points[tradeoff->balanced];
+    const struct survey_point *point = &survey->points[index];
     size_t start = text->size;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
@@ -341,7 +472,7 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
     const struct results_difference *delay = &overall->costs[RESULTS_COST_EFFECTIVE_DELAY];
     bool has_gain = fixes_matter(tradeoff->survey) && lost->clear && lost->mean < 0;
     if (has_gain) {
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_format(text, "%s: %.0f%% less lost work",
                             bytes->baseline_mean <= 0 && bytes->mean > 0
                                 ? "Enable job recovery with the options below"
@@ -353,9 +484,9 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
         results_text_char(text, '.');
     }
     if (survey->fixed == SURVEY_NONE && tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_add(text, "Recommended: ");
-        tradeoff_describe_values(tradeoff, text);
+        tradeoff_describe_values(survey, tradeoff->balanced, text);
         results_text_char(text, '.');
     }
     // Next to the gain of the fixes, the cost of the tuned options says enough about them.
@@ -378,7 +509,7 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
 static void describe_other_change(const char *path, const char *value, struct results_text *text)
 {
     if (tradeoff_option_of(path, value) == NULL) {
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_add(text, "The recommended setting also needs ");
         results_shown(text, path);
         results_text_char(text, '=');
@@ -415,7 +546,7 @@ void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_tex
     }
     for (const char *line = results_text_string(&flags); *line != '\0';) {
         size_t length = strcspn(line, "\n");
-        begin_sentence(text);
+        table_begin_sentence(text);
         results_text_bytes(text, line, length);
         line += length + (line[length] == '\n' ? 1 : 0);
     }

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The decision of a sweep in the tables point_role, decision and step.
+#include <string.h>
+
+#include "results/database/definition.h"
+#include "results/database/parts.h"
+#include "results/database/statement.h"
+#include "results/recommend/study.h"
+
+#define OF_SWEEP_SQL                                                                               \
+    " point_id IN (SELECT point.id FROM point JOIN sweep ON sweep.id = sweep_id WHERE sweep_key "  \
+    "= ?)"
+
+static void prepare(struct results_statement *s, const struct survey *survey, const char *sql)
+{
+    results_statement_init(s, survey->database.connection, sql);
+    results_statement_text(s, survey->key);
+}
+
+// --- writing -------------------------------------------------------------------------------------
+
+static bool is_current(const struct survey *survey, uint32_t point)
+{
+    const char *value = survey->n_axes > 0 ? survey->points[point].settings[0].text : NULL;
+    return survey->is_sensitivity ? value != NULL && strcmp(value, survey->current_value) == 0
+                                  : point == survey->current;
+}
+
+// `survey` is the one in which the point is compared. SQLite stores NAN as NULL.
+static void store_row(struct results_statement *s, const struct survey *survey, uint32_t index,
+                      struct tradeoff_row row)
+{
+    const struct survey_point *point = &survey->points[index];
+    const struct results_change_percent change = survey_lost_change(survey, index);
+    const struct results_interval *interval = &change.interval;
+    struct results_text reason = {0};
+    struct survey_setup setup;
+    s->code = survey_read_setup(survey, point, &setup);
+    tradeoff_describe_reason(survey, index, row, &reason);
+    results_statement_i64(s, point->id);
+    results_statement_text(s, setup.failure != SCENARIO_FAILURE_COUNT
+                                  ? scenario_failure_info(setup.failure)->word
+                                  : "other");
+    results_statement_i64(s, is_current(survey, index));
+    results_statement_i64(s, row.grade == TRADEOFF_RECOMMENDED);
+    results_statement_i64(s, point->is_stopped);
+    results_statement_real(s, change.value);
+    // The interval is not symmetric, and its margin must not suggest a saving of over 100%.
+    double margin = (interval->high - interval->low) / 2;
+    results_statement_real(s,
+                           isfinite(margin) ? fmin(margin, 100 + change.value) : RESULTS_UNKNOWN);
+    results_statement_real(s, interval->low);
+    results_statement_real(s, isfinite(interval->high) ? interval->high : RESULTS_UNKNOWN);
+    results_statement_text(s, tradeoff_grade_name(row.grade));
+    results_statement_text(s, row.rule != NULL ? row.rule->name : "");
+    results_statement_text(s, results_text_string(&reason));
+    results_statement_i64(s, point->n_runs);
+    results_statement_execute(s);
+    results_text_release(&reason);
+}
+
+static int store_rows(const struct survey *survey, const struct study *study)
+{
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection,
+                           "INSERT OR REPLACE INTO point_role"
+                           " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?)");
+    for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        const struct survey *part =
+            study != NULL ? study_compared_in(study, point->condition) : survey;
+        store_row(&s, part, survey_point_index(part, point->id),
+                  study != NULL            ? study_row(study, i)
+                  : survey->is_sensitivity ? tradeoff_sensitivity_row(survey, i)
+                                           : (struct tradeoff_row){0});
+    }
+    return results_statement_release(&s);
+}
+
+// Executes a statement with one text and some numbers.
+static int execute(const struct survey *survey, const char *sql, const char *text,
+                   const int64_t *numbers, size_t n)
+{
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection, sql);
+    results_statement_text(&s, text);
+    for (size_t i = 0; i < n; i++) {
+        results_statement_i64(&s, numbers[i]);
+    }
+    results_statement_execute(&s);
+    return results_statement_release(&s);
+}
+
+static int store_tradeoff(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *points = survey->points;
+    int code = execute(survey, "INSERT INTO decision VALUES(?2, ?3, ?1, ?4)",
+                       tradeoff_verdict_name(t->verdict),
+                       (int64_t[]){points[t->balanced].id, points[t->least].id, t->n_new_seeds}, 3);
+    bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
+    for (uint32_t a = 0; has_steps && a < survey->n_axes; a++) {
+        for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+            const int64_t row[] = {points[i].id, a, points[t->path.centers[a]].id, t->path.runs[a]};
+            code = tradeoff_is_in_table(t, a, i)
+                       ? execute(survey, "INSERT INTO step VALUES(?2, ?3, ?4, ?5)", "", row, 4)
+                       : code;
+        }
+    }
+    return code;
+}
+
+int study_store(const struct survey *survey, const struct study *study)
+{
+    int code = execute(survey, "DELETE FROM decision WHERE" OF_SWEEP_SQL, survey->key, NULL, 0);
+    code = code == SQLITE_OK
+               ? execute(survey, "DELETE FROM step WHERE" OF_SWEEP_SQL, survey->key, NULL, 0)
+               : code;
+    code = code == SQLITE_OK ? store_rows(survey, study) : code;
+    for (uint32_t c = 0; code == SQLITE_OK && study != NULL && c < survey->n_conditions; c++) {
+        code = study->has_choice && study_has_runs(study, c) ? store_tradeoff(&study->tradeoffs[c])
+                                                             : code;
+    }
+    const struct survey_point *common = study != NULL && study->common != SURVEY_NONE
+                                            ? &study->pooled->points[study->common]
+                                            : NULL;
+    for (uint32_t m = 0; code == SQLITE_OK && common != NULL && m < common->n_members; m++) {
+        code = execute(survey, "UPDATE point_role SET is_common = 1 WHERE point_id = ?2", "",
+                       &common->members[m]->id, 1);
+    }
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
+        code = store_rows(&survey->sensitivities[i], NULL);
+    }
+    return code == SQLITE_OK && survey->confirmation != NULL
+               ? store_rows(survey->confirmation, NULL)
+               : code;
+}
+
+int study_store_all(struct results_database *database, bool is_missing_only)
+{
+    struct results_statement s;
+    int64_t version = 0;
+    int code = results_database_number(database, "PRAGMA user_version", &version);
+    if (code != SQLITE_OK || version < RESULTS_DATABASE_VERSION) {
+        return code;
+    }
+    results_statement_init(&s, database->connection,
+                           "SELECT sweep.id FROM sweep JOIN point ON sweep_id = sweep.id"
+                           " LEFT JOIN point_role ON point_id = point.id WHERE kind = 'sweep'"
+                           " AND " RESULTS_SWEEP_PARENT_SQL " IS NULL GROUP BY sweep.id"
+                           " HAVING NOT ? OR count(verdict) = 0");
+    results_statement_i64(&s, is_missing_only);
+    while (results_statement_row(&s)) {
+        struct survey survey;
+        struct study study = {0};
+        code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
+        code = code == SQLITE_OK && survey.n_runs > 0 ? study_decide(&study, &survey, NULL) : code;
+        s.code = code == SQLITE_OK ? study_store(&survey, survey.n_runs > 0 ? &study : NULL) : code;
+        study_release(&study);
+        survey_release(&survey);
+    }
+    return results_statement_release(&s);
+}
+
+// --- reading -------------------------------------------------------------------------------------
+
+// The index in a condition of the point whose id is in a column, or SURVEY_NONE.
+static uint32_t index_in(const struct survey *survey, sqlite3_stmt *row, int column)
+{
+    return survey_point_index(survey, sqlite3_column_int64(row, column));
+}
+
+// Returns whether the row has a known verdict and fits the runs. Any other one is decided again.
+static bool load_row(struct tradeoff *t, sqlite3_stmt *row)
+{
+    const struct survey *survey = t->survey;
+    uint32_t i = index_in(survey, row, 0);
+    enum tradeoff_grade grade = 0;
+    while (grade < TRADEOFF_GRADES &&
+           strcmp(tradeoff_grade_name(grade), results_column_text(row, 1)) != 0) {
+        grade++;
+    }
+    t->rows[i] = (struct tradeoff_row){grade, hazard_find(results_column_text(row, 2))};
+    for (enum tradeoff_verdict v = 0; v <= TRADEOFF_NO_CHOICE; v++) {
+        if (strcmp(tradeoff_verdict_name(v), results_column_text(row, 5)) == 0) {
+            t->verdict = v;
+            t->balanced = i;
+            t->least = index_in(survey, row, 6);
+            t->n_new_seeds = (uint32_t)sqlite3_column_int64(row, 7);
+        }
+    }
+    uint32_t axis = (uint32_t)sqlite3_column_int64(row, 8);
+    if (sqlite3_column_type(row, 8) != SQLITE_NULL && axis < survey->n_axes) {
+        t->path.centers[axis] = i;
+    }
+    return grade < TRADEOFF_GRADES && t->least != SURVEY_NONE &&
+           sqlite3_column_int64(row, 3) == survey->points[i].n_runs;
+}
+
+int study_load(struct study *study, bool *is_complete, uint32_t *common)
+{
+    const struct survey *survey = study->survey;
+    struct results_statement s;
+    prepare(&s, survey,
+            "SELECT point.id, point_role.verdict, rule, judged_runs, is_common, decision.verdict,"
+            " least_point_id, new_seeds, axis_n FROM point JOIN sweep ON sweep.id = sweep_id"
+            " LEFT JOIN point_role ON point_role.point_id = point.id"
+            " LEFT JOIN decision ON decision.point_id = point.id"
+            " LEFT JOIN step ON step.point_id = point.id AND center_point_id = point.id"
+            " WHERE sweep_key = ?");
+    *is_complete = true;
+    while (*is_complete && results_statement_row(&s)) {
+        uint32_t i = index_in(survey, s.statement, 0);
+        *is_complete = i != SURVEY_NONE &&
+                       load_row(&study->tradeoffs[survey->points[i].condition], s.statement);
+        // A pooled point has the id of its member in the first condition.
+        if (*is_complete && sqlite3_column_int(s.statement, 4) != 0 &&
+            (*common == SURVEY_NONE ||
+             survey->points[i].condition < survey->points[*common].condition)) {
+            *common = i;
+        }
+    }
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        *is_complete &=
+            !study_has_runs(study, c) || study->tradeoffs[c].verdict != TRADEOFF_INCOMPLETE;
+    }
+    return results_statement_release(&s);
+}

@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Averages a survey over some of its conditions. The result is a survey again, so one setting for
+// several jobs is chosen and shown by the code that serves one job.
+//
+// A pooled run is the mean of the members' runs with one replication. With common seeds, these runs
+// are correlated, and averaging them first keeps the intervals valid.
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "results/database/parts.h"
+#include "results/survey/parts.h"
+#include "scenarios/loader/vocabulary.h"
+#include "util/allocate.h"
+#include "util/shown.h"
+#include "util/sort.h"
+
+bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis)
+{
+    for (uint32_t a = 0; a < pooled->n_axes; a++) {
+        if (pooled->axes[a].id == axis->id) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// --- one point -----------------------------------------------------------------------------------
+
+static uint32_t count_replications(const struct survey_point *point)
+{
+    uint32_t n = 0;
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        for (uint32_t i = 0; i < point->members[m]->n_runs; i++) {
+            uint32_t replication = point->members[m]->runs[i].replication;
+            n = replication >= n ? replication + 1 : n;
+        }
+    }
+    return n;
+}
+
+// Keeps the replications that all members have, with the seeds and the order of the first.
+static void pool_runs(struct survey_point *point, struct survey_run *runs)
+{
+    const struct survey_point *first = point->members[0];
+    uint32_t n = count_replications(point);
+    struct survey_run *sums = util_calloc(n, sizeof(*sums));
+    uint32_t *counts = util_calloc(n, sizeof(*counts));
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        for (uint32_t i = 0; i < point->members[m]->n_runs; i++) {
+            const struct survey_run *run = &point->members[m]->runs[i];
+            struct survey_run *sum = &sums[run->replication];
+            if (counts[run->replication]++ == 0) {
+                *sum = *run;
+                continue;
+            }
+            for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
+                sum->values[metric] += run->values[metric];
+            }
+            sum->failovers += run->failovers;
+            sum->cause = run->outcome > sum->outcome ? run->cause : sum->cause;
+            sum->outcome = run->outcome > sum->outcome ? run->outcome : sum->outcome;
+        }
+    }
+    point->runs = runs;
+    point->n_runs = point->n_failover = 0;
+    for (uint32_t i = 0; i < first->n_runs; i++) {
+        if (counts[first->runs[i].replication] == point->n_members) {
+            struct survey_run *run = &runs[point->n_runs++];
+            *run = sums[first->runs[i].replication];
+            point->n_failover += run->failovers > 0 ? 1 : 0;
+            for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
+                run->values[metric] /= point->n_members;
+            }
+        }
+    }
+    free(sums);
+    free(counts);
+}
+
+int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
+                       const struct scenario_metric *metric, struct results_value *values)
+{
+    uint32_t n = count_replications(point);
+    struct results_value *read = util_calloc(n, sizeof(*read));
+    double *sums = util_calloc(n, sizeof(*sums));
+    int code = SQLITE_OK;
+    for (uint32_t m = 0; code == SQLITE_OK && m < point->n_members; m++) {
+        const struct survey_point *member = point->members[m];
+        code = survey_read_metric(pooled->source, member, metric, read);
+        for (uint32_t i = 0; i < member->n_runs; i++) {
+            sums[member->runs[i].replication] +=
+                read[i].null ? RESULTS_UNKNOWN : (double)read[i].value;
+        }
+    }
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        double mean = sums[point->runs[i].replication] / point->n_members;
+        values[i] = (struct results_value){isnan(mean), isnan(mean) ? 0 : llround(mean)};
+    }
+    free(read);
+    free(sums);
+    return code;
+}
+
+void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
+{
+    const struct survey *source = pooled->source;
+    point->pending = point->unchecked = false;
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        const struct survey_point *member = point->members[m];
+        point->pending = point->pending || member->pending;
+        point->unchecked = point->unchecked || member->unchecked;
+        point->flagged = point->flagged != NULL ? point->flagged : member->flagged;
+        for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
+            if (!survey_pools_axis(pooled, &source->axes[a])) {
+                struct survey_setting *setting = &point->settings[own++];
+                setting->flagged =
+                    setting->flagged != NULL ? setting->flagged : member->settings[a].flagged;
+            }
+        }
+    }
+}
+
+// What cannot be averaged is that of the worst member.
+static void add_worst(struct survey_point *point, const struct survey_point *member)
+{
+    bool exceeds = survey_exceeds_heap(member);
+    if (exceeds != survey_exceeds_heap(point)
+            ? exceeds
+            : member->heap_needed_bytes > point->heap_needed_bytes) {
+        point->heap_needed_bytes = member->heap_needed_bytes;
+        point->heap_stated_bytes = member->heap_stated_bytes;
+    }
+    if (member->n_findings > point->n_findings) {
+        point->n_findings = member->n_findings;
+        point->violations = member->violations;
+        point->n_violations = member->n_violations;
+    }
+    if (point->n_bounds == 0 || (survey_misses_bound(member) && !survey_misses_bound(point))) {
+        point->bounds = member->bounds;
+        point->n_bounds = member->n_bounds;
+    }
+}
+
+static void add_member(struct survey_point *point, const struct survey_point *member)
+{
+    double share = 1.0 / point->n_members;
+    point->is_current = point->is_current && member->is_current;
+    point->is_fixed = point->is_fixed && member->is_fixed;
+    point->has_own_condition = point->has_own_condition || member->has_own_condition;
+    point->is_excluded = point->is_excluded || member->is_excluded;
+    point->is_stopped = point->is_stopped || member->is_stopped;
+    point->warnings |= member->warnings;
+    point->n_bugs += member->n_bugs;
+    point->total_failovers += member->total_failovers;
+    point->busy_slots += share * member->busy_slots;
+    point->faultless_bytes += share * member->faultless_bytes;
+    point->faultless_requests += share * member->faultless_requests;
+    results_outcomes_merge(&point->outcomes, &member->outcomes);
+    for (uint32_t cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+        point->causes[cause] += share * member->causes[cause];
+    }
+    for (uint32_t phase = 0; phase < MODEL_PHASE_COUNT; phase++) {
+        point->phases[phase] += share * member->phases[phase];
+    }
+    add_worst(point, member);
+}
+
+// Appends the point of n members. Returns false when out of memory.
+static bool add_point(struct survey *pooled, const struct survey_point *const *members, uint32_t n)
+{
+    const struct survey *source = pooled->source;
+    const struct survey_point *first = members[0];
+    struct survey_point *point = &pooled->points[pooled->n_points];
+    uint32_t *values = SIM_ARENA_NEW(&pooled->arena, uint32_t, source->n_axes);
+    struct survey_run *runs = SIM_ARENA_NEW(&pooled->arena, struct survey_run, first->n_runs);
+    *point = (struct survey_point){
+        .id = first->id,
+        .label = "all",
+        .short_name = first->short_name,
+        .profile = first->profile,
+        .scenario = first->scenario,
+        .command = "",
+        .values = values,
+        .is_current = true,
+        .settings = SIM_ARENA_NEW(&pooled->arena, struct survey_setting, source->n_axes),
+        .is_fixed = true,
+        .members = members,
+        .n_members = n,
+        .method = first->method};
+    if (values == NULL || runs == NULL || point->settings == NULL) {
+        return false;
+    }
+    for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
+        if (!survey_pools_axis(pooled, &source->axes[a])) {
+            values[own] = first->values[a];
+            point->settings[own++] = first->settings[a];
+        }
+    }
+    pool_runs(point, runs);
+    for (uint32_t m = 0; m < n; m++) {
+        add_member(point, members[m]);
+        if (point->n_runs > 0 && (uint32_t)(members[m] - source->points) == source->rejected) {
+            pooled->rejected = pooled->n_points;
+        }
+    }
+    point->total_failovers /= n > 0 ? n : 1;
+    survey_pool_flags(pooled, point);
+    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
+        survey_estimate_runs(point, metric, 0, &point->all[metric]);
+        survey_estimate_runs(point, metric, SURVEY_WITH_FAILOVER, &point->hit[metric]);
+    }
+    pooled->n_points += point->n_runs > 0 ? 1 : 0;
+    return true;
+}
+
+// --- the survey ----------------------------------------------------------------------------------
+
+struct grouping {
+    const struct survey *source;
+    const bool *is_pooled;
+};
+
+// Orders two points by the remaining conditions, or else by their settings.
+static int compare_values(const struct grouping *g, const struct survey_point *a,
+                          const struct survey_point *b, bool by_conditions)
+{
+    for (uint32_t axis = 0; axis < g->source->n_axes; axis++) {
+        if (!g->is_pooled[axis] && g->source->axes[axis].is_condition == by_conditions &&
+            a->values[axis] != b->values[axis]) {
+            return a->values[axis] < b->values[axis] ? -1 : 1;
+        }
+    }
+    return 0;
+}
+
+static bool comes_first(const void *left, const void *right, const void *context)
+{
+    const struct survey_point *a = *(const struct survey_point *const *)left;
+    const struct survey_point *b = *(const struct survey_point *const *)right;
+    int order = compare_values(context, a, b, true);
+    order = order != 0 ? order : compare_values(context, a, b, false);
+    return order != 0 ? order < 0 : a->condition < b->condition;
+}
+
+// Pools the n points of one remaining condition. Returns false when out of memory.
+static bool add_points(struct survey *pooled, const struct grouping *g,
+                       const struct survey_point *const *points, uint32_t n, bool *is_seen)
+{
+    uint32_t n_conditions = 0;
+    bool ok = true;
+    for (uint32_t i = 0; i < n; i++) {
+        n_conditions += is_seen[points[i]->condition] ? 0 : 1;
+        is_seen[points[i]->condition] = true;
+    }
+    for (uint32_t from = 0, to = 0; ok && from < n; from = to) {
+        while (to < n && compare_values(g, points[from], points[to], false) == 0) {
+            to++;
+        }
+        ok = to - from != n_conditions || add_point(pooled, points + from, to - from);
+    }
+    return ok;
+}
+
+static bool add_all_points(struct survey *pooled, const struct grouping *g)
+{
+    const struct survey *source = g->source;
+    const struct survey_point **points =
+        SIM_ARENA_NEW(&pooled->arena, const struct survey_point *, source->n_points);
+    bool *is_seen = SIM_ARENA_NEW(&pooled->arena, bool, source->n_conditions);
+    bool ok = points != NULL && is_seen != NULL;
+    uint32_t n = 0;
+    for (uint32_t i = 0; ok && i < source->n_points; i++) {
+        points[n] = &source->points[i];
+        n += source->points[i].n_runs > 0 ? 1 : 0;
+    }
+    util_sort((void *)points, n, sizeof(const struct survey_point *), comes_first, g);
+    for (uint32_t from = 0, to = 0; ok && from < n; from = to) {
+        while (to < n && compare_values(g, points[from], points[to], true) == 0) {
+            to++;
+        }
+        ok = add_points(pooled, g, points + from, to - from, is_seen);
+    }
+    return ok;
+}
+
+// Narrows the axes to the values that are left, and finds the conditions again.
+static int finish(struct survey *pooled)
+{
+    const struct survey whole = *pooled;
+    uint32_t *all = util_calloc(whole.n_points, sizeof(*all));
+    for (uint32_t i = 0; i < whole.n_points; i++) {
+        all[i] = i;
+    }
+    int code =
+        survey_take_points(pooled, &whole, all, whole.n_points, pooled) ? SQLITE_OK : SQLITE_NOMEM;
+    free(all);
+    for (uint32_t i = 0; code == SQLITE_OK && i < pooled->n_points; i++) {
+        code = survey_label_point(pooled, &pooled->points[i]);
+        pooled->points[i].stored_label = pooled->points[i].label;
+    }
+    return code == SQLITE_OK ? survey_split(pooled) : code;
+}
+
+int survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled)
+{
+    *pooled = *source;
+    sim_arena_init(&pooled->arena, 0);
+    pooled->database = (struct results_database){.connection = source->database.connection,
+                                                 .path = source->database.path};
+    pooled->source = source;
+    pooled->is_borrowed = pooled->is_selection = true;
+    // Each condition took its own steps, so what they have in common is judged as a grid.
+    pooled->is_stepwise = false;
+    pooled->confirmation = NULL;
+    pooled->n_sensitivities = pooled->n_axes = pooled->n_points = 0;
+    pooled->rejected = SURVEY_NONE;
+    pooled->axes = SIM_ARENA_NEW(&pooled->arena, struct survey_axis, source->n_axes);
+    pooled->points = SIM_ARENA_NEW(&pooled->arena, struct survey_point, source->n_points);
+    if (pooled->axes == NULL || pooled->points == NULL) {
+        return SQLITE_NOMEM;
+    }
+    for (uint32_t a = 0; a < source->n_axes; a++) {
+        if (!is_pooled[a]) {
+            pooled->axes[pooled->n_axes++] = source->axes[a];
+        }
+    }
+    if (!add_all_points(pooled, &(struct grouping){source, is_pooled})) {
+        return SQLITE_NOMEM;
+    }
+    return pooled->n_points > 0 ? finish(pooled) : SQLITE_OK;
+}
+
+// --- axes by name --------------------------------------------------------------------------------
+
+static bool mark_axis(struct survey *source, const char *name, bool *is_pooled)
+{
+    struct results_text *message = &source->database.message;
+    uint32_t n_conditions = 0;
+    for (uint32_t a = 0; a < source->n_axes; a++) {
+        const struct survey_axis *axis = &source->axes[a];
+        if (axis->is_condition &&
+            (scenario_name_matches(name, axis->name) || strcmp(name, axis->path) == 0)) {
+            is_pooled[a] = true;
+            return true;
+        }
+    }
+    results_text_add(message, "--across: '");
+    results_shown(message, name);
+    results_text_add(message, "' is not a condition of this sweep");
+    for (uint32_t a = 0; a < source->n_axes; a++) {
+        if (source->axes[a].is_condition) {
+            results_text_add(message, n_conditions++ == 0 ? "; its conditions are " : ", ");
+            results_shown(message, source->axes[a].name);
+        }
+    }
+    results_text_add(message, n_conditions == 0 ? ", which has none" : "");
+    return false;
+}
+
+enum survey_status survey_pool_named(struct survey *pooled, struct survey *source,
+                                     const char *names)
+{
+    bool is_pooled[SURVEY_AXES_MAX] = {false};
+    bool is_known = true;
+    for (const char *at = names; is_known; at += strcspn(at, ",") + 1) {
+        at += strspn(at, " ");
+        char *name = util_format("%.*s", (int)strcspn(at, ","), at);
+        is_known = mark_axis(source, name, is_pooled);
+        free(name);
+        if (strchr(at, ',') == NULL) {
+            break;
+        }
+    }
+    int code = is_known ? survey_pool(pooled, source, is_pooled) : SQLITE_OK;
+    if (code != SQLITE_OK) {
+        results_database_fail(&source->database, code);
+        return SURVEY_OUTSIDE;
+    }
+    if (is_known && pooled->n_points == 0) {
+        results_text_add(&source->database.message,
+                         "--across: no setting has runs under all of these conditions; give the "
+                         "sweep the same settings for each, or select some with --where");
+    }
+    return is_known && pooled->n_points > 0 ? SURVEY_OK : SURVEY_USAGE;
+}
