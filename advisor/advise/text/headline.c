@@ -55,8 +55,8 @@ static void describe_subject(struct headline *h, const char *subject)
 static const struct {
     enum advise_total total;
     const char *noun;
-} totals[] = {{ADVISE_TOTAL_UNFINISHED, "failed runs"},
-              {ADVISE_TOTAL_WRONG_OUTPUT, "runs with wrong output"},
+} totals[] = {{ADVISE_TOTAL_WRONG_OUTPUT, "runs with wrong output"},
+              {ADVISE_TOTAL_UNFINISHED, "failed runs"},
               {ADVISE_TOTAL_DEADLINE_MISSED, "missed deadlines"},
               {ADVISE_TOTAL_DELAY_NS, "h of delay"}};
 
@@ -288,6 +288,17 @@ void advice_describe_remaining(const struct advice *advice, struct results_text 
     }
 }
 
+// A gain in anything else must not hide wrong output, which nobody notices in production.
+static void describe_wrong_output(struct headline *h)
+{
+    if (find_total(h->advice, false) == 0 && find_total(h->advice, true) != 0) {
+        results_text_format(
+            &h->text, " %s %s a month remain.",
+            advise_monthly_total(h->style, &h->advice->month_recommended, totals[0].total).text,
+            totals[0].noun);
+    }
+}
+
 // The figures are those of all changes, of which --write may have made only some.
 static void describe_held_back(struct headline *h)
 {
@@ -319,6 +330,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else if (n > 0) {
         describe_gain(&h, n);
         describe_costs(&h);
+        describe_wrong_output(&h);
         describe_held_back(&h);
         h.text.data[start] = h.text.data[start - 2] == '.' ? 'T' : 't';
     } else if (advice->with_held.n_findings > 0) {

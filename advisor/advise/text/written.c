@@ -258,6 +258,10 @@ void advice_print_written(const struct advice *advice, const struct advice_write
         results_text_char(&text, '.');
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
     }
+    if (has_written && advice->job.input.path != NULL && advice->plan.n_findings > 0) {
+        results_text_add(page->text,
+                         "If the job has a baseline, it needs a new one: recoup bless\n");
+    }
     print_options(advice, write, page);
     print_user_comments(write, page);
     for (enum place place = 0; place < PLACE_COUNT; place++) {
