@@ -9,4 +9,3 @@ axes:
     values: [256 b, 4 kb, 64 kb, 1 mb]
   - {path: config.job-event.store.write-buffer.flush-interval, values: [100 ms, 1 s, 10 s, 1 min]}
 replications: 20
-measure: [delay]

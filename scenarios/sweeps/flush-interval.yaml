@@ -6,4 +6,3 @@ scenario: ../defaults-hardened.yaml
 axes:
   - {path: config.job-event.store.write-buffer.flush-interval, values: [100 ms, 1 s, 10 s, 1 min]}
 replications: 50
-measure: [delay]

@@ -9,4 +9,3 @@ axes:
   - {path: config.job-event.store.write-buffer.flush-interval, values: [1 s, 10 s, 1 min, 10 min]}
   - {path: storage, values: [hdfs, s3], name: store}
 replications: 20
-measure: [delay]

@@ -9,4 +9,3 @@ axes:
   - {path: config.job-event.store.write-buffer.flush-interval, values: [100 ms, 1 s, 10 s, 1 min]}
   - {path: storage, values: [hdfs, s3], name: store}
 replications: 40
-measure: [delay]

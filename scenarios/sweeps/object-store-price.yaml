@@ -10,4 +10,3 @@ axes:
   - path: config.execution.batch.job-recovery.snapshot.min-pause
     values: [3 min, 30 min]
 replications: 15
-measure: [delay]

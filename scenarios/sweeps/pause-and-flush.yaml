@@ -9,4 +9,3 @@ axes:
   - path: config.job-event.store.write-buffer.flush-interval
     values: [1 s, 10 s, 1 min]
 replications: 100
-measure: [delay]

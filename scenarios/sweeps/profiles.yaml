@@ -25,4 +25,3 @@ axes:
         value: [{at: {uniform: {from: 1%, to: 99%}}, terminate: master, grace: 30 s}]
   - {path: storage, values: [hdfs, s3], name: store}
 replications: 60
-measure: [delay]

@@ -15,4 +15,3 @@ axes:
       - label: stragglers
         value: {mixture: [[0.9, 500 ms], [0.1, {uniform: {from: 10 s, to: 90 s}}]]}
 replications: 40
-measure: [delay]
