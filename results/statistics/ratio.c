@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include <gsl/gsl_cdf.h>
+#include <gsl/gsl_statistics_double.h>
 
 #include "util/allocate.h"
 
@@ -18,6 +19,7 @@ struct ratio_estimate {
     double ratio, baseline_mean;
     struct results_mean_error residual;
     double baseline_variance, covariance; // of the means of the baseline and the residual
+    double skewness;                      // of the residual's mean
 };
 
 static struct results_change_percent without_interval(double ratio)
@@ -40,8 +42,14 @@ static struct results_change_percent solve(const struct ratio_estimate *e)
     change.interval = (struct results_interval){-HUGE_VAL, HUGE_VAL};
     if (a > 0) {
         double root = sqrt(b * b + a * c);
-        change.interval.low = change.value + 100 * (-b - root) / a;
-        change.interval.high = change.value + 100 * (-b + root) / a;
+        // If few pairs differ, a sample with small differences also has a small variance. The side
+        // of the long tail is extended by the first term of the Cornish-Fisher expansion.
+        double z = gsl_cdf_ugaussian_Qinv((1 - RESULTS_CONFIDENCE) / 2);
+        double shift = e->skewness * (2 * z * z + 1) / 6 * sqrt(e->residual.variance);
+        change.interval.low =
+            change.value + 100 * ((-b - root) / a + fmin(shift, 0) / e->baseline_mean);
+        change.interval.high =
+            change.value + 100 * ((-b + root) / a + fmax(shift, 0) / e->baseline_mean);
     }
     change.interval.low = e->ratio >= 0 ? fmax(change.interval.low, -100) : change.interval.low;
     return change;
@@ -70,6 +78,7 @@ struct results_change_percent results_change_of_pairs(const int64_t *baseline,
     }
     e.residual = results_difference_error(residuals, positions, n);
     if (e.residual.variance > 0) {
+        e.skewness = gsl_stats_skew(residuals, 1, n) / sqrt((double)n);
         e.baseline_variance = results_difference_error(bases, positions, n).variance;
         e.covariance = (results_difference_error(totals, positions, n).variance -
                         e.baseline_variance - e.residual.variance) /
