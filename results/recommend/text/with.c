@@ -8,6 +8,7 @@
 
 #include "results/database/definition.h"
 #include "results/recommend/text/parts.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/vocabulary.h"
 #include "util/names.h"
 #include "util/shown.h"
@@ -25,7 +26,10 @@ static void add_change(const char *path, const char *value, struct results_text 
     const char *name = scenario_option_short_name(path);
     if (name == NULL && scenario_path_is_setting(path)) {
         const char *last = strrchr(path, '.');
-        name = results_axis_title(last != NULL ? last + 1 : path, path);
+        // The last word of an option that is not modelled says nothing.
+        name = scenario_flink_key_of_path(path) == NULL && util_starts_with(path, "config.")
+                   ? path + strlen("config.")
+                   : results_axis_title(last != NULL ? last + 1 : path, path);
     }
     results_text_add(list, list->size > 0 ? ", " : "");
     results_shown(list, name != NULL ? name : path);
@@ -44,36 +48,45 @@ static void list_with(const struct survey_setting *setting, const struct survey_
     }
 }
 
-// Lists the options of a point's scenario that `base` does not have with the same value.
+// Lists the options of a scenario that the other lacks or, with `compares_values`, has with another
+// value. Both texts begin with a line break. `n` counts them, and at most `n_max` are listed.
+static void list_options(const char *own, const char *other, bool compares_values, uint32_t *n,
+                         uint32_t n_max, struct results_text *list)
+{
+    struct results_text line = {0};
+    for (const char *at = own; (at = strstr(at, "\nconfig.")) != NULL; at++) {
+        results_text_clear(&line);
+        results_text_format(&line, "%.*s\n", (int)strcspn(at + 1, "\n") + 1, at);
+        char *equals = strstr(line.data, " = ");
+        if (equals != NULL && !compares_values) {
+            equals[strlen(" = ")] = '\0';
+        }
+        if (equals != NULL && strstr(other, line.data) == NULL && ++*n <= n_max) {
+            *equals = line.data[line.size - 1] = '\0';
+            add_change(line.data + 1, compares_values ? equals + strlen(" = ") : "(unset)", list);
+        }
+    }
+    results_text_release(&line);
+}
+
 static int list_differences(const struct table_builder *b, const struct survey *survey,
                             const struct survey_point *point, const struct survey_point *base,
                             struct results_text *list)
 {
     struct results_text lines[2] = {{0}};
-    struct results_text line = {0};
+    uint32_t n_max = b->style->verbose ? UINT32_MAX : DIFFERENCES_MAX;
     uint32_t n = 0;
+    results_text_char(&lines[0], '\n');
     results_text_char(&lines[1], '\n');
     int code = survey_read_scenario(survey, point, &lines[0]);
     code = code == SQLITE_OK ? survey_read_scenario(survey, base, &lines[1]) : code;
-    for (const char *at = results_text_string(&lines[0]); code == SQLITE_OK && *at != '\0';) {
-        size_t size = strcspn(at, "\n");
-        results_text_clear(&line);
-        results_text_format(&line, "\n%.*s\n", (int)size, at);
-        at += size + (at[size] == '\n' ? 1 : 0);
-        char *equals = strstr(line.data, " = ");
-        if (util_starts_with(line.data, "\nconfig.") && equals != NULL &&
-            strstr(lines[1].data, line.data) == NULL &&
-            (++n <= DIFFERENCES_MAX || b->style->verbose)) {
-            *equals = line.data[line.size - 1] = '\0';
-            add_change(line.data + 1, equals + strlen(" = "), list);
-        }
-    }
-    if (n > DIFFERENCES_MAX && !b->style->verbose) {
+    list_options(lines[0].data, lines[1].data, true, &n, n_max, list);
+    list_options(lines[1].data, lines[0].data, false, &n, n_max, list);
+    if (n > n_max) {
         results_text_format(list, " and %" PRIu32 " more (--verbose)", n - DIFFERENCES_MAX);
     }
     results_text_release(&lines[0]);
     results_text_release(&lines[1]);
-    results_text_release(&line);
     return code;
 }
 
