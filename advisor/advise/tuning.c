@@ -11,21 +11,36 @@
 #include "results/recommend/study.h"
 
 // The sweep has only one type of failure, so its choice is tested under the others. Returns one
-// that it makes fail more often, or SCENARIO_FAILURE_COUNT.
+// of `types` that it harms, or SCENARIO_FAILURE_COUNT.
 static enum scenario_failure_type find_harm(struct advice *advice,
-                                            const struct hazard_report *tuned)
+                                            const struct hazard_report *tuned,
+                                            enum advise_harm harm, unsigned types)
 {
     struct advise_job *job = &advice->job;
     bool was_choosing = job->is_choosing;
     job->is_choosing = true;
-    struct advise_trials before = advise_simulate(
-        job, &(struct advise_variant){.plan = &advice->plan}, advise_usual_types(job));
+    struct advise_trials before =
+        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, types);
     struct advise_trials after =
-        advise_simulate(job, &(struct advise_variant){.plan = tuned}, advise_usual_types(job));
-    enum scenario_failure_type harmed =
-        advise_find_harm(job, ADVISE_HARM_FAILURES, &before, &after);
+        advise_simulate(job, &(struct advise_variant){.plan = tuned}, types);
+    enum scenario_failure_type harmed = advise_find_harm(job, harm, &before, &after);
     job->is_choosing = was_choosing;
     return harmed;
+}
+
+// As in the advice, a timeout must also survive a pause that the user has stated.
+static struct advice_withheld test_tuning(struct advice *advice, const struct tradeoff *tradeoff,
+                                          const struct hazard_report *tuned)
+{
+    struct advice_withheld test = {*hazard_report_find(tuned, hazard_find("TUNING")),
+                                   ADVISE_HARM_FAILURES, SCENARIO_FAILURE_COUNT, 0};
+    test.failure = find_harm(advice, tuned, test.harm, advise_usual_types(&advice->job));
+    if (test.failure == SCENARIO_FAILURE_COUNT && advice->job.input.failure.pause_ns > 0 &&
+        tradeoff_changes_timeout(tradeoff)) {
+        test.harm = ADVISE_HARM_DELAY;
+        test.failure = find_harm(advice, tuned, test.harm, ADVISE_ONLY(SCENARIO_FAILURE_PAUSED));
+    }
+    return test;
 }
 
 static void note_good_pauses(struct advice *advice, const struct tradeoff *tradeoff)
@@ -57,15 +72,15 @@ static int adopt_choice(struct advice *advice, struct survey *survey,
         hazard_report_add(&tuned, &advice->plan.findings[i]);
     }
     int code = tradeoff_add_options(tradeoff, &advice->job.context, &tuned);
-    const struct hazard_finding *tuning = hazard_report_find(&tuned, hazard_find("TUNING"));
-    enum scenario_failure_type harmed =
-        code == SQLITE_OK && tuning != NULL ? find_harm(advice, &tuned) : SCENARIO_FAILURE_COUNT;
-    if (harmed != SCENARIO_FAILURE_COUNT && advice->job.status == ADVISE_OK) {
-        advice_withhold(advice,
-                        &(struct advice_withheld){*tuning, ADVISE_HARM_FAILURES, harmed, 0});
+    struct advice_withheld test = {.failure = SCENARIO_FAILURE_COUNT};
+    if (code == SQLITE_OK && hazard_report_find(&tuned, hazard_find("TUNING")) != NULL) {
+        test = test_tuning(advice, tradeoff, &tuned);
+    }
+    if (test.failure != SCENARIO_FAILURE_COUNT && advice->job.status == ADVISE_OK) {
+        advice_withhold(advice, &test);
         code = survey_reject(
             survey, survey_point_index(survey, tradeoff->survey->points[tradeoff->balanced].id),
-            harmed);
+            test.failure);
     } else if (code == SQLITE_OK && advice->job.status == ADVISE_OK) {
         struct hazard_report untuned = advice->plan;
         advice->plan = tuned;

@@ -231,10 +231,11 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
             bare = goal->terms[goal->n_terms - 1].metric->name;
         }
         if (next < w.n && (strcmp(w.words[next], "+") != 0 || next + 1 == w.n)) {
-            results_text_format(message,
-                                "expected '+' and a metric at '%s'; only a single metric can have "
-                                "a statistic, as in 'lost-work p95'",
-                                w.words[next]);
+            results_text_format(
+                message,
+                "expected '+' and a metric at '%s'; a single metric can instead have "
+                "the statistic mean, max or p1 to p99, as in 'lost-work p95'",
+                w.words[next]);
             return false;
         }
         next++;

@@ -149,7 +149,8 @@ const struct selection_rule *selection_rule_of(const struct survey *survey)
         {.negligible_ns = 10 * NS_PER_S,
          .has_safeguards = true,
          .weighs_delay = true,
-         .checks_output = true}};
+         .checks_output = true,
+         .needs_all_runs = true}};
     const uint32_t n = sizeof(rules) / sizeof(rules[0]);
     // A damaged file can have any number.
     return &rules[survey->selection > n   ? n - 1

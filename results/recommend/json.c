@@ -98,7 +98,8 @@ static void put_point(struct writer *w, uint32_t index)
     results_json_put_string(&w->json, "command",
                             point->source->command[0] != '\0' ? point->source->command : NULL);
     put_levels(w, point);
-    results_json_put_u64(&w->json, "runs", point->source->n_runs);
+    results_json_put_u64(&w->json, "runs",
+                         point->n_parts > 1 ? point->source->outcomes.runs : point->source->n_runs);
     results_json_put_u64(&w->json, "unfinished", point->source->outcomes.bad);
     results_json_put_string(&w->json, "flagged",
                             point->source->flagged != NULL ? point->source->flagged->name : NULL);

@@ -13,7 +13,7 @@
 //      changes, unless those take over twice the bytes, and then the least I/O.
 //   4. With `tune`, half of a grid's runs choose, or all if the choice is close: moving the 10% by
 //      two standard errors would change it, or it has no wrong output although another candidate
-//      has. The rows of a stepwise sweep all have the same runs.
+//      has. Timeouts always count as close. The rows of a stepwise sweep all have the same runs.
 //   5. With `tune`, seeds that did not choose test the choice. It stands unless they show that it
 //      is clearly worse than the current values, or that only it has wrong output.
 //   6. If the current values are no candidate and the choice clearly has more bad outcomes than
@@ -244,6 +244,12 @@ static bool is_safe(const struct selection *s, const struct choice *choice, uint
 }
 
 // The test is that of the advisor's timeouts, so that a sweep does not contradict the advice.
+static bool is_faster(const struct selection *s, uint32_t point, uint32_t other)
+{
+    struct results_comparison change = selection_compare(s, other, point);
+    return results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) == RESULTS_CLEARLY_BETTER;
+}
+
 static bool is_slower(const struct selection *s, const uint32_t *points, uint32_t n,
                       const struct choice *choice, uint32_t point)
 {
@@ -255,11 +261,7 @@ static bool is_slower(const struct selection *s, const uint32_t *points, uint32_
             fastest = points[i];
         }
     }
-    if (fastest == point) {
-        return false;
-    }
-    struct results_comparison change = selection_compare(s, point, fastest);
-    return results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) == RESULTS_CLEARLY_BETTER;
+    return fastest != point && is_faster(s, fastest, point);
 }
 
 static bool weighs_delay(const struct selection *s)
@@ -301,6 +303,12 @@ static void find_best(struct selection *s, const uint32_t *points, uint32_t n, u
     }
     for (uint32_t i = 0; weighs_delay(s) && i < n; i++) {
         s->scores[points[i]].is_slower = is_slower(s, points, n, choice, points[i]);
+    }
+    // A value between the kept and the fastest one may not clearly differ from either.
+    for (uint32_t i = 0; kept != SURVEY_NONE && s->scores[kept].is_slower && i < n; i++) {
+        s->scores[points[i]].is_slower |=
+            selection_differ_in_timeouts(s->survey, kept, points[i]) &&
+            !is_faster(s, points[i], kept);
     }
     for (uint32_t i = 0; i < n; i++) {
         const struct selection_score *score = &s->scores[points[i]];
@@ -507,7 +515,7 @@ static int test_closeness(struct selection *s, const uint32_t *points, uint32_t 
     s->shift = CLOSE_ERRORS;
     code = code == SQLITE_OK ? choose_among(s, points, n, kept, &lenient) : code;
     s->shift = 0;
-    *is_close = code == SQLITE_OK && (strict.chosen != lenient.chosen ||
+    *is_close = code == SQLITE_OK && (strict.chosen != lenient.chosen || weighs_delay(s) ||
                                       may_hide_wrong_output(s, points, n, strict.chosen));
     return code;
 }

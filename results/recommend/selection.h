@@ -19,6 +19,7 @@ struct selection_rule {
     bool has_safeguards;  // against wrong output, many bytes, close choices and harmful changes
     bool weighs_delay;    // of timeouts
     bool checks_output;   // new seeds or further runs must not show wrong output either
+    bool needs_all_runs;  // a shard recommends nothing
     bool has_stopped;     // only the finalists have all runs, and no values are equally good
     // Replaces selection_confirm, or is NULL. Returns a SQLite code.
     int (*conclude)(struct selection *s, struct tradeoff *t);

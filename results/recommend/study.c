@@ -98,7 +98,8 @@ static int adopt_objective(struct study *study, uint32_t c)
 // means. `stored` is as `common` of study_load, or NULL to decide.
 static int find_common(struct study *study, const uint32_t *stored)
 {
-    const struct survey *survey = study->survey;
+    // Pooling in two steps would hide the single conditions from the rule.
+    const struct survey *survey = survey_unpooled(study->survey);
     bool is_pooled[SURVEY_AXES_MAX];
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         is_pooled[a] = survey->axes[a].is_condition;
@@ -129,7 +130,8 @@ static int conclude(struct study *study, const uint32_t *stored_common)
             study->agrees = study->agrees && recommend_the_same(study, first, c);
         }
     }
-    return study->agrees ? SQLITE_OK : find_common(study, stored_common);
+    return study->agrees || survey_has_gaps(study->survey) ? SQLITE_OK
+                                                           : find_common(study, stored_common);
 }
 
 int study_decide(struct study *study, const struct survey *survey,

@@ -21,7 +21,7 @@ static void put_setting(struct results_json *json, const struct survey *survey,
         results_json_put_string(json, survey->axes[a].name, point->settings[a].text);
     }
     results_json_end_object(json);
-    results_json_put_u64(json, "runs", point->n_runs);
+    results_json_put_u64(json, "runs", point->n_members > 0 ? point->outcomes.runs : point->n_runs);
     results_outcomes_json(&point->outcomes, json);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (names[m] != NULL) {

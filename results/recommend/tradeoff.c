@@ -55,7 +55,8 @@ bool tradeoff_is_incomplete(const struct survey *survey)
         }
     }
     // Of another sweep, --where may have selected a part on purpose.
-    return survey->is_interrupted || (survey->tuning > 0 && survey->lacks_runs);
+    return survey->is_interrupted || (survey->tuning > 0 && survey->lacks_runs) ||
+           (selection_rule_of(survey)->needs_all_runs && survey_has_gaps(survey));
 }
 
 // A lost TaskManager causes no failover, so a sweep for it counts by its lost work.
@@ -170,6 +171,10 @@ int tradeoff_grade_rows(struct tradeoff *t)
     int code = SQLITE_OK;
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
         struct tradeoff_row *row = &t->rows[i];
+        if (t->verdict == TRADEOFF_INCOMPLETE && row->grade != TRADEOFF_MORE_FAILURES &&
+            !survey->is_sensitivity) {
+            row->grade = TRADEOFF_NOT_COMPARED;
+        }
         bool is_shown = row->grade == TRADEOFF_EQUALLY_GOOD;
         for (uint32_t a = 0; !is_shown && a < survey->n_axes; a++) {
             is_shown = tradeoff_is_in_table(t, a, i);
@@ -246,4 +251,13 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis)
                 !tradeoff->has_no_effect[axis]);
     }
     return value != survey->points[survey->fixed].values[axis];
+}
+
+bool tradeoff_changes_timeout(const struct tradeoff *tradeoff)
+{
+    bool changes = false;
+    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
+        changes |= tradeoff->survey->axes[a].is_timeout && tradeoff_changes_axis(tradeoff, a);
+    }
+    return changes;
 }

@@ -88,6 +88,8 @@ bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32
 struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point);
 // Whether the balanced setting needs the user to change the value of this axis.
 bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
+// Whether that is so for any timeout.
+bool tradeoff_changes_timeout(const struct tradeoff *tradeoff);
 // Whether an axis is not the user's choice: a condition, or the fixes.
 bool tradeoff_is_given(const struct survey_axis *axis);
 

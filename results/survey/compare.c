@@ -93,6 +93,19 @@ uint32_t survey_count_ended(const struct survey_point *point)
     return point->n_runs + point->n_broken[SURVEY_CRASHED] + point->n_broken[SURVEY_CUT];
 }
 
+bool survey_has_gaps(const struct survey *survey)
+{
+    for (uint32_t i = 0; survey->lacks_runs && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        for (uint32_t k = 0; k < point->n_runs; k++) {
+            if (point->runs[k].replication >= survey_count_ended(point)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
                          const struct survey_point *b)
 {

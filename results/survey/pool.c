@@ -16,6 +16,11 @@
 #include "util/shown.h"
 #include "util/sort.h"
 
+const struct survey *survey_unpooled(const struct survey *survey)
+{
+    return survey->source != NULL ? survey->source : survey;
+}
+
 bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis)
 {
     for (uint32_t a = 0; a < pooled->n_axes; a++) {
@@ -372,6 +377,11 @@ enum survey_status survey_pool_named(struct survey *pooled, struct survey *sourc
         if (strchr(at, ',') == NULL) {
             break;
         }
+    }
+    if (is_known && (source->is_interrupted || survey_has_gaps(source))) {
+        results_text_add(&source->database.message,
+                         "--across: the sweep is incomplete; resume it, or merge its shards");
+        return SURVEY_USAGE;
     }
     int code = is_known ? survey_pool(pooled, source, is_pooled) : SQLITE_OK;
     if (code != SQLITE_OK) {

@@ -335,6 +335,8 @@ int survey_pool(struct survey *pooled, const struct survey *source, const bool *
 // has any error.
 enum survey_status survey_pool_named(struct survey *pooled, struct survey *source,
                                      const char *names);
+// The source of a pooled survey, and any other one itself.
+const struct survey *survey_unpooled(const struct survey *survey);
 // Whether a survey is pooled over this axis of its source.
 bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis);
 // Finds a metric by its name. A survey also has the I/O of the fault-free run: faultless-bytes,
@@ -377,6 +379,9 @@ void survey_estimate_runs(const struct survey_point *point, enum survey_metric m
 
 // The number of replications that a point has ended, with or without a result.
 uint32_t survey_count_ended(const struct survey_point *point);
+
+// Whether runs are missing at random, as in a shard, so that the points have different seeds.
+bool survey_has_gaps(const struct survey *survey);
 
 // A copy in the survey's memory; NULL when out of memory.
 const char *survey_copy(struct survey *survey, const char *string);

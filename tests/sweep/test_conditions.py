@@ -210,7 +210,7 @@ class Conditions(Case):
             '2999-01-01, the sink cannot retry\nenv.java.opts.jobmanager: -Xss2m'))
         screen = self.user.run('sweep', 'job.yaml', '--failure', 'shutdown', '--vary',
                                'env.java.opts.jobmanager=-Xss2m,-Xrs', '--runs', '20').stdout
-        self.assertIn('more runs then fail or hang after a node drain', prose(screen))
+        self.assertIn('it adds failures or delay after a node drain', prose(screen))
         self.assertNotRegex(screen, '-Xrs.* recommended|not a Flink option')
 
     def test_progress_names_its_step(self):

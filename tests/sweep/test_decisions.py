@@ -268,7 +268,21 @@ class Timeouts(Case):
     def test_a_gain_in_delay_is_named_even_if_it_is_not_recommended(self):
         self.assertRegex(self.screen('sweep', 'wave.yaml', '--vary', 'session-timeout=15s'),
                          r'^session-timeout=15 s causes 1\d% less delay .* but is not recommended: '
-                         'more runs then fail or hang after a JobManager pause')
+                         'it adds failures or delay after a JobManager pause')
+
+    def test_a_value_between_two_others_needs_a_clear_gain_too(self):
+        sweep(self.user, 'session', 'scenario: wave.yaml\nfailure: crash\nreplications: 40\n'
+              'axes: [{path: session-timeout, values: [15 s, 30 s, 1 min]}]\n')
+        self.assertEqual(self.user.sql('session.db', 'SELECT verdict FROM v_setting'
+                                       ' ORDER BY session_timeout_s'),
+                         [('recommended',), ('more-delay',), ('more-delay',)])
+
+    def test_a_timeout_must_survive_the_stated_pause(self):
+        words = ('sweep', 'short.yaml', '--vary', 'heartbeat.timeout=20s',
+                 '--failure', 'taskmanager-node-loss')
+        self.assertIn('heartbeat.timeout: 20 s', self.screen(*words))
+        self.assertIn('but is not recommended: it adds failures or delay after a JobManager pause',
+                      self.screen(*words, '--longest-pause', '13s', '--db', 'paused.db'))
 
     def test_the_tables_give_the_reasons_of_the_advice(self):
         screen = self.screen('sweep', 'wave.yaml', '--longest-pause', '10s')
@@ -292,6 +306,49 @@ class Others(Case):
         self.user.run('sweep', 'short.yaml', '--vary', 'min-pause=10s', '--db', 's3.db')
         self.assertEqual(self.user.sql('s3.db', 'SELECT faultless_requests FROM v_setting'
                                        ' WHERE is_recommended'), [rows[1][2:]])
+
+    def grid(self, *flags):
+        self.user.write('grid.yaml', '''version: 1
+name: grid
+scenario: short.yaml
+failure: crash
+axes:
+  - {path: storage, values: [hdfs, s3]}
+  - {path: cluster.workers, values: [3, 12]}
+  - {path: min-pause, values: [10 s, 3 min]}
+replications: 20
+''')
+        return self.screen('sweep', 'grid.yaml', '--exit-zero', *flags)
+
+    def test_a_shard_recommends_nothing(self):
+        self.assertNotIn('(TUNING)', self.grid('--shard', '1/2', '--db', 'grid.db'))
+        self.assertIn('nothing is recommended', self.screen('recommend', 'grid.db', codes=(4,)))
+        self.assertLessEqual(
+            {verdict for verdict, in self.user.sql('grid.db', 'SELECT verdict FROM v_setting')},
+            {'not-compared', 'more-failures'})
+        done = self.user.run('recommend', 'grid.db', '--across', 'workers', codes=(2,))
+        self.assertIn('the sweep is incomplete', done.stderr)
+
+    def test_the_common_choice_does_not_depend_on_the_route(self):
+        self.grid()
+        common = self.user.json('recommend', 'grid.db')['common']
+        self.assertEqual((common['runs'], sum(common['outcomes'].values())), (80, 80))
+        self.assertEqual(self.user.json('recommend', 'grid.db', '--across', 'workers')['common'],
+                         common)
+        self.assertIn('--across storage,workers',
+                      self.screen('recommend', 'grid.db', '--across', 'workers'))
+
+    def test_the_headline_names_a_condition_that_fails(self):
+        self.user.write('other.yaml', CONFIG.replace('exponential-delay\n', 'none\n'))
+        screen = sweep(self.user, 'files', 'scenario: wave.yaml\nfailure: taskmanager-loss\n'
+                       'axes: [{path: config-file, values: [flink.yaml, other.yaml]},\n'
+                       '       {path: min-pause, values: [10 s, 3 min]}]\nreplications: 10\n')
+        self.assertIn('With config-file=other, 10 of 10 runs failed', screen)
+
+    def test_an_option_that_one_configuration_lacks_is_a_difference(self):
+        self.user.write('other.yaml', CONFIG.replace('env.java.opts.jobmanager: -Xrs\n', ''))
+        self.assertIn('other differs from flink in env.java.opts.jobmanager=(unset).', self.screen(
+            'sweep', 'wave.yaml', '--vary', 'config-file=flink.yaml,other.yaml', '--runs', 2))
 
     def test_bounds_are_not_blamed_for_wrong_output(self):
         self.user.write('crashes.yaml', 'version: 1\nname: crashes\nbase: long.yaml\nfaults:\n'

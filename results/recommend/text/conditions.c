@@ -96,21 +96,23 @@ static void add_common_row(const struct table_builder *b, const struct columns *
                            struct sweep_table *table)
 {
     const struct study *study = b->study;
-    const struct survey_point *member = study->pooled->points[study->common].members[0];
+    const uint32_t *values = study->pooled->points[study->common].values;
     for (uint32_t c = 0; c < columns->n; c++) {
-        uint32_t a = columns->axes[c];
         char words[RESULTS_UNITS_SIZE];
-        table_add_label(&table->cells,
-                        c < columns->n_conditions ? "all"
-                        : member->values[a] != SURVEY_NONE
-                            ? survey_value(&study->survey->axes[a], member->values[a], words)
-                            : "-",
-                        NULL);
+        const char *value = c < columns->n_conditions ? "all" : "-";
+        for (uint32_t a = 0; a < study->pooled->n_axes; a++) {
+            const struct survey_axis *axis = &study->pooled->axes[a];
+            if (axis->id == study->survey->axes[columns->axes[c]].id && values[a] != SURVEY_NONE) {
+                value = survey_value(axis, values[a], words);
+            }
+        }
+        table_add_label(&table->cells, value, NULL);
     }
     table_add_costs(b, (struct row){study->pooled, &study->common, 1}, table);
-    results_text_add(&table->notes, "For the tables and options of \"all\", add --across ");
-    table_name_conditions(study->survey, ",", ",", &table->notes);
-    results_text_add(&table->notes, " to `recoup recommend`.");
+    results_text_add(&table->notes,
+                     "For the tables and options of \"all\", use `recoup recommend --across ");
+    table_name_conditions(survey_unpooled(study->survey), ",", ",", &table->notes);
+    results_text_add(&table->notes, "`.");
 }
 
 static void add_rows(const struct table_builder *b, const struct columns *columns,

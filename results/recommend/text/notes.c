@@ -46,7 +46,7 @@ static bool varies(const struct survey *survey, const char *prefix)
 {
     bool is_of_scenario = !survey->changes_faults ||
                           (strcmp(prefix, "faults") != 0 && strcmp(prefix, "failure") != 0);
-    survey = survey->source != NULL ? survey->source : survey;
+    survey = survey_unpooled(survey);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
         const char *path = is_option(axis, KEY_STORAGE_DIR) ? "storage" : axis->path;
@@ -101,8 +101,7 @@ static void describe_faults(const struct survey_setup *c, bool has_values,
 static void describe_failure(const struct table_builder *b, struct results_text *text)
 {
     const struct survey *survey = b->study->survey;
-    const struct survey_axis *key =
-        find_fault_key(survey->source != NULL ? survey->source : survey);
+    const struct survey_axis *key = find_fault_key(survey_unpooled(survey));
     if (key != NULL && !varies(survey, "failure")) {
         describe_faults(&b->setup, false, text);
         results_text_add(text, ", with ");

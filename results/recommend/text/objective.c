@@ -576,9 +576,10 @@ static void tell_warnings(struct teller *t)
 
         if (answer->source->n_runs < needed) {
             say(t, "Warning", RESULTS_YELLOW,
-                "At least %" PRIu64 " runs are needed for a confidence interval of %s. Add runs "
+                "At least %" PRIu64 " runs%s are needed for a confidence interval of %s. Add runs "
                 "(--runs, or `replications` in a sweep file).",
-                needed, is_goal ? t->q->goal.text : t->q->bounds[b].text);
+                needed, t->q->across != NULL ? " per condition" : "",
+                is_goal ? t->q->goal.text : t->q->bounds[b].text);
         }
     }
     for (unsigned id = 0; id < RESULTS_WARNING_COUNT; id++) {
@@ -672,8 +673,8 @@ static void describe_selected_condition(const struct recommendation *r, struct r
     results_shown(text, r->survey->conditions[r->study.shown].label);
     results_text_add(text, ". The result holds only there.");
     if (r->study.has_choice) {
-        results_text_add(text, " For one setting under all conditions, add --across ");
-        table_name_conditions(r->survey, ",", ",", text);
+        results_text_add(text, " For one setting under all conditions, use --across ");
+        table_name_conditions(&r->opened, ",", ",", text);
         results_text_char(text, '.');
     }
 }

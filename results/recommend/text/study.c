@@ -30,7 +30,9 @@ static void add_about_shown(const struct study *study, struct results_text *sent
     if (sentences->size > 0 && condition->label[0] != '\0' && !is_named) {
         results_text_add(text, condition->is_own ? OWN_LEAD : "For ");
         results_shown(text, condition->label);
-        results_text_add(text, condition->is_own ? ": " : ", which the scenario does not have: ");
+        results_text_add(text, condition->is_own || strstr(condition->label, "scenario=") != NULL
+                                   ? ": "
+                                   : ", which the scenario does not have: ");
         sentences->data[0] = (char)tolower((unsigned char)sentences->data[0]);
     }
     results_text_add(text, results_text_string(sentences));
@@ -136,7 +138,12 @@ static void describe_worst_condition(const struct survey *pooled, uint32_t index
         means[i] =
             util_estimate_in(NULL, util_slot_time_unit(means_ns[i > 0]), means_ns[i], (double)NAN);
     }
-    results_text_format(text, " It loses a mean of %s. Its worst condition is ", means[0].text);
+    results_text_format(text, " It loses a mean of %s", means[0].text);
+    if (worst->outcomes.bad == 0 && strcmp(means[1].text, means[2].text) == 0) {
+        results_text_add(text, ", and no safe setting loses less in any condition.");
+        return;
+    }
+    results_text_add(text, ". Its worst condition is ");
     results_shown(text, pooled->source->conditions[worst->condition].label);
     if (worst->outcomes.bad > 0) {
         results_text_add(text, ", where ");
@@ -146,6 +153,27 @@ static void describe_worst_condition(const struct survey *pooled, uint32_t index
                             means[2].text);
     }
     results_text_char(text, '.');
+}
+
+// The headline begins with the failures of the shown condition. Those of another can be worse.
+static void describe_other_failures(const struct study *study, struct results_text *text)
+{
+    const struct tradeoff *worst = &study->tradeoffs[study->shown];
+    for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
+        const struct tradeoff *t = &study->tradeoffs[c];
+        if (tradeoff_recommends(t) &&
+            results_outcomes_bad_share(&t->survey->points[t->balanced].outcomes) >
+                results_outcomes_bad_share(&worst->survey->points[worst->balanced].outcomes)) {
+            worst = t;
+        }
+    }
+    if (worst != &study->tradeoffs[study->shown]) {
+        results_text_add(text, " With ");
+        results_shown(text, study->survey->conditions[worst - study->tradeoffs].label);
+        results_text_add(text, ", ");
+        results_outcomes_explain(&worst->survey->points[worst->balanced].outcomes, text);
+        results_text_char(text, '.');
+    }
 }
 
 static void describe_dependence(const struct study *study, struct results_text *text)
@@ -162,6 +190,7 @@ static void describe_dependence(const struct study *study, struct results_text *
     if (n > 1 && study->agrees) {
         tradeoff_describe_values(first->survey, first->balanced, text);
         results_text_char(text, '.');
+        describe_other_failures(study, text);
     } else if (study->common != SURVEY_NONE) {
         results_text_add(text, " One setting for all of them: ");
         tradeoff_describe_values(study->pooled, study->common, text);
@@ -371,7 +400,7 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     }
     // A tuning sweep has fixed the known issues, and a violation can harm the output unnoticed.
     if (page->style.verbose || survey->tuning == 0) {
-        print_violations(survey->source != NULL ? survey->source : survey, page);
+        print_violations(survey_unpooled(survey), page);
     }
     for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
         if (changes->plan.findings[i].warning != NULL) {

@@ -49,7 +49,7 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
     } else if (row.grade == TRADEOFF_FLAGGED && row.rule != NULL) {
         results_text_format(text, "%s (%s)", row.rule->title, row.rule->name);
     } else if (row.grade == TRADEOFF_OVERRULED && point == survey->rejected) {
-        results_text_format(text, "more runs then fail or hang %s",
+        results_text_format(text, "it adds failures or delay %s",
                             scenario_failure_occasion(survey->rejected_after).text);
     } else {
         results_text_add(text, grades[row.grade].reason);
@@ -163,11 +163,7 @@ static struct results_difference lost_work_gain(const struct tradeoff *t)
 static bool saves_delay(const struct tradeoff *t)
 {
     const struct results_difference *delay = &t->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
-    bool has_timeout = false;
-    for (uint32_t a = 0; a < t->survey->n_axes; a++) {
-        has_timeout |= t->survey->axes[a].is_timeout && tradeoff_changes_axis(t, a);
-    }
-    return has_timeout && delay->clear && delay->mean < 0;
+    return tradeoff_changes_timeout(t) && delay->clear && delay->mean < 0;
 }
 
 static void describe_gain(const struct tradeoff *t, struct results_text *text)
@@ -288,6 +284,27 @@ static void describe_refutation(const struct tradeoff *t, struct results_text *t
     results_text_add(text, ". No tuning is recommended.");
 }
 
+static void describe_keeping(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey *survey = t->survey;
+    struct results_comparison change;
+    survey_compare(&survey->points[t->balanced], &survey->points[t->least], 0, UINT32_MAX, &change);
+    const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
+    if (survey->is_sensitivity) {
+        results_text_add(text, "This sweep shows the effect of a setting, but selects none.");
+    } else if (survey->fixed == SURVEY_NONE) {
+        results_text_add(text, "The swept values are equally good, so no change is recommended.");
+    } else if (fixes_matter(survey)) {
+        results_text_add(text, "No further tuning is recommended.");
+    } else if (lost->clear && lost->mean < 0) {
+        results_text_add(text, "The current values count as equally good. The best ones lose ");
+        describe_change(lost, "less", "work", text);
+        results_text_char(text, '.');
+    } else {
+        results_text_add(text, "No swept value is clearly better than the current one.");
+    }
+}
+
 static void describe_result(const struct tradeoff *tradeoff, struct results_text *text)
 {
     table_begin_sentence(text);
@@ -297,14 +314,7 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
     }
     switch (tradeoff->verdict) {
     case TRADEOFF_KEEP:
-        results_text_add(text,
-                         tradeoff->survey->is_sensitivity
-                             ? "This sweep shows the effect of a setting, but selects none."
-                         : tradeoff->survey->fixed == SURVEY_NONE
-                             ? "The swept values are equally good, so no change is recommended."
-                         : fixes_matter(tradeoff->survey)
-                             ? "No further tuning is recommended."
-                             : "No swept value is clearly better than the current one.");
+        describe_keeping(tradeoff, text);
         break;
     case TRADEOFF_UNCLEAR:
         results_text_add(text, "Another setting seems to lose less work, but the difference is not "

@@ -163,7 +163,7 @@ static uint32_t find_idle_faults(const struct survey *survey,
 void study_describe_idle_faults(const struct survey *survey, struct results_text *text)
 {
     struct idle_fault found[FAULTS_NAMED_MAX + 1];
-    survey = survey->source != NULL ? survey->source : survey;
+    survey = survey_unpooled(survey);
     uint32_t n = find_idle_faults(survey, found);
     for (uint32_t i = 0; i < n && i < FAULTS_NAMED_MAX; i++) {
         describe_fault(survey, found[i].count, found[i].idleness, text);
@@ -183,7 +183,7 @@ void study_describe_unused_options(const struct survey *survey, struct results_t
 
 void study_validity_json(const struct survey *survey, struct results_json *json)
 {
-    survey = survey->source != NULL ? survey->source : survey;
+    survey = survey_unpooled(survey);
     results_json_put_array(json, "unused_options");
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         if (survey->axes[a].unused != NULL) {
