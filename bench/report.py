@@ -7,6 +7,7 @@ of its own.
     report.py --recoup BINARY [--quick]
 
 Databases are one real run, multiplied by SQL (tests/report/databases.py). Medians of five.
+They have no decision, like those of earlier releases; the form `stored` has one.
 """
 import argparse
 import os
@@ -24,6 +25,9 @@ import databases  # noqa: E402
 SIZES = ((24, 417, ('min-pause', 'flush-interval', 'store')), (500, 200, ()),
          (600, 167, ('min-pause', 'flush-interval', 'workers')),  # 50 conditions
          (2000, 1, None), (10000, 1, None), (20000, 1, None))  # None: a sample
+QUESTIONS: dict[str, list[str]] = {
+    'recommend': [], 'stored': [], 'across': ['--across', 'workers'],
+    'tail': ['--across', 'workers', '--minimize', 'lost-work p95']}
 QUICK = ((6, 5, ('min-pause',)), (150, 2, ('min-pause', 'workers')), (40, 1, None))
 
 
@@ -40,7 +44,7 @@ def sample(path: str) -> None:
 
 def measure(recoup: str, path: str, form: str, rounds: int) -> tuple[float, int, int]:
     """Returns the median seconds, the size of the output and the peak memory in KiB."""
-    command = ([recoup, 'recommend', path] if form == 'recommend' else
+    command = ([recoup, 'recommend', path, *QUESTIONS[form]] if form in QUESTIONS else
                [recoup, 'report', path, '--format', form, '-o', '-'])
     seconds, memory = [], 0
     for _ in range(rounds):
@@ -75,8 +79,11 @@ def main() -> None:
             conditions = 50 if 'workers' in (axes or ()) else 1
             if conditions > 1:
                 databases.set_origin(path, 'min-pause=3 min', 'workers=10')
-            for form in 'html', 'csv', 'recommend':
-                seconds, size, memory = measure(recoup, path, form, 1 if arguments.quick else 5)
+                subprocess.run([recoup, 'merge', path + '.stored', path], check=True,
+                               stderr=subprocess.DEVNULL)
+            for form in 'html', 'csv', *(QUESTIONS if conditions > 1 else ['recommend']):
+                seconds, size, memory = measure(recoup, path + '.stored' * (form == 'stored'), form,
+                                                1 if arguments.quick else 5)
                 print('%6d %6d %10d  %-9s  %7.2f  %10.2f  %12.1f' % (
                     points * seeds, points, conditions, form, seconds, size / 1e6, memory / 1024))
 

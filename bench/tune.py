@@ -1,17 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Stability, quality and cost of the default sweep. Prints JSON.
+"""Quality and cost of the default sweep. Prints JSON.
 
     tune.py --recoup BINARY [--beside BINARY] [--first-job N] [--workers 2] [--quick] [PART]...
 
-stability  For ten generated jobs on HDFS: the settings that ten sets of seeds recommend, and the
-           largest distance between two of them, in rows of their table. Jobs on object stores
-           are skipped, because the pause has no effect there.
-quality    For the same jobs: lost work of the recommended setting, divided by that of the best of
-           19 pauses, over 800 runs with seeds that the default sweep has not seen.
+quality    For ten generated jobs on HDFS and ten sets of seeds: the lost work of the recommended
+           pause, compared with the best of 19 over 800 runs with other seeds. A choice is good if
+           it loses at most 15% more, or what the job does in 15 s. Jobs on object stores are
+           skipped, because the pause has no effect there.
+again      For ten jobs with a configuration file: the options that `advise` changes after --write.
 cost       CPU time and memory for 1,600 and 20,000 subtasks, in turns with the program of --beside.
 """
 import argparse
+import collections
 import contextlib
 import itertools
 import json
@@ -23,12 +24,12 @@ import subprocess
 import tempfile
 from typing import Any
 
+from advise import Case
 from check import SCENARIO, time_command
 from generated_jobs import generate_job
 
 DENSE = ('0 s, 100 ms, 300 ms, 1 s, 2 s, 3 s, 5 s, 10 s, 15 s, 20 s, 30 s, 45 s, 1 min, 90 s, '
          '2 min, 3 min, 5 min, 10 min, 30 min')
-SETTINGS = ('min_pause_s', 'flush_interval_s', 'buffer_size_bytes')
 
 
 class Bench:
@@ -52,35 +53,22 @@ class Bench:
         return time_command([program or self.given.recoup, 'sweep', path, '--db', f'{path}.db',
                              '-j', str(self.given.workers), *options], self.given.workers)
 
-    def job_stability(self, number: int) -> dict[str, Any]:
-        job = self.write(f'{number}.yaml', generate_job(number))
-        choices: list[tuple[float, ...]] = []
-        for seed in range(1, 3 if self.given.quick else 11):
-            self.sweep(job, '--seed', str(seed), *self.few)
-            choices += query(f'{job}.db', f'SELECT {", ".join(SETTINGS)} FROM v_setting'
-                             " WHERE is_recommended AND sweep NOT LIKE '%/%'")
-        distance = 0
-        for column, chosen in zip(SETTINGS, zip(*choices)):
-            rows = [value for value, in query(
-                f'{job}.db', f'SELECT DISTINCT {column} FROM v_setting WHERE {column} NOT NULL'
-                ' ORDER BY 1')]
-            distance = max(distance, rows.index(max(chosen)) - rows.index(min(chosen)))
-        return {'distance': distance,
-                'choices': {str(each): choices.count(each) for each in sorted(set(choices))}}
-
-    def stability(self) -> dict[str, Any]:
-        return {f'job-{number}': self.job_stability(number) for number in self.jobs}
+    def choose(self, job: str, seed: int) -> dict[str, str]:
+        self.sweep(job, '--seed', str(seed), *self.few)
+        values: dict[str, str] = json.loads(self.output(
+            'recommend', f'{job}.db', '--format', 'json'))['balanced']['values']
+        return values
 
     def job_quality(self, number: int) -> dict[str, Any]:
         job = self.write(f'{number}.yaml', generate_job(number))
-        self.sweep(job, *self.few)
-        values = json.loads(self.output('recommend', f'{job}.db', '--format', 'json'))[
-            'balanced']['values']
+        choices = [self.choose(job, seed) for seed in range(1, 3 if self.given.quick else 11)]
+        chosen = collections.Counter(values['min-pause'] for values in choices)
+        values = choices[0]
         # The default sweep as an ordinary one, with the fixes and the other recommended values.
         text = re.sub(r'^(tune|one-at-a-time|reasons|sensitivity|axes|replications|seed):.*\n'
                       r'( .*\n)*', '', self.output('sweep', job, '--print-sweep'),
                       flags=re.MULTILINE).replace('\nfixes:\n', '\nset:\n')
-        pauses = ', '.join(dict.fromkeys([*DENSE.split(', '), values['min-pause']]))
+        pauses = ', '.join(dict.fromkeys([*DENSE.split(', '), *chosen]))
         dense = self.write(f'{number}-dense.yaml', text + (
             f'replications: {2 if self.given.quick else 800}\nseed: 99\naxes:\n'
             f'  - {{path: min-pause, values: [{pauses}]}}\n'
@@ -90,11 +78,28 @@ class Bench:
         means = dict(query(f'{dense}.db', 'SELECT text, lost_slot_hours FROM v_setting JOIN'
                            ' axis_value USING (point_id) JOIN axis ON axis.id = axis_id'
                            " WHERE axis.name = 'min-pause'"))
-        return {'min-pause': values['min-pause'],
-                'ratio': round(means[values['min-pause']] / min(means.values()), 3)}
+        (slots,), = query(f'{dense}.db', 'SELECT avg(1.0 * job_useful_ns /'
+                          " job_faultless_makespan_ns) FROM run WHERE job_outcome = 'finished'")
+        best = min(means.values())
+        return {pause: {'seeds': n, 'ratio': round(means[pause] / best, 3),
+                        'excess_s': round((means[pause] - best) * 3600 / slots, 1)}
+                for pause, n in chosen.items()}
 
     def quality(self) -> dict[str, Any]:
-        return {f'job-{number}': self.job_quality(number) for number in self.jobs}
+        jobs = {f'job-{number}': self.job_quality(number) for number in self.jobs}
+        choices = [each for job in jobs.values() for each in job.values()]
+        return {'choices': sum(each['seeds'] for each in choices),
+                'good': sum(each['seeds'] for each in choices
+                            if each['ratio'] <= 1.15 or each['excess_s'] <= 15), **jobs}
+
+    def again(self) -> dict[str, list[str]]:
+        changed = {}
+        for number in self.jobs:
+            case = Case(self.given.recoup, self.folder, number)
+            case.write()
+            case.call('advise', '--write', *self.few)
+            changed[f'job-{number}'] = case.options(*self.few)
+        return changed
 
     def size_cost(self, subtasks: int) -> dict[str, float]:
         job = self.write('sized.yaml', SCENARIO % {
@@ -127,7 +132,7 @@ def main() -> None:
     parser.add_argument('--first-job', type=int, default=101)
     parser.add_argument('--workers', type=int, default=2)
     parser.add_argument('--quick', action='store_true')
-    parser.add_argument('parts', nargs='*', default=['stability', 'quality', 'cost'])
+    parser.add_argument('parts', nargs='*', default=['quality', 'again', 'cost'])
     given = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(given, pathlib.Path(folder))
