@@ -367,15 +367,17 @@ static uint32_t keep_good_everywhere(struct selection *s, uint32_t *good, uint32
     bool *falls_short = util_calloc((size_t)n + 1, sizeof(*falls_short));
     uint32_t left = 0;
     for (uint32_t m = 0; n > 0 && m < points[good[0]].n_members; m++) {
-        double least_ns = (double)INFINITY;
+        uint32_t least = 0;
         for (uint32_t i = 0; i < n; i++) {
             (void)score_point(points[good[i]].members[m], s->runs, &scores[i]);
-            least_ns = fmin(least_ns, scores[i].lost_ns);
+            least = scores[i].lost_ns < scores[least].lost_ns ? i : least;
         }
-        double margin_ns = fmax(LOST_WORK_MARGIN * least_ns,
+        double margin_ns = fmax(LOST_WORK_MARGIN * scores[least].lost_ns,
                                 s->rule->negligible_ns * points[good[0]].members[m]->busy_slots);
+        // Timeouts are judged by their clear differences alone.
         for (uint32_t i = 0; i < n; i++) {
-            falls_short[i] |= scores[i].lost_ns - least_ns > margin_ns;
+            falls_short[i] |= scores[i].lost_ns - scores[least].lost_ns > margin_ns &&
+                              !selection_differ_in_timeouts(s->survey, good[i], good[least]);
         }
     }
     bool has_any = memchr(falls_short, false, n) != NULL;
@@ -477,7 +479,7 @@ static int choose_among(struct selection *s, const uint32_t *points, uint32_t n,
         if (choice->best == SURVEY_NONE) {
             break;
         }
-        n_good = weighs_delay(s) ? n_good : keep_good_everywhere(s, good, n_good);
+        n_good = keep_good_everywhere(s, good, n_good);
         choice->chosen = pick(s, good, n_good, kept);
         const struct survey_point *unchecked =
             &survey->points[survey->points[choice->best].pending ? choice->best : choice->chosen];

@@ -91,6 +91,9 @@ class Conditions(Case):
                          [({'task': '1 min'}, True, 'unconfirmed'),
                           ({'task': '4 h'}, False, 'keep')])
         self.assertEqual(self.recommended('task_s, min_pause_s'), [(60, 10), (14400, 180)])
+        self.assertIn('One setting for all of them: min-pause=10 s, recovery-timeout=30 s.', prose(
+            self.sweep(DURATIONS % '4 h, 1 min', PAUSES,
+                       '{path: recovery-timeout, values: [30 s, 2 min]}')))
 
     def test_no_options_unless_all_other_conditions_agree(self):
         screen = self.sweep(DURATIONS % '50 s, 4 h', PAUSES)

@@ -110,9 +110,9 @@ static void add_common_row(const struct table_builder *b, const struct columns *
     }
     table_add_costs(b, (struct row){study->pooled, &study->common, 1}, table);
     results_text_add(&table->notes,
-                     "For the tables and options of \"all\", use `recoup recommend --across ");
+                     "For the tables and options of \"all\", use recoup recommend --across ");
     table_name_conditions(survey_unpooled(study->survey), ",", ",", &table->notes);
-    results_text_add(&table->notes, "`.");
+    results_text_char(&table->notes, '.');
 }
 
 static void add_rows(const struct table_builder *b, const struct columns *columns,
