@@ -60,7 +60,7 @@ class OwnJobs(Case):
             screen = self.user.run('sweep', *job, '--db', f'{name}.db').stdout
             assert_screen_equals_sql(self, screen, f'{name}.db')
             self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *job).stdout))
-            self.assertRegex(screen, r'\n\d+ s recommended .* -[5-8]\d ± ')
+            self.assertRegex(screen, r'\n\d+ s recommended .* -[5-8]\d to -[5-8]\d% ')
             self.assertIn('live TaskManagers report too late', unwrapped(screen))
 
     def test_seed_and_runs_change_no_option(self):
@@ -155,7 +155,7 @@ class FirstUse(Case):
             assert_screen_equals_sql(self, screen, f'{name}.db')
             self.assertNotIn('recommended, fails', screen)
             # On Flink, a pause of a few seconds saved 62% of the lost work.
-            self.assertRegex(screen, r'\n\d+ s recommended .* -[3-7]\d ± ')
+            self.assertRegex(screen, r'\n\d+ s recommended .* -[3-7]\d to -[3-7]\d% ')
             self.assertRegex(screen, r'\n10 s (avoid|fails) ')
 
     def test_a_sweep_shows_each_value_and_which_fails(self):
