@@ -175,7 +175,7 @@ class Tuning(unittest.TestCase):
         # The files have changed, so the places are unknown, but the options remain.
         self.assertEqual(options(user.json('recommend', 'job.db')), options(result))
         again = user.run('sweep', 'job.yaml').stdout
-        self.assertIn('No swept value is clearly better than the current one', again)
+        self.assertIn('The current values count as equally good', again)
         self.assertIn('job-2.db', again)
 
     def test_every_answer_includes_the_fixes(self):
@@ -341,8 +341,8 @@ expect: {lost-work: {at-most: 1 s}}
         result = user.json('recommend', 'sweep.db')
         self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
                          ('unconfirmed', '3 min'))
-        # 20 s writes less, but loses 11% more work, which is not equally good.
-        self.assertEqual(options(result), {PAUSE: '0 s'})
+        # It loses 11% more work than 0 s, but that is less than the job does in 10 s.
+        self.assertEqual(options(result), {PAUSE: '20 s'})
         least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
         self.assertIn(f'{PAUSE}: 0 s', least)
         self.assertRegex(least, r'\n0 s +30 s recommended ')
