@@ -43,8 +43,7 @@ static const struct sweep_key rows[] = {
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
         "With `tune`: in each condition, varies one setting at a time, from the last to the first, "
-        "and keeps the value that it chose. Other combinations do not run. A close choice gets up "
-        "to four times the runs."),
+        "and keeps the value that it chose. Other combinations do not run."),
     SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Has no effect, because every point runs in full."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_SETTINGS, NONE, false,
