@@ -15,6 +15,7 @@
 #include "importers/import.h"
 #include "models/version.h"
 #include "recoup_commit.h"
+#include "results/database/source_digest.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
@@ -97,7 +98,7 @@ static void print_version(struct results_text *text)
     for (const char *c = SCENARIO_PROFILES; *c != '\0'; c++) {
         results_text_bytes(text, *c == '|' ? ", " : c, *c == '|' ? 2 : 1);
     }
-    results_text_char(text, '\n');
+    results_text_format(text, "\nsource-digest %s\n", results_source_digest());
 }
 
 static int unknown_command(const char *name)

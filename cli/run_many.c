@@ -155,7 +155,7 @@ static int store(struct many_command *c)
     done = results_database_append_runs(&c->database, &c->campaign.cases[0].scenario, &like, runs,
                                         n, counts);
     free(runs);
-    if (!done || counts[RESULTS_DATABASE_DIFFERS] > 0) {
+    if (c->database.message.size > 0) {
         cli_complain("%s", results_text_string(&c->database.message));
     }
     if (!done) {

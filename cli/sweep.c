@@ -410,7 +410,9 @@ const struct cli_command cli_sweep = {
         "--failure and --longest-pause override its keys. --vary, --set, --runs, --seed and "
         "--print-sweep apply only to a JOB.\n\n"
         "Repeat the command to resume a sweep. The first SIGINT stops it after the current runs, "
-        "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5.\n\n",
+        "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5. "
+        "Only a build with the same source digest (`recoup --version`) can resume or extend a "
+        "sweep.\n\n",
     .options = sweep_options,
     .n_options = sizeof(sweep_options) / sizeof(sweep_options[0]),
     .words_min = 0,

@@ -6,8 +6,8 @@
 #include <xxhash.h>
 
 #include "campaigns/pool/pool.h"
-#include "models/version.h"
 #include "results/database/parts.h"
+#include "results/database/source_digest.h"
 #include "results/database/statement.h"
 
 #define COMMIT_NS INT64_C(250000000)
@@ -111,8 +111,8 @@ bool fleet_store_open(struct fleet_store *store, const char *path, const struct 
     }
     check(store, results_database_execute(&store->database, schema));
     // Replies are in the layout of the machine, so that is a part of the key.
-    results_text_format(&text, "%s %d %d %d\n", input->version, MODEL_VERSION, CACHE_VERSION,
-                        __BYTE_ORDER__);
+    results_text_format(&text, "%s %s %d %d\n", input->version, results_source_digest(),
+                        CACHE_VERSION, __BYTE_ORDER__);
     results_text_format(&text, "%" PRIu32 " %d %" PRIu64 "\n", input->seeds,
                         input->overrides->seed_given, input->overrides->seed);
     results_text_format(&text, "%s %d %" PRIu32 " %d\n", config->version, (int)config->mode,

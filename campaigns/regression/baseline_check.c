@@ -9,6 +9,7 @@
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/metric_words.h"
 #include "models/version.h"
+#include "results/database/source_digest.h"
 #include "sim/assert.h"
 #include "sim/wide.h"
 #include "util/units.h"
@@ -227,6 +228,9 @@ static void tell_reasons(const struct results_baseline_check *check,
                             "%d (recoup %s)%s\n",
                             baseline->model, baseline->recoup, MODEL_VERSION, trail->version,
                             check->scenario_changed ? "; the scenario may also have changed" : "");
+    } else if (!check->scenario_changed && results_sources_differ(baseline->source_digest)) {
+        results_text_repeat(text, " ", indent);
+        results_text_add(text, "the baseline is from a build with another source digest\n");
     }
 }
 

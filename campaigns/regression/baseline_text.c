@@ -8,6 +8,7 @@
 
 #include "campaigns/regression/own_run.h"
 #include "models/version.h"
+#include "results/database/source_digest.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 
@@ -216,7 +217,8 @@ static void put_header(struct results_text *text, const struct results_baseline_
     put_unsimulated(text, &baseline->unsimulated);
     results_text_add(text, "recoup: ");
     put_quoted(text, recoup);
-    results_text_format(text, "\nmodel: %d\nreasons:\n", MODEL_VERSION);
+    results_text_format(text, "\nmodel: %d\nsource-digest: '%s'\nreasons:\n", MODEL_VERSION,
+                        results_source_digest());
     // The oldest goes when there is no more room.
     for (uint32_t i = old != NULL && old->n_reasons == SCENARIO_BASELINE_REASONS_MAX ? 1 : 0;
          old != NULL && i < old->n_reasons; i++) {

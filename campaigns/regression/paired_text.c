@@ -6,6 +6,7 @@
 #include "campaigns/regression/baseline_check.h"
 #include "campaigns/regression/paired.h"
 #include "models/version.h"
+#include "results/database/source_digest.h"
 
 const char *campaign_rating_name(enum campaign_rating rating)
 {
@@ -245,6 +246,8 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
     if (paired->model_changed) {
         results_text_format(text, "changed: Recoup's model: %d (was %" PRIu32 ")\n", MODEL_VERSION,
                             paired->baseline->model);
+    } else if (paired->n_changed > 0 && results_sources_differ(paired->baseline->source_digest)) {
+        results_text_add(text, "changed: Recoup's source digest\n");
     } else if (!paired->scenario_changed && has_same_pause) {
         results_text_add(text, "the scenario is unchanged, so the baseline was edited or comes "
                                "from a different build\n");

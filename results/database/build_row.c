@@ -7,6 +7,7 @@
 
 #include "results/database/identity.h"
 #include "results/database/parts.h"
+#include "results/database/source_digest.h"
 #include "results/database/statement.h"
 
 #if defined(__clang__)
@@ -40,9 +41,9 @@
 int results_database_build(struct results_database *database, int64_t *build)
 {
     char hash[24];
-    const char *const parts[] = {RECOUP_VERSION,  BUILD_COMPILER,       BUILD_TARGET,
-                                 BUILD_OPTIMIZED, sqlite3_libversion(), hash,
-                                 gsl_version};
+    const char *const parts[] = {
+        RECOUP_VERSION,       BUILD_COMPILER, BUILD_TARGET, BUILD_OPTIMIZED,
+        sqlite3_libversion(), hash,           gsl_version,  results_source_digest()};
     const size_t n_parts = sizeof(parts) / sizeof(parts[0]);
     char key[RESULTS_KEY_SIZE];
     struct results_statement s;
@@ -52,7 +53,7 @@ int results_database_build(struct results_database *database, int64_t *build)
     results_key(parts, n_parts, key);
     results_statement_init(&s, database->connection,
                            "INSERT INTO build(build_key, recoup, compiler, target, optimized,"
-                           " sqlite, xxhash, gsl) VALUES(?, ?, ?, ?, ?, ?, ?, ?)"
+                           " sqlite, xxhash, gsl, source_digest) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?)"
                            " ON CONFLICT DO NOTHING");
     results_statement_text(&s, key);
     for (size_t i = 0; i < n_parts; i++) {

@@ -86,7 +86,7 @@ struct results_append {
 // Appends runs of one scenario that differ by their seeds, all or none. `like` says what else they
 // share (version, invariants_on). `counts` receives how many were added, were there already, and
 // were there with another fingerprint (by status); `message` is then about the first of these.
-// False: nothing was changed, and `message` says why.
+// It can also be a warning. False: nothing was changed, and `message` says why.
 bool results_database_append_runs(struct results_database *database, struct scenario *scenario,
                                   const struct results_run *like, const struct results_append *runs,
                                   uint32_t n, uint32_t counts[RESULTS_DATABASE_FAILED]);

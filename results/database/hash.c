@@ -87,7 +87,7 @@ static int feed_runs(struct results_database *database, XXH3_state_t *state)
     results_statement_init(&s, database->connection,
                            "SELECT name, \"notnull\" OR name IN ('job_faultless_makespan_ns',"
                            " 'job_delay_ns') FROM pragma_table_info('run') WHERE name NOT IN"
-                           " ('id', 'point_id', 'model') ORDER BY name");
+                           " ('id', 'point_id', 'model', 'source_digest') ORDER BY name");
     while (code == SQLITE_OK && results_statement_row(&s)) {
         const char *name = results_column_text(s.statement, 0);
 

@@ -7,9 +7,10 @@
 // Rows are matched by their keys; row numbers are given anew. `point_map`, `run_map`: row of the
 // source, row here.
 static const char *const copy_origin[] = {
-    "INSERT INTO sweep(sweep_key, kind, name, about, definition, model, selection)"
-    " SELECT sweep_key, kind, name, about, definition, model, selection FROM source.sweep"
-    " WHERE true ON CONFLICT DO NOTHING",
+    "INSERT INTO sweep(sweep_key, kind, name, about, definition, model, selection, source_digest)"
+    " SELECT sweep_key, kind, name, about, definition, model, selection, source_digest"
+    " FROM source.sweep WHERE true"
+    " ON CONFLICT DO UPDATE SET source_digest = excluded.source_digest WHERE source_digest IS NULL",
     "INSERT INTO point(point_key, sweep_id, label, profile, scenario, n, command)"
     " SELECT p.point_key, main.sweep.id, p.label, p.profile, p.scenario, p.n, p.command"
     " FROM source.point AS p JOIN source.sweep AS s ON s.id = p.sweep_id"
@@ -26,8 +27,9 @@ static const char *const copy_origin[] = {
     " JOIN main.sweep ON main.sweep.sweep_key = s.sweep_key"
     " JOIN main.axis AS h ON h.sweep_id = main.sweep.id AND h.n = a.n"
     " JOIN point_map AS m ON m.there = v.point_id WHERE true ON CONFLICT DO NOTHING",
-    "INSERT INTO build(build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl)"
-    " SELECT build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl"
+    "INSERT INTO build(build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl,"
+    " source_digest)"
+    " SELECT build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl, source_digest"
     " FROM source.build WHERE true ON CONFLICT DO NOTHING"};
 
 // A migrated part has only derived roles and origins, so those of a later release replace them.
@@ -170,6 +172,10 @@ static const struct {
     {"SELECT 'sweep ''' || min(o.name) || ''' of model ' || min(h.model) || ' and ' ||"
      " min(o.model), count(*)" BOTH_SQL " WHERE h.model <> o.model",
      "of Recoup, which give different results; keep them in separate files; nothing was changed"},
+    {"SELECT 'sweep ''' || min(o.name) || ''' of source digests ' || h.source_digest || ' and ' ||"
+     " o.source_digest, count(*)" BOTH_SQL " WHERE h.source_digest <> o.source_digest",
+     "of Recoup, which can give different results; run all shards with one build; nothing was "
+     "changed"},
     {NAMED_SQL " WHERE o.kind = 'sweep'"
                " AND h.definition ->> '$.origin.key' <> o.definition ->> '$.origin.key'",
      DIFFERENT_SCENARIOS},

@@ -179,6 +179,7 @@ static int from_version_8(struct results_database *database)
     }
     results_schema_faults(&sql);
     results_schema_decisions(&sql);
+    results_schema_digests(&sql);
     results_text_add(&sql, "UPDATE point SET command = masked(command) WHERE instr(command, '://');"
                            "UPDATE sweep SET resume_command = masked(resume_command)"
                            "  WHERE instr(resume_command, '://');");

@@ -9,6 +9,7 @@
 #include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
+#include "results/database/source_digest.h"
 #include "results/database/statement.h"
 #include "util/allocate.h"
 
@@ -119,15 +120,18 @@ static int write_sweep(struct results_plan *plan, struct results_database *datab
     results_statement_init(
         &s, database->connection,
         "INSERT INTO sweep(sweep_key, kind, name, about, definition,"
-        " model, selection) VALUES(?1, 'sweep', ?2, ?3, ?4, ?5, ?6) ON CONFLICT(sweep_key)"
-        " DO UPDATE SET about = ?3, definition = ?4, selection = ?6"
-        " WHERE about <> ?3 OR definition <> ?4 OR selection IS NOT ?6");
+        " model, selection, source_digest) VALUES(?1, 'sweep', ?2, ?3, ?4, ?5, ?6, ?7)"
+        " ON CONFLICT(sweep_key)"
+        " DO UPDATE SET about = ?3, definition = ?4, selection = ?6, source_digest = ?7"
+        " WHERE about <> ?3 OR definition <> ?4 OR selection IS NOT ?6"
+        " OR source_digest IS NOT ?7");
     results_statement_text(&s, key);
     results_statement_text(&s, sweep->name);
     results_statement_text(&s, sweep->about);
     results_statement_text(&s, results_text_string(&definition));
     results_statement_i64(&s, plan->options.model);
     results_statement_i64(&s, RESULTS_SELECTION_VERSION);
+    results_statement_text(&s, results_source_digest());
     results_statement_execute(&s);
     *changed = sqlite3_changes(database->connection) > 0;
     code = results_statement_release(&s);

@@ -11,12 +11,14 @@
 #include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
+#include "results/database/source_digest.h"
 #include "results/database/statement.h"
 
 // What the database holds under the sweep's name.
 struct held {
     int64_t sweep_id; // 0: nothing
     uint32_t model;
+    char source_digest[RESULTS_SOURCE_DIGEST_SIZE];
     char random_numbers[16];
     uint64_t seed;
     int64_t points; // that the sweep has not, as far as is known
@@ -29,7 +31,7 @@ static int read_held(struct results_database *database, const char *name, struct
     results_statement_init(&s, database->connection,
                            "SELECT id, model, definition ->> '$.random_numbers',"
                            " definition ->> '$.seed',"
-                           " (SELECT count(*) FROM point WHERE sweep_id = sweep.id)"
+                           " (SELECT count(*) FROM point WHERE sweep_id = sweep.id), source_digest"
                            " FROM sweep WHERE kind = 'sweep' AND name = ?");
     results_statement_text(&s, name);
     if (results_statement_row(&s)) {
@@ -39,6 +41,8 @@ static int read_held(struct results_database *database, const char *name, struct
                        results_column_text(s.statement, 2));
         held->seed = (uint64_t)sqlite3_column_int64(s.statement, 3);
         held->points = sqlite3_column_int64(s.statement, 4);
+        (void)snprintf(held->source_digest, sizeof(held->source_digest), "%s",
+                       results_column_text(s.statement, 5));
     }
     return results_statement_release(&s);
 }
@@ -253,8 +257,8 @@ static int read_unfinished(struct results_database *database, const char *name, 
     return results_statement_release(&s);
 }
 
-static int refuse_model(const struct results_plan *plan, struct results_database *database,
-                        const struct held *held)
+static int refuse_program(const struct results_plan *plan, struct results_database *database,
+                          const struct held *held)
 {
     bool is_unfinished = false;
     struct results_text program;
@@ -271,12 +275,21 @@ static int refuse_model(const struct results_plan *plan, struct results_database
     } else if (held->model == 2 && strcmp(results_text_string(&program), "0.2.0") == 0) {
         results_text_add(&program, " (commit 89d3346)");
     }
-    results_text_format(&database->reason,
-                        "the sweep '%s' was %s by Recoup %s with model version %" PRIu32
-                        ", but this program has model version %" PRIu32
-                        ", which gives different results",
+    results_text_format(&database->reason, "the sweep '%s' was %s by Recoup %s with ",
                         plan->sweep->name, is_unfinished ? "started" : "run",
-                        results_text_string(&program), held->model, plan->options.model);
+                        results_text_string(&program));
+    if (held->model != plan->options.model) {
+        results_text_format(&database->reason,
+                            "model version %" PRIu32 ", but this program has model version %" PRIu32
+                            ", which gives different results",
+                            held->model, plan->options.model);
+    } else {
+        results_text_format(&database->reason,
+                            "source digest %s, but this program has source digest %s, which can "
+                            "give different results",
+                            held->source_digest, results_source_digest());
+        results_text_format(&program, " (source digest %s)", held->source_digest);
+    }
     results_text_format(&database->message, "%s: %s. ", database->path,
                         results_text_string(&database->reason));
     if (is_unfinished) {
@@ -331,8 +344,9 @@ bool results_plan_match(struct results_plan *plan, struct results_database *data
     if (*code != SQLITE_OK || held.sweep_id == 0) {
         return true;
     }
-    if (held.points > 0 && held.model != plan->options.model) {
-        *code = refuse_model(plan, database, &held);
+    if (held.points > 0 &&
+        (held.model != plan->options.model || results_sources_differ(held.source_digest))) {
+        *code = refuse_program(plan, database, &held);
         return *code != SQLITE_OK;
     }
     results_text_init(&difference);

@@ -171,11 +171,29 @@ static int append_record(struct results_database *database, const struct results
     return code;
 }
 
+// Unlike a sweep, single runs reuse no stored result, so other code may add to their point.
+static int warn_of_mixed_sources(struct results_database *database, int64_t point)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, database->connection,
+                           "SELECT count(DISTINCT source_digest) FROM run WHERE point_id = ?");
+    results_statement_i64(&s, point);
+    if (results_statement_row(&s) && sqlite3_column_int64(s.statement, 0) > 1) {
+        results_text_format(&database->message,
+                            "%swarning: the means in %s now mix builds with different source "
+                            "digests; use one database per build",
+                            database->message.size > 0 ? "; " : "", database->path);
+    }
+    return results_statement_release(&s);
+}
+
 // Ends the transaction. False: nothing was changed, and the message says why.
 static bool finish(struct results_database *database, int code, int64_t point)
 {
     if (code == SQLITE_OK && point != 0) {
         code = results_database_summarize(database, point);
+        code = code == SQLITE_OK ? warn_of_mixed_sources(database, point) : code;
     }
     if (code == SQLITE_OK) {
         code = results_database_execute(database, "COMMIT");

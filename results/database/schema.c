@@ -242,6 +242,13 @@ void results_schema_decisions(struct results_text *sql)
                           "  PRIMARY KEY(point_id, axis_n)) STRICT, WITHOUT ROWID;\n");
 }
 
+void results_schema_digests(struct results_text *sql)
+{
+    results_text_add(sql, "ALTER TABLE sweep ADD COLUMN source_digest TEXT;"
+                          "ALTER TABLE run ADD COLUMN source_digest TEXT;"
+                          "ALTER TABLE build ADD COLUMN source_digest TEXT;\n");
+}
+
 // The screens show the I/O of the fault-free run for the same sweeps.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -345,4 +352,5 @@ void results_schema(struct results_text *sql)
     results_schema_conditions(sql);
     results_schema_faults(sql);
     results_schema_decisions(sql);
+    results_schema_digests(sql);
 }

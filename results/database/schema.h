@@ -30,6 +30,8 @@ void results_schema_conditions(struct results_text *sql);
 void results_schema_faults(struct results_text *sql);
 // The tables decision and step, and the verdicts in point_role.
 void results_schema_decisions(struct results_text *sql);
+// Adds the columns `source_digest`, which are null in the rows of earlier versions.
+void results_schema_digests(struct results_text *sql);
 // The view v_setting. `columns` are the expressions of the axes, each after a comma.
 void results_schema_settings(struct results_text *sql, const char *columns);
 

@@ -5,14 +5,15 @@
 
 #include "models/version.h"
 #include "results/database/parts.h"
+#include "results/database/source_digest.h"
 
 #define RUN_SCHEMA 1
 
 static void run_insert_sql(struct results_text *sql)
 {
     results_text_add(sql, "INSERT INTO run(run_key, point_id, replication, seed, state,"
-                          " fingerprint, schema, recoup, model, scenario, profile, invariants,"
-                          " expectations_met, findings_total");
+                          " fingerprint, schema, recoup, model, source_digest, scenario, profile,"
+                          " invariants, expectations_met, findings_total");
     for (int layer = 1; layer <= 6; layer++) {
         results_text_format(sql, ", fingerprint_layers_F%d", layer);
     }
@@ -20,7 +21,7 @@ static void run_insert_sql(struct results_text *sql)
         results_text_format(sql, ", %s", results_column(i)->name);
     }
     results_text_add(sql, ", job_cause_name, job_cause_event, job_cause_at_ns) VALUES(?");
-    results_text_repeat(sql, ", ?", 13 + 6 + RESULTS_COLUMN_COUNT + 3);
+    results_text_repeat(sql, ", ?", 14 + 6 + RESULTS_COLUMN_COUNT + 3);
     results_text_add(sql, ")");
 }
 
@@ -66,6 +67,7 @@ static void bind_run(struct results_statement *s, const char *version,
     results_statement_i64(s, RUN_SCHEMA);
     results_statement_text(s, version);
     results_statement_i64(s, MODEL_VERSION);
+    results_statement_text(s, results_source_digest());
     results_statement_text(s, facts->scenario);
     results_statement_text(s, facts->profile);
     results_statement_i64(s, facts->invariants_on);

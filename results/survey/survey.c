@@ -87,7 +87,8 @@ static int take_sweep(struct survey *survey, int64_t id)
                            " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.fixed_value',"
                            " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
                            " selection, model, " RESULTS_SWEEP_DEFINITION_SQL
-                           " ->> '$.origin.held' IS NOT NULL FROM sweep WHERE id = ?");
+                           " ->> '$.origin.held' IS NOT NULL, source_digest"
+                           " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (survey->where != NULL && results_statement_row(&s)) {
         survey->name = survey_column(survey, &s, 0);
@@ -109,6 +110,7 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->has_close_runs = survey->is_stepwise && survey->selection == 3;
         survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
         survey->has_held_fixes = sqlite3_column_int(s.statement, 14) != 0;
+        survey->source_digest = survey_column(survey, &s, 15);
     }
     return results_statement_release(&s);
 }
@@ -140,6 +142,22 @@ static int take_single_runs(struct survey *survey)
     return results_statement_release(&s);
 }
 
+static int find_mixed_sources(struct survey *survey)
+{
+    struct results_text sql = {0};
+    int64_t n = 0;
+
+    results_text_format(&sql,
+                        "SELECT count(DISTINCT source_digest) FROM run"
+                        " JOIN point ON point.id = point_id WHERE %s",
+                        survey->where);
+    int code = results_database_number(&survey->database, results_text_string(&sql), &n);
+
+    results_text_release(&sql);
+    survey->mixes_sources = n > 1;
+    return code;
+}
+
 static bool survey_choose(struct survey *survey, const char *sweep, bool one,
                           enum survey_status *status)
 {
@@ -151,6 +169,9 @@ static bool survey_choose(struct survey *survey, const char *sweep, bool one,
         code = !one && sweep == NULL && choice.single ? take_single_runs(survey)
                                                       : take_sweep(survey, choice.sweep_id);
         survey->n_left_out = choice.n_left;
+    }
+    if (code == SQLITE_OK && survey->where != NULL && !survey->is_sweep) {
+        code = find_mixed_sources(survey);
     }
     if (code != SQLITE_OK) {
         results_database_fail(&survey->database, code);

@@ -230,6 +230,8 @@ struct survey {
     const char *resume_command; // "" if it is not known
     uint32_t selection;         // RESULTS_SELECTION_VERSION when it was made
     uint32_t model;             // the version that simulated a sweep; 0 for single runs
+    const char *source_digest;  // of a sweep; "" or NULL if it has none
+    bool mixes_sources;         // single runs have several digests
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
     bool has_held_fixes;        // that the user must decide on, and that no point has

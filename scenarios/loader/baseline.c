@@ -571,7 +571,7 @@ static uint32_t read_model(struct reader *r, const struct scenario_node *root)
 
 enum { SINGLE = 1, STATISTICAL = 2, BOTH = 3 };
 
-// A file must have exactly the keys of its kind and version.
+// A file must have exactly the keys of its kind and version. Only the digest is optional.
 static bool check_root(struct reader *r, const struct scenario_node *root, unsigned kind)
 {
     static const struct {
@@ -598,7 +598,7 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
                 {"own-outcome", STATISTICAL, 6, 0},
                 {"accepted-misses", STATISTICAL, 6, 0},
                 {"wrong-output-causes", STATISTICAL, 6, 0}};
-    const char *keys[sizeof(rows) / sizeof(rows[0])];
+    const char *keys[sizeof(rows) / sizeof(rows[0]) + 1];
     uint32_t version = r->baseline->version;
     uint32_t n = 0;
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
@@ -607,7 +607,8 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
             keys[n++] = rows[i].key;
         }
     }
-    return check_keys(r, root, "a baseline", keys, n, n);
+    keys[n] = "source-digest";
+    return check_keys(r, root, "a baseline", keys, n + 1, n);
 }
 
 static void read_baseline(struct reader *r, const struct scenario_node *root)
@@ -631,6 +632,7 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     baseline->model = format == 1 ? 1 : read_model(r, root);
     baseline->name = scalar(r, root, "baseline");
     baseline->recoup = scalar(r, root, "recoup");
+    baseline->source_digest = scalar(r, root, "source-digest");
     baseline->scenario_file = scalar(r, root, "scenario-file");
     baseline->unsimulated = read_list(r, root, "not-simulated");
     digest(r, root, "scenario", baseline->scenario);

@@ -11,6 +11,7 @@
 //     not-simulated: ['taskmanager.memory.process.size = 8g']
 //     recoup: 0.1.0                        # that made the runs
 //     model: 1                             # the version of the model in it (models/version.h)
+//     source-digest: '16 hex digits'       # of that program; optional
 //     reasons:                             # of every change that was accepted, the oldest first
 //       - {recoup: 0.1.0, why: First baseline.}
 //     runs:                                # one a seed
@@ -131,6 +132,7 @@ struct scenario_baseline {
     char scenario[SCENARIO_BASELINE_DIGEST];
     const char *recoup;
     uint32_t model;
+    const char *source_digest; // "" if the file has none
     const struct scenario_baseline_reason *reasons;
     uint32_t n_reasons;
     const struct scenario_baseline_run *runs;

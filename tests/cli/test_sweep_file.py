@@ -283,7 +283,9 @@ class SweepFile(unittest.TestCase):
                 'DROP VIEW v_setting; DROP TABLE decision; DROP TABLE step;'
                 + ''.join(f'ALTER TABLE point_role DROP COLUMN {column};' for column in (
                     'lost_change_low_percent', 'lost_change_high_percent', 'verdict', 'rule',
-                    'reason', 'is_common', 'judged_runs')) +
+                    'reason', 'is_common', 'judged_runs'))
+                + ''.join(f'ALTER TABLE {table} DROP COLUMN source_digest;'
+                          for table in ('sweep', 'run', 'build')) +
                 'ALTER TABLE axis DROP COLUMN role; ALTER TABLE sweep DROP COLUMN selection;'
                 "UPDATE sweep SET definition = json_replace(definition,"
                 " '$.replications.selection', 2); PRAGMA user_version = 7")

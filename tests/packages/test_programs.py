@@ -70,10 +70,11 @@ def results(program, work, name):
 def version(program):
     lines = run([*program, '--version']).splitlines()
     patterns = (r'recoup \d+\.\d+\.\d+', r'commit ([0-9a-f]{12}(\+changes)?|unknown)',
-                r'model \d+', r'profiles flink-1\.20, hardened(, flink-2\.\d)+')
+                r'model \d+', r'profiles flink-1\.20, hardened(, flink-2\.\d)+',
+                r'source-digest [0-9a-f]{16}')
     for line, pattern in zip(lines, patterns):
         expect(re.fullmatch(pattern, line), 'line of --version: %s' % line)
-    expect(len(lines) == 4, lines)
+    expect(len(lines) == 5, lines)
     return lines
 
 

@@ -8,6 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "models/version.h"
+#include "results/database/source_digest.h"
 #include "results/recommend/text/parts.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
@@ -280,6 +281,12 @@ void study_describe_model(const struct survey *survey, struct results_text *text
                             "has version %u. For current results, run the sweep again into another "
                             "database.",
                             survey->model, (unsigned)MODEL_VERSION);
+    } else if (results_sources_differ(survey->source_digest)) {
+        results_text_add(text, "These results come from a build with another source digest. For "
+                               "current results, run the sweep again into another database.");
+    } else if (survey->mixes_sources) {
+        results_text_add(text, "These runs mix builds with different source digests, so "
+                               "differences may come from the code.");
     }
 }
 

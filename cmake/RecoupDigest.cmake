@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# recoup_source_digest(TARGET) adds results_source_digest() to TARGET. The digest covers the
+# relative names and the text of the sources that can change the result of a run.
+#
+# This file is also the script that writes the function. It runs in every build, so that it does not
+# depend on modification times, and leaves OUT untouched if the digest is the same.
+if(CMAKE_SCRIPT_MODE_FILE)
+    cmake_minimum_required(VERSION 3.21)
+    set(patterns
+        recovery/* sim/* models/* scenarios/loader/* scenarios/config/* util/*
+        # These start the runs and turn them into stored values.
+        campaigns/experiment campaigns/many campaigns/single campaigns/trunk campaigns/sweep/work
+        results/run/columns results/run/cost results/run/record)
+    set(names "")
+    foreach(pattern IN LISTS patterns)
+        file(GLOB_RECURSE found RELATIVE "${SOURCE}" "${SOURCE}/${pattern}.[ch]")
+        if(NOT found)
+            message(FATAL_ERROR "No source matches ${pattern}; update ${CMAKE_SCRIPT_MODE_FILE}")
+        endif()
+        list(APPEND names ${found})
+    endforeach()
+    # No run uses these folders. Editors and archivers leave hidden files.
+    list(FILTER names EXCLUDE REGEX "^recovery/host/|^scenarios/loader/print/|/\\.")
+    list(SORT names)
+    set(listing "")
+    foreach(name IN LISTS names)
+        # Unlike file(SHA256), READ drops the carriage returns that a checkout may have added.
+        file(READ "${SOURCE}/${name}" text)
+        string(SHA256 hash "${text}")
+        string(APPEND listing "${hash}  ${name}\n")
+    endforeach()
+    string(SHA256 digest "${listing}")
+    string(SUBSTRING ${digest} 0 16 digest)
+    file(CONFIGURE OUTPUT "${OUT}" @ONLY CONTENT [[
+#include "results/database/source_digest.h"
+
+const char *results_source_digest(void)
+{
+    return "@digest@";
+}
+]])
+    return()
+endif()
+
+function(recoup_source_digest target)
+    set(out ${PROJECT_BINARY_DIR}/source_digest.c)
+    add_custom_target(recoup_digest BYPRODUCTS ${out}
+        COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUT=${out}
+                -P ${CMAKE_CURRENT_FUNCTION_LIST_FILE}
+        COMMENT "" VERBATIM)
+    add_dependencies(${target} recoup_digest)
+    target_sources(${target} PRIVATE ${out})
+endfunction()
