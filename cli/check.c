@@ -54,6 +54,7 @@ struct check_command {
     enum { FORMAT_TEXT, FORMAT_JSON, FORMAT_MARKDOWN, FORMAT_TAP } format;
     bool terminal; // progress is drawn there
     bool drawn;
+    bool is_summarized;
     bool told;     // that a signal came
     uint32_t next; // item whose line is printed next
     uint32_t workers;
@@ -102,14 +103,19 @@ static void fill_case(struct check_command *c, uint32_t index)
     out->tables_from = item->report.tables_from;
     out->tables_to = item->report.tables_to;
     out->wall_ns = item->wall_ns;
+    out->drift = item->report.drift;
 }
 
-// Prints the lines of all items whose predecessors have ended.
+// Prints the summary once, and the lines of all items whose predecessors have ended.
 static void print_lines(struct check_command *c)
 {
     struct results_text lines;
 
     results_text_init(&lines);
+    if (!c->is_summarized && c->format == FORMAT_TEXT) {
+        campaign_drift_summary(c->cases, c->check.count, &lines);
+        c->is_summarized = true;
+    }
     for (; c->next < c->check.count; c->next++) {
         if (c->check.items[c->next].report.status == CAMPAIGN_CHECK_OPEN) {
             break;
@@ -141,8 +147,12 @@ static bool drain(void *context)
 
 static void ended(void *context, struct campaign_check_item *item)
 {
-    (void)item;
-    print_lines(context);
+    struct check_command *c = context;
+
+    fill_case(c, (uint32_t)(item - c->check.items));
+    if (c->is_summarized || !campaign_check_awaits_summary(&c->check)) {
+        print_lines(c);
+    }
 }
 
 // --- the whole -----------------------------------------------------------------------------------
@@ -366,8 +376,8 @@ static int run(struct check_command *c)
     struct campaign_check_events events = {{c, drain, tick}, ended};
     uint32_t result;
 
-    print_lines(c); // what is skipped at the front
     result = campaign_check_execute(&c->check, c->workers, &events);
+    print_lines(c); // those that waited for the summary when the check was interrupted
     erase_progress(c);
     for (uint32_t i = 0; i < c->check.count; i++) {
         fill_case(c, i);
@@ -427,7 +437,8 @@ const struct cli_command cli_check = {
         "metric "
         "exceeds its tolerance, or if the run changed although the scenario and the model did not. "
         "Both fail if a run has wrong output for a new reason, or if the scenario misses its "
-        "expectations. The exit code is 1 if a scenario fails.\n\n"
+        "expectations. The exit code is 1 if a scenario fails. If five or more single-seed "
+        "baselines differ, the output starts with a table of the changes by metric.\n\n"
         "check also names what it cannot compare: a scenario with no baseline, a changed option "
         "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
         "fail only with --strict.\n\n",

@@ -34,7 +34,7 @@ static bool is_within(int64_t before, int64_t after, int64_t tolerance_nano)
 }
 
 static void compare_metric(const struct scenario_baseline_metric *policy, uint32_t run,
-                           int64_t after, struct results_baseline_check *check)
+                           uint32_t index, int64_t after, struct results_baseline_check *check)
 {
     int64_t before = policy->values[run];
     struct results_baseline_change *change;
@@ -44,6 +44,7 @@ static void compare_metric(const struct scenario_baseline_metric *policy, uint32
     }
     change = &check->changes[check->n_changes++];
     change->metric = policy->metric;
+    change->metric_index = index;
     change->before = before;
     change->after = after;
     change->direction = results_metric_direction(policy->better, before, after);
@@ -62,7 +63,7 @@ static void compare_metrics(const struct scenario_baseline *baseline, uint32_t r
 
         // A metric that is newer than the baseline has nothing to be compared with.
         if (policy != NULL && policy->values != NULL) {
-            compare_metric(policy, run, trail->metrics[i], check);
+            compare_metric(policy, run, i, trail->metrics[i], check);
         }
     }
 }
@@ -286,6 +287,24 @@ void results_baseline_check_text(const struct results_baseline_check *check,
         tell_changes(check, true, indent, text);
     }
     tell_changes(check, false, indent, text);
+}
+
+void results_baseline_check_warn(const struct results_baseline_check *check,
+                                 const struct scenario_baseline *baseline,
+                                 struct results_text *warnings)
+{
+    static const char warning[] =
+        "warning: storage requests rose; they are checked once recoup bless updates the baseline\n";
+
+    for (uint32_t i = 0; check->version_changed && !check->fails && i < check->n_changes; i++) {
+        const struct results_baseline_change *change = &check->changes[i];
+
+        if (change->direction > 0 && !change->within &&
+            results_baseline_predates_gate(baseline, change->metric) &&
+            strstr(results_text_string(warnings), warning) == NULL) {
+            results_text_add(warnings, warning);
+        }
+    }
 }
 
 static void change_json(const struct results_baseline_change *change, struct results_json *json)

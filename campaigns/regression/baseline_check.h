@@ -19,6 +19,7 @@
 
 struct results_baseline_change {
     const struct scenario_metric *metric;
+    uint32_t metric_index; // for scenario_metric_at
     int64_t before;
     int64_t after;
     int direction; // 1: worse, -1: better, 0: neither
@@ -55,7 +56,11 @@ void results_baseline_check_text(const struct results_baseline_check *check,
                                  const struct scenario_baseline *baseline,
                                  const struct results_trail *trail, uint32_t indent,
                                  struct results_text *text);
-// The same as one object.
+// Appends a warning if requests rose under a new model, and the baseline predates their gate.
+void results_baseline_check_warn(const struct results_baseline_check *check,
+                                 const struct scenario_baseline *baseline,
+                                 struct results_text *warnings);
+// What changed as one object.
 void results_baseline_check_json(const struct results_baseline_check *check,
                                  struct results_json *json);
 

@@ -127,6 +127,27 @@ static void put_tolerance(struct results_text *text, int64_t nano)
     results_text_char(text, '%');
 }
 
+// Writes to an open file need not count as server requests.
+static bool counts_requests(const struct scenario_metric *metric)
+{
+    return scenario_choice_index(
+               "io-server-requests|io-requests-append|io-requests-flush|io-requests-sync",
+               metric->name, false) >= 0;
+}
+
+// The gate and the source digest came in one release. A user who removed the gate of the bytes
+// does not want I/O to be checked.
+bool results_baseline_predates_gate(const struct scenario_baseline *old,
+                                    const struct scenario_metric *metric)
+{
+    const struct scenario_baseline_metric *own = scenario_baseline_metric(old, metric->name);
+    const struct scenario_baseline_metric *bytes =
+        scenario_baseline_metric(old, "io-event-store-bytes");
+
+    return counts_requests(metric) && own != NULL && !own->gate && bytes != NULL && bytes->gate &&
+           old->source_digest[0] == '\0';
+}
+
 // What a crash costs: gated from the first baseline on. The rest is shown when it changes.
 static bool is_cost(const struct scenario_metric *metric)
 {
@@ -145,7 +166,7 @@ static bool is_cost(const struct scenario_metric *metric)
             return true;
         }
     }
-    return false;
+    return counts_requests(metric);
 }
 
 static void put_metric(struct results_text *text, const struct results_baseline_new *baseline,
@@ -154,6 +175,9 @@ static void put_metric(struct results_text *text, const struct results_baseline_
     const struct scenario_metric *metric = scenario_metric_at(index);
     const struct scenario_baseline_metric *policy =
         baseline->old != NULL ? scenario_baseline_metric(baseline->old, metric->name) : NULL;
+    bool has_gate = policy != NULL
+                        ? policy->gate || results_baseline_predates_gate(baseline->old, metric)
+                        : is_cost(metric);
 
     results_text_format(text, "  %s: {values: [", metric->name);
     for (uint32_t i = 0; i < baseline->n_trails; i++) {
@@ -165,8 +189,7 @@ static void put_metric(struct results_text *text, const struct results_baseline_
                         : metric->better[0] != '\0' ? metric->better
                                                     : "neither");
     put_tolerance(text, policy != NULL ? policy->tolerance_nano : DEFAULT_TOLERANCE_NANO);
-    results_text_format(text, ", gate: %s}\n",
-                        (policy != NULL ? policy->gate : is_cost(metric)) ? "true" : "false");
+    results_text_format(text, ", gate: %s}\n", has_gate ? "true" : "false");
 }
 
 // A scenario may be called "null" or "-", which mean something else in YAML without quotes.

@@ -224,6 +224,16 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
     return CAMPAIGN_BLESS_WRITTEN;
 }
 
+static void tell_new_gates(struct blessing *b)
+{
+    for (uint32_t i = 0; b->item->has_baseline && i < scenario_metric_count(); i++) {
+        if (results_baseline_predates_gate(&b->item->baseline, scenario_metric_at(i))) {
+            results_text_add(b->text, "      sets 'gate: true' for storage requests\n");
+            return;
+        }
+    }
+}
+
 static enum campaign_bless_status bless_runs(struct blessing *b)
 {
     uint64_t own[SCENARIO_BASELINE_RUNS_MAX + 1];
@@ -255,6 +265,7 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         (void)refuse(b, "--order-only is set, but more than the order of events changed");
         return CAMPAIGN_BLESS_REFUSED;
     }
+    tell_new_gates(b);
     return b->bless->dry_run ? CAMPAIGN_BLESS_WRITTEN : write_baseline(b, NULL);
 }
 

@@ -177,6 +177,7 @@ static void release_item(struct campaign_check_item *item)
     results_text_release(&item->report.json);
     results_text_release(&item->report.tables);
     free(item->baseline_path);
+    free(item->report.drift);
     free(item->name);
 }
 
@@ -288,6 +289,10 @@ static void worker_work(void *context, void *worker, uint64_t number, struct cam
     campaign_reply_u32(reply, item->report.code);
     campaign_reply_text(reply, results_text_string(&item->report.details));
     campaign_reply_text(reply, results_text_string(&item->report.json));
+    campaign_reply_u32(reply, item->report.drift != NULL);
+    if (item->report.drift != NULL) {
+        campaign_reply_add(reply, item->report.drift, sizeof(*item->report.drift));
+    }
 }
 
 static bool is_single(void *context, uint64_t number)
@@ -305,6 +310,17 @@ static void take_text(struct campaign_reader *reader, struct results_text *text)
         results_text_add(text, copy);
     }
     free(copy);
+}
+
+static void take_drift(struct campaign_reader *reader, struct campaign_drift **drift)
+{
+    const unsigned char *bytes =
+        campaign_reader_u32(reader) != 0 ? campaign_reader_bytes(reader, sizeof(**drift)) : NULL;
+
+    if (bytes != NULL) {
+        *drift = util_malloc(sizeof(**drift));
+        memcpy(*drift, bytes, sizeof(**drift));
+    }
 }
 
 // What a worker did not live to say.
@@ -353,6 +369,7 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
         item->report.code = campaign_reader_u32(&reader);
         take_text(&reader, &item->report.details);
         take_text(&reader, &item->report.json);
+        take_drift(&reader, &item->report.drift);
     }
     if (outcome->end != CAMPAIGN_ANSWERED || reader.failed) {
         tell_crash(item, outcome);
@@ -389,6 +406,21 @@ static void execute_statistical(struct execution *e, uint32_t workers)
             e->events->ended(e->events->progress.context, item);
         }
     }
+}
+
+bool campaign_check_awaits_summary(const struct campaign_check *check)
+{
+    uint32_t n_open = 0;
+    uint32_t n_changed = 0;
+
+    for (uint32_t i = 0; i < check->count; i++) {
+        const struct campaign_check_item *item = &check->items[i];
+        bool is_compared = !item->is_statistical && !item->lacks_baseline;
+
+        n_open += is_compared && item->report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
+        n_changed += item->report.drift != NULL ? 1 : 0;
+    }
+    return n_open > 0 && n_open + n_changed >= CAMPAIGN_DRIFT_BASELINES_MIN;
 }
 
 uint32_t campaign_check_execute(struct campaign_check *check, uint32_t workers,

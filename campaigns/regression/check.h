@@ -7,6 +7,7 @@
 
 #include "campaigns/many.h"
 #include "campaigns/regression/baseline_check.h"
+#include "campaigns/regression/drift.h"
 #include "campaigns/scenario_files.h"
 #include "scenarios/loader/baseline.h"
 #include "sim/arena.h"
@@ -38,6 +39,7 @@ struct campaign_check_report {
     // replace.
     struct results_text tables;
     size_t tables_from, tables_to;
+    struct campaign_drift *drift; // NULL unless a run differs from a single-seed baseline
 };
 
 struct campaign_check_item {
@@ -106,6 +108,9 @@ void campaign_check_one(const struct campaign_check *check, struct campaign_chec
 void campaign_check_statistical(const struct campaign_check *check,
                                 struct campaign_check_item *item, uint32_t workers,
                                 const struct campaign_many_events *events);
+
+// Whether the items that are still open can change the text of campaign_drift_summary.
+bool campaign_check_awaits_summary(const struct campaign_check *check);
 
 // What the caller is told while the campaign runs.
 struct campaign_check_events {

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "campaigns/regression/drift.h"
 #include "util/json.h"
 #include "util/markup.h"
 #include "util/shown.h"
@@ -183,6 +184,7 @@ void results_check_markdown(const struct results_check_case *cases, uint32_t cou
 
     results_text_add(text, "### recoup check: ");
     results_check_total(cases, count, &plain, text);
+    campaign_drift_summary(cases, count, text);
     for (int passed = 0; passed <= 1; passed++) {
         for (uint32_t i = 0; i < count; i++) {
             if (cases[i].passed == passed && !cases[i].skipped && !cases[i].open &&

@@ -13,6 +13,8 @@ enum results_check_gap {
     RESULTS_CHECK_NO_SCENARIO
 };
 
+struct campaign_drift;
+
 struct results_check_case {
     const char *path; // of the scenario, or of a baseline without one
     const char *name;
@@ -26,6 +28,7 @@ struct results_check_case {
     const char *tables;  // in Markdown; "" where there are none
     size_t tables_from, tables_to; // the bytes of `details` that show the same tables
     int64_t wall_ns;
+    const struct campaign_drift *drift; // may be NULL
 };
 
 // "FAIL  PATH", in red, with the details indented below; "ok    PATH" where a pass has something to

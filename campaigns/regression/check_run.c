@@ -253,6 +253,8 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     if (compare) {
         results_baseline_check(&item->baseline, &trail, check->options.strict, &compared);
         results_baseline_check_text(&compared, &item->baseline, &trail, 0, details);
+        results_baseline_check_warn(&compared, &item->baseline, warnings);
+        campaign_drift_add(&item->report.drift, &compared);
         code = worse(code, compared.fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE);
     }
     if (code != CAMPAIGN_CODE_DONE) {

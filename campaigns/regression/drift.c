@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/drift.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "util/allocate.h"
+#include "util/sort.h"
+#include "util/table.h"
+
+struct row {
+    const char *metric;
+    uint32_t rose, fell; // baselines
+    double median_percent, largest_percent;
+    const char *largest_in;
+};
+
+void campaign_drift_add(struct campaign_drift **drift, const struct results_baseline_check *check)
+{
+    if (!check->seed_known || check->equal) {
+        return;
+    }
+    if (*drift == NULL) {
+        *drift = util_calloc(1, sizeof(**drift));
+    }
+    for (uint32_t i = 0; i < check->n_changes; i++) {
+        const struct results_baseline_change *change = &check->changes[i];
+        double *largest = &(*drift)->percent[change->metric_index];
+        double rise = (double)change->after - (double)change->before;
+        double percent = change->before != 0 ? 100 * rise / fabs((double)change->before)
+                                             : copysign(HUGE_VAL, rise);
+
+        if (!change->within && fabs(percent) > fabs(*largest)) {
+            *largest = percent;
+        }
+    }
+}
+
+static bool is_less(const void *left, const void *right, const void *context)
+{
+    (void)context;
+    return *(const double *)left < *(const double *)right;
+}
+
+static bool has_more_baselines(const void *left, const void *right, const void *context)
+{
+    const struct row *a = left;
+    const struct row *b = right;
+
+    (void)context;
+    return a->rose + a->fell > b->rose + b->fell;
+}
+
+static struct row summarize(const struct results_check_case *cases, uint32_t count, uint32_t metric)
+{
+    struct row row = {.metric = scenario_metric_at(metric)->name};
+    double *changes = util_calloc(count, sizeof(*changes));
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < count; i++) {
+        double percent = cases[i].drift != NULL ? cases[i].drift->percent[metric] : 0;
+
+        if (fabs(percent) > 0) {
+            changes[n++] = percent;
+            row.rose += percent > 0 ? 1 : 0;
+        }
+        if (fabs(percent) > fabs(row.largest_percent)) {
+            row.largest_percent = percent;
+            row.largest_in = cases[i].name;
+        }
+    }
+    util_sort(changes, n, sizeof(*changes), is_less, NULL);
+    row.fell = n - row.rose;
+    // The lower median, because infinite changes have no mean.
+    row.median_percent = n > 0 ? changes[(n - 1) / 2] : 0;
+    free(changes);
+    return row;
+}
+
+static void add_percent(struct util_table *table, double percent)
+{
+    if (isfinite(percent)) {
+        util_table_format(table, "%+.1f%%", percent);
+    } else {
+        util_table_add(table, "from 0");
+    }
+}
+
+static void put_table(const struct row *rows, uint32_t n_rows, struct results_text *text)
+{
+    static const char *const heads[] = {"Metric", "Rose",    "Fell",
+                                        "Median", "Largest", "Largest in"};
+    struct util_table table;
+
+    util_table_init(&table, "lrrrrl");
+    for (size_t i = 0; i < sizeof(heads) / sizeof(heads[0]); i++) {
+        util_table_add(&table, heads[i]);
+    }
+    for (uint32_t i = 0; i < n_rows; i++) {
+        util_table_add(&table, rows[i].metric);
+        util_table_format(&table, "%" PRIu32, rows[i].rose);
+        util_table_format(&table, "%" PRIu32, rows[i].fell);
+        add_percent(&table, rows[i].median_percent);
+        add_percent(&table, rows[i].largest_percent);
+        util_table_add(&table, rows[i].largest_in);
+    }
+    // Four spaces also make it a code block in Markdown.
+    util_table_finish(&table, 4, text);
+    results_text_char(text, '\n');
+}
+
+void campaign_drift_summary(const struct results_check_case *cases, uint32_t count,
+                            struct results_text *text)
+{
+    struct row rows[RESULTS_BASELINE_METRICS_MAX];
+    uint32_t n_rows = 0;
+    uint32_t n_changed = 0;
+
+    for (uint32_t i = 0; i < count; i++) {
+        n_changed += cases[i].drift != NULL ? 1 : 0;
+    }
+    if (n_changed < CAMPAIGN_DRIFT_BASELINES_MIN) {
+        return;
+    }
+    for (uint32_t metric = 0; metric < scenario_metric_count(); metric++) {
+        rows[n_rows] = summarize(cases, count, metric);
+        n_rows += rows[n_rows].largest_in != NULL ? 1 : 0;
+    }
+    results_text_format(text, "%" PRIu32 " scenarios differ from their baselines. %s\n\n",
+                        n_changed,
+                        n_rows > 0 ? "Changes beyond the tolerance:"
+                                   : "All metrics are within tolerance.");
+    if (n_rows > 0) {
+        util_sort(rows, n_rows, sizeof(*rows), has_more_baselines, NULL);
+        put_table(rows, n_rows, text);
+    }
+}
