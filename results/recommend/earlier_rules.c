@@ -149,6 +149,7 @@ const struct selection_rule *selection_rule_of(const struct survey *survey)
         {.negligible_ns = 10 * NS_PER_S,
          .has_safeguards = true,
          .weighs_delay = true,
+         .has_ties = true,
          .checks_output = true,
          .needs_all_runs = true}};
     const uint32_t n = sizeof(rules) / sizeof(rules[0]);

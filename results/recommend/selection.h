@@ -18,6 +18,7 @@ struct selection_rule {
     uint32_t step_factor; // by which a close step can increase its runs
     bool has_safeguards;  // against wrong output, many bytes, close choices and harmful changes
     bool weighs_delay;    // of timeouts
+    bool has_ties;        // nothing is recommended if all values have the same results
     bool checks_output;   // new seeds or further runs must not show wrong output either
     bool needs_all_runs;  // a shard recommends nothing
     bool has_stopped;     // only the finalists have all runs, and no values are equally good

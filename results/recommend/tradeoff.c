@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/tradeoff.h"
 
+#include <math.h>
 #include <sqlite3.h>
 #include <string.h>
 
 #include "results/recommend/selection.h"
+
+#define UNSEEN_SHARE 0.001 // results are shown with three digits
 
 // --- options without an effect -------------------------------------------------------------------
 
@@ -73,17 +76,33 @@ static bool loses_as_little(const struct selection *s, uint32_t point, uint32_t 
     struct results_comparison change = selection_compare(s, least, point);
     const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
     return s->scores[point].is_candidate && change.bad.after <= change.bad.before &&
-           lost->mean <= 0.001 * lost->baseline_mean;
+           lost->mean <= UNSEEN_SHARE * lost->baseline_mean;
+}
+
+static bool looks_equal(double a, double b)
+{
+    return fabs(a - b) <= UNSEEN_SHARE * fabs(b);
+}
+
+// Among equally good points, less I/O is a reason to choose one, unless they are timeouts.
+static bool are_tied(const struct selection *s, uint32_t a, uint32_t b)
+{
+    const struct selection_score *x = &s->scores[a];
+    const struct selection_score *y = &s->scores[b];
+    return selection_differ_in_timeouts(s->survey, a, b) ||
+           (s->rule->has_ties && looks_equal(x->lost_ns, y->lost_ns) &&
+            looks_equal(x->delay_ns, y->delay_ns) && looks_equal(x->bytes, y->bytes) &&
+            looks_equal(x->requests, y->requests));
 }
 
 // Without the current values, nothing is known about them, and a tie is no reason to leave them.
-static bool is_tie_of_timeouts(const struct tradeoff *t)
+static bool are_all_tied(const struct selection *s, const struct tradeoff *t)
 {
     uint32_t n_good = 0;
     for (uint32_t i = 0; t->survey->fixed == SURVEY_NONE && i < t->survey->n_points; i++) {
         bool is_rival = t->rows[i].grade != TRADEOFF_NOT_COMPARED && i != t->balanced;
-        if (is_rival && (t->rows[i].grade != TRADEOFF_EQUALLY_GOOD ||
-                         !selection_differ_in_timeouts(t->survey, i, t->balanced))) {
+        if (is_rival &&
+            (t->rows[i].grade != TRADEOFF_EQUALLY_GOOD || !are_tied(s, i, t->balanced))) {
             return false;
         }
         n_good += is_rival ? 1 : 0;
@@ -116,7 +135,7 @@ static int select_and_confirm(struct selection *s, struct tradeoff *t)
     } else {
         (void)selection_confirm(s, t, &test);
     }
-    t->verdict = is_tie_of_timeouts(t) ? TRADEOFF_KEEP : t->verdict;
+    t->verdict = are_all_tied(s, t) ? TRADEOFF_KEEP : t->verdict;
     if (t->verdict == TRADEOFF_REFUTED || t->verdict == TRADEOFF_UNCLEAR ||
         t->verdict == TRADEOFF_HARMFUL) {
         overrule(t, t->verdict);

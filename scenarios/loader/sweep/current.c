@@ -8,6 +8,7 @@
 #include "scenarios/loader/redact.h"
 #include "scenarios/loader/sweep/parts.h"
 #include "scenarios/loader/vocabulary.h"
+#include "util/names.h"
 
 enum { FIXES_APPLIED, FIXES_NONE }; // the values of their axis
 
@@ -123,13 +124,23 @@ static const struct scenario_node *value_node(struct sweep_reader *reader,
     return node;
 }
 
+// The key in `config` that a path refers to, which can be a policy; or NULL.
+static const char *config_key_of(const char *path)
+{
+    const char *key = scenario_flink_key_of_path(path);
+    return key != NULL                          ? key
+           : util_starts_with(path, "config.")  ? path + strlen("config.")
+           : scenario_path_is_bare_option(path) ? path
+                                                : NULL;
+}
+
 // The scenario's value at the path of an axis, or NULL.
 static const struct scenario_node *current_value(struct sweep_reader *reader,
                                                  const struct scenario *scenario,
                                                  const struct sweep_axis *axis)
 {
     struct scenario_memory *memory = &reader->loader.memory;
-    const char *key = scenario_flink_key_of_path(axis->path);
+    const char *key = config_key_of(axis->path);
     const char *path = key != NULL ? scenario_print(memory, "config.%s", key)
                        : strcmp(axis->path, "storage") == 0 ? "storage.profile"
                                                             : axis->path;
@@ -395,8 +406,8 @@ static uint32_t find_own_condition(const struct sweep_reader *reader)
 
 static bool is_same_path(const char *a, const char *b)
 {
-    const char *key_a = scenario_flink_key_of_path(a);
-    const char *key_b = scenario_flink_key_of_path(b);
+    const char *key_a = config_key_of(a);
+    const char *key_b = config_key_of(b);
     return key_a != NULL && key_b != NULL ? strcmp(key_a, key_b) == 0 : strcmp(a, b) == 0;
 }
 
