@@ -25,7 +25,7 @@ static const struct cli_option sweep_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
     {"vary", "KEY=V1,V2,...", CLI_TEXT, true,
-     "sweep this option or path instead of the default ones"},
+     "sweep this option, policy or path, including its current value"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
     CLI_FAILURE_OPTION,
     CLI_LONGEST_PAUSE_OPTION,

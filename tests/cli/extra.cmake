@@ -56,6 +56,8 @@ foreach(name own_faults routes check_rates)
     add_test(NAME cli.${name} COMMAND Python3::Interpreter
         ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_${name}.py ${recoup})
 endforeach()
+add_test(NAME cli.changed_code COMMAND ${CMAKE_COMMAND} -E env CMAKE=${CMAKE_COMMAND}
+    ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_changed_code.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.misreports COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_misreports.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.sweep_file COMMAND Python3::Interpreter
