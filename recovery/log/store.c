@@ -161,25 +161,26 @@ enum recoup__store_state recoup__store_state(const struct recoup__store *store)
 // ---------------------------------------------------------------------------------------------
 // Calls
 
+static int reserve_files(struct recoup__store *store, uint32_t n)
+{
+    void *files = store->files;
+    int error = 0;
+
+    if (store->n_files + n > store->files_capacity) {
+        error = recoup__grow(store->memory, &files, &store->files_capacity, sizeof store->files[0],
+                             store->n_files + n);
+        store->files = files;
+    }
+    return error;
+}
+
 // The memory that any call may need after its point of no return: one more file, and room for the
 // store's own records.
 static int enter(struct recoup__store *store, struct recoup__actions *actions, int64_t now_ns)
 {
-    int error = 0;
-
     RECOUP_ASSERT(actions != NULL);
     RECOUP_ASSERT(now_ns >= store->now_ns);
-    if (store->n_files + 2 > store->files_capacity) {
-        void *files = store->files;
-
-        error = recoup__grow(store->memory, &files, &store->files_capacity, sizeof store->files[0],
-                             store->n_files + 2);
-        store->files = files;
-    }
-    if (error == 0) {
-        error = recoup__writer_reserve(store, 0, 0);
-    }
-    if (error != 0) {
+    if (reserve_files(store, 2) != 0 || recoup__writer_reserve(store, 0, 0) != 0) {
         return RECOUP_ENOMEM;
     }
     store->now_ns = now_ns;
@@ -389,7 +390,8 @@ bool recoup__store_wants_incarnation(const struct recoup__store *store)
 int recoup__store_reserve(struct recoup__store *store, uint32_t n, size_t bytes)
 {
     RECOUP_ASSERT(n > 0 || bytes == 0);
-    return recoup__writer_reserve(store, n, bytes);
+    // Each write needs room for two files, and the first write may use one of them.
+    return reserve_files(store, 3) != 0 ? RECOUP_ENOMEM : recoup__writer_reserve(store, n, bytes);
 }
 
 // True if a record is refused because of the store's state; it is then counted as dropped.
