@@ -44,6 +44,12 @@ static void on_settled(void *context, uint32_t snapshot, uint64_t carrier)
     }
 }
 
+static void on_complete(void *context, uint32_t snapshot)
+{
+    struct recoup_job *job = context;
+    recoup__snapshots_completed(&job->snapshots, snapshot);
+}
+
 static int create_parts(struct recoup_job *job, const struct recoup_config *config)
 {
     int rc = recoup__graph_init(&job->graph, &job->memory, config->graph);
@@ -68,6 +74,10 @@ static int create_parts(struct recoup_job *job, const struct recoup_config *conf
     if (!enabled) {
         return 0;
     }
+    job->snapshots.awaits_completion =
+        recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_TIMEOUT) != 0 ||
+        recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0 ||
+        recoup__job_policy(job, RECOUP_POLICY_ON_ERROR) != 0;
     struct recoup__store_config store = {.memory = &job->memory,
                                          .options = &job->options,
                                          .storage = config->storage,
@@ -77,6 +87,7 @@ static int create_parts(struct recoup_job *job, const struct recoup_config *conf
     store.callbacks.on_record = on_record;
     store.callbacks.on_checkpoint = recoup__job_checkpoint;
     store.callbacks.on_settled = on_settled;
+    store.callbacks.on_complete = on_complete;
     store.callbacks.on_expected = on_expected;
     return recoup__store_create(&store, &job->store);
 }
@@ -116,6 +127,8 @@ void recoup__job_as_before(struct recoup_job *job, uint32_t version)
 {
     RECOUP_ASSERT(job != NULL);
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    job->releases.ignores_other_consumers = version <= 4;
+    job->snapshots.awaits_completion = job->snapshots.awaits_completion && version > 4;
     job->asks_only_in_replay = version <= 3;
     job->silent = version <= 2;
     if (job->store != NULL) {

@@ -33,6 +33,7 @@ struct recoup__releases {
     bool after_point;                    // policy partitions.release-after
     bool recovered_too;                  // policy partitions.release-recovered
     bool keeps_all;                      // see recoup__job_keeps_partitions
+    bool ignores_other_consumers;        // as in recordings up to version 4
     struct recoup__release_range *queue; // ring
     uint32_t capacity;
     uint32_t head;
@@ -56,6 +57,12 @@ int recoup__releases_reserve_more(struct recoup__releases *releases, uint32_t n)
 // A finish, covered by recovery point `take`, has been applied to the state. Room must be reserved.
 void recoup__releases_finished(struct recoup__releases *releases, uint32_t stage, uint32_t subtask,
                                uint32_t take);
+
+// Whether the policy permits a release now, if all consumers of the partition have finished.
+bool recoup__releases_covered(const struct recoup__releases *releases, uint32_t stage,
+                              uint32_t subtask);
+// Queues a partition that was reported after its consumers had finished. Room must be reserved.
+void recoup__releases_defer(struct recoup__releases *releases, uint32_t stage, uint32_t subtask);
 
 // Recovery is over: every partition that is tracked and not needed may go, where finishes of
 // earlier masters count (H34). RECOUP_ENOMEM changes nothing.

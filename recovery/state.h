@@ -56,6 +56,7 @@ struct recoup__stage {
     struct recoup__subtask *subtasks;
     uint32_t
         *takes; // the recovery point that covers the finish (see snapshot.h), 0: an earlier master
+    uint32_t last_take; // the greatest of them
     uint8_t *marks; // scratch of closure.h; all zero between closures
 };
 

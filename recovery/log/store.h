@@ -107,6 +107,8 @@ struct recoup__store_callbacks {
     // writer, or 0 if there will be none (one failed, or recording stopped): the finish is then no
     // recovery point.
     void (*on_settled)(void *context, uint32_t snapshot, uint64_t carrier);
+    // All snapshots of a waiting record have arrived and are queued. May be NULL.
+    void (*on_complete)(void *context, uint32_t snapshot);
 
     // May be NULL. A FINISHED record of this subtask is probably delivered soon: time to have what
     // it changes brought from memory. A guess: stage and subtask may be any numbers.

@@ -448,7 +448,10 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
     item->arrived = true;
     store->writer.waits_bytes += size;
     wait->missing--;
-    error = wait->missing == 0 ? complete(store, wait, now_ns) : 0;
+    if (wait->missing > 0) {
+        return 0;
+    }
+    error = complete(store, wait, now_ns);
     if (error == RECOUP_ENOMEM) {
         item->snapshot.data = NULL;
         item->snapshot.size = 0;
@@ -460,6 +463,8 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
         store->writer.overflows += error == RECOUP_ELIMIT ? 1 : 0;
         fail(store, wait);
         error = 0;
+    } else if (store->callbacks.on_complete != NULL) {
+        store->callbacks.on_complete(store->callbacks.context, snapshot);
     }
     return error;
 }

@@ -6,6 +6,7 @@ scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
 recoup: '0.6.0'
 model: 9
+source-digest: '833a1c282683621e'
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -29,13 +30,14 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.6.0', why: 'A recovery point repeats the snapshots that no earlier one has completed.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 2238
-    fingerprint: b8f4f07e3f0b378fc203856e259f2742
+    events: 2239
+    fingerprint: 2c06394632678bc84dd696fbdce37d89
     layers:
-      F1: fd8aad5a21436cb0b6b21f5090711068
+      F1: 5d9c8c00df7ebad558001685e2b9e01d
       F2: 83d58190aba44674fdbe56a397cf821e
       F3: 80352699de47c8e0ab44b189d7d709cf
       F4: ffc7e31cd33062204ac6580f410050a4
@@ -49,7 +51,7 @@ runs:
       e926a6995c0ab796, 94b335575c0ab796, 53305ae65c0ab796, bda2d66b5c0ab796,
       ddc6b73b5c0ab796]
 metrics:
-  events: {values: [2238], better: neither, tolerance: 1%, gate: false}
+  events: {values: [2239], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520842925], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59035489622], better: lower, tolerance: 1%, gate: false}
   delay: {values: [386485353303], better: lower, tolerance: 1%, gate: true}
@@ -72,20 +74,20 @@ metrics:
   io-event-store-flushes: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [44], better: lower, tolerance: 1%, gate: false}
-  io-event-store-snapshots: {values: [9], better: neither, tolerance: 1%, gate: false}
-  io-event-store-snapshot-bytes: {values: [640000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [10], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [800000], better: lower, tolerance: 1%, gate: false}
   io-replay-bytes: {values: [164323], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [9], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [44], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [44], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [49], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [49], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [5], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [44], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [9], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [147], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [147], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [26937079306], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [379254052185], better: lower, tolerance: 1%, gate: true}

@@ -19,7 +19,8 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0xe799a5b0ea0f41aa)
+#define FINGERPRINT UINT64_C(0x31bd92f90c0eb5cf)
+#define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
 #define MILLISECOND (SECOND / 1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
 #define PICK(world, ...)                                                                           \
@@ -57,6 +58,7 @@ struct world {
     struct life *leader, *former;
 
     bool records;
+    uint32_t version; // of the recordings whose behaviour the library repeats; 0: the present one
     unsigned allocations;        // in steps, of all masters
     unsigned failing_allocation; // UINT32_MAX: none
     bool was_deferred;           // a step met that failure, and succeeded
@@ -421,6 +423,9 @@ static void elect(struct world *w)
     memcpy(master->held, w->former->master.held, master->n_held * sizeof master->held[0]);
     assert_int_equal(master_create(master), 0);
     life->recording_size = 0;
+    if (w->version != 0) {
+        recoup__job_as_before(life->master.job, w->version);
+    }
     life->is_recorded = w->records && !w->imitates;
     if (life->is_recorded) {
         struct recoup_config config = master_config(master);
@@ -868,6 +873,25 @@ static void recordings_replay_and_behaviour_is_unchanged(void **state)
     assert_u64(fingerprint, FINGERPRINT);
 }
 
+// Otherwise stored recordings would diverge.
+static void version_4_behaves_as_it_did(void **state)
+{
+    struct life *lives = *state;
+    uint64_t fingerprint = 0;
+
+    for (uint64_t seed = 1; seed <= RUNS / 4; seed++) {
+        struct world w = {.seed = seed,
+                          .leader = &lives[0],
+                          .former = &lives[1],
+                          .version = 4,
+                          .failing_allocation = UINT32_MAX};
+
+        run(&w);
+        fingerprint = MIX(fingerprint, w.fingerprint);
+    }
+    assert_u64(fingerprint, FINGERPRINT_VERSION_4);
+}
+
 // A step that succeeds despite the failure defers some work, which changes the rest of its run.
 static void a_step_without_memory_changes_nothing(void **state)
 {
@@ -902,6 +926,8 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(recordings_replay_and_behaviour_is_unchanged,
+                                        allocate_lives, release_lives),
+        cmocka_unit_test_setup_teardown(version_4_behaves_as_it_did,
                                         allocate_lives, release_lives),
         cmocka_unit_test_setup_teardown(a_step_without_memory_changes_nothing, allocate_lives,
                                         release_lives),
