@@ -137,6 +137,28 @@ struct model_master {
     int64_t cpu_factor_nano; // on the measured CPU time of snapshots and replay
 };
 
+// How the master uses librecoup. The scenario keys below `engine` describe each field. Zeroed, the
+// master behaves as Flink's does, and the library has its default limits.
+struct model_engine {
+    struct sim_law snapshot_time;
+    int64_t snapshot_failures_nano;
+    int64_t allocation_failures_nano;
+    int64_t duplicates_nano;
+    int64_t clean_up_failures_nano;
+    uint64_t payload_bytes;
+    uint64_t queue_bytes;
+    uint64_t read_bytes;
+    int64_t opening_ns;
+    int64_t accept_ns;
+    bool cleans_up;
+    bool obeys_throttle;
+    bool takes_early_reports;
+    bool batches_failures;
+    bool omits_first;
+    bool changes_plan;
+    bool distrusts_storage;
+};
+
 // Races whose probabilities (in 1e-9) are estimated from few real runs. The scenario keys below
 // `estimates` describe each one.
 struct model_estimates {
@@ -265,7 +287,8 @@ enum model_fault_kind {
     MODEL_FAULT_FREEZE,    // the process or the storage does nothing for a while
     MODEL_FAULT_UNREACHABLE, // ZooKeeper or the API server, for the master, for a while
     MODEL_FAULT_RESTART,     // of ZooKeeper: the connections of all processes are closed
-    MODEL_FAULT_SLOW         // the storage takes longer for a while
+    MODEL_FAULT_SLOW,        // the storage takes longer for a while
+    MODEL_FAULT_GLOBAL       // the master restarts all subtasks
 };
 enum model_fault_process { MODEL_PROCESS_MASTER, MODEL_PROCESS_WORKER, MODEL_PROCESS_STORAGE };
 enum model_fault_target { MODEL_TARGET_RANDOM, MODEL_TARGET_EACH, MODEL_TARGET_NUMBER };
@@ -341,6 +364,7 @@ struct model_config {
     struct model_estimates estimates;
     struct model_cluster cluster;
     struct model_master master;
+    struct model_engine engine;
     struct model_ha ha;
     struct model_storage storage;
     struct sim_law network_latency; // one way
@@ -348,7 +372,6 @@ struct model_config {
     struct model_restart restart;
     const struct model_fault *faults;
     uint32_t n_faults;
-    int64_t accept_ns;   // the library's limits.accept_ns; 0: its default
     int64_t stop_at_ns;  // 0: 20 times the fault-free makespan plus all timeouts
     uint64_t events_max; // 0: without a limit; else the run ends as TIMEOUT, `limited` set
 };

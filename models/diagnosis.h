@@ -61,6 +61,7 @@ enum model_root_cause {
     X(JOBMANAGER_LOST, "jobmanager-lost")                                                          \
     X(OUT_OF_HEAP, "out-of-heap")                                                                  \
     X(RECOVERY_FAILED, "recovery-failed")                                                          \
+    X(GLOBAL_FAILURE, "global-failure")                                                            \
     X(TASKMANAGER_LOST, "taskmanager-lost")                                                        \
     X(TASKMANAGER_VANISHED, "taskmanager-node-lost")                                               \
     X(TASKMANAGER_PAUSED, "taskmanager-paused")                                                    \

@@ -152,6 +152,10 @@ enum model_file_fate {
 };
 void invariants_file_harmed(struct model_world *w, const struct model_file *file,
                             enum model_file_fate fate);
+// After any master's operation has ended (R10).
+struct model_storage_operation;
+void invariants_io_ended(struct model_world *w, const struct model_storage_operation *operation,
+                         int error);
 // After an I/O operation of `incarnation` has failed (S13, S15).
 void invariants_io_failed(struct model_world *w, const struct recoup_action *action,
                           uint32_t incarnation);

@@ -46,6 +46,7 @@ struct model_master_state {
     bool is_paused_out;   // it ends because a freeze outlasts its leadership
     int64_t unaware_ns;   // then: how long it will not notice
     bool publishing;      // all subtasks have finished, but the last finish is not recorded yet
+    bool awaits_result;   // all subtasks have finished, but the storage rejects the result
     bool stopped;         // STOPPED was seen
     bool was_busy_at_end; // librecoup wanted another step when the job finished
     uint32_t incarnation; // from 1
@@ -125,6 +126,9 @@ bool master_may_initialize(const struct model_world *w, const struct recoup_job 
 void master_initialize_possible(struct model_world *w); // every stage whose inputs allow it
 void master_check_completion(struct model_world *w);    // ends the job if every subtask is finished
 
+// Event: a storage fault has ended, so the master tries again to write the job's result.
+void master_retry_result(struct model_world *w, uint32_t incarnation);
+
 // The restart strategy (restart.c). Each master begins with one that has seen no failure. It is
 // asked at each failure, and sets restart_delay_ns; false: it is exhausted, and the job has failed.
 void restart_init(struct model_world *w); // at the first master's begin, for the whole run
@@ -143,6 +147,10 @@ int64_t cpu_coordinator_free_ns(const struct model_world *w, uint32_t stage);
 void failover_reset(struct model_world *w, const struct recoup_action *action); // RESET_SUBTASKS
 void failover_void(struct model_world *w);   // RECOVERY_FAILED: takes back what it had recovered
 void failover_global(struct model_world *w); // after RECOVERY_FAILED: the job starts over, or fails
+// Whether the master is scheduling subtasks, so that a global failure can restart them.
+bool failover_can_restart_all(const struct model_world *w);
+// A global failure: restarts all subtasks, or fails the job if the restart strategy forbids that.
+void failover_restart_all(struct model_world *w);
 // The bug of Flink for which the present recovery fails with `error`. Unknown if the storage or a
 // damaged log is the cause.
 enum model_root_cause failover_failure_root(const struct model_world *w, int error);

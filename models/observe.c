@@ -89,6 +89,7 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_ASK_TIMEOUT] = {"SPLIT_TIMEOUT", "a call to the JobManager times out", ATTEMPT},
     [MODEL_EVENT_MASTER_WAKES] = {"MASTER_WAKES", "a deposed JobManager resumes after a freeze",
                                   OTHER},
+    [MODEL_EVENT_RESULT_RETRY] = {"RESULT_RETRY", "the job's result is written again", OTHER},
     [MODEL_EVENT_SAVE] = {"SAVE", "the simulation state is saved", OTHER},
     [MODEL_EVENT_INPUT_MISSING] = {"INPUT_MISSING", "the attempt's request for an input times out",
                                    ATTEMPT},
@@ -151,6 +152,7 @@ const char *model_stream_name(uint32_t stream)
         [MODEL_STREAM_ADDRESS] = "address",
         [MODEL_STREAM_EXIT_NOTICE] = "exit-notice",
         [MODEL_STREAM_REPORT_RACE] = "report-race",
+        [MODEL_STREAM_ENGINE] = "engine",
     };
 
     _Static_assert(sizeof(names) / sizeof(names[0]) == MODEL_STREAMS, "one name a stream");

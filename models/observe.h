@@ -15,7 +15,7 @@
 #include "sim/event.h"
 #include "sim/fingerprint.h"
 
-#define MODEL_STREAMS 26u // streams are numbered from 1 to 25
+#define MODEL_STREAMS 27u // streams are numbered from 1 to 26
 
 // The last draw of a stream.
 struct model_draw {

@@ -48,6 +48,10 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
 // event into the master, unless its incarnation is gone. Stale events are ignored.
 void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnation);
 
+// Performs an operation at once, or fails it with `error`, and returns the IO event. It is neither
+// counted nor subject to faults, so this is only for the time after storage_finish.
+struct recoup_event storage_perform(struct model_world *w, const struct recoup_action *action,
+                                    uint32_t incarnation, int error);
 // Injects a storage fault that has a duration. It also affects the operations under way.
 void storage_fault_begins(struct model_world *w, uint32_t fault, int64_t lasts_ns);
 // Counts an operation that is failed or delayed now.
@@ -60,6 +64,8 @@ void storage_load_job(struct model_world *w, int64_t jar_ns);
 int64_t storage_load_delay_ns(const struct model_world *w);
 // Writes the result of the finished job. Returns whether that fails.
 bool storage_fails_result(struct model_world *w);
+// When the first of the active faults ends. At least one must be active.
+int64_t storage_next_fault_end_ns(const struct model_world *w);
 // Whether a fault that has kept a master from loading or finishing the job is still active.
 bool storage_blocks_job(const struct model_world *w);
 

@@ -38,6 +38,7 @@ static const struct fuzz_kind kinds[] = {
     {"freeze storage", MODEL_FAULT_FREEZE, 2, false, "freeze: storage, for: " SPAN SELECTION},
     {"slow storage", MODEL_FAULT_SLOW, 1, false,
      "slow: storage, factor: <1.5|20|1000>, for: " SPAN SELECTION},
+    {"global failure", MODEL_FAULT_GLOBAL, 1, true, "restart: job"},
 };
 _Static_assert(COUNT(kinds) == FUZZ_KINDS, "FUZZ_KINDS is the number of rows");
 
@@ -54,6 +55,28 @@ static const char *const options[] = {
     "heartbeat.rpc-failure-threshold: <-1|1>",
     "jobmanager.partition.release-during-job-execution: false",
     "high-availability.zookeeper.client.tolerate-suspended-connections: true",
+};
+
+// Two thirds of the scenarios have an engine that differs from Flink's, in some of these ways.
+static const struct {
+    uint32_t percent;
+    const char *text;
+} engine_keys[] = {
+    {45, "snapshot-time: <50 ms|3 s|10 s|15 s|{uniform: {from: 0 s, to: 30 s}}|"
+         "{exponential: {mean: 8 s}}|{mixture: [[0.8, 0 s], [0.2, 2 min]]}>"},
+    {25, "snapshot-failures: <2|10|30|100>%"},
+    {40, "payload: <1 b|40 b|3 kb|3 kb|30 kb>"},
+    {25, "queue-limit: <200 b|2 kb|20 kb|400 kb>\n  obeys-throttle: <true|true|false>"},
+    {20, "read-size: <1000 b|4 kb|64 kb>"},
+    {15, "open-timeout: <1 s|3 min>"},
+    {15, "accept-timeout: <1|20> s"},
+    {40, "early-reports: true"},
+    {30, "batches-failures: true"},
+    {15, "omits-first: true"},
+    {3, "changes-plan: true"},
+    {15, "distrusts-storage: true"},
+    {15, "duplicates: 20%"},
+    {20, "allocation-failures: <2|10|40>%"},
 };
 
 struct generator {
@@ -266,6 +289,18 @@ static void add_environment(struct generator *g)
     }
 }
 
+static void add_engine(struct generator *g)
+{
+    add(g, "engine:\n  clean-up-failures: <0|5|20>%\n");
+    for (uint32_t i = 0; i < COUNT(engine_keys); i++) {
+        if (chance(g, engine_keys[i].percent)) {
+            add(g, "  ");
+            add(g, engine_keys[i].text);
+            add(g, "\n");
+        }
+    }
+}
+
 void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct fuzz_draw *draw,
                         struct results_text *text)
 {
@@ -283,6 +318,9 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
     results_text_format(text, "\nseed: %" PRIu64 "\nstop-at: 2 d\n", draw->seed);
     // These jobs are too small to have the race by themselves.
     add_sometimes(&g, 10, "estimates: {report-race: <50|100>%}\n");
+    if (chance(&g, 67)) {
+        add_engine(&g);
+    }
 }
 
 void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *config,

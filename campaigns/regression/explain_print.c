@@ -86,6 +86,7 @@ static void put_fault(const struct campaign_explain *e, const struct campaign_en
                                         [MODEL_FAULT_TERMINATE] = "begins a graceful shutdown",
                                         [MODEL_FAULT_PARTITION] = "is cut off from the cluster",
                                         [MODEL_FAULT_FREEZE] = "freezes",
+                                        [MODEL_FAULT_GLOBAL] = "has a global failure",
                                         [MODEL_FAULT_UNREACHABLE] = "cannot reach the HA service"};
     const struct model_strike *strike = &e->strikes[entry->index];
     enum model_fault_kind kind = e->scenario->config.faults[strike->fault].kind;

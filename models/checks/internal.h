@@ -65,12 +65,16 @@ struct invariant_incarnation {
     bool told; // that records of the log are lost
     bool wipes;           // it has begun to remove the log that it could not read
     bool wipes_sound_log; // and no known issue had damaged or hidden a file by then
+    bool must_list;        // a write has failed, and it has not looked for a successor since
+    uint64_t newest_index; // 1 + the index of the last file that it began to create
+    uint64_t listed_index; // the same at its last listing after the opening; 0: none
     bool has_snapshot;
     int64_t snapshot_ns; // time of its last snapshot
 };
 
 struct invariant_worker {
     uint32_t lost_by;            // the master that lost it after its last report, 0: none
+    uint32_t heard_by;           // the last master that got its report or lost it
     uint32_t report_lost_to;     // the last master that missed a report, 0: none
     const char *report_lost_by;  // the known issue that lost it
     uint32_t asked_registration; // the last of its registrations in which it was asked, 0: none
@@ -102,6 +106,7 @@ struct model_invariant_private {
     bool has_two_writers;           // a deposed master without fencing wrote after its successor
     bool has_lost_power;            // and that damaged or removed a file
     bool has_lost_abandoned_file;   // in a power loss; its writer had seen an I/O error
+    bool has_skipped_name;          // without exclusive creation, a failed one is not used again
     struct invariant_taint *taints; // by gid, then by stage; NULL before the first
     struct invariant_omission omission;
     int64_t recovered_ns;   // when the last master began to schedule
@@ -123,9 +128,6 @@ struct model_invariant_private {
     uint64_t appended;               // bytes of APPEND operations issued
 
     int64_t idle_since_ns;   // the store has had no operation since then, -1: it has one
-    int64_t waited_until_ns; // a snapshot was under way until then
-    int64_t waited_since_ns; // and, with pauses shorter than a flush interval, since then
-    bool waiting;            // a snapshot was under way after the last update
 
     int64_t instant_ns; // busy loop
     uint64_t instant_event;
@@ -220,6 +222,15 @@ void invariants_check_missing(struct model_world *w, const struct recoup_range *
 void invariants_check_retention(struct model_world *w); // W1
 // Whether the attempt's partition is on a worker that is registered with the present master.
 bool invariant_is_on_worker(const struct model_world *w, uint32_t attempt);
+
+// fencing.c
+// R10, before an operation of the master of `incarnation`, deposed or not.
+void invariants_check_fencing(struct model_world *w, const struct recoup_action *action,
+                              uint32_t incarnation, const struct recoup_job *job);
+
+// clean_up.c
+// S14: removes the log of the finished job. Call it last, because it changes the storage.
+void invariants_check_clean_up(struct model_world *w);
 
 // leaks.c
 void invariants_check_leaks(struct model_world *w); // W4

@@ -142,7 +142,6 @@ int invariants_init(struct model_world *w)
     watch_init(w);
     sim_chunks_init(&own->files, w->arena, sizeof(struct invariant_file), FILES_CHUNK_SHIFT);
     own->idle_since_ns = -1;
-    own->waited_until_ns = -1;
     w->invariants.on = w->error == 0;
     return w->error;
 }
@@ -529,6 +528,12 @@ void invariants_finish(struct model_world *w, struct model_result *result)
         invariants_check_leaks(w);
     }
     invariants_check_store(w);
+    if (w->master.job != NULL) {
+        watch_check_counters(w);
+    }
+    if (w->state == MODEL_JOB_FINISHED && w->config->engine.cleans_up) {
+        invariants_check_clean_up(w);
+    }
     hand_over(w, result);
     SIM_ASSERT(result->n_findings <= result->findings_total);
 }

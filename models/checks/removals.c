@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which files a master may remove (S14). A run ends before the final clean-up, so every removal in
-// it must belong to a compaction or to a log that the master could not read.
+// Which files a master may remove (S14). Before the final clean-up (clean_up.c), every removal
+// must belong to a compaction or to a log that the master could not read.
 #include <string.h>
 
 #include "models/checks/internal.h"

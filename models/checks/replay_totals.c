@@ -46,4 +46,9 @@ void watch_check_replay_totals(struct model_world *w)
     recoup_stats(w->master.job, &stats);
     check_tail(w, &stats);
     check_consumed(w, &stats);
+    if (w->config->options.policy[RECOUP_POLICY_EMPTY] != 0 && !w->master.todo.nothing_there &&
+        !w->invariants.reference->has_record) {
+        invariants_report(w, "S3", NULL, "JobManager %u recovers from a log without a record",
+                          w->master.incarnation);
+    }
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/checks/internal.h"
+#include "recovery/imitation.h"
 #include "sim/banned.h"
 
 #define WAITING_BYTES_MAX ((uint64_t)64 << 20) // the library's default limit
@@ -44,7 +45,9 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
                           "%llu",
                           incarnation, (unsigned long long)event, (unsigned long long)own->lost_at);
     }
-    if (w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0 && !w->ended) {
+    // The record of a late snapshot does not cover the finishes between it and its request.
+    if (w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0 && !w->ended &&
+        !w->invariants.own->watch.writer.has_late_snapshot) {
         struct recoup_stats stats;
 
         recoup_stats(w->master.job, &stats);
@@ -62,9 +65,11 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
 static void protection_ends(struct model_world *w, const struct recoup_action *action)
 {
     struct invariant_incarnation *own = invariant_incarnation_of(w, w->master.incarnation);
-    const char *hazard = own->has_io_error || own->failed ? "H1"
-                         : own->has_failed_snapshot       ? "H4"
-                                                          : NULL;
+    // A scenario's limit of the queue is one more error after which Flink's policy gives up.
+    bool is_full = w->config->engine.queue_bytes > 0 && recoup__job_overflows(w->master.job) > 0;
+    const char *hazard = own->has_io_error || own->failed || is_full ? "H1"
+                         : own->has_failed_snapshot                  ? "H4"
+                                                                     : NULL;
     enum model_root_cause bug = failover_failure_root(w, action->protection_lost.error);
     enum model_root_cause root = hazard == NULL              ? MODEL_ROOT_UNKNOWN
                                  : w->heap.has_writer_failed ? MODEL_ROOT_HEAP
@@ -142,8 +147,11 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
     // that do not prepare for it. A storage that takes too long says nothing about the log.
     // A file that was abandoned after an error is not synced, and its loss can leave a real gap.
     bool is_real_gap = action->recovery_failed.error == RECOUP_EGAP &&
-                       w->invariants.own->has_lost_abandoned_file &&
+                       (w->invariants.own->has_lost_abandoned_file ||
+                        w->invariants.own->has_skipped_name) &&
                        w->invariants.reference->failed;
+    bool is_other_plan =
+        action->recovery_failed.error == RECOUP_EFOREIGN && w->config->engine.changes_plan;
     // W8 has reported a race, which says nothing about the log either.
     enum model_root_cause bug = failover_failure_root(w, action->recovery_failed.error);
     w->invariants.own->begins_new_log = bug == MODEL_ROOT_REPORT_RACE;
@@ -153,7 +161,7 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
                           "since the last failed recovery",
                           w->master.incarnation);
     } else if (bug == MODEL_ROOT_UNKNOWN && action->recovery_failed.error != RECOUP_ETIMEDOUT &&
-               !own->has_io_error && !is_real_gap) {
+               !own->has_io_error && !is_real_gap && !is_other_plan) {
         invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
                           "JobManager %u rejects the log of its predecessors (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));
@@ -291,22 +299,6 @@ static void check_action(struct model_world *w, const struct recoup_action *acti
 
 // --- S8, S9: what waits --------------------------------------------------------------------------
 
-// When an event is due that was accepted at `since_ns`: a tick of the flush timer later, or so much
-// after a snapshot for which the writer began to wait before that.
-static int64_t due_after(const struct model_invariant_private *own, int64_t since_ns,
-                         int64_t interval_ns)
-{
-    int64_t due_ns = since_ns > RECOUP_NEVER - interval_ns ? RECOUP_NEVER : since_ns + interval_ns;
-
-    SIM_ASSERT(interval_ns > 0);
-    if (own->waited_until_ns >= since_ns && own->waited_since_ns <= due_ns &&
-        own->waited_until_ns < RECOUP_NEVER - interval_ns) {
-        due_ns = own->waited_until_ns + interval_ns;
-    }
-    SIM_ASSERT(due_ns >= since_ns);
-    return due_ns;
-}
-
 // S9: an event waits at most until the next tick of the flush timer, if the store is idle then.
 static void check_age(struct model_world *w)
 {
@@ -327,7 +319,13 @@ static void check_age(struct model_world *w)
         stats.oldest_not_durable_ns == RECOUP_NEVER || own->idle_since_ns < 0) {
         return;
     }
-    due_ns = due_after(own, stats.oldest_not_durable_ns, options->flush_interval_ns);
+    // The interval starts again after the log has waited for a snapshot.
+    due_ns = own->watch.writer.blocked_ns > stats.oldest_not_durable_ns
+                 ? own->watch.writer.blocked_ns
+                 : stats.oldest_not_durable_ns;
+    due_ns = due_ns > RECOUP_NEVER - options->flush_interval_ns
+                 ? RECOUP_NEVER
+                 : due_ns + options->flush_interval_ns;
     // A frozen master cannot keep a deadline.
     due_ns = w->master.thaws_ns > due_ns ? w->master.thaws_ns : due_ns;
     if (w->now_ns > due_ns && own->idle_since_ns <= due_ns && !master->has_io_error) {
@@ -343,19 +341,11 @@ static void check_age(struct model_world *w)
 static void check_waiting(struct model_world *w, const struct recoup_update *update)
 {
     struct model_invariant_private *own = w->invariants.own;
-    bool io = false, waits = coordinators_busy(w);
+    bool io = false;
 
     for (uint32_t i = 0; i < update->n_actions; i++) {
         io = io || update->actions[i].type <= RECOUP_ACTION_REMOVE;
     }
-    SIM_ASSERT(own->waited_until_ns <= w->now_ns);
-    if (own->waiting) {
-        own->waited_until_ns = w->now_ns;
-    } else if (waits &&
-               own->waited_until_ns < w->now_ns - w->config->options.flush_interval_ns) {
-        own->waited_since_ns = w->now_ns; // else it goes on from the wait before
-    }
-    own->waiting = waits;
     if (io) {
         check_age(w);
         own->idle_since_ns = -1;
@@ -365,13 +355,14 @@ static void check_waiting(struct model_world *w, const struct recoup_update *upd
     SIM_ASSERT(own->idle_since_ns <= w->now_ns);
 }
 
-static void note_finish(struct model_world *w, uint32_t stage)
+static void note_finish(struct model_world *w, uint32_t stage, uint64_t event)
 {
     struct recoup_stage state;
 
     recoup_stage(w->master.job, stage, &state);
     if (state.finished == state.parallelism) {
         w->invariants.own->finished_ns = w->now_ns;
+        w->invariants.own->watch.writer.urgent = event;
     }
 }
 
@@ -384,7 +375,7 @@ void invariants_event(struct model_world *w, const struct recoup_event *event,
     watch_step(w, event, update);
     if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
         invariants_check_snapshot(w, event->subtask_finished.stage, update);
-        note_finish(w, event->subtask_finished.stage);
+        note_finish(w, event->subtask_finished.stage, update->event);
     } else if (event->type == RECOUP_EVENT_STAGE_INITIALIZED) {
         invariants_stage_initialized(w, event->stage_initialized.stage, w->master.incarnation,
                                      update->event);
@@ -393,9 +384,11 @@ void invariants_event(struct model_world *w, const struct recoup_event *event,
     } else if (event->type == RECOUP_EVENT_WORKER_LOST) {
         SIM_ASSERT(event->worker_lost.worker < w->config->cluster.workers);
         w->invariants.own->workers[event->worker_lost.worker].lost_by = w->master.incarnation;
+        w->invariants.own->workers[event->worker_lost.worker].heard_by = w->master.incarnation;
     } else if (event->type == RECOUP_EVENT_WORKER_REPORT) {
         SIM_ASSERT(event->worker_report.worker < w->config->cluster.workers);
         w->invariants.own->workers[event->worker_report.worker].lost_by = 0;
+        w->invariants.own->workers[event->worker_report.worker].heard_by = w->master.incarnation;
     }
 }
 
@@ -521,6 +514,7 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
                                           incarnation,
                           action->io.file);
     }
+    invariants_check_fencing(w, action, incarnation, w->master.job);
     if (action->type == RECOUP_ACTION_CREATE) {
         check_create(w, action->io.file, incarnation);
     } else if (writes(action->type) && action->type != RECOUP_ACTION_REMOVE) {
@@ -550,6 +544,11 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
          epoch != zombie->incarnation)) {
         invariants_report(w, "S12", NULL,
                           "JobManager %u writes to file %s, which has another epoch",
+                          zombie->incarnation, action->io.file);
+    }
+    invariants_check_fencing(w, action, zombie->incarnation, zombie->job);
+    if (recoup_phase(zombie->job) == RECOUP_PHASE_STOPPED) {
+        invariants_report(w, "R10", NULL, "JobManager %u writes to file %s after it has stopped",
                           zombie->incarnation, action->io.file);
     }
     if (fencing && zombie->saw_successor &&
@@ -657,6 +656,9 @@ void invariants_io_failed(struct model_world *w, const struct recoup_action *act
     if (w->invariants.on && invariants_reserve(w)) {
         invariant_incarnation_of(w, incarnation)->has_io_error = true;
         blame_deposed_write(w, action, incarnation);
+        own->has_skipped_name =
+            own->has_skipped_name || (w->config->engine.distrusts_storage &&
+                                      (closes || action->type == RECOUP_ACTION_CREATE));
     }
     // (A file that its master creates after it has lost the leadership was never noted.)
     if (w->invariants.on && (closes || action->type == RECOUP_ACTION_CREATE) &&
@@ -682,11 +684,11 @@ void invariants_master_died(struct model_world *w, uint32_t incarnation)
     own->stopped_ns =
         w->master.thaws_ns > w->now_ns && w->master.frozen_ns > 0 ? w->master.froze_ns : w->now_ns;
     w->invariants.own->idle_since_ns = -1;
-    w->invariants.own->waiting = false;
-    w->invariants.own->waited_until_ns = -1;
     if (w->master.job == NULL) {
         return;
     }
+    watch_check_deadlines(w);
+    watch_check_counters(w);
     recoup_stats(w->master.job, &stats);
     if (stats.events_durable > stats.events_accepted || stats.events_durable > own->acked) {
         invariants_report(

@@ -30,6 +30,8 @@ static const struct model_invariant_info invariants[] = {
     {"S14", "clean-up removes only this job's files, and only after a final state", "", true},
     {"S15", "store calls obey the profile and the order of one file", "", true},
     {"S16", "all bytes written are stored, lost with their writer, or removed", "", true},
+    {"S17", "events become durable, and logging resumes, as soon as the policies promise", "",
+     true},
     {"N1", "two snapshots of one component are a min-pause apart, except the forced ones", "",
      true},
     {"N2", "a snapshot becomes usable only with the event that refers to it", "", true},
@@ -51,6 +53,9 @@ static const struct model_invariant_info invariants[] = {
     {"R11", "an unknown event type is rejected, not skipped", "H11", false},
     {"R12", "the phases of a failover add up to its duration", "", true},
     {"R13", "the JobManager does not run out of heap", "H41", true},
+    {"R14", "a restored subtask has its payload, size and TaskManager, and this job's plan", "",
+     true},
+    {"R15", "a duplicate event is rejected, and a rejected event changes nothing", "", true},
     {"T1", "no subtask finishes twice without a reset in between", "", true},
     {"T2", "a reset also resets all subtasks that consumed the result", "H29", true},
     {"T3", "a subtask starts only when its inputs are available", "", true},
@@ -73,6 +78,7 @@ static const struct model_invariant_info invariants[] = {
     {"W6", "slots are never oversubscribed", "", true},
     {"W7", "a partition report fits into one message", "H42", true},
     {"W8", "partition reports are handled one at a time", "H43", true},
+    {"W9", "with release-after: recovery-point, a release waits for a durable one", "", true},
     {"L1", "when faults stop, the job reaches a final state", "H7 H18 H24 H40 H44", true},
     {"L2", "recovery time stays within the scenario's limit", "", false},
     {"L3", "no crash loop", "", false},
@@ -81,11 +87,7 @@ static const struct model_invariant_info invariants[] = {
 };
 
 static const struct model_invariant_coverage coverages[] = {
-    {"S14", "A run ends before the final clean-up.", NULL, "tests/testing/test_ending.c",
-     "power_loss"},
     {"N4", "librecoup stores only complete snapshots.", "N2", NULL, NULL},
-    {"N5", "Simulated snapshots take no time.", NULL, "tests/recovery/log/test_store.c",
-     "late_snapshot_follows"},
     {"R3", "It compares several recoveries.", NULL, "tests/testing/test_power_loss.c",
      "crash_in_recovery_leads_to_the_same_state"},
     {"R8", "It compares several recoveries.", NULL, "tests/models/checks/test_across_runs.c",

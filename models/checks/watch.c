@@ -18,6 +18,13 @@ void watch_init(struct model_world *w)
     // A stage has at most one coordinator.
     watch->restores.restored = world_alloc(w, n_stages, sizeof(uint64_t));
     watch->closure.edge_seen = world_alloc(w, w->n_edges + 1, sizeof(uint64_t));
+    sim_chunks_init(&watch->points.list, w->arena, sizeof(struct watch_point),
+                    SNAPSHOTS_CHUNK_SHIFT);
+    if (w->config->options.recovery_enabled &&
+        w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0) {
+        watch->points.needed = world_alloc(w, w->n_subtasks, sizeof(*watch->points.needed));
+        watch->points.stages = world_alloc(w, n_stages, sizeof(*watch->points.stages));
+    }
 }
 
 // The master starts, or discards all that it had restored.
@@ -35,6 +42,7 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
 {
     struct invariant_watch *watch = &w->invariants.own->watch;
 
+    watch_writer_action(w, action);
     if (action->type == RECOUP_ACTION_REMOVE) {
         watch_check_removal(w, action);
     } else if (action->type == RECOUP_ACTION_RESTORE_COORDINATOR) {
@@ -43,8 +51,41 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
         watch->loss_reports++;
     } else if (action->type == RECOUP_ACTION_ADOPT_SUBTASKS) {
         watch->budget.is_forced = true;
+        for (uint32_t i = 0; i < action->adopt_subtasks.n_ranges; i++) {
+            watch_points_finished(w, action->adopt_subtasks.ranges[i]);
+            watch_check_restored_subtasks(w, &action->adopt_subtasks.ranges[i]);
+        }
+    } else if (action->type == RECOUP_ACTION_MARK_FINISHED) {
+        watch_check_restored_subtasks(w, &action->mark_finished);
     } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
         start_over(w);
+    }
+}
+
+static void watch_event(struct model_world *w, const struct recoup_event *event)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+
+    watch_check_deadlines(w);
+    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
+        watch_points_finished(w, (struct recoup_range){event->subtask_finished.stage,
+                                                       event->subtask_finished.subtask, 1});
+    } else if (event->type == RECOUP_EVENT_TIMER) {
+        watch->points.timer_ns = w->now_ns;
+    } else if (event->type == RECOUP_EVENT_GLOBAL_FAILURE) {
+        watch->writer.has_global_failure = true;
+    } else if (event->type == RECOUP_EVENT_START) {
+        start_over(w);
+        watch_points_start(w);
+        watch->writer = (struct watch_writer){.started_ns = w->now_ns};
+    } else if (event->type == RECOUP_EVENT_SNAPSHOT) {
+        watch_snapshot_delivered(w, event);
+        watch_point_answered(w, event);
+        watch->budget.is_forced = watch->budget.is_forced || event->snapshot.failed;
+    }
+    if (!watch->writer.has_waited && recoup_phase(w->master.job) >= RECOUP_PHASE_WAITING) {
+        watch->writer.has_waited = true;
+        watch->writer.waiting_ns = w->now_ns;
     }
 }
 
@@ -58,15 +99,12 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
         watch->closure.takings_seen < sim_chunks_count(&w->invariants.own->takings)) {
         watch_check_closure(w);
     }
-    if (event->type == RECOUP_EVENT_START) {
-        start_over(w);
-    } else if (event->type == RECOUP_EVENT_SNAPSHOT) {
-        watch_snapshot_delivered(w, event);
-        watch->budget.is_forced = watch->budget.is_forced || event->snapshot.failed;
-    }
+    watch_event(w, event);
+    watch_writer_event(w, event, update);
     for (uint32_t i = 0; i < update->n_actions; i++) {
         if (update->actions[i].type == RECOUP_ACTION_TAKE_SNAPSHOT) {
             takes_snapshot = true;
+            watch_point_requested(w, update->actions[i].take_snapshot.snapshot, update->event);
             watch_snapshot_requested(w, event, update, &update->actions[i]);
         } else {
             watch_action(w, &update->actions[i]);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Checks that only watch the steps of the leading master and keep their own state: what a replay
-// consumed (replay_totals.c), removals (removals.c), the life of snapshots (restores.c and
-// snapshot_budget.c), and the reach of resets (closure.c).
+// consumed and restored, removals, the life of snapshots and recovery points, the time to
+// durability, the counters, and the reach of resets.
 #ifndef RECOUP_MODELS_CHECKS_WATCH_H
 #define RECOUP_MODELS_CHECKS_WATCH_H
 
@@ -34,11 +34,69 @@ struct watch_closure {
     uint64_t *edge_seen; // by edge: takings_seen after the last check of all its consumers
 };
 
+// The snapshots that one finish asked for. They are numbered from 1 for each master.
+struct watch_point {
+    int64_t requested_ns;
+    uint64_t event;         // of the finish
+    uint64_t carrier;       // the event that must be durable first; 0: it never will be a point
+    uint64_t first_request; // in watch_restores.snapshots
+    uint32_t id;            // the library's
+    uint32_t missing;       // snapshots that were not answered yet
+};
+
+struct watch_stage_cover {
+    uint32_t needed;  // the first point after the last finish of the stage
+    uint32_t durable; // the last durable point with a snapshot of its coordinator
+};
+
+struct watch_points {
+    struct sim_chunks list; // struct watch_point; emptied when all are settled
+    uint64_t settled;       // those before this index need no further attention
+    uint32_t count;         // that this master has asked for
+    uint32_t incomplete;
+    uint32_t durable;     // the last durable one
+    int64_t requested_ns; // of the last one
+    int64_t timer_ns;     // the last TIMER event
+    // NULL unless releases wait for recovery points.
+    uint32_t *needed; // by gid: the first point after its finish; 0: it was recovered
+    struct watch_stage_cover *stages;
+};
+
+struct watch_event {
+    uint64_t number;
+    int64_t at_ns;
+};
+
+// What this master has asked of the storage, and what came of it. Zeroed at START.
+struct watch_writer {
+    struct recoup_action operation; // the last one
+    bool is_busy;
+    bool is_overdue;  // reported already
+    bool has_failure; // of an operation or the recovery, since protection was last restored
+    bool has_failed_snapshot, has_late_snapshot;
+    bool has_lost_worker; // so a reset may follow RECOVERED in the same step
+    bool has_global_failure;
+    bool is_fenced;
+    uint64_t appended; // the last event that an append has completed
+    uint64_t stored;   // the last of those that the storage has made durable
+    uint64_t urgent;   // the last event that may not wait for a timer
+    struct watch_event oldest, newest; // of the events that are not durable yet
+    int64_t step_ns;
+    int64_t idle_ns;    // when the last operation ended
+    int64_t created_ns; // when the last file was created
+    int64_t blocked_ns; // until when a snapshot was entitled to hold up the log
+    int64_t started_ns, waiting_ns; // START, and the beginning of the wait for workers
+    bool has_waited;
+    struct recoup_stats counted; // the counters that follow from the steps
+};
+
 struct invariant_watch {
     uint32_t loss_reports; // RECORDS_LOST actions of this master
     struct watch_restores restores;
     struct watch_budget budget;
     struct watch_closure closure;
+    struct watch_points points;
+    struct watch_writer writer;
 };
 
 // --- watch.c: the hooks --------------------------------------------------------------------------
@@ -75,5 +133,39 @@ void watch_check_restored_splits(struct model_world *w);
 void watch_check_budget(struct model_world *w, uint32_t stage, bool takes_snapshot);
 // T2, for the resets that were carried out since the last call.
 void watch_check_closure(struct model_world *w);
+
+// --- points.c ------------------------------------------------------------------------------------
+
+// Forgets the points of the previous master.
+void watch_points_start(struct model_world *w);
+// Records that subtasks have finished, or were adopted, and need the next point.
+void watch_points_finished(struct model_world *w, struct recoup_range range);
+// Records a TAKE_SNAPSHOT action for the finish with the number `event`.
+void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event);
+// Records a SNAPSHOT event.
+void watch_point_answered(struct model_world *w, const struct recoup_event *event);
+// Follows the storage, which has made more events durable.
+void watch_points_stored(struct model_world *w);
+// W9, for the release of a partition whose consumers have all finished.
+void watch_check_release_covered(struct model_world *w, const struct recoup_partition *partition);
+
+// --- durability.c --------------------------------------------------------------------------------
+
+// S17, for the time since the last step.
+void watch_check_deadlines(struct model_world *w);
+// Records an event and its number in the log (S10).
+void watch_writer_event(struct model_world *w, const struct recoup_event *event,
+                        const struct recoup_update *update);
+// Records an action (S1, S11).
+void watch_writer_action(struct model_world *w, const struct recoup_action *action);
+// S10: compares recoup_stats() with the steps, when a master or the run ends.
+void watch_check_counters(struct model_world *w);
+
+// --- restored.c ----------------------------------------------------------------------------------
+
+// R14, for subtasks that are marked as finished or adopted.
+void watch_check_restored_subtasks(struct model_world *w, const struct recoup_range *range);
+// R5, for a finished attempt that the recovery resets because nobody has reported its partition.
+void watch_check_waited(struct model_world *w, uint32_t attempt);
 
 #endif

@@ -73,11 +73,16 @@ static bool is_optional(const struct model_world *w, const struct recoup_partiti
 {
     const struct model_world_stage *stage = &w->stages[partition->stage];
     uint32_t gid = stage->gid_first + partition->subtask;
+    bool has_several = w->config->profile == RECOUP_PROFILE_FLINK_1_20 && stage->n_out_edges > 1;
 
+    // Before the end of the replay, any consumer may turn out to be finished.
+    if (recoup_phase(w->master.job) < RECOUP_PHASE_WAITING) {
+        return has_several || invariants_hazard_active(w, "H33");
+    }
     if (partition->subtask >= stage->parallelism) {
         return false;
     }
-    if (w->config->profile == RECOUP_PROFILE_FLINK_1_20 && stage->n_out_edges > 1) {
+    if (has_several) {
         return count_consumed_edges(w, gid) > 0;
     }
     return invariants_hazard_active(w, "H33") && consumed(w, gid);
@@ -166,6 +171,9 @@ void invariants_check_missing(struct model_world *w, const struct recoup_range *
         uint32_t held = invariant_held(w, gid);
 
         SIM_ASSERT(i < stage->capacity);
+        if (held != MODEL_NONE) {
+            watch_check_waited(w, held);
+        }
         if (held != MODEL_NONE && invariant_is_on_worker(w, held) &&
             invariant_shadow_of(w, held)->reported == w->master.incarnation &&
             w->invariants.own->workers[world_attempt(w, held)->worker].lost_by !=
@@ -210,6 +218,7 @@ static bool still_wanted(struct model_world *w, uint32_t attempt)
     }
     // A reset by a running master is an ordinary failover, which no report can undo.
     return taking->incarnation == w->master.incarnation && taking->how == INVARIANT_IN_RECOVERY &&
+           !w->invariants.own->watch.writer.has_global_failure &&
            *invariant_lineage(w, attempt) == invariant_inputs_lineage(w, stage, a->gid);
 }
 
@@ -258,6 +267,8 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
                                  "the partition of %s[%u] (attempt %u) is released before all its "
                                  "consumers have finished",
                                  invariant_stage_name(w, a->gid), partition->subtask, attempt);
+    } else if (held && holds_it && !is_late) {
+        watch_check_release_covered(w, partition);
     } else if (!holds_it && still_wanted(w, attempt)) {
         invariants_report_blamed(
             w, "W3", blame,

@@ -22,7 +22,6 @@ static enum model_cause cause_of(struct model_world *w, uint32_t attempt,
     case RECOUP_RESET_PARTITION_MISSING:
         return ledger_missing_cause(w, attempt);
     case RECOUP_RESET_GLOBAL:
-        return MODEL_CAUSE_RECOVERY_FAILED;
     case RECOUP_RESET_FAILED:
     case RECOUP_RESET_UNFINISHED:
     case RECOUP_RESET_DOWNSTREAM:
@@ -258,15 +257,48 @@ static void after_failure(struct model_world *w)
     SIM_ASSERT(SIM_ERGO(w->master.running, w->master.job != NULL));
 }
 
-static void step_failed(struct model_world *w, uint32_t stage, uint32_t subtask)
+static void step_failed_ranges(struct model_world *w, const struct recoup_range *ranges, uint32_t n)
 {
-    struct recoup_range range = {stage, subtask, 1};
     struct recoup_event event = {.type = RECOUP_EVENT_SUBTASKS_FAILED};
 
-    SIM_ASSERT(subtask < w->stages[stage].parallelism);
-    event.subtasks_failed.ranges = &range;
-    event.subtasks_failed.n_ranges = 1;
+    event.subtasks_failed.ranges = ranges;
+    event.subtasks_failed.n_ranges = n;
     master_step(w, &event);
+}
+
+static void step_failed(struct model_world *w, uint32_t stage, uint32_t subtask)
+{
+    SIM_ASSERT(subtask < w->stages[stage].parallelism);
+    step_failed_ranges(w, &(struct recoup_range){stage, subtask, 1}, 1);
+}
+
+// Adds a subtask to the `n` ranges of a batch, and returns their new number.
+static uint32_t add_failed(struct recoup_range *ranges, uint32_t n, uint32_t stage,
+                           uint32_t subtask)
+{
+    struct recoup_range *last = n > 0 ? &ranges[n - 1] : NULL;
+
+    if (last != NULL && last->stage == stage && last->first + last->count == subtask) {
+        last->count++;
+        return n;
+    }
+    ranges[n] = (struct recoup_range){stage, subtask, 1};
+    return n + 1;
+}
+
+bool failover_can_restart_all(const struct model_world *w)
+{
+    const struct model_master_state *m = &w->master;
+
+    return m->running && !m->publishing && !m->awaits_result && m->thaws_ns <= w->now_ns;
+}
+
+void failover_restart_all(struct model_world *w)
+{
+    SIM_ASSERT(failover_can_restart_all(w));
+    w->incidents.failure = incident_now(w, MODEL_INCIDENT_GLOBAL_FAILURE, MODEL_ROOT_NO_RESTART);
+    master_step(w, &(struct recoup_event){.type = RECOUP_EVENT_GLOBAL_FAILURE});
+    after_failure(w);
 }
 
 void master_attempt_failed(struct model_world *w, uint32_t index, uint64_t missing)
@@ -367,10 +399,11 @@ void master_worker_registered(struct model_world *w, uint32_t worker)
     SIM_ASSERT(w->workers.list[worker].registered == w->master.incarnation);
 }
 
-// Fails what ran on a worker that is gone, each subtask by itself.
+// Fails what ran on a worker that is gone. Flink fails each subtask by itself.
 static void fail_subtasks_of(struct model_world *w, uint32_t worker)
 {
     struct model_master_state *m = &w->master;
+    uint32_t n_batched = 0;
 
     SIM_ASSERT(worker < w->config->cluster.workers);
     for (uint32_t gid = 0; gid < w->n_subtasks && m->running && m->alive && !w->ended; gid++) {
@@ -381,8 +414,14 @@ static void fail_subtasks_of(struct model_world *w, uint32_t worker)
         if (!ended(world_attempt(w, subtask->attempt)))
             continue; // of a newer registration of the same worker
         uint32_t stage = world_stage_of(w, gid);
-        step_failed(w, stage, gid - w->stages[stage].gid_first);
+        uint32_t index = gid - w->stages[stage].gid_first;
+        if (w->config->engine.batches_failures)
+            n_batched = add_failed(w->engine.failed, n_batched, stage, index);
+        else
+            step_failed(w, stage, index);
     }
+    if (n_batched > 0)
+        step_failed_ranges(w, w->engine.failed, n_batched);
 }
 
 // Flink fails the tasks first and forgets the outputs then (JobMaster.disconnectTaskManager), so

@@ -29,45 +29,13 @@ static void fill_graph(struct model_world *w, struct recoup_stage_spec *stages,
     }
 }
 
-static struct recoup_storage capabilities(const struct model_storage *storage)
-{
-    bool object_store = storage->kind == MODEL_STORAGE_S3 || storage->kind == MODEL_STORAGE_GCS;
-
-    SIM_ASSERT(storage->kind < MODEL_STORAGE_KINDS);
-    return (struct recoup_storage){.durable_at = storage->durable_at,
-                                   .can_sync = !object_store,
-                                   .create_exclusive = true,
-                                   .list_consistent = true};
-}
-
-// Flink's queue of unwritten events is limited only by the heap.
-static struct recoup_limits limits_of(const struct model_config *config)
-{
-    return (struct recoup_limits){.waiting_bytes =
-                                      config->profile == RECOUP_PROFILE_FLINK_1_20 ? INT64_MAX : 0,
-                                  .read_bytes = MODEL_READ_BYTES,
-                                  .accept_ns = config->accept_ns};
-}
-
 // Creates the library's job of the present incarnation. False when out of memory.
 static bool create_job(struct model_world *w)
 {
     struct model_master_state *m = &w->master;
-    struct recoup_graph graph = {.n_stages = w->config->n_stages,
-                                 .n_edges = w->n_edges,
-                                 .edges = w->edges,
-                                 .n_coordinators = w->coordinators.count,
-                                 .stages = m->stage_specs,
-                                 .coordinators = m->coordinator_specs};
-    struct recoup_config config = {.graph = &graph,
-                                   .options = &w->config->options,
-                                   .storage = capabilities(&w->config->storage),
-                                   .allocator = memory_allocator(&m->memory),
-                                   .limits = limits_of(w->config)};
 
     SIM_ASSERT(m->job == NULL);
-    memcpy(graph.digest, "recoup-simulated", sizeof(graph.digest));
-    int error = recoup_create(&config, &m->job);
+    int error = engine_create(w, m->incarnation, &m->job);
     if (error == 0 && w->config->profile == RECOUP_PROFILE_FLINK_1_20 &&
         w->config->master.uptime_ns > 0)
         recoup__job_up_since(m->job, -w->config->master.uptime_ns);
@@ -106,7 +74,7 @@ static void start(struct model_world *w)
         return;
     m->started = true;
     event.start.epoch = m->incarnation;
-    event.start.first = m->incarnation == 1;
+    event.start.first = m->incarnation == 1 && !w->config->engine.omits_first;
     master_step(w, &event);
 }
 
@@ -116,9 +84,10 @@ int master_init(struct model_world *w)
 
     memory_init(&m->memory, w->arena);
     restart_init(w);
+    engine_init(w);
     m->stage_specs = world_alloc(w, w->config->n_stages, sizeof(*m->stage_specs));
     m->coordinator_specs = world_alloc(w, w->coordinators.count + 1, sizeof(*m->coordinator_specs));
-    if (m->stage_specs == NULL || m->coordinator_specs == NULL || heap_init(w) != 0)
+    if (w->error != 0 || heap_init(w) != 0)
         return SIM_ENOMEM;
     fill_graph(w, m->stage_specs, m->coordinator_specs);
     m->incarnation = 1;
@@ -270,7 +239,8 @@ static void die(struct model_world *w, enum death how)
     if (m->started)
         protection_leader_ended(w);
     m->started = m->running = m->terminating = m->asking = m->answering = m->failed = false;
-    m->publishing = m->todo.adopted = m->is_paused_out = false;
+    m->publishing = m->awaits_result = m->todo.adopted = m->is_paused_out = false;
+    engine_throttle(w, false);
     m->todo.adoption = 0;
     outage_begin(w, held);
     faults_master_dead(w);
@@ -382,7 +352,7 @@ bool master_puts_off(struct model_world *w, const struct sim_event *event)
         event->kind == MODEL_EVENT_CANCELED || event->kind == MODEL_EVENT_RESTART_DELAY ||
         (event->kind == MODEL_EVENT_GRACE_END && event->entity == MODEL_GRACE_SHUTDOWN) ||
         (event->kind == MODEL_EVENT_STEPS_DOWN && event->arg == 1) ||
-        event->kind == MODEL_EVENT_MASTER_START ||
+        event->kind == MODEL_EVENT_MASTER_START || event->kind == MODEL_EVENT_RESULT_RETRY ||
         event->kind == MODEL_EVENT_SPLIT_REQUEST || event->kind == MODEL_EVENT_WORKER_REGISTER ||
         event->kind == MODEL_EVENT_WORKER_REPORT || event->kind == MODEL_EVENT_WORKER_GOODBYE ||
         event->kind == MODEL_EVENT_WORKER_DEAD_NOTICED || event->kind == MODEL_EVENT_PUBLISHED;

@@ -152,14 +152,9 @@ static uint64_t step(struct model_world *w, struct model_zombie *z,
                      const struct recoup_event *event)
 {
     struct recoup_update update;
-    int error = recoup_step(z->job, w->now_ns, event, &update);
-
-    if (error != 0) {
-        SIM_ALWAYS_AT(error == RECOUP_ENOMEM, w->now_ns);
-        w->error = SIM_ENOMEM;
-        return 0;
-    }
     SIM_ASSERT(!w->ended);
+    if (!engine_step(w, z->job, event, &update))
+        return 0;
     uint64_t recorded = update.event;
     if (carry_out(w, z, &update) && !w->ended)
         end(w, z);

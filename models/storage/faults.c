@@ -253,6 +253,19 @@ bool storage_fails_result(struct model_world *w)
     return write.error != 0;
 }
 
+int64_t storage_next_fault_end_ns(const struct model_world *w)
+{
+    int64_t end_ns = w->storage.faults_until_ns;
+
+    SIM_ASSERT(end_ns > w->now_ns);
+    for (uint32_t i = 0; i < w->config->n_faults; i++) {
+        if (is_active(w, i, w->now_ns)) {
+            end_ns = earlier(end_ns, w->faults.state[i].until_ns);
+        }
+    }
+    return end_ns;
+}
+
 bool storage_blocks_job(const struct model_world *w)
 {
     for (uint32_t i = 0; i < w->config->n_faults; i++) {

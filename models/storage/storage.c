@@ -414,6 +414,10 @@ static int do_remove(struct model_world *w, const struct model_storage_operation
         w->zombies.removed = true; // a compaction, before the log is read again for comparison
     }
     if (name[0] == '\0') {
+        // In the final clean-up, a file that the library has forgotten must remain to be noticed.
+        if (w->ended && s->n_files > 0) {
+            return RECOUP_EEXIST;
+        }
         storage_name_remove_all(w);
         return 0;
     }
@@ -525,6 +529,21 @@ static int do_operation(struct model_world *w, const struct model_storage_operat
     return RECOUP_EINTERNAL;
 }
 
+struct recoup_event storage_perform(struct model_world *w, const struct recoup_action *action,
+                                    uint32_t incarnation, int error)
+{
+    struct recoup_event event = {.type = RECOUP_EVENT_IO, .io.operation = action->io.operation};
+    struct model_storage_operation operation = {
+        .incarnation = incarnation,
+        .op = (enum model_storage_op)((int)action->type - (int)RECOUP_ACTION_MKDIR),
+        .error = error,
+        .action = *action};
+
+    SIM_ASSERT(w->ended);
+    event.io.error = do_operation(w, &operation, &event);
+    return event;
+}
+
 static void trace(const struct model_world *w, const struct model_storage_operation *operation,
                   int error)
 {
@@ -575,6 +594,7 @@ void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnati
     event.io.error = do_operation(w, &operation, &event);
     s->done[operation.op] +=
         event.io.error == 0 ? storage_parts(w, operation.op, event.io.size) : 0;
+    invariants_io_ended(w, &operation, event.io.error);
     if (event.io.error != 0) {
         invariants_io_failed(w, &operation.action, incarnation);
     } else {

@@ -163,12 +163,15 @@ void coordinator_snapshot(struct model_world *w, uint32_t id, uint32_t coordinat
         *snapshot = coordinator_state(w, coordinator);
         snapshot->failed = awaits_dead_worker(w, &all->list[coordinator]);
     }
+    if (engine_happens(w, ENGINE_DRAW_SNAPSHOT_FAILURE, w->config->engine.snapshot_failures_nano))
+        snapshot->failed = true;
     snapshot->at_ns = w->now_ns;
     snapshot->id = id;
     snapshot->coordinator = coordinator;
     snapshot->used = true;
     all->snapshots_pending++;
-    world_push(w, w->now_ns, MODEL_EVENT_SNAPSHOT_DONE, (uint32_t)slot, w->master.incarnation);
+    world_push(w, w->now_ns + engine_snapshot_ns(w), MODEL_EVENT_SNAPSHOT_DONE, (uint32_t)slot,
+               w->master.incarnation);
 }
 
 // The bytes of a snapshot that the library receives. The rest of a padded one is only a length.

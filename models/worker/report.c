@@ -177,7 +177,9 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
         return;
     }
     SIM_ASSERT(self->registered == self->leader);
-    if (self->reported_ns == w->now_ns) {
+    // A recovery that has failed since then has forgotten an early report, and asks again.
+    bool is_forgotten = w->master.failed && w->config->engine.takes_early_reports;
+    if (self->reported_ns == w->now_ns && !is_forgotten) {
         return;  // the same answer at the same instant: messages take no time in this world
     }
     if (!worker_reserve_report(w, self->listed)) {

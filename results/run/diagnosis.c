@@ -15,6 +15,7 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_JOBMANAGER_LOST] = "the JobManager failed",
     [MODEL_INCIDENT_OUT_OF_HEAP] = "the JobManager ran out of heap",
     [MODEL_INCIDENT_RECOVERY_FAILED] = "the new JobManager could not recover the job",
+    [MODEL_INCIDENT_GLOBAL_FAILURE] = "the job had a global failure",
     [MODEL_INCIDENT_TASKMANAGER_LOST] = "a TaskManager was lost",
     [MODEL_INCIDENT_TASKMANAGER_VANISHED] = "a TaskManager's node was lost",
     [MODEL_INCIDENT_TASKMANAGER_PAUSED] = "a paused TaskManager missed heartbeat.timeout",

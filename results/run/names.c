@@ -38,6 +38,7 @@ const char *results_fault_kind_name(const struct model_fault *fault)
     case MODEL_FAULT_FREEZE:
         return "freeze";
     case MODEL_FAULT_RESTART:
+    case MODEL_FAULT_GLOBAL:
         return "restart";
     case MODEL_FAULT_SLOW:
         return "slow";
@@ -74,6 +75,9 @@ const char *results_fault_target(char buffer[RESULTS_TARGET_SIZE], const struct 
     }
     if (fault->kind == MODEL_FAULT_RESTART) {
         return "zookeeper";
+    }
+    if (fault->kind == MODEL_FAULT_GLOBAL) {
+        return "job";
     }
     if (fault->process == MODEL_PROCESS_MASTER) {
         return "master";

@@ -15,7 +15,9 @@ static void say_missed(const struct model_config *config, const struct model_fau
     char time[RESULTS_UNITS_SIZE];
 
     (void)results_duration(time, at_ns);
-    if (fault->process == MODEL_PROCESS_MASTER) {
+    if (fault->kind == MODEL_FAULT_GLOBAL) {
+        results_text_format(text, "because the job was not running at %s", time);
+    } else if (fault->process == MODEL_PROCESS_MASTER) {
         results_text_format(text, "because no %s was the leader at %s",
                             results_master(config->profile), time);
     } else if (fault->target == MODEL_TARGET_NUMBER) {

@@ -42,6 +42,9 @@ static void describe_fault(const struct results_run *run, const struct model_fau
     case MODEL_FAULT_SLOW:
         results_storage_fault(fault, text);
         break;
+    case MODEL_FAULT_GLOBAL:
+        results_text_add(text, "a global failure");
+        break;
     case MODEL_FAULT_RESTART:
         results_text_add(text, "a ZooKeeper restart");
         break;

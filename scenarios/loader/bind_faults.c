@@ -301,7 +301,9 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
         return;
     }
     record(b, "restart", canonical, node);
-    if (b->loader->draft.config.ha.kind != MODEL_HA_ZOOKEEPER) {
+    if (strcmp(canonical, "job") == 0) {
+        b->fault->kind = MODEL_FAULT_GLOBAL;
+    } else if (b->loader->draft.config.ha.kind != MODEL_HA_ZOOKEEPER) {
         scenario_error(b->loader, node->key_place,
                        "this cluster does not use ZooKeeper; to interrupt another HA service, use "
                        "'partition: master' with 'heals-after'");
@@ -395,6 +397,8 @@ static void check_combination(const struct fault_binding *b)
     refuse(b, "grace", field(b, "terminate") != NULL || field(b, "drain") != NULL,
            "it requires 'terminate' or 'drain'");
     refuse(b, "heals-after", field(b, "partition") != NULL, "it requires 'partition'");
+    refuse(b, "for", b->fault->kind != MODEL_FAULT_GLOBAL,
+           "the restart strategy sets the delay of 'restart: job'");
     refuse(b, "for",
            is_timed_storage || field(b, "freeze") != NULL || field(b, "restart") != NULL ||
                (field(b, "partition") != NULL && field(b, "heals-after") == NULL),

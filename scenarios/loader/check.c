@@ -224,7 +224,8 @@ static void warn_recovery(struct scenario_loader *loader)
     const struct model_config *config = &loader->draft.config;
     bool master_dies = false;
     for (uint32_t i = 0; i < config->n_faults; i++) {
-        master_dies = master_dies || config->faults[i].process == MODEL_PROCESS_MASTER;
+        master_dies = master_dies || (config->faults[i].process == MODEL_PROCESS_MASTER &&
+                                      config->faults[i].kind != MODEL_FAULT_GLOBAL);
     }
     if (!config->options.recovery_enabled && master_dies && loader->no_recovery == NULL
         && !loader->starts_over) {

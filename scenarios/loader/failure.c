@@ -67,7 +67,8 @@ int64_t scenario_failure_pause_ns(const struct scenario_failure *failure)
 
 bool scenario_failure_replaces(const struct model_fault *fault)
 {
-    return fault->process == MODEL_PROCESS_MASTER && fault->kind != MODEL_FAULT_RESTART;
+    return fault->process == MODEL_PROCESS_MASTER && fault->kind != MODEL_FAULT_RESTART &&
+           fault->kind != MODEL_FAULT_GLOBAL;
 }
 
 struct scenario_failure scenario_failure_of(const struct scenario *scenario)

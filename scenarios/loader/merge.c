@@ -148,6 +148,7 @@ static enum scenario_section section_below(enum scenario_section section, const 
         {"master", SCENARIO_SECTION_MASTER},   {"storage", SCENARIO_SECTION_STORAGE},
         {"network", SCENARIO_SECTION_NETWORK}, {"expect", SCENARIO_SECTION_EXPECT},
         {"config", SCENARIO_SECTION_CONFIG},   {"estimates", SCENARIO_SECTION_ESTIMATES},
+        {"engine", SCENARIO_SECTION_ENGINE},
     };
     for (size_t i = 0; section == SCENARIO_SECTION_ROOT && i < sizeof(roots) / sizeof(roots[0]);
          i++) {

@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "models/storage.h"
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
 
@@ -66,6 +67,8 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_ROOT, "network", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The network.", NULL},
+    {SCENARIO_SECTION_ROOT, "engine", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
+     "How the JobManager uses librecoup. These keys are not validated against Flink.", NULL},
     {SCENARIO_SECTION_ROOT, "estimates", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The probabilities of races in Flink. The defaults rest on few real runs.", NULL},
     {SCENARIO_SECTION_ROOT, "faults", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -347,6 +350,69 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_NETWORK, "latency", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_PRESET_ROW,
      CONFIG(network_latency), NONE, "One-way latency of a message.", NULL},
 
+    // --- engine ----------------------------------------------------------------------------------
+    // These rows have no default, so that the scenarios without them keep their stored identity.
+    {SCENARIO_SECTION_ENGINE, "snapshot-time", SCENARIO_LAW, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.snapshot_time), NONE,
+     "Time that each coordinator and the shuffle master take for a snapshot. By default, none.",
+     NULL},
+    {SCENARIO_SECTION_ENGINE, "snapshot-failures", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     CONFIG(engine.snapshot_failures_nano), NONE,
+     "Share of those snapshots that fail.", NULL},
+    {SCENARIO_SECTION_ENGINE, "payload", SCENARIO_SIZE, NULL, 0, RECOUP_PAYLOAD_MAX, NULL, 0,
+     CONFIG(engine.payload_bytes), NONE,
+     "Size of the engine's own data in the event of each finished subtask.", NULL},
+    {SCENARIO_SECTION_ENGINE, "queue-limit", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
+     CONFIG(engine.queue_bytes), NONE,
+     "Size of the events that may wait to be written. The default is 64 mb for hardened, and no "
+     "limit for Flink.",
+     NULL},
+    {SCENARIO_SECTION_ENGINE, "obeys-throttle", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.obeys_throttle), NONE,
+     "Finished subtasks wait while that queue is nearly full. Otherwise a full queue stops "
+     "logging.",
+     NULL},
+    {SCENARIO_SECTION_ENGINE, "read-size", SCENARIO_SIZE, NULL, 1, MODEL_READ_BYTES, NULL, 0,
+     CONFIG(engine.read_bytes), NONE,
+     "Size of one read of the event log. The default is 1 mb.", NULL},
+    {SCENARIO_SECTION_ENGINE, "open-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
+     CONFIG(engine.opening_ns), NONE,
+     "How long a new JobManager retries errors while it reads the log, with recoup.event- "
+     "store.on-error: rearm. The default is 30 s.",
+     NULL},
+    {SCENARIO_SECTION_ENGINE, "accept-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
+     CONFIG(engine.accept_ns), NONE,
+     "How long a recovery waits for its own records to become durable. The default is 5 min.",
+     NULL},
+    {SCENARIO_SECTION_ENGINE, "early-reports", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.takes_early_reports), NONE,
+     "TaskManagers can report their partitions during the replay.", NULL},
+    {SCENARIO_SECTION_ENGINE, "batches-failures", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.batches_failures), NONE,
+     "The subtasks of a lost TaskManager fail in one event, which counts as one restart.", NULL},
+    {SCENARIO_SECTION_ENGINE, "omits-first", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.omits_first), NONE,
+     "The first JobManager does not tell librecoup that it is the first.", NULL},
+    {SCENARIO_SECTION_ENGINE, "changes-plan", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.changes_plan), NONE,
+     "Each JobManager has another digest of the job graph.", NULL},
+    {SCENARIO_SECTION_ENGINE, "distrusts-storage", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(engine.distrusts_storage), NONE,
+     "librecoup may not rely on exclusive creation or consistent listings.", NULL},
+    {SCENARIO_SECTION_ENGINE, "duplicates", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     CONFIG(engine.duplicates_nano), NONE,
+     "Share of the events that are passed twice, so that librecoup must reject them.", NULL},
+    {SCENARIO_SECTION_ENGINE, "allocation-failures", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     CONFIG(engine.allocation_failures_nano), NONE,
+     "Share of librecoup's allocations that fail. The call is repeated at once. Results can then "
+     "differ between 32-bit and 64-bit builds.",
+     NULL},
+    {SCENARIO_SECTION_ENGINE, "clean-up-failures", SCENARIO_SHARE, NULL, 0, ONE, NULL,
+     SCENARIO_FLAG, CONFIG(engine.clean_up_failures_nano), CONFIG(engine.cleans_up),
+     "Checks the removal of the log after the job, in which this share of the operations ends in "
+     "an error or a crash. Changes no metric.",
+     NULL},
+
     // --- estimates -------------------------------------------------------------------------------
     {SCENARIO_SECTION_ESTIMATES, "address-removed", SCENARIO_SHARE, NULL, 0, ONE, "11%",
      SCENARIO_ASSUMED, CONFIG(estimates.address_removed_nano), NONE,
@@ -492,8 +558,10 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "factor", SCENARIO_DECIMAL, NULL, ONE, 1000000 * ONE, NULL, 0,
      MODEL(fault, factor_nano), NONE,
      "With slow: multiplies latencies and transfer times. Overlapping factors multiply.", NULL},
-    {SCENARIO_SECTION_FAULT, "restart", SCENARIO_CHOICE, "zookeeper", 0, 0, NULL, 0, NONE, NONE,
-     "Effect: ZooKeeper is down and closes all connections.", NULL},
+    {SCENARIO_SECTION_FAULT, "restart", SCENARIO_CHOICE, "zookeeper|job", 0, 0, NULL, 0, NONE, NONE,
+     "Effect: ZooKeeper is down and closes all connections, or a global failure restarts all "
+     "subtasks of the job.",
+     NULL},
     {SCENARIO_SECTION_FAULT, "for", SCENARIO_LAW, NULL, 0, 0, "30 s", 0, MODEL(fault, length), NONE,
      "The duration of fail, freeze, slow or restart. With partition: how long the JobManager runs "
      "after losing leadership. A distribution is sampled at each injection.",

@@ -24,6 +24,7 @@
     X(SCENARIO_SECTION_STORAGE, "storage", "Storage of the event log, written as a map")           \
     X(SCENARIO_SECTION_PRICE, "storage.price", "The price of one request")                         \
     X(SCENARIO_SECTION_NETWORK, "network", "The network")                                          \
+    X(SCENARIO_SECTION_ENGINE, "engine", "How the JobManager uses librecoup")                      \
     X(SCENARIO_SECTION_ESTIMATES, "estimates", "Values that are estimated from few real runs")     \
     X(SCENARIO_SECTION_FAULT, "faults[]", "One fault")                                             \
     X(SCENARIO_SECTION_WHEN, "faults[].when", "A state of the job that triggers a fault")          \

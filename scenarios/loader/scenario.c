@@ -18,6 +18,7 @@ static void bind_environment_sections(struct scenario_loader *loader)
     } sections[] = {{"cluster", SCENARIO_SECTION_CLUSTER},
                     {"master", SCENARIO_SECTION_MASTER},
                     {"network", SCENARIO_SECTION_NETWORK},
+                    {"engine", SCENARIO_SECTION_ENGINE},
                     {"estimates", SCENARIO_SECTION_ESTIMATES}};
     for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {
         const struct scenario_node *map = scenario_node_find(loader->root, sections[i].key);

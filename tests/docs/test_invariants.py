@@ -60,8 +60,9 @@ class Invariants(unittest.TestCase):
     def test_the_manual_counts_them(self):
         page = (ROOT / 'docs' / 'internals' / 'architecture.md').read_text(encoding='utf-8')
         unchecked = sum(not row['checked'] for row in self.rows.values())
-        self.assertIn(f'Of the {len(self.rows)} invariants, {unchecked} are not checked in runs '
-                      f'and {len(self.places) - unchecked} only in part.', ' '.join(page.split()))
+        self.assertEqual(len(self.places), unchecked)
+        self.assertIn(f'Of the {len(self.rows)} invariants, {unchecked} are not checked in runs.',
+                      ' '.join(page.split()))
 
     def test_a_long_outage_fails_its_expectation(self):
         """The failover of this scenario takes 5 s."""

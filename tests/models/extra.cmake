@@ -11,3 +11,5 @@ add_test(NAME models.storage_faults COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TAR
     ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/models/test_storage_faults.py)
 add_test(NAME models.leadership COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
     ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/models/test_leadership.py)
+add_test(NAME models.engine COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/models/test_engine.py $<TARGET_FILE:recoup>)

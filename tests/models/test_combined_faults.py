@@ -29,6 +29,13 @@ class CombinedFaults(unittest.TestCase):
     def test_lost_worker_returns_before_report(self):
         self.assertEqual(self.violations("lost-worker-returns-before-report"), set())
 
+    def test_other_uses_of_the_library(self):
+        for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
+                     "no-memory-for-reset", "late-report-after-global-failure",
+                     "skipped-file-name"):
+            with self.subTest(name):
+                self.assertEqual(self.violations(name), set())
+
     def test_removed_worker_dies(self):
         self.assertEqual(self.violations("removed-worker-dies"), set())
 

@@ -38,7 +38,7 @@ enum turn { TURN_NONE, TURN_FEW, TURN_HALF };
 struct drawn {
     struct results_text text;
     struct scenario scenario;
-    int64_t accept_ns; // a limit of the library that scenarios cannot set
+    int64_t accept_ns; // replaces engine.accept-timeout, so that it can be scaled
     bool is_hardened;  // every policy is
 };
 
@@ -126,7 +126,7 @@ static void build(const struct drawn *d, struct model_test *t)
     t->config = *c;
     t->config.stages = memcpy(t->stages, c->stages, c->n_stages * sizeof(*c->stages));
     t->config.faults = memcpy(t->faults, c->faults, c->n_faults * sizeof(*c->faults));
-    t->config.accept_ns = d->accept_ns;
+    t->config.engine.accept_ns = d->accept_ns;
 }
 
 static void make_constant(struct sim_law *law)
@@ -178,6 +178,13 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     c->master.boot = constant(0);
     c->master.backoff = false;
     c->jar_bytes = 0;
+    make_constant(&c->engine.snapshot_time);
+    // Each of these can start librecoup's back-off.
+    c->engine.queue_bytes = 0;
+    c->engine.allocation_failures_nano = 0;
+    c->engine.distrusts_storage = false;
+    if (c->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] == 0)
+        c->engine.snapshot_failures_nano = 0;
     c->storage.capacity_bytes = 0; // like any error, it starts librecoup's back-off
     c->master.cpu_factor_nano = 0;
     c->options.policy[RECOUP_POLICY_COMPACTION] = 0;
@@ -256,7 +263,7 @@ static struct struck what_struck(const struct model_test *t)
 // True if a recovery waited so long for the storage that it failed.
 static bool waited_in_vain(const struct model_test *t)
 {
-    int64_t limit_ns = t->config.accept_ns > 0 ? t->config.accept_ns : 300 * SECOND;
+    int64_t limit_ns = t->config.engine.accept_ns;
 
     for (uint32_t i = 0; i < t->result.n_failovers; i++)
         if (t->result.failovers[i].phase_ns[MODEL_PHASE_RECONCILE] >= limit_ns)
@@ -279,8 +286,9 @@ static bool is_explained(const struct model_test *t)
     case MODEL_JOB_FAILED: // no leader is elected, or the restart strategy gives up, as it also
                            // does when the log cannot be opened or read
         return (all.masters > 0 && c->ha.kind == MODEL_HA_NONE) ||
-               (limited &&
-                (all.workers > 0 || all.store_errors > 0 || paused || waited_in_vain(t)));
+               (limited && (all.workers > 0 || all.store_errors > 0 || paused ||
+                            waited_in_vain(t) || (all.masters > 0 && c->engine.changes_plan) ||
+                            t->result.diagnosis.incident == MODEL_INCIDENT_GLOBAL_FAILURE));
     case MODEL_JOB_TIMEOUT:
         return c->ha.needs_latch_node && t->result.diagnosis.root == MODEL_ROOT_LEADER_LATCH;
     case MODEL_JOB_SUSPENDED: // the faults stop, and lost processes come back
@@ -412,6 +420,8 @@ static void check_recovery_is_free(const struct drawn *d, struct failure *f)
     off.config.options.recovery_enabled = false;
     off.config.worker_policy.recovery_enabled = false;
     on.config.master.cpu_factor_nano = 0;
+    on.config.engine.obeys_throttle = false;
+    on.config.engine.omits_first = false; // it would ask the workers, which draws latencies
     on.config.storage.latency[MODEL_STORAGE_MKDIR] = constant(0);
     on.config.storage.latency[MODEL_STORAGE_CREATE] = constant(0); // of the claim
     on.config.storage.latency[MODEL_STORAGE_CLOSE] = constant(0);
@@ -456,7 +466,7 @@ static void scale_config(struct model_test *t)
                               &c->restart.interval_ns,
                               &c->restart.delay_max_ns,
                               &c->restart.reset_threshold_ns,
-                              &c->accept_ns,
+                              &c->engine.accept_ns,
                               &c->master.attempts_interval_ns,
                               &c->stop_at_ns};
     struct sim_law *const laws[] = {
@@ -480,6 +490,7 @@ static void scale_config(struct model_test *t)
         t->faults[i].unaware_ns *= SCALE;
         t->faults[i].lasts_ns *= SCALE;
     }
+    scale_law(&c->engine.snapshot_time);
     c->storage.bandwidth /= SCALE;
 }
 
@@ -835,7 +846,7 @@ static void AFailedRecoveryLeavesPartitionsUnlessWorkersAreAsked(void **state)
         t.config.worker_policy.retention_by_job = true;
         t.config.release_partitions = true;
         t.config.restart = (struct model_restart){.kind = MODEL_RESTART_FIXED_DELAY, .attempts = 1};
-        t.config.accept_ns = SECOND;
+        t.config.engine.accept_ns = SECOND;
         t.config.storage.latency[MODEL_STORAGE_APPEND] = constant(2 * SECOND);
         stage(&t, "map", 1, constant(SECOND));
         reads(&t, stage(&t, "reduce", 1, constant(60 * SECOND)), 0, RECOUP_ALL_TO_ALL);
@@ -961,7 +972,7 @@ static void AnIncompleteCheckpointIsNoHole(void **state)
         t.config.cluster.deploy = constant(3 * SECOND);
         t.config.options.snapshot_min_pause_ns = 0;
         t.config.options.write_buffer_bytes = 300;
-        t.config.accept_ns = 1000 * SECOND; // a recovery outlasts the errors
+        t.config.engine.accept_ns = 1000 * SECOND; // a recovery outlasts the errors
         t.config.storage.kind = MODEL_STORAGE_POSIX;
         t.config.storage.durable_at = RECOUP_DURABLE_AT_SYNC;
         for (int op = 0; op < MODEL_STORAGE_OPS; op++)

@@ -25,7 +25,7 @@ static void two_stages(struct model_test *t)
     t->config.options.worker_recovery_timeout_ns = 3 * SECOND;
     t->config.options.policy[RECOUP_POLICY_WAIT] = 0;
     t->config.worker_policy.retention_by_job = true;
-    t->config.accept_ns = ACCEPT_NS;
+    t->config.engine.accept_ns = ACCEPT_NS;
     t->config.restart = (struct model_restart){.kind = MODEL_RESTART_FIXED_DELAY, .attempts = 10};
     t->config.stop_at_ns = 1000 * SECOND;
     scan = stage(t, "scan", 4, constant(10 * SECOND));
@@ -192,7 +192,7 @@ static void TheDefaultIsFiveMinutes(void **state)
 
     (void)state;
     two_stages(&t);
-    t.config.accept_ns = 0;
+    t.config.engine.accept_ns = 0;
     kill_master_at(&t, DEATH_NS);
     storage_refuses(&t, 1, 0);
     run(&t);

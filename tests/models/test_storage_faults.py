@@ -115,7 +115,7 @@ class Calculated(Case):
     def test_flink_runs_a_job_again_whose_result_it_cannot_write(self):
         fault = '{at: 13 s, fail: ENOSPC, for: 2 s}'
         self.expect([fault], (14 + 10 + 6 * 0.7, 6 * 0.7))
-        self.expect([fault], (14, 0), '--set', 'profile=hardened')
+        self.expect([fault], (15, 0), '--set', 'profile=hardened')  # it waits
 
     def test_a_storage_that_never_returns_is_named_as_the_cause(self):
         job = self.result([CRASH, '{at: 9 s, freeze: storage, for: 1000 d}'])['job']

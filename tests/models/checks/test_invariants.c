@@ -844,7 +844,7 @@ static void N1_a_snapshot_is_skipped_or_early(void **state)
 {
     struct recoup_event finish = {.type = RECOUP_EVENT_SUBTASK_FINISHED};
     struct recoup_action take = {.type = RECOUP_ACTION_TAKE_SNAPSHOT};
-    struct recoup_update with = {&take, 1, 0}, without = {0};
+    struct recoup_update with = {&take, 1, 1}, without = {.event = 1};
     struct oracle o;
 
     (void)state;
@@ -874,6 +874,7 @@ static void R10_a_zombie_ignores_its_successor(void **state)
 
     (void)state;
     begin_waiting(&o, RECOUP_PROFILE_HARDENED);
+    zombie.job = o.w->master.job;
     invariants_zombie_io_done(o.w, &listing, &zombie);
     invariants_zombie_io(o.w, &create, &zombie);
     assert_u64(o.w->invariants.total, 0);
@@ -898,6 +899,8 @@ static void W3_a_reported_output_counts_as_missing(void **state)
     o.w->workers.list[partition.worker].registered = 2;
     invariants_worker_report(o.w, partition.worker, &partition, 1);
     o.w->master.settled = true;
+    o.test.config.options.worker_recovery_timeout_ns = 0; // so the wait is over
+    o.test.config.options.worker_detection_ns = 0;
     step_update(&o, &reset);
     found(&o, "W3", 1);
     oracle_end(&o);

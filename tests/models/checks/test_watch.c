@@ -44,7 +44,8 @@ static void found(struct oracle *o, const char *invariant, const char *words)
 static void plant(struct oracle *o, const struct recoup_event *event, struct recoup_action action)
 {
     const struct recoup_event timer = {.type = RECOUP_EVENT_TIMER};
-    const struct recoup_update update = {.actions = &action, .n_actions = 1};
+    bool is_logged = event != NULL && event->type == RECOUP_EVENT_SUBTASK_FINISHED;
+    const struct recoup_update update = {.actions = &action, .n_actions = 1, .event = is_logged};
 
     invariants_event(o->w, event != NULL ? event : &timer, &update);
 }
@@ -177,6 +178,7 @@ static void N5_a_failed_snapshot_becomes_a_recovery_point(void **state)
     const struct watch_snapshot *last = sim_chunks_at(snapshots, sim_chunks_count(snapshots) - 1);
     failure.snapshot.snapshot = last->id;
     failure.snapshot.failed = true;
+    watch_point_requested(o.w, last->id, last->event); // so that an answer is due again
     plant_nothing(&o, &failure);
     found(&o, "N5", "recovery point");
     oracle_end(&o);

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "models/engine.h"
+
+#include <string.h>
+
+#include "models/world.h"
+
+#include "sim/banned.h"
+
+#define DEFERRED_CHUNK_SHIFT 6u
+
+void engine_init(struct model_world *w)
+{
+    const struct model_engine *config = &w->config->engine;
+
+    sim_chunks_init(&w->engine.deferred, w->arena, sizeof(uint32_t), DEFERRED_CHUNK_SHIFT);
+    if (config->payload_bytes > 0)
+        w->engine.payload = world_alloc(w, (size_t)config->payload_bytes, 1);
+    if (config->batches_failures)
+        w->engine.failed = world_alloc(w, w->n_subtasks, sizeof(*w->engine.failed));
+}
+
+bool engine_happens(struct model_world *w, enum model_engine_draw draw, int64_t probability_nano)
+{
+    return probability_nano > 0 &&
+           world_happens(w, probability_nano, MODEL_STREAM_ENGINE, draw, w->engine.draws[draw]++);
+}
+
+int64_t engine_snapshot_ns(struct model_world *w)
+{
+    uint64_t n = w->engine.draws[ENGINE_DRAW_SNAPSHOT_TIME]++;
+
+    return world_sample(w, &w->config->engine.snapshot_time, MODEL_STREAM_ENGINE,
+                        ENGINE_DRAW_SNAPSHOT_TIME, n, n);
+}
+
+// --- creation ------------------------------------------------------------------------------------
+
+static void *allocate(void *context, size_t size)
+{
+    struct model_world *w = context;
+
+    if (w->engine.may_fail_allocation &&
+        engine_happens(w, ENGINE_DRAW_ALLOCATION, w->config->engine.allocation_failures_nano))
+        return NULL;
+    return memory_allocate(&w->master.memory, size);
+}
+
+static void release(void *context, void *block, size_t size)
+{
+    struct model_world *w = context;
+
+    memory_release(&w->master.memory, block, size);
+}
+
+static struct recoup_storage capabilities_of(const struct model_world *w)
+{
+    return (struct recoup_storage){.durable_at = w->config->storage.durable_at,
+                                   .can_sync = !w->storage.object_store,
+                                   .create_exclusive = !w->config->engine.distrusts_storage,
+                                   .list_consistent = !w->config->engine.distrusts_storage};
+}
+
+static struct recoup_limits limits_of(const struct model_config *config)
+{
+    const struct model_engine *engine = &config->engine;
+    // Flink's queue of unwritten events is limited only by the heap.
+    uint64_t default_bytes = config->profile == RECOUP_PROFILE_FLINK_1_20 ? INT64_MAX : 0;
+
+    return (struct recoup_limits){
+        .waiting_bytes = engine->queue_bytes > 0 ? engine->queue_bytes : default_bytes,
+        .read_bytes = engine->read_bytes > 0 ? (uint32_t)engine->read_bytes : MODEL_READ_BYTES,
+        .opening_ns = engine->opening_ns,
+        .accept_ns = engine->accept_ns};
+}
+
+int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job **job)
+{
+    struct recoup_graph graph = {.n_stages = w->config->n_stages,
+                                 .n_edges = w->n_edges,
+                                 .edges = w->edges,
+                                 .n_coordinators = w->coordinators.count,
+                                 .stages = w->master.stage_specs,
+                                 .coordinators = w->master.coordinator_specs};
+    struct recoup_config config = {.graph = &graph,
+                                   .options = &w->config->options,
+                                   .storage = capabilities_of(w),
+                                   .allocator = {allocate, release, w},
+                                   .limits = limits_of(w->config)};
+
+    memcpy(graph.digest, "recoup-simulated", sizeof(graph.digest));
+    if (w->config->engine.changes_plan)
+        sim_fingerprint_put(graph.digest + 8, incarnation, 8);
+    w->engine.may_fail_allocation = true;
+    int error = recoup_create(&config, job);
+    w->engine.may_fail_allocation = false;
+    return error == RECOUP_ENOMEM ? recoup_create(&config, job) : error;
+}
+
+// --- steps ---------------------------------------------------------------------------------------
+
+// A step that the library may reject, in which case it must not change anything.
+static int try_step(struct model_world *w, struct recoup_job *job, const struct recoup_event *event,
+                    struct recoup_update *update)
+{
+    uint8_t before[16], after[16];
+
+    recoup_state_hash(job, before);
+    int error = recoup_step(job, w->now_ns, event, update);
+    recoup_state_hash(job, after);
+    if (error != 0 && (update->n_actions != 0 || memcmp(before, after, sizeof(before)) != 0))
+        invariants_report(w, "R15", NULL, "a step fails with %s, but changes the job's state",
+                          recoup_error_name(error));
+    return error;
+}
+
+bool engine_step(struct model_world *w, struct recoup_job *job, const struct recoup_event *event,
+                 struct recoup_update *update)
+{
+    int error = RECOUP_ENOMEM;
+
+    if (w->config->engine.allocation_failures_nano > 0) {
+        w->engine.may_fail_allocation = true;
+        error = try_step(w, job, event, update);
+        w->engine.may_fail_allocation = false;
+    }
+    if (error == RECOUP_ENOMEM)
+        error = recoup_step(job, w->now_ns, event, update);
+    if (error == 0)
+        return true;
+    SIM_ALWAYS_AT(error == RECOUP_ENOMEM, w->now_ns); // the simulated master keeps all its duties
+    w->error = SIM_ENOMEM;
+    return false;
+}
+
+// The events that a host may step only once.
+static bool is_unique(enum recoup_event_type type)
+{
+    return type == RECOUP_EVENT_START || type == RECOUP_EVENT_IO ||
+           type == RECOUP_EVENT_STAGE_INITIALIZED || type == RECOUP_EVENT_SUBTASK_FINISHED ||
+           type == RECOUP_EVENT_RESETS_DONE || type == RECOUP_EVENT_STOP;
+}
+
+void engine_duplicate(struct model_world *w, const struct recoup_event *event)
+{
+    static const struct recoup_event timer = {.type = RECOUP_EVENT_TIMER};
+    struct recoup_job *job = w->master.job;
+    struct recoup_update update;
+
+    if (!is_unique(event->type) ||
+        !engine_happens(w, ENGINE_DRAW_DUPLICATE, w->config->engine.duplicates_nano))
+        return;
+    int error = try_step(w, job, event, &update);
+    // A timer is acceptable until the job has stopped, so its text gives no reason.
+    bool has_reason = recoup_phase(job) == RECOUP_PHASE_STOPPED ||
+                      strcmp(recoup_refusal(job, event), recoup_refusal(job, &timer)) != 0;
+    if (error == RECOUP_ENOMEM)
+        w->error = SIM_ENOMEM;
+    else if (error != RECOUP_EMISUSE || !has_reason)
+        invariants_report(w, "R15", NULL, "a duplicate event returns %s: %s",
+                          recoup_error_name(error), recoup_refusal(job, event));
+}
+
+// --- finishes ------------------------------------------------------------------------------------
+
+const uint8_t *engine_payload(struct model_world *w, uint32_t attempt)
+{
+    uint64_t size = w->config->engine.payload_bytes;
+
+    // Both ends identify the attempt. The zeros between them take no memory in a simulated file.
+    for (uint32_t i = 0; i < sizeof(attempt) && 2 * i < size; i++)
+        w->engine.payload[i] = w->engine.payload[size - 1 - i] = (uint8_t)(~attempt >> (8 * i));
+    return w->engine.payload;
+}
+
+void engine_throttle(struct model_world *w, bool on)
+{
+    struct sim_chunks *deferred = &w->engine.deferred;
+
+    w->engine.is_throttled = on && w->config->engine.obeys_throttle;
+    if (on)
+        return;
+    for (uint64_t i = 0; w->master.alive && i < sim_chunks_count(deferred); i++)
+        world_push(w, w->now_ns, MODEL_EVENT_FINISH_REPORT,
+                   *(const uint32_t *)sim_chunks_at(deferred, i), 0);
+    sim_chunks_truncate(deferred, 0);
+}
+
+void engine_defer_finish(struct model_world *w, uint32_t attempt)
+{
+    uint32_t *entry = sim_chunks_push(&w->engine.deferred);
+
+    if (entry == NULL)
+        w->error = SIM_ENOMEM;
+    else
+        *entry = attempt;
+}
