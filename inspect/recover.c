@@ -37,8 +37,9 @@ static enum results_store_fate fate_of(enum recoup_reset_reason reason)
         return RESULTS_STORE_NO_PARTITION;
     case RECOUP_RESET_DOWNSTREAM:
         return RESULTS_STORE_DOWNSTREAM;
+    case RECOUP_RESET_UNFINISHED: // the replay has discarded the finish that the log holds
+        return RESULTS_STORE_NOT_COVERED;
     case RECOUP_RESET_FAILED:
-    case RECOUP_RESET_UNFINISHED:
     case RECOUP_RESET_GLOBAL:
         break;
     }

@@ -66,7 +66,12 @@ struct recoup_host_failure {
 };
 
 // The engine, as the host sees it: embed this struct and set every member (NULL is RECOUP_EINVAL,
-// but for the last two).
+// but for the last two). These functions may be empty:
+//   stepped, protection_restored, storage_error   always; they only inform
+//   initialize_stage, mark_finished               if it reads recoup_stage() and recoup_subtask()
+//   ask_workers, track, release                   if no subtask has a partition
+//   restore_coordinator                           if its snapshots hold no state
+//   durable                                       if it commits only at the job's end (D10)
 // Each function is given `self` first. Arguments are those of the actions in recoup.h and live
 // until the function returns.
 struct recoup_host_engine {
@@ -90,6 +95,8 @@ struct recoup_host_engine {
                   uint32_t n_partitions);
     void (*release)(struct recoup_host_engine *self, const struct recoup_partition *partitions,
                     uint32_t n_partitions);
+    // The log keeps all events up to this one. Their subtasks can still run again, for example
+    // after a crash before a recovery point covers them. Read D10 before you commit a sink.
     void (*durable)(struct recoup_host_engine *self, uint64_t event);
     void (*throttle)(struct recoup_host_engine *self, bool on);
     void (*protection_lost)(struct recoup_host_engine *self, int error);
@@ -118,7 +125,7 @@ struct recoup_host_config {
     const char *directory; // of this job's log alone; made with its parents; copied
     enum recoup_host_durability durability;
     const struct recoup_graph *graph;
-    const struct recoup_options *options;
+    const struct recoup_options *options; // nothing is written unless recovery_enabled is set
     struct recoup_limits limits;
     struct recoup_allocator allocator; // of the job; zeroes: malloc and free
     struct recoup_host_engine *engine; // must outlive the host

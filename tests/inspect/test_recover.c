@@ -124,6 +124,35 @@ static void hardened_cuts(void **state)
                     "    subtask 2 attempt 0:0 worker 0: not-counted\n");
 }
 
+// The new master also resets the subtask, to return its splits, but that is not why it is lost.
+static void a_durable_finish_needs_a_snapshot(void **state)
+{
+    struct recoup__snapshot snapshots[] = {{0, "c", 1}, {RECOUP_SHUFFLE, "s", 1}};
+    struct recoup__record covered = {
+        .type = RECOUP__RECORD_FINISHED,
+        .finished = {.attempt = UINT64_C(1) << 32, .snapshots = snapshots, .n_snapshots = 2}};
+    char folder[512];
+
+    (void)state;
+    store_folder(folder, "uncovered");
+    store_begin(&writer, true, 1, 0, 1);
+    store_add_incarnation(&writer, 1, NULL, 0);
+    store_add_initialized(&writer, 0, 4);
+    store_add(&writer, &covered);
+    store_add_finished(&writer, 0, 1, false);
+    store_write(&writer, folder, 1, 0);
+    expect_recovery(folder, true, NULL,
+                    "assumed: a graph of 1 stage without edges and 1 coordinator, inferred from "
+                    "the log; use --scenario for the real graph\n"
+                    "assumed: every worker reports all its partitions\n"
+                    "a new master (hardened) applies 4 records, restores 1 coordinator and keeps "
+                    "1 of 2 finished subtasks\n"
+                    "stage 0: parallelism 4, 2 finished in the log, 1 kept\n"
+                    "    1 not recovered: not-covered: no recovery point covers it\n"
+                    "    subtask 0 attempt 1:0 worker 0: kept\n"
+                    "    subtask 1 attempt 1:1 worker 1: not-covered\n");
+}
+
 // With the graph of a scenario, needed output that nobody reports is lost.
 static void partitions_matter(void **state)
 {
@@ -275,6 +304,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(flink_trims),
         cmocka_unit_test(hardened_cuts),
+        cmocka_unit_test(a_durable_finish_needs_a_snapshot),
         cmocka_unit_test(partitions_matter),
         cmocka_unit_test(a_failed_recovery_writes_nothing),
         cmocka_unit_test(logs_without_a_job),
