@@ -7,6 +7,7 @@
 
 #include "recovery/bytes.h"
 #include "recovery/memory.h"
+#include "recovery/policy.h"
 #include "recovery/recorder_format.h"
 
 // ---------------------------------------------------------------------------------------------
@@ -276,11 +277,17 @@ static void put_options(struct recoup_recorder *recorder, const struct recoup_op
     put_signed(recorder, options->flush_interval_ns);
     put(recorder, options->write_buffer_bytes);
     put_signed(recorder, options->worker_detection_ns);
-    put(recorder, RECOUP_POLICY_COUNT);
-    for (uint32_t i = 0; i < RECOUP_POLICY_COUNT; i++) {
+    // A library without the newest policies can replay a job that does not use them.
+    uint32_t n = RECOUP_POLICY_COUNT;
+    while (n > recoup__policies_always_stored() &&
+           options->policy[n - 1] == recoup_policy_info((enum recoup_policy)(n - 1))->flink) {
+        n--;
+    }
+    put(recorder, n);
+    for (uint32_t i = 0; i < n; i++) {
         put_signed(recorder, options->policy[i]);
     }
-    RECOUP_ASSERT(RECOUP_ERGO(recorder->error == 0, recorder->used > RECOUP_POLICY_COUNT));
+    RECOUP_ASSERT(RECOUP_ERGO(recorder->error == 0, recorder->used > n));
 }
 
 static void put_graph(struct recoup_recorder *recorder, const struct recoup_graph *graph)

@@ -7,6 +7,7 @@
 
 #include "recovery/bytes.h"
 #include "recovery/memory.h"
+#include "recovery/policy.h"
 #include "recovery/recorder_format.h"
 
 struct recoup_replayer {
@@ -227,14 +228,16 @@ static void release_graph(struct recoup_replayer *replayer, struct decoded_graph
 static void get_options(struct entry *entry, struct recoup_options *options)
 {
     RECOUP_ASSERT(options != NULL);
+    recoup_options_init(options, RECOUP_PROFILE_FLINK_1_20); // for policies that are not recorded
     options->recovery_enabled = get_bool(entry);
     options->snapshot_min_pause_ns = get_signed(entry);
     options->worker_recovery_timeout_ns = get_signed(entry);
     options->flush_interval_ns = get_signed(entry);
     options->write_buffer_bytes = get(entry);
     options->worker_detection_ns = get_signed(entry);
-    entry->bad = entry->bad || get(entry) != RECOUP_POLICY_COUNT;
-    for (uint32_t i = 0; i < RECOUP_POLICY_COUNT && !entry->bad; i++) {
+    uint64_t n = get(entry);
+    entry->bad = entry->bad || n < recoup__policies_always_stored() || n > RECOUP_POLICY_COUNT;
+    for (uint32_t i = 0; i < n && !entry->bad; i++) {
         options->policy[i] = get_signed(entry);
     }
     RECOUP_ASSERT(entry->head <= entry->end);

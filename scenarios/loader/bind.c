@@ -90,8 +90,8 @@ static const char *without_credentials(struct scenario_loader *loader, const cha
     return copy;
 }
 
-void scenario_record(struct scenario_loader *loader, const char *path, const char *value,
-                     const struct scenario_node *node)
+void scenario_record_unkeyed(struct scenario_loader *loader, const char *path, const char *value,
+                             const struct scenario_node *node)
 {
     if (loader->n_values == loader->values_capacity) {
         uint32_t capacity = loader->values_capacity == 0 ? 128 : loader->values_capacity * 2;
@@ -115,6 +115,13 @@ void scenario_record(struct scenario_loader *loader, const char *path, const cha
     record->origin_detail = origin_detail(loader, node);
     record->source = node->note != NULL ? node->note->source : NULL;
     record->assumed = node->note != NULL && node->note->assumed;
+}
+
+void scenario_record(struct scenario_loader *loader, const char *path, const char *value,
+                     const struct scenario_node *node)
+{
+    scenario_record_unkeyed(loader, path, value, node);
+    const struct scenario_value *record = &loader->values[loader->n_values - 1];
     // What only describes a scenario is no part of its identity.
     if (strcmp(path, "about") != 0 && strcmp(path, "name") != 0) {
         scenario_buffer_append(&loader->memory, &loader->canonical, path, strlen(path));

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "recovery/policy.h"
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/vocabulary.h"
@@ -394,16 +395,21 @@ static void bind_policies(struct scenario_loader *loader, const struct scenario_
         const char *key = scenario_print(&loader->memory, POLICY_PREFIX "%s", info->key);
         struct scenario_option row = policy_row(loader, info, key);
         const struct scenario_node *node = scenario_node_find(map, key);
+        int64_t fallback = flink ? info->flink : info->hardened;
         if (node == NULL) {
-            node = fallback_node(loader,
-                                 policy_text(loader, &row, flink ? info->flink : info->hardened),
-                                 detail, "Recoup's policies");
+            node = fallback_node(loader, policy_text(loader, &row, fallback), detail,
+                                 "Recoup's policies");
         }
         int64_t value = 0;
         const char *canonical = "";
         if (scenario_bind_scalar(loader, &row, node, &value, &canonical)) {
             loader->draft.config.options.policy[p] = value;
-            scenario_record(loader, scenario_key_path(loader, "config", key), canonical, node);
+            const char *path = scenario_key_path(loader, "config", key);
+            if ((uint32_t)p < recoup__policies_always_stored() || value != fallback) {
+                scenario_record(loader, path, canonical, node);
+            } else {
+                scenario_record_unkeyed(loader, path, canonical, node);
+            }
         }
     }
 }

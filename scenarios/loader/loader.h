@@ -414,6 +414,10 @@ void scenario_type_error(struct scenario_loader *loader, const struct scenario_n
 int scenario_choice_index(const char *choices, const char *text, bool fold_case);  // -1: none
 const char *scenario_choice_text(struct scenario_loader *loader, const char *choices,
                                  int64_t index);
+// Adds a resolved value, but not to the canonical text, which keys baselines and stored runs.
+void scenario_record_unkeyed(struct scenario_loader *loader, const char *path, const char *value,
+                             const struct scenario_node *node);
+// Adds a resolved value, also to the canonical text.
 void scenario_record(struct scenario_loader *loader, const char *path, const char *value,
                      const struct scenario_node *node);
 const char *scenario_key_path(struct scenario_loader *loader, const char *path, const char *key);

@@ -2,3 +2,6 @@
 target_link_options(campaigns_test_planted PRIVATE LINKER:--wrap=recoup_step,--wrap=schedule_finished)
 target_compile_options(campaigns_test_planted PRIVATE
     $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
+target_link_options(campaigns_test_new_policy PRIVATE LINKER:--wrap=recoup__policies_always_stored)
+target_compile_options(campaigns_test_new_policy PRIVATE
+    $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
