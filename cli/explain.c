@@ -187,6 +187,9 @@ static int run(struct explain_command *c)
         cli_complain("%s", results_text_string(&message));
         code = CLI_FAILED;
         break;
+    case CAMPAIGN_EXPLAIN_CRASH:
+        code = cli_worse(cli_output_page(&message), CLI_INTERNAL);
+        break;
     case CAMPAIGN_EXPLAIN_RUN:
         cli_complain("the simulation failed: %s", sim_strerror(error));
         code = error == SIM_EINTERRUPTED ? CLI_DONE : CLI_OUTSIDE;
@@ -226,7 +229,9 @@ const struct cli_command cli_explain = {
     .about = "Simulates the scenario once and prints the job's outcome and a timeline of faults, "
              "failovers and lost work. Each known issue appears with its rule name and its fix. "
              "The exit code does not depend on the job's outcome. It is 1 if the selected loss, "
-             "violation or event does not exist.\n\n",
+             "violation or event does not exist.\n\n"
+             "--finding also prints librecoup's last events and actions. --verbose prints them "
+             "before a failed assertion.\n\n",
     .options = explain_options,
     .n_options = sizeof(explain_options) / sizeof(explain_options[0]),
     .words_min = 1,

@@ -121,7 +121,7 @@ static void notify_parent(int number)
     (void)raise(number); // watch() installs a handler for one signal only
 }
 
-// The simulator's assertions abort. Those of librecoup execute a trap instruction.
+// Assertions abort. A compiler's own checks can execute a trap instruction instead.
 static void watch_assertions(void (*handler)(int))
 {
     (void)watch(SIGABRT, handler);

@@ -60,8 +60,8 @@ const char *results_store_action_name(enum recoup_action_type type)
     return known ? names[type] : "action";
 }
 
-static void add_event(struct results_text *text, const struct recoup_job *job,
-                      const struct recoup_replay *step)
+void results_store_event_line(struct results_text *text, const struct recoup_job *job,
+                              const struct recoup_replay *step)
 {
     const struct recoup_event *event = step->event;
 
@@ -83,7 +83,7 @@ static void add_event(struct results_text *text, const struct recoup_job *job,
     results_text_add(text, step->checked ? "\n" : " (no result was recorded)\n");
 }
 
-static void add_action(struct results_text *text, const struct recoup_action *action)
+void results_store_action_line(struct results_text *text, const struct recoup_action *action)
 {
     results_text_format(text, "       -> %s", results_store_action_name(action->type));
     if (action->type <= RECOUP_ACTION_REMOVE) {
@@ -108,9 +108,9 @@ static void add_action(struct results_text *text, const struct recoup_action *ac
 static void text_step(const struct recoup_job *job, const struct recoup_replay *step,
                       struct results_text *text)
 {
-    add_event(text, job, step);
+    results_store_event_line(text, job, step);
     for (uint32_t i = 0; i < step->update->n_actions; i++) {
-        add_action(text, &step->update->actions[i]);
+        results_store_action_line(text, &step->update->actions[i]);
     }
 }
 

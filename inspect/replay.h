@@ -27,6 +27,12 @@ enum results_store_replayed results_store_replay(const char *path, bool json,
 const char *results_store_event_name(enum recoup_event_type type);    // "SUBTASK_FINISHED"
 const char *results_store_action_name(enum recoup_action_type type);  // "APPEND"
 
+// Appends the line of a step's event, with the reason if `job` rejected it.
+void results_store_event_line(struct results_text *text, const struct recoup_job *job,
+                              const struct recoup_replay *step);
+// Appends the line of an action.
+void results_store_action_line(struct results_text *text, const struct recoup_action *action);
+
 // Lines of the JSON output: an event with what came of it, the state, the verdict.
 void results_store_replay_json_step(const struct recoup_job *job, const struct recoup_replay *step,
                                     struct results_text *text);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/world.h"
+#include "recovery/memory.h"
 #include "sim/banned.h"
 
 struct kind_row {
@@ -213,6 +214,29 @@ void observe_dispatch(struct model_world *w, const struct sim_event *event)
     SIM_ASSERT(step.number == w->events);
     SIM_ASSERT(step.scheduled >= step.scheduled_before);
     observer->step(observer->context, &step);
+}
+
+int observe_library_step(struct model_world *w, struct recoup_job *job,
+                         const struct recoup_event *event, struct recoup_update *update)
+{
+    const struct model_observer *observer = w->observer;
+
+    if (observer == NULL || observer->library == NULL)
+        return recoup_step(job, w->now_ns, event, update);
+
+    struct model_library_step step = {
+        .job = job, .is_deposed = job != w->master.job, .now_ns = w->now_ns, .event = event};
+    observer->library(observer->context, &step);
+    step.code = recoup_step(job, w->now_ns, event, update);
+    step.update = update;
+    observer->library(observer->context, &step);
+    return step.code;
+}
+
+// A weak reference pulls no object from an archive, so this is in a file that every run needs.
+void recoup__report_assertion(const char *condition, const char *file, int line)
+{
+    sim_assert_fail(condition, file, line, SIM_TIME_UNKNOWN);
 }
 
 void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint64_t n,

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "models/result.h"
+#include "recovery/recoup.h"
 #include "sim/event.h"
 #include "sim/fingerprint.h"
 
@@ -95,6 +96,16 @@ struct model_restart_decision {
 };
 
 // Sees each event of the run once, in order.
+// A call of recoup_step().
+struct model_library_step {
+    const struct recoup_job *job;
+    bool is_deposed; // the job belongs to a master that has lost its leadership
+    int64_t now_ns;
+    const struct recoup_event *event;
+    const struct recoup_update *update; // NULL before the call
+    int code;                           // that the call returned
+};
+
 struct model_observer {
     void *context;
     void (*step)(void *context, const struct model_step *step);
@@ -102,6 +113,8 @@ struct model_observer {
     void (*struck)(void *context, const struct model_strike *strike); // may be NULL
     void (*dropped)(void *context, const struct model_drop *drop);    // may be NULL
     void (*decided)(void *context, const struct model_restart_decision *decision); // may be NULL
+    // Called before each step of librecoup, which may never return, and after it. May be NULL.
+    void (*library)(void *context, const struct model_library_step *step);
     // The run goes on behind so many events: what was seen of these stands, what was seen of later
     // ones does not. 0: it begins. With this the time before the first fault is simulated once, as
     // for a run that nobody watches (models/prefix.h): the run without faults is watched until its
@@ -129,6 +142,9 @@ struct model_world;
 void observe_begin(const struct model_observer *observer, uint64_t events);
 // world_dispatch for an observed run.
 void observe_dispatch(struct model_world *w, const struct sim_event *event);
+// Calls recoup_step() at the current time and shows the step to the observer, if there is one.
+int observe_library_step(struct model_world *w, struct recoup_job *job,
+                         const struct recoup_event *event, struct recoup_update *update);
 void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint64_t n,
                   int64_t value);
 void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause cause, bool regained);

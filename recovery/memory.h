@@ -15,10 +15,9 @@
 
 // A library must not take the process of its host down, so a release build (NDEBUG) never aborts.
 //
-//   RECOUP_ASSERT(x)         a debug check: traps in debug builds, is not evaluated in release
-//   builds. RECOUP_CHECK(memory, x)  a cheap invariant that stays on: traps in debug builds; in
-//   release builds
-//                            it sets memory->broken to RECOUP_EINTERNAL, and the job ends
+//   RECOUP_ASSERT(x)         traps in debug builds, and is not evaluated in release builds.
+//   RECOUP_CHECK(memory, x)  a cheap invariant that stays on. It traps in debug builds. In release
+//                            builds it sets memory->broken to RECOUP_EINTERNAL, and the job ends
 //                            protection or recovery with that code at the end of the step. Its
 //                            value is x.
 //
@@ -27,9 +26,25 @@
 #define RECOUP_ASSERT(x) ((void)sizeof(!!(x)))
 #define RECOUP_CHECK(memory, x) ((x) ? true : recoup__memory_broken(memory))
 #else
-#define RECOUP_ASSERT(x) ((x) ? (void)0 : __builtin_trap())
-#define RECOUP_CHECK(memory, x) ((x) ? true : ((void)(memory), __builtin_trap(), false))
+#define RECOUP_ASSERT(x) ((x) ? (void)0 : recoup__trap(#x, __FILE__, __LINE__))
+#define RECOUP_CHECK(memory, x)                                                                    \
+    ((x) ? true : ((void)(memory), recoup__trap(#x, __FILE__, __LINE__), false))
 #endif
+
+// Reports a failed assertion. The library does no I/O and keeps no global handler, so it leaves
+// this function undefined. A program can define it, as the simulator does.
+__attribute__((weak)) void recoup__report_assertion(const char *condition, const char *file,
+                                                    int line);
+
+// Ends the process after a failed assertion.
+__attribute__((cold, noreturn)) static inline void recoup__trap(const char *condition,
+                                                                const char *file, int line)
+{
+    if (recoup__report_assertion != NULL) {
+        recoup__report_assertion(condition, file, line);
+    }
+    __builtin_trap();
+}
 
 // a implies b.
 #define RECOUP_ERGO(a, b) (!(a) || (b))

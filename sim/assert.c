@@ -9,8 +9,23 @@
 
 #include "sim/banned.h"
 
+// Removes the source folder, so that stored messages do not depend on where the program was built.
+static const char *relative(const char *file)
+{
+    static const char own[] = __FILE__;
+    size_t n = 0;
+
+    for (; n + sizeof("sim/assert.c") < sizeof(own); n++) {
+        if (file[n] != own[n]) {
+            return file;
+        }
+    }
+    return file + n;
+}
+
 _Noreturn void sim_assert_fail(const char *condition, const char *file, int line, int64_t now_ns)
 {
+    file = relative(file);
     if (now_ns == SIM_TIME_UNKNOWN) {
         fprintf(stderr, "%s:%d: assertion failed: %s\n", file, line, condition);
     } else {

@@ -154,6 +154,7 @@ void fuzz_verdict_send(const struct fuzz_verdict *verdict, struct campaign_reply
 static void find_site(const char *errors, struct fuzz_failure *failure)
 {
     const char *end = strstr(errors, ".c:");
+    end = end != NULL ? end : strstr(errors, ".h:");
     if (end == NULL) {
         return;
     }
@@ -168,9 +169,14 @@ static void find_site(const char *errors, struct fuzz_failure *failure)
 
 void fuzz_verdict_receive(const struct campaign_outcome *outcome, struct fuzz_verdict *verdict)
 {
+    const char *assertion = campaign_failed_assertion(outcome);
+
     clear(verdict);
     if (outcome->end == CAMPAIGN_ANSWERED && outcome->size <= sizeof(*verdict)) {
         memcpy(verdict, outcome->bytes, outcome->size);
+    } else if (assertion != NULL) {
+        add_failure(verdict, FUZZ_ABORT, NULL, MODEL_ROOT_UNKNOWN, assertion);
+        find_site(assertion, &verdict->failures[0]);
     } else if (outcome->end == CAMPAIGN_CRASHED) {
         struct fuzz_failure *failure = &verdict->failures[0];
         add_failure(verdict, FUZZ_ABORT, NULL, MODEL_ROOT_UNKNOWN, "");

@@ -21,7 +21,7 @@ struct fuzz_failure {
     char hazard[8]; // "H18"; "" if no hazard explains it
     enum model_root_cause root;
     char site[48];  // the file and line of an abort, or ""
-    char message[192];
+    char message[320];
 };
 
 // Has no pointers, so that a process can send it as bytes.

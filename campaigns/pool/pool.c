@@ -455,6 +455,17 @@ static void last_words(const struct pool_worker *worker, char text[CAMPAIGN_ERRO
     text[size] = '\0';
 }
 
+const char *campaign_failed_assertion(const struct campaign_outcome *outcome)
+{
+    const char *line =
+        outcome->end == CAMPAIGN_CRASHED ? strstr(outcome->errors, ": assertion failed: ") : NULL;
+
+    while (line != NULL && line > outcome->errors && line[-1] != '\n') {
+        line--;
+    }
+    return line;
+}
+
 // --- the end of a worker -------------------------------------------------------------------------
 
 // Whether the worker died of a SIGTERM to the whole program, which says nothing about its item.

@@ -67,6 +67,9 @@ struct campaign_outcome {
     uint64_t process;   // the worker's
 };
 
+// The line of `errors` that reports a failed assertion (sim/assert.h), or NULL.
+const char *campaign_failed_assertion(const struct campaign_outcome *outcome);
+
 struct campaign_pool_options {
     uint32_t workers;          // processes, 1 to CAMPAIGN_WORKERS_MAX
     uint32_t ahead;            // items in one worker's hands; 0: as many as it does in about 20 ms

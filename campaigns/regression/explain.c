@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "campaigns/regression/event_words.h"
+#include "campaigns/regression/library_steps.h"
 #include "sim/error.h"
 #include "util/allocate.h"
 #include "util/array.h"
@@ -252,10 +253,11 @@ static void see_life(void *context, uint64_t number, const struct results_journa
 
 static int follow(struct campaign_explain *e, uint64_t number)
 {
+    const struct model_config *config = &e->scenario->config;
     const struct model_run_options shown = options_of(e);
-    struct model_run_options options = model_run_again(&e->scenario->config, &shown);
+    struct model_run_options options = model_run_again(config, &shown);
     struct campaign_causes causes = {.links = e->links, .links_max = CAMPAIGN_EXPLAIN_CHAIN_MAX};
-    int error;
+    int error = 0;
 
     if (e->finding != NULL && e->finding->without_faults) {
         // The other run of the pair: nothing is known of it.
@@ -267,8 +269,12 @@ static int follow(struct campaign_explain *e, uint64_t number)
         causes.see = see_life;
         causes.context = e;
     }
-    error = campaign_causes_find(&e->scenario->config, &options, e->arena, &e->journal, number,
-                                 &causes);
+    if (follows_chain(e)) {
+        error = campaign_causes_find(config, &options, e->arena, &e->journal, number, &causes);
+    }
+    if (error == 0 && e->finding != NULL) {
+        error = campaign_steps_until_event(config, &options, e->arena, number, &e->library_steps);
+    }
     e->n_links = causes.n_links;
     e->complete = causes.complete;
     return error;
@@ -279,6 +285,10 @@ enum campaign_explain_status campaign_explain_run(struct campaign_explain *expla
 {
     uint64_t number = 0;
 
+    if ((explain->verbose || explain->what == CAMPAIGN_EXPLAIN_FINDING) &&
+        campaign_steps_until_assertion(&explain->scenario->config, explain->arena, message)) {
+        return CAMPAIGN_EXPLAIN_CRASH;
+    }
     *error = watch_run(explain);
     if (*error != 0) {
         return CAMPAIGN_EXPLAIN_RUN;
@@ -287,7 +297,7 @@ enum campaign_explain_status campaign_explain_run(struct campaign_explain *expla
         return explain->what == CAMPAIGN_EXPLAIN_LIST ? CAMPAIGN_EXPLAIN_OK
                                                       : CAMPAIGN_EXPLAIN_ABSENT;
     }
-    if (!follows_chain(explain)) {
+    if (!follows_chain(explain) && explain->finding == NULL) {
         return CAMPAIGN_EXPLAIN_OK;
     }
     // What is settled at a run's end belongs to its last event.
@@ -299,6 +309,7 @@ void campaign_explain_release(struct campaign_explain *explain)
 {
     model_result_release(&explain->result);
     results_journal_release(&explain->journal);
+    results_text_release(&explain->library_steps);
     free(explain->attempts);
     free(explain->strikes);
     free(explain->restarts);

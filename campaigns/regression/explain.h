@@ -63,11 +63,13 @@ struct campaign_explain {
     struct results_trail_event *life; // events of the lost subtask, up to the decision
     uint32_t n_life;
     uint64_t life_total;
+    struct results_text library_steps; // FINDING: the last steps of librecoup
 };
 
 enum campaign_explain_status {
     CAMPAIGN_EXPLAIN_OK,
     CAMPAIGN_EXPLAIN_ABSENT, // there is no such finding, loss or event; `message` says so
+    CAMPAIGN_EXPLAIN_CRASH,  // `message` has the last steps of librecoup and the failed assertion
     CAMPAIGN_EXPLAIN_RUN     // the run failed; `error` is its SIM_E...
 };
 

@@ -190,6 +190,10 @@ void campaign_explain_print(const struct campaign_explain *explain, struct resul
     if (explain->verbose || explain->what == CAMPAIGN_EXPLAIN_EVENT) {
         tell_events(explain, page->text);
     }
+    if (explain->finding != NULL) {
+        results_text_char(page->text, '\n');
+        results_text_bytes(page->text, explain->library_steps.data, explain->library_steps.size);
+    }
 }
 
 // --- the trace -----------------------------------------------------------------------------------

@@ -61,8 +61,12 @@ static bool end_trial(void *context, uint64_t item, const struct campaign_outcom
     struct sweep_campaign *campaign = context;
     struct sweep_trials *t = campaign->trials;
     struct campaign_reader reader = {outcome->bytes, outcome->size, 0, false};
+    const char *assertion = campaign_failed_assertion(outcome);
 
     (void)item;
+    if (assertion != NULL) {
+        return sweep_failed_with(campaign, assertion);
+    }
     t->ended++;
     t->wall_ns += outcome->wall_ns;
     if (outcome->end == CAMPAIGN_ANSWERED && campaign_reader_u32(&reader) == SWEEP_ANSWER_RECORD &&
@@ -88,10 +92,11 @@ static bool try_runs(struct sweep_campaign *campaign)
     char message[512];
 
     sweep_work_workers(campaign, 1);
-    if (campaign_pool_run(&options, &tasks, message, sizeof(message)) == CAMPAIGN_OUTSIDE) {
+    enum campaign_result result = campaign_pool_run(&options, &tasks, message, sizeof(message));
+    if (result == CAMPAIGN_OUTSIDE) {
         return sweep_failed_with(campaign, message);
     }
-    return true;
+    return result != CAMPAIGN_STOPPED;
 }
 
 static int write_copies(struct results_database *database, const struct sweep_trials *t)

@@ -106,7 +106,7 @@ static int try_step(struct model_world *w, struct recoup_job *job, const struct 
     uint8_t before[16], after[16];
 
     recoup_state_hash(job, before);
-    int error = recoup_step(job, w->now_ns, event, update);
+    int error = observe_library_step(w, job, event, update);
     recoup_state_hash(job, after);
     if (error != 0 && (update->n_actions != 0 || memcmp(before, after, sizeof(before)) != 0))
         invariants_report(w, "R15", NULL, "a step fails with %s, but changes the job's state",
@@ -125,7 +125,7 @@ bool engine_step(struct model_world *w, struct recoup_job *job, const struct rec
         w->engine.may_fail_allocation = false;
     }
     if (error == RECOUP_ENOMEM)
-        error = recoup_step(job, w->now_ns, event, update);
+        error = observe_library_step(w, job, event, update);
     if (error == 0)
         return true;
     SIM_ALWAYS_AT(error == RECOUP_ENOMEM, w->now_ns); // the simulated master keeps all its duties

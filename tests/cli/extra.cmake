@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Builds of recoup with a planted change each: two that `recoup check` and `recoup diff` must tell
-# apart, one that crashes in the middle of a check, one with a bug that an invariant finds, and one
-# for which the machine is small.
-foreach(planted reordering behaviour crashing finding small)
+# apart, one that crashes in the middle of a check, one with a bug that an invariant finds, one
+# for which the machine is small, and one with a failing assertion.
+foreach(planted reordering behaviour crashing finding small asserting)
     add_executable(recoup_${planted} cli/planted/${planted}.c ${PROJECT_SOURCE_DIR}/cli/main.c)
     set_target_properties(recoup_${planted} PROPERTIES
         RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
@@ -17,6 +17,9 @@ target_link_options(recoup_behaviour PRIVATE LINKER:--wrap=model_run,--wrap=mode
 target_link_options(recoup_crashing PRIVATE LINKER:--wrap=model_run,--wrap=model_run_pair)
 target_link_options(recoup_finding PRIVATE LINKER:--wrap=ledger_finish)
 target_link_options(recoup_small PRIVATE LINKER:--wrap=results_memory_share)
+target_link_options(recoup_asserting PRIVATE LINKER:--wrap=recoup_step)
+add_test(NAME cli.assertions COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_assertions.py $<TARGET_FILE:recoup_asserting>)
 
 # The project's own scenarios are what their baselines say, whatever the compiler: CONTRIBUTING.md
 # tells how a change is accepted.

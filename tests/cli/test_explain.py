@@ -112,6 +112,19 @@ class Explain(unittest.TestCase):
         text = self.restarting('exponential-delay', **loss)
         self.assertEqual(re.findall(r'  (Restart.*)', text), ['Restart 1: a TaskManager was lost.'])
 
+    def test_a_violation_has_the_last_steps_of_the_library(self):
+        def steps(*words):
+            text = recoup('explain', *words, '--finding', '1')
+            return text.split('Last events of librecoup and their actions (->):\n')[1]
+
+        short = steps('scenarios/bugs/k8s-race.yaml')
+        self.assert_order(short, '-> APPEND events.0', 'START epoch 2', '-> READ events.0')
+        self.assertRegex(short, r' ns  WORKER_REPORT\n( +-> .*\n)+$')
+        long = steps('scenarios/bugs/k8s-race.yaml', '--set', 'job.stages.map.parallelism=400',
+                     '--set', 'cluster.slots=200')
+        self.assertRegex(long, r'^ +\d\d+ +\d+ ns  [A-Z]')
+        self.assertLessEqual(len(long), 2048)
+
     def test_a_long_timeline_is_shortened(self):
         words = (DEFAULTS, '--set', 'faults=[{every: 20 s, kill: master}]')
         self.assert_order(explain(*words), 'more; --verbose shows all', 'time limit')

@@ -33,6 +33,7 @@ ARROWS.update({
     'models': {'models', 'sim', 'recovery'},
     'util': {'util', 'sim'},
     'inspect': {'inspect', 'util', 'models', 'sim', 'recovery'},
+    'campaigns': ARROWS['campaigns'] | {'inspect'},
     'cli': ARROWS['cli'] | {'inspect'},
 })
 
