@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: global-failure
+scenario: 7955bcc70b5b883a6b697a094c946755
+scenario-file: '../../scenarios/library/global-failure.yaml'
+not-simulated: []
+recoup: '0.6.0'
+model: 9
+source-digest: '833a1c282683621e'
+reasons:
+  - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 2978
+    fingerprint: e81507e1c93b2d28d575b21f8567e298
+    layers:
+      F1: 435768b0e444c27cca71ece578e33dc3
+      F2: 05631f93d9fc747cf7d2b7a23791b440
+      F3: 7c3dfcfbd49774130df2ff218e93b31e
+      F4: 42889b677346d7cf0779eed785741024
+      F5: 66b8775d4ba1a96f12183b78f80a08a2
+      F6: a894e3f5afe117239ef696cb706a248e
+    spacing: 128
+    points: [
+      5dd3331a4d726cdc, d1aecc470b05b73e, 1f1044683d3c435b, 9d1ef3f69cc90ab0,
+      7e48c59899cb210f, 2e84f61fa2055a77, 9accc84ecee70d88, e420bb8d4942821b,
+      28753189de7f6843, 9d197cbc1d648e91, 72b3e3e6541ecb11, 60a2e2ca51aef37b,
+      c629808827f927ad, 083cdd1bb1854e5e, c40d2b116c8b9d03, 5bd4648417603e01,
+      004e052c1f88de0b, 6021e75960511702, 44af141c4974db5e, 89cf85d7c4da01d8,
+      cad7f6e328d6a69d, 4d828d802db11768, ba3471e66131df29]
+metrics:
+  events: {values: [2978], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [538422403977], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [212885783841], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [212885783841], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [614], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [211], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [18553512951], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [23], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [11619994932965], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [4576095010848], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [245626877631], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [899], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [2409276], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [363], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [363], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [6], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [51], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [1938432], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [554401], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [6], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [363], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [363], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [399], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [519860473441], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [36500752], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [277872640], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [234198519331], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [34452205782], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [393610825071], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [3913833460664], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: power-loss
+scenario: cab3a9bf38798305f0c562c7b8b4e61b
+scenario-file: '../../scenarios/library/power-loss.yaml'
+not-simulated: []
+recoup: '0.6.0'
+model: 9
+source-digest: '833a1c282683621e'
+reasons:
+  - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 4288
+    fingerprint: 6de3fbca81ce244b7817b89691a48bb2
+    layers:
+      F1: d2feedff1fcb0ab400adff707a751e6c
+      F2: cac20775470b220d72248a3dee9649b3
+      F3: 9b7336ed23f878d989faba029223570d
+      F4: a845286de1d8359f738ae2b71aa5559c
+      F5: 674536169132583a509310a17e58be23
+      F6: bcd5b5dc3dcc8c8b13e4b43ff1670df2
+    spacing: 256
+    points: [
+      02a11e1def86e59c, 9a7eb2d23ae2783a, 3f2f67ee02d29b36, eb3388ed4c1c43ee,
+      be71797a672c26b9, 5de5c703c5a5493c, 9728fa202efe90f9, bfa41e0438baa99d,
+      523959cf2eab9735, 88f688196ec084c4, c757ae42e2250ba2, 38f13f8039885801,
+      a9b91242471a5884, 0723abfac1813924, 59d63a70edd514b1, b94c0b0afba55d99]
+metrics:
+  events: {values: [4288], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [810546720299], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [325528352551], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [485018367748], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [485018367748], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [875], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [379], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [81338653118], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [55], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [15201128745090], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [8157228822973], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [462059344315], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [1500], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [3652266], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [478], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [478], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [53], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [14], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [78], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [2790720], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [380160], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [14], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [478], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [478], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [53], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [11], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [10], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [1061], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [729207917181], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [32154807729], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [353370112], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [181047159292], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [21941023076], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [445601725124], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [95501420043], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [363197383660], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [2949103498035], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [1303434077430], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [2797402536313], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

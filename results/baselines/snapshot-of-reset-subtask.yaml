@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: snapshot-of-reset-subtask
+scenario: 0b9211e2655f8689ad288445a0bbf936
+scenario-file: '../../scenarios/library/snapshot-of-reset-subtask.yaml'
+not-simulated: []
+recoup: '0.6.0'
+model: 9
+source-digest: '833a1c282683621e'
+reasons:
+  - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 603
+    fingerprint: 26fe29a84a9ced63561bc83098719075
+    layers:
+      F1: 54d6f0a8e48bca1ae178543a44e3539c
+      F2: 03482ad6c09f591a64f40913060f8d42
+      F3: ce6c510482d010d6c5ad349898573d83
+      F4: 60dab3ff30f90bd6b9e404cbd4ad57ae
+      F5: b5a329b84e398c19c6af2a2676e09e06
+      F6: 68366bd49642ba670699a7edff2be52c
+    spacing: 32
+    points: [
+      17269a6c9feced29, c18f88c0adc7f402, e3892d40d75cc013, 7472c75f97971a91,
+      75f7212b13e94f7d, 5260ee152de6bbb2, 540f45521dfcf644, 7caca82d79f2161b,
+      0fdf4f6c36826a53, 272101b1202429c6, 6c3271e6cefa5f0b, f44122fcde992a67,
+      9202113935d8fd46, e8f4a7f4f5e9cfac, 501d4d5b4d35da53, d6107f264bda9ae9,
+      e4c0071684ca9ddf, 9a7ca170bf5af81e]
+metrics:
+  events: {values: [603], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [734050394459], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [635509417585], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [98540976874], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [98540976874], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [102], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [118], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [11], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [18549394459], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [10], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [1797592039424], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [1635000000000], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [162592039424], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [23436696865], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [141], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [153667], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [66], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [66], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [10], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [100000], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [44957], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [66], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [66], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [102], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [715493500354], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [31464321], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [4491082415], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [23100957009], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [100000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

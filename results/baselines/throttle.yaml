@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: throttle
+scenario: e5476b501c4a49965c48489631ca7e4d
+scenario-file: '../../scenarios/library/throttle.yaml'
+not-simulated: []
+recoup: '0.6.0'
+model: 9
+source-digest: '833a1c282683621e'
+reasons:
+  - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 1723
+    fingerprint: ded345408b385be52da5d0d6ed675519
+    layers:
+      F1: 6124e48a8365c9d6cf00ab5f36c3a586
+      F2: 7a7ac95cdcd5ab973c3879253258fad4
+      F3: be9e79cd484570d51d79c7708d7852ba
+      F4: 9c8b55464f738659e077447a6f21dd0b
+      F5: ef913e82e7dbacdda9901204a947ec9c
+      F6: 7ee21f03b909f1f062436458d6172089
+    spacing: 64
+    points: [
+      39e9e37757099f0c, cd39d4c5e5e7ab20, 7cc6a418e3e34934, 1eedf897e3e34934,
+      19d0301eb6af74f6, b2cd38b9b6a0db64, 8d2f84e7ffa68f9b, ab6de5f5f46d7262,
+      5f0e431643e8a6c9, 85fb46fdee00f141, d30136cc50b6df78, 09b5bb98891c0b61,
+      1f9a77a361f9172f, bfd2fc06cfda4bc8, 0786cbc93b2486e0, 2018c42831558f4c,
+      82eb6a812d75732d, d934ccd3b6a69fbc, c4e7cf2b4835245f, 4f5e5b0e11a1f2bb,
+      86f2ee0d829bda6a, 8aa70a18997156d8, b84f2b239f620ce8, 715179e78258d403,
+      18245bf4a71e5f39, 22519544e24c52cd]
+metrics:
+  events: {values: [1723], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [470631372054], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [145094751918], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [145094751918], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [355], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [0], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [0], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [7043899922117], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [0], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [524], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [5284206], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [205], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [205], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [30], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [970240], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [205], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [205], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [231], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [470622954469], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [8417585], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [282066944], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

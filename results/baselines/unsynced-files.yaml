@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: unsynced-files
+scenario: 6235423bc0292ac88420d6f30891d1c8
+scenario-file: '../../scenarios/library/unsynced-files.yaml'
+not-simulated: []
+recoup: '0.6.0'
+model: 9
+source-digest: '833a1c282683621e'
+reasons:
+  - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+runs:
+  - seed: 3
+    state: FINISHED
+    events: 2698
+    fingerprint: 751b7fe8d1793e3bb552adf070d00dd5
+    layers:
+      F1: 217bf32b6d09c0edb2556e94e774dd7a
+      F2: 98f7499f1237baaed51d0e798013611a
+      F3: 8f0ca0375047d4053aed01d05593eaf0
+      F4: f7b11e8858acde949f71cfc5d467c6ae
+      F5: c44a63b5ced696947ff5439ed7fa66f8
+      F6: 935affa959b10d7455daad9094e64828
+    spacing: 128
+    points: [
+      ff010d78fe6c99c3, 8b33075202acebb7, fe42dfee96550c74, f33150abb86c8143,
+      8e35fbb201cf3aff, f7bcc833fc821bde, f18cbfe99ce04f01, e01f6be8f05124cd,
+      cd7d8e8dd9584e10, 3286cb1bebb3d49f, 8a79b4a1af9c3e25, 7516371d5f722a09,
+      60dfd7ca5f722a09, f3fa392d5f722a09, 60416ad85f722a09, 9efe8b005f722a09,
+      17c296ea5f722a09, 0e1dc02b5f722a09, e3ee325a5f722a09, 3ec659155f722a09,
+      421971c25f722a09]
+metrics:
+  events: {values: [2698], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [649124978131], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [334985522377], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [314139455754], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [314139455754], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [683], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [305], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [27764882527], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [305], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [13432257334169], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [7121774084817], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [6310483249352], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [320452586208], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [310], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [1050938], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [175], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [175], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [5], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [74], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [3034816], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [40111], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [175], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [175], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [1], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [367], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [286374573227], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [335986820870], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [286261248], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [194563692983], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [6115919556369], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
