@@ -39,6 +39,19 @@ def fuzz_failures(code: int, report: str) -> dict[str, int]:
     return {invariant or message: int(first) for invariant, message, first in failures}
 
 
+def check_failure(code: int, report: str) -> str:
+    """Returns how `recoup check` has detected a change, or '' if it has passed."""
+    if code == 0:
+        return ''
+    if violation := re.search(r'violations? of (\w+) \(no known cause\)', report):
+        return violation[1]
+    if 'assertion failed' in report:
+        return 'assertion'
+    if code == 2:
+        raise Error(f'recoup check did not run:\n{report}')
+    return 'baseline' if code == 1 else 'crash'
+
+
 def read_header(patch: str) -> dict[str, str]:
     """Returns the `key: value` lines before the diff."""
     with open(patch, encoding='utf-8') as stream:
