@@ -78,3 +78,28 @@ add_test(NAME cli.fuzz COMMAND Python3::Interpreter
     $<TARGET_FILE:recoup_finding> $<TARGET_FILE:recoup_crashing>)
 add_test(NAME cli.out_of_memory COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_out_of_memory.py $<TARGET_FILE:recoup>)
+
+# Builds of recoup in which one file of librecoup has a planted bug. Its object takes the place of
+# the one in the archive.
+find_program(PATCH_PROGRAM patch)
+file(GLOB tested_patches CONFIGURE_DEPENDS recovery/planted/tested/*.patch)
+if(PATCH_PROGRAM)
+    foreach(patch ${tested_patches})
+        get_filename_component(name ${patch} NAME_WE)
+        file(STRINGS ${patch} original REGEX "^--- a/")
+        string(REPLACE "--- a/" "${PROJECT_SOURCE_DIR}/" original "${original}")
+        # A patch that no longer applies must fail the test, and not the build.
+        add_custom_command(OUTPUT ${name}.c DEPENDS ${patch} ${original}
+            COMMAND ${PATCH_PROGRAM} -s -f -r - -o ${name}.c -i ${patch} ${original}
+                || ${CMAKE_COMMAND} -E copy ${original} ${name}.c)
+        add_executable(recoup_${name} ${name}.c ${PROJECT_SOURCE_DIR}/cli/main.c)
+        set_target_properties(recoup_${name} PROPERTIES
+            RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+        target_include_directories(recoup_${name} PRIVATE ${PROJECT_SOURCE_DIR})
+        target_link_libraries(recoup_${name} PRIVATE recoup_flags recoup_cli)
+    endforeach()
+endif()
+add_test(NAME cli.library_bugs COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_library_bugs.py $<TARGET_FILE:recoup>
+    ${CMAKE_BINARY_DIR}/tests)
+set_tests_properties(cli.library_bugs PROPERTIES SKIP_RETURN_CODE 77)

@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs builds with a planted bug in librecoup, and follows docs/library/testing.md with one.
+
+Usage: test_library_bugs.py RECOUP FOLDER_OF_BUILDS
+"""
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+RECOUP = pathlib.Path(sys.argv.pop(1)).resolve()
+BUILDS = pathlib.Path(sys.argv.pop(1)).resolve()
+
+
+class PlantedBugs(unittest.TestCase):
+    def check(self, bug, scenario, code, text):
+        path = ROOT / 'scenarios' / 'library' / f'{scenario}.yaml'
+        for program, expected in ((RECOUP, 0), (BUILDS / f'recoup_{bug}', code)):
+            done = subprocess.run([program, 'check', path], capture_output=True, text=True,
+                                  check=False)
+            self.assertEqual(done.returncode, expected, done.stdout + done.stderr)
+        self.assertIn(text, done.stdout)
+
+    def test_release_before_durable(self):
+        self.check('release-before-durable', 'release-waits', 3, 'W9')
+
+    def test_rearm_without_fence(self):
+        self.check('rearm-without-fence', 'deposed-after-error', 3, 'R10')
+
+    def test_compact_at_every_stage_end(self):
+        self.check('compact-at-every-stage-end', 'compaction', 1, 'io-event-store-bytes')
+
+    def test_late_snapshot_covers_too_much(self):
+        self.check('late-snapshot-covers-too-much', 'slow-snapshots', 3, 'S3')
+
+    def test_flush_tick_lost_when_busy(self):
+        self.check('flush-tick-lost-when-busy', 'slow-flushes', 3, 'S17')
+
+
+class Guide(unittest.TestCase):
+    def test_its_commands_work(self):
+        """The builds are made beforehand, so `cmake --build` selects the one with the patch."""
+        page = (ROOT / 'docs' / 'library' / 'testing.md').read_text(encoding='utf-8')
+        lines = ''.join(re.findall(r'^```sh\n(.*?)^```', page, re.M | re.S)).splitlines()
+        with tempfile.TemporaryDirectory() as name:
+            folder = pathlib.Path(name)
+            for part in ('scenarios', 'results/baselines', 'recovery', 'tests/recovery/planted'):
+                shutil.copytree(ROOT / part, folder / part)
+            program = folder / 'build' / 'quick' / 'recoup'
+            program.parent.mkdir(parents=True)
+            environment = {**os.environ, 'PATH': f'{program.parent}:{os.environ["PATH"]}'}
+            build, output = RECOUP, ''
+            for line in lines:
+                if line.startswith('cmake'):
+                    shutil.copy(build, program)
+                    continue
+                if patch := re.search(r'([\w-]+)\.patch', line):
+                    build = RECOUP if ' -R ' in line else BUILDS / f'recoup_{patch[1]}'
+                done = subprocess.run(['sh', '-c', line], cwd=folder, env=environment,
+                                      capture_output=True, text=True, check=False)
+                code = re.search(r'exit code (\d+)', line)
+                self.assertEqual(done.returncode, int(code[1]) if code else 0,
+                                 f'{line}\n{done.stdout}{done.stderr}')
+                output += done.stdout
+        for text in ('W9', '-> RELEASE', 'io-event-store-bytes'):
+            self.assertIn(text, output)
+
+
+if __name__ == '__main__':
+    if shutil.which('patch') is None:
+        print('patch is not installed')
+        sys.exit(77)
+    unittest.main()
