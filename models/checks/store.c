@@ -152,6 +152,8 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
                        w->invariants.reference->failed;
     bool is_other_plan =
         action->recovery_failed.error == RECOUP_EFOREIGN && w->config->engine.changes_plan;
+    bool is_full =
+        action->recovery_failed.error == RECOUP_ELIMIT && recoup__job_overflows(w->master.job) > 0;
     // W8 has reported a race, which says nothing about the log either.
     enum model_root_cause bug = failover_failure_root(w, action->recovery_failed.error);
     w->invariants.own->begins_new_log = bug == MODEL_ROOT_REPORT_RACE;
@@ -161,7 +163,7 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
                           "since the last failed recovery",
                           w->master.incarnation);
     } else if (bug == MODEL_ROOT_UNKNOWN && action->recovery_failed.error != RECOUP_ETIMEDOUT &&
-               !own->has_io_error && !is_real_gap && !is_other_plan) {
+               !own->has_io_error && !is_real_gap && !is_other_plan && !is_full) {
         invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
                           "JobManager %u rejects the log of its predecessors (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));

@@ -112,6 +112,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     RECOUP_ASSERT(store->state == RECOUP__STORE_CLOSED);
     store->version = recording_version <= 2 ? 1 : store->version;
     store->skips_failed_claim = recording_version <= 3;
+    store->awaits_any_operation = recording_version <= 4;
     store->minds_every_gap = recording_version <= 3;
 }
 

@@ -32,9 +32,12 @@ class CombinedFaults(unittest.TestCase):
     def test_other_uses_of_the_library(self):
         for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
                      "no-memory-for-reset", "late-report-after-global-failure",
-                     "skipped-file-name"):
+                     "skipped-file-name", "overflow-during-removal"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
+
+    def test_overflow_during_recovery(self):
+        self.assertEqual(run("overflow-during-recovery").returncode, 0)
 
     def test_removed_worker_dies(self):
         self.assertEqual(self.violations("removed-worker-dies"), set())

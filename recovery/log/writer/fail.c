@@ -43,6 +43,15 @@ static void count_lost(struct recoup__writer *writer, bool keep_buffered)
     writer->counted = writer->sequence;
 }
 
+// Whether the end of the operation under way will close the file. A listing or a removal will not.
+static bool awaits_file_operation(const struct recoup__store *store)
+{
+    bool is_of_file =
+        store->io.type != RECOUP_ACTION_LIST && store->io.type != RECOUP_ACTION_REMOVE;
+
+    return store->io.busy && (is_of_file || store->awaits_any_operation);
+}
+
 void recoup__writer_fail(struct recoup__store *store, int64_t now_ns, int error, bool keep_buffered)
 {
     struct recoup__writer *writer = &store->writer;
@@ -60,7 +69,7 @@ void recoup__writer_fail(struct recoup__store *store, int64_t now_ns, int error,
     writer->oldest_ns = RECOUP_NEVER;
     if (keep_buffered && writer->file_open) {
         recoup__request_close(store, false);
-    } else if (!store->io.busy) {
+    } else if (!awaits_file_operation(store)) {
         recoup__buffer_clear(&writer->buffer);
         writer->pending = writer->file_open ? RECOUP__PENDING_CLOSE : 0;
     } else {
