@@ -61,15 +61,18 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
 
     for (uint32_t i = 0; ok && i < n; i++) {
         struct results_trail *trail = &b->trails[b->n_trails++];
+        uint32_t code =
+            campaign_check_run(b->item, seeds[i], b->bless->arena, trail, &details, &warnings);
 
-        ok = campaign_check_run(b->item, seeds[i], b->bless->arena, trail, &details, &warnings) ==
-             CAMPAIGN_CODE_DONE;
+        ok = code == CAMPAIGN_CODE_DONE;
         if (!ok) {
             results_text_format(b->text, "      seed %" PRIu64 ": %s", seeds[i],
                                 results_text_string(&details));
             *status = trail->metrics != NULL ? CAMPAIGN_BLESS_REFUSED : CAMPAIGN_BLESS_FAILED;
-            (void)refuse(b, "a scenario that fails its expectations cannot be accepted; fix the "
-                            "scenario, or record a statistical baseline with --runs 200");
+            (void)refuse(b, code == CAMPAIGN_CODE_BUG
+                                ? "an unexplained violation cannot be accepted; fix the code"
+                                : "a scenario that fails its expectations cannot be accepted; fix "
+                                  "the scenario, or record a statistical baseline with --runs 200");
         }
     }
     tell_lines(b, ok ? results_text_string(&warnings) : "");

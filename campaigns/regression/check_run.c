@@ -87,6 +87,18 @@ static void tell_untested_bounds(const struct scenario *scenario, struct results
     }
 }
 
+// One bug can violate an invariant hundreds of times in a run.
+static bool is_first_unexplained(const struct model_result *result, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++) {
+        if (result->findings[i].hazard == NULL &&
+            strcmp(result->findings[i].invariant, result->findings[index].invariant) == 0) {
+            return false;
+        }
+    }
+    return result->findings[index].hazard == NULL;
+}
+
 static uint32_t judge(const struct campaign_check_item *item, const struct model_result *result,
                       int64_t faultless_ns, struct results_text *details)
 {
@@ -109,7 +121,7 @@ static uint32_t judge(const struct campaign_check_item *item, const struct model
     for (uint32_t i = 0; verdict.unexplained && i < result->n_findings; i++) {
         const struct model_finding *finding = &result->findings[i];
 
-        if (finding->hazard == NULL) {
+        if (is_first_unexplained(result, i)) {
             results_text_format(details,
                                 "invariant %s is violated at event %" PRIu64 ", which is "
                                 "a bug in Recoup: %s\n",
@@ -260,7 +272,8 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     if (code != CAMPAIGN_CODE_DONE) {
         tell_reproduce(check, item, seed, details);
     }
-    if (compare && (compared.fails || (compared.seed_known && !compared.equal))) {
+    if (compare && code != CAMPAIGN_CODE_BUG &&
+        (compared.fails || (compared.seed_known && !compared.equal))) {
         tell_bless(check, item,
                    compared.fails ? "accept: "
                                   : "passed; to update the "

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "campaigns/regression/check.h"
 #include "util/allocate.h"
 #include "util/sort.h"
 #include "util/table.h"
@@ -116,9 +117,11 @@ void campaign_drift_summary(const struct results_check_case *cases, uint32_t cou
     struct row rows[RESULTS_BASELINE_METRICS_MAX];
     uint32_t n_rows = 0;
     uint32_t n_changed = 0;
+    uint32_t n_bugs = 0;
 
     for (uint32_t i = 0; i < count; i++) {
         n_changed += cases[i].drift != NULL ? 1 : 0;
+        n_bugs += cases[i].code == CAMPAIGN_CODE_BUG ? 1 : 0;
     }
     if (n_changed < CAMPAIGN_DRIFT_BASELINES_MIN) {
         return;
@@ -126,6 +129,10 @@ void campaign_drift_summary(const struct results_check_case *cases, uint32_t cou
     for (uint32_t metric = 0; metric < scenario_metric_count(); metric++) {
         rows[n_rows] = summarize(cases, count, metric);
         n_rows += rows[n_rows].largest_in != NULL ? 1 : 0;
+    }
+    if (n_bugs > 0) {
+        results_text_format(text, "An invariant is violated in %" PRIu32 " scenario%s.\n", n_bugs,
+                            n_bugs == 1 ? "" : "s");
     }
     results_text_format(text, "%" PRIu32 " scenarios differ from their baselines. %s\n\n",
                         n_changed,

@@ -26,6 +26,9 @@ class PlantedBugs(unittest.TestCase):
                                   check=False)
             self.assertEqual(done.returncode, expected, done.stdout + done.stderr)
         self.assertIn(text, done.stdout)
+        if code == 3:
+            self.assertEqual(done.stdout.count(f'invariant {text} is violated'), 1)
+            self.assertNotIn('accept:', done.stdout)
 
     def test_release_before_durable(self):
         self.check('release-before-durable', 'release-waits', 3, 'W9')
