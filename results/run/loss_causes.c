@@ -26,7 +26,7 @@ static const struct {
     [MODEL_CAUSE_PARTITION_RELEASED] = {"finished, but the partition was released", NULL},
     [MODEL_CAUSE_PARTITION_LOST] = {"finished, but the partition was lost with its TaskManager",
                                     "WORKER-LOST"},
-    [MODEL_CAUSE_DOWNSTREAM_OF_RESET] = {"reset because an upstream subtask was reset", NULL},
+    [MODEL_CAUSE_DOWNSTREAM_OF_RESET] = {"reset by an upstream or global failure", NULL},
     [MODEL_CAUSE_JOB_FAILED] = {"discarded because the job did not finish", NULL},
 };
 
@@ -72,6 +72,18 @@ static bool has_fired(const struct model_config *config, const struct model_resu
     return false;
 }
 
+// Whether the scenario's own slow, failed or dropped snapshots may have caused the loss. The fix of
+// the usual rule would not help then.
+static bool may_be_of_engine(const struct model_engine *engine, const struct model_result *result,
+                             enum model_cause cause)
+{
+    bool is_slow = sim_law_mean_approximate(&engine->snapshot_time) > 0;
+
+    return (cause == MODEL_CAUSE_NOT_RECORDED && is_slow) ||
+           (cause == MODEL_CAUSE_NOT_SNAPSHOTTED &&
+            (is_slow || engine->snapshot_failures_nano > 0 || result->io.overflows > 0));
+}
+
 const struct hazard *results_loss_rule(const struct hazard_context *context,
                                        const struct hazard_report *lint,
                                        const struct model_result *result, enum model_cause cause)
@@ -79,6 +91,9 @@ const struct hazard *results_loss_rule(const struct hazard_context *context,
     SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
     if (result->loss_roots[cause] != MODEL_ROOT_UNKNOWN) {
         return hazard_of_root(result->loss_roots[cause]);
+    }
+    if (may_be_of_engine(&context->scenario->config.engine, result, cause)) {
+        return NULL;
     }
     if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {
         return deactivating_rule(lint);

@@ -50,11 +50,15 @@ void results_report_event_log(struct results_page *page, const struct results_ru
     }
     results_report_paragraph(page, "Event log", RESULTS_PLAIN, words);
     if (r->io.overflows > 0) {
+        uint64_t limit_bytes = run->scenario->config.engine.queue_bytes;
+        char limit[RESULTS_UNITS_SIZE];
+
         results_text_format(words,
                             "librecoup dropped %s of the snapshots and events, because at most "
-                            "64 MiB may wait to be written. Flink has no such limit. Lengthen the "
-                            "snapshot pause.",
-                            results_count(amount, r->io.overflows));
+                            "%s may wait to be written. Flink has no such limit. Lengthen the "
+                            "snapshot pause, or raise engine.queue-limit.",
+                            results_count(amount, r->io.overflows),
+                            limit_bytes > 0 ? results_size(limit, limit_bytes) : "64 MiB");
         results_report_paragraph(page, "Limit", RESULTS_YELLOW, words);
     }
 }

@@ -96,7 +96,9 @@ void results_storage_effect(const struct model_config *config,
     if (effect->rule != NULL) {
         results_text_format(text, ", so %s",
                             effect->use == MODEL_USE_JOB_LOAD ? "the process exits"
-                                                              : "the job runs again");
+                            : config->profile == RECOUP_PROFILE_FLINK_1_20
+                                ? "the job runs again"
+                                : "the job waits for the storage");
     }
 }
 

@@ -361,7 +361,7 @@ static const struct scenario_option rows[] = {
      "Share of those snapshots that fail.", NULL},
     {SCENARIO_SECTION_ENGINE, "payload", SCENARIO_SIZE, NULL, 0, RECOUP_PAYLOAD_MAX, NULL, 0,
      CONFIG(engine.payload_bytes), NONE,
-     "Size of the engine's own data in the event of each finished subtask.", NULL},
+     "Size of the engine's own data in the event of each finished subtask, up to 1 mb.", NULL},
     {SCENARIO_SECTION_ENGINE, "queue-limit", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
      CONFIG(engine.queue_bytes), NONE,
      "Size of the events that may wait to be written. The default is 64 mb for hardened, and no "
@@ -374,11 +374,11 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_ENGINE, "read-size", SCENARIO_SIZE, NULL, 1, MODEL_READ_BYTES, NULL, 0,
      CONFIG(engine.read_bytes), NONE,
-     "Size of one read of the event log. The default is 1 mb.", NULL},
+     "Size of one read of the event log. The default and maximum is 1 mb.", NULL},
     {SCENARIO_SECTION_ENGINE, "open-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
      CONFIG(engine.opening_ns), NONE,
-     "How long a new JobManager retries errors while it reads the log, with recoup.event- "
-     "store.on-error: rearm. The default is 30 s.",
+     "With recoup.event-store.on-error: rearm, how long a new JobManager retries to claim and "
+     "read the log. The default is 30 s. Then the recovery fails, and it logs nothing.",
      NULL},
     {SCENARIO_SECTION_ENGINE, "accept-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
      CONFIG(engine.accept_ns), NONE,
@@ -563,8 +563,8 @@ static const struct scenario_option rows[] = {
      "subtasks of the job.",
      NULL},
     {SCENARIO_SECTION_FAULT, "for", SCENARIO_LAW, NULL, 0, 0, "30 s", 0, MODEL(fault, length), NONE,
-     "The duration of fail, freeze, slow or restart. With partition: how long the JobManager runs "
-     "after losing leadership. A distribution is sampled at each injection.",
+     "The duration of fail, freeze, slow or a ZooKeeper restart. With partition: how long the "
+     "JobManager runs after losing leadership. A distribution is sampled at each injection.",
      NULL},
     {SCENARIO_SECTION_FAULT, "heals-after", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      MODEL(fault, lasts_ns), NONE,

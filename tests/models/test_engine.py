@@ -26,12 +26,12 @@ job: {stages: [{name: a, parallelism: 10, duration: 10 s}]}
 CRASH = 'faults=[{at: 55 s, kill: master}]'
 
 
-def run(*settings):
+def run(*settings, output='json'):
     with tempfile.NamedTemporaryFile('w', suffix='.yaml') as file:
         file.write(WORLD)
         file.flush()
         options = [word for setting in settings for word in ('--set', setting)]
-        return subprocess.run([RECOUP, 'run', file.name, '--format', 'json', *options],
+        return subprocess.run([RECOUP, 'run', file.name, '--format', output, *options],
                               capture_output=True, text=True, check=False)
 
 
@@ -95,6 +95,18 @@ class Engine(unittest.TestCase):
                                  'config.execution.batch.job-recovery.snapshot.min-pause=0 s',
                                  'engine.snapshot-time={mixture: [[0.5, 0 s], [0.5, 1 h]]}')
             self.assertEqual(result['findings'], [])
+
+    def test_the_screen_names_the_right_cause(self):
+        for settings, present, absent in (
+                (['faults=[{at: 99 s, fail: ENOSPC}]'], 'waits for the storage', 'runs again'),
+                (['faults=[{at: 55 s, restart: job}]'], 'or global failure', 'recovery failed'),
+                (['engine={queue-limit: 1 b, snapshot-time: 1 min}', 'cluster.slots=2'],
+                 'at most 1 B may wait', '64 MiB'),
+                ([CRASH, 'engine.snapshot-time=2 min', 'config.recoup.snapshot.timeout=1 h'],
+                 'not yet persisted', 'NOT-FLUSHED')):
+            screen = ' '.join(run(*settings, output='text').stdout.split())
+            self.assertIn(present, screen)
+            self.assertNotIn(absent, screen)
 
     def test_invalid_values_are_rejected(self):
         for setting, text in (('engine.payload=2 mb', 'payload'),
