@@ -23,7 +23,8 @@ enum recoup__entry_kind {
 // Versions of recordings that can be replayed. Up to 2 the library wrote its log in format version
 // 1 from the start, and did not tell RECORDS_LOST. Up to 3 it asked workers only in a replay.
 // Up to 4 it released a partition before a recovery point covered all its consumers, counted on
-// snapshots that had not arrived, and left its file open if the queue overflowed in a compaction.
+// snapshots that had not arrived, left its file open if the queue overflowed in a compaction, and
+// stayed throttled after a failed recovery.
 #define RECOUP__RECORDING_VERSION_FIRST 2u
 // Makes a job that has not started yet do as in the library that wrote this version.
 void recoup__job_as_before(struct recoup_job *job, uint32_t version);

@@ -509,7 +509,7 @@ static void report_broken(struct recoup_job *job)
     }
     job->broken_reported = true;
     if (job->store != NULL) {
-        recoup__store_leadership_lost(job->store);
+        recoup__store_abandon(job->store, &job->actions);
         job->store_error = job->memory.broken;
         job->store_error_ns = job->now_ns;
     }

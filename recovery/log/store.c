@@ -113,6 +113,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->version = recording_version <= 2 ? 1 : store->version;
     store->skips_failed_claim = recording_version <= 3;
     store->awaits_any_operation = recording_version <= 4;
+    store->keeps_throttle = recording_version <= 4;
     store->minds_every_gap = recording_version <= 3;
 }
 
@@ -603,6 +604,15 @@ int recoup__store_stop(struct recoup__store *store, struct recoup__actions *acti
     recoup__store_move(store, RECOUP__STORE_STOPPING);
     leave(store, now_ns);
     return 0;
+}
+
+void recoup__store_abandon(struct recoup__store *store, struct recoup__actions *actions)
+{
+    recoup__store_leadership_lost(store);
+    if (store->writer.throttled && !store->keeps_throttle) {
+        store->writer.throttled = false;
+        recoup__actions_push(actions, RECOUP_ACTION_THROTTLE)->throttle.on = false;
+    }
 }
 
 void recoup__store_leadership_lost(struct recoup__store *store)

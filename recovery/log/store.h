@@ -237,6 +237,8 @@ int recoup__store_stop(struct recoup__store *store, struct recoup__actions *acti
 
 // From now on nothing is issued, ever. An operation under way is forgotten.
 void recoup__store_leadership_lost(struct recoup__store *store);
+// The same for a job that runs on without a log. Ends a throttle, for which room must be reserved.
+void recoup__store_abandon(struct recoup__store *store, struct recoup__actions *actions);
 
 // STOPPED: why not everything was done, or 0.
 int recoup__store_end_error(const struct recoup__store *store);
