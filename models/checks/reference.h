@@ -49,6 +49,7 @@ struct model_reference {
     uint64_t gap_index;    // of the first file after it
     uint32_t damaged;      // files cut short
     bool ends_torn;        // the last file that counts ends within a record
+    uint64_t last_epoch, last_event; // of the last record that counts, with contiguous framing
     bool has_record;       // a complete one, whether or not it counts
     uint64_t records;
     uint64_t bytes;     // of all whole records, with their framing and the file headers

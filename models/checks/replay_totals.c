@@ -19,6 +19,28 @@ static void check_tail(struct model_world *w, const struct recoup_stats *stats)
     }
 }
 
+// If only the end of the log is torn, RECORDS_LOST names the last record before it.
+static void check_loss_position(struct model_world *w)
+{
+    const struct model_reference *reference = w->invariants.reference;
+    const struct invariant_watch *watch = &w->invariants.own->watch;
+    const int64_t *policy = w->config->options.policy;
+
+    // Without fencing, the masters number their files together, so a gap can be the first loss.
+    if (watch->loss_reports == 1 && reference->ends_torn && reference->damaged == 1 &&
+        policy[RECOUP_POLICY_FRAMING] != 0 && policy[RECOUP_POLICY_FENCING] != 0 &&
+        (watch->loss_epoch != reference->last_epoch ||
+         watch->loss_event != reference->last_event)) {
+        invariants_report(w, "S4", NULL,
+                          "JobManager %u reports the log as read up to event %llu of epoch %llu, "
+                          "instead of event %llu of epoch %llu",
+                          w->master.incarnation, (unsigned long long)watch->loss_event,
+                          (unsigned long long)watch->loss_epoch,
+                          (unsigned long long)reference->last_event,
+                          (unsigned long long)reference->last_epoch);
+    }
+}
+
 static void check_consumed(struct model_world *w, const struct recoup_stats *stats)
 {
     const struct model_reference *reference = w->invariants.reference;
@@ -45,6 +67,7 @@ void watch_check_replay_totals(struct model_world *w)
     SIM_ASSERT(w->invariants.reference->read);
     recoup_stats(w->master.job, &stats);
     check_tail(w, &stats);
+    check_loss_position(w);
     check_consumed(w, &stats);
     if (w->config->options.policy[RECOUP_POLICY_EMPTY] != 0 && !w->master.todo.nothing_there &&
         !w->invariants.reference->has_record) {

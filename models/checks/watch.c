@@ -49,6 +49,8 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
         watch_snapshot_restored(w, action);
     } else if (action->type == RECOUP_ACTION_RECORDS_LOST) {
         watch->loss_reports++;
+        watch->loss_epoch = action->records_lost.epoch;
+        watch->loss_event = action->records_lost.event;
     } else if (action->type == RECOUP_ACTION_ADOPT_SUBTASKS) {
         watch->budget.is_forced = true;
         for (uint32_t i = 0; i < action->adopt_subtasks.n_ranges; i++) {

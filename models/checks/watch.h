@@ -92,6 +92,7 @@ struct watch_writer {
 
 struct invariant_watch {
     uint32_t loss_reports; // RECORDS_LOST actions of this master
+    uint64_t loss_epoch, loss_event; // up to which the last of them says that the log was read
     struct watch_restores restores;
     struct watch_budget budget;
     struct watch_closure closure;
