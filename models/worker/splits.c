@@ -163,7 +163,9 @@ void splits_attempt_started(struct model_world *w, uint32_t index)
     if (splits_are_pulled(w, attempt->stage)) {
         attempt->end_ns = w->now_ns + worker_latency_to_master(w, attempt->worker);
         world_push(w, attempt->end_ns, MODEL_EVENT_SPLIT_REQUEST, index, 0);
-    } else if (coordinator_has_splits(c)) {
+    } else if (coordinator_has_splits(c) &&
+               w->subtasks[attempt->gid].state != MODEL_SUBTASK_CANCELING) {
+        // An attempt can start after its reset, and nothing would return its splits then.
         reserve_share(w, c, index);
     }
 }

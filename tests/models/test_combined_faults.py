@@ -32,7 +32,8 @@ class CombinedFaults(unittest.TestCase):
     def test_other_uses_of_the_library(self):
         for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
                      "no-memory-for-reset", "late-report-after-global-failure",
-                     "skipped-file-name", "overflow-during-removal"):
+                     "skipped-file-name", "overflow-during-removal",
+                     "throttled-when-recovery-fails", "reader-starts-after-its-reset"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
