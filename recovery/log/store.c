@@ -114,6 +114,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->skips_failed_claim = recording_version <= 3;
     store->awaits_any_operation = recording_version <= 4;
     store->keeps_throttle = recording_version <= 4;
+    store->keeps_later_points = recording_version <= 4;
     store->minds_every_gap = recording_version <= 3;
 }
 

@@ -258,7 +258,7 @@ struct recoup__store {
     uint64_t epoch;
     uint32_t version;  // of the format that files are written in
     bool skips_failed_claim; // see recoup__store_as_before()
-    bool awaits_any_operation, keeps_throttle; // likewise
+    bool awaits_any_operation, keeps_throttle, keeps_later_points; // likewise
     bool minds_every_gap;    // likewise
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call

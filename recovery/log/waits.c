@@ -190,12 +190,19 @@ void recoup__waits_drop(struct recoup__store *store)
 void recoup__waits_give_up(struct recoup__store *store)
 {
     struct recoup__writer *writer = &store->writer;
+    // Under these policies a recovery point relies on the snapshots of all earlier ones.
+    bool is_chained = recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0
+                      && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0
+                      && !store->keeps_later_points;
+    bool is_broken = false;
 
     for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
         if (writer->waits[i].state == RECOUP__WAIT_PENDING
             || writer->waits[i].state == RECOUP__WAIT_LATE
-            || writer->waits[i].state == RECOUP__WAIT_FAILED) {
+            || writer->waits[i].state == RECOUP__WAIT_FAILED
+            || (writer->waits[i].state == RECOUP__WAIT_COMPLETE && is_broken)) {
             done(store, &writer->waits[i], 0);
+            is_broken = is_chained;
         }
     }
     trim(store);

@@ -19,7 +19,7 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0x31bd92f90c0eb5cf)
+#define FINGERPRINT UINT64_C(0xc588f429a0c83a5)
 #define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
 #define MILLISECOND (SECOND / 1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
