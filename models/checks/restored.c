@@ -48,7 +48,11 @@ void watch_check_restored_subtasks(struct model_world *w, const struct recoup_ra
         // The same step may have reset it again.
         const char *what = restored.finished ? difference(w, &restored) : NULL;
         if (what != NULL) {
-            invariants_report(w, "R14", NULL, "JobManager %u restores %s[%u] with the wrong %s",
+            // A deposed master can replace a file between two reads of one record.
+            bool is_spliced = w->zombies.removed && policy[RECOUP_POLICY_CHECKSUM] == 0;
+
+            invariants_report(w, "R14", is_spliced ? "H16" : NULL,
+                              "JobManager %u restores %s[%u] with the wrong %s",
                               w->master.incarnation, stage, i, what);
             return;
         }

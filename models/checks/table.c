@@ -53,7 +53,7 @@ static const struct model_invariant_info invariants[] = {
     {"R11", "an unknown event type is rejected, not skipped", "H11", false},
     {"R12", "the phases of a failover add up to its duration", "", true},
     {"R13", "the JobManager does not run out of heap", "H41", true},
-    {"R14", "a restored subtask has its payload, size and TaskManager, and this job's plan", "",
+    {"R14", "a restored subtask has its payload, size and TaskManager, and this job's plan", "H16",
      true},
     {"R15", "a duplicate event is rejected, and a rejected event changes nothing", "", true},
     {"T1", "no subtask finishes twice without a reset in between", "", true},

@@ -40,6 +40,12 @@ class CombinedFaults(unittest.TestCase):
     def test_overflow_during_recovery(self):
         self.assertEqual(run("overflow-during-recovery").returncode, 0)
 
+    def test_stop_during_slow_snapshot(self):
+        self.assertNotIn("N3", dict(self.violations("stop-during-slow-snapshot")))
+
+    def test_file_replaced_between_reads(self):
+        self.assertIn(("R14", "H16"), self.violations("file-replaced-between-reads"))
+
     def test_removed_worker_dies(self):
         self.assertEqual(self.violations("removed-worker-dies"), set())
 
