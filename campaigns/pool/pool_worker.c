@@ -168,5 +168,9 @@ noreturn void pool_worker_live(const struct pool_worker_setup *setup)
     }
     campaign_reply_release(&worker.reply);
     campaign_reply_release(&worker.out);
+#ifdef RECOUP_COVERAGE
+    void __gcov_dump(void);
+    __gcov_dump(); // _exit() would discard the counters
+#endif
     _exit(0);
 }
