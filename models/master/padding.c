@@ -25,6 +25,16 @@
 #define HOST_NAME_BYTES 9u // localhost
 #define WORKER_ID_BYTES 36u
 
+static uint64_t snapshot_bytes(const struct recoup__record *record)
+{
+    uint64_t bytes = 0;
+
+    for (uint32_t i = 0; i < record->finished.n_snapshots; i++)
+        bytes += coordinator_nominal_bytes(record->finished.snapshots[i].data,
+                                           record->finished.snapshots[i].size);
+    return bytes;
+}
+
 static uint64_t finished_bytes(const struct model_world *w, const struct recoup__record *record)
 {
     const struct model_cluster *cluster = &w->config->cluster;
@@ -35,11 +45,9 @@ static uint64_t finished_bytes(const struct model_world *w, const struct recoup_
     uint32_t n = record->finished.n_snapshots, coordinators = 0;
 
     SIM_ASSERT(record->type == RECOUP__RECORD_FINISHED);
-    for (uint32_t i = 0; i < n; i++) {
+    for (uint32_t i = 0; i < n; i++)
         coordinators += record->finished.snapshots[i].coordinator != RECOUP_SHUFFLE ? 1u : 0u;
-        bytes += coordinator_nominal_bytes(record->finished.snapshots[i].data,
-                                           record->finished.snapshots[i].size);
-    }
+    bytes += snapshot_bytes(record);
     bytes -= w->config->ha.kind != MODEL_HA_FIXED ? MINI_CLUSTER_BYTES : 0;
     bytes += n > 0 ? POINT_BYTES : 0;
     bytes += coordinators > 0 ? COORDINATORS_BYTES + COORDINATOR_BYTES * coordinators : 0;
@@ -87,6 +95,8 @@ static uint32_t length(void *context, const struct recoup__record *record)
         bytes = initialized_bytes(w, record);
     else if (record->type == RECOUP__RECORD_RESET)
         bytes = reset_bytes(record);
+    else if (record->type == RECOUP__RECORD_SNAPSHOT) // a late one, or those of a checkpoint
+        bytes = snapshot_bytes(record);
     SIM_ASSERT(w->config->profile == RECOUP_PROFILE_FLINK_1_20);
     // The loader rejects larger snapshots. Other events are this large only at a parallelism that
     // Flink does not accept.

@@ -14,8 +14,8 @@
 
 struct recoup__padding {
     void *context;
-    // How many bytes the payload (what stands behind type and length) of a FINISHED, RESET or
-    // INITIALIZED record is to take; Flink has no others. 0, or about as many as it has: it stays
+    // How many bytes the payload (what stands behind type and length) of a FINISHED, RESET,
+    // INITIALIZED or SNAPSHOT record is to take. 0, or about as many as it has: it stays
     // as it is. At most RECOUP__PADDED_SIZE_MAX. `record` is borrowed for the call.
     uint32_t (*length)(void *context, const struct recoup__record *record);
 };

@@ -56,6 +56,14 @@ class Engine(unittest.TestCase):
         self.assertEqual(flink['protection']['unprotected_ns'], 90 * SECOND)
         self.assertEqual([one['hazard'] for one in flink['findings']], ['H4'])
 
+    def test_a_late_snapshot_has_its_size_under_flink(self):
+        settings = ('profile=flink-1.20', 'engine.snapshot-time=5 s', CRASH,
+                    'job.stages.a.coordinator={batch-snapshot: true, state: 1 mb}')
+        late, in_time = (self.result(*settings, f'config.recoup.snapshot.timeout={timeout}')
+                         ['io']['event_store']['bytes'] for timeout in ('1 s', '1 min'))
+        self.assertGreater(in_time, 3 << 20)
+        self.assertAlmostEqual(late, in_time, delta=2000)
+
     def test_a_global_failure_restarts_everything(self):
         fault = 'faults=[{at: 55 s, restart: job}]'
         job = self.result(fault)['job']

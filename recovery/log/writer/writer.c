@@ -77,8 +77,10 @@ size_t recoup__writer_zeros(const struct recoup__store *store, const struct reco
     size_t wanted;
 
     RECOUP_ASSERT(body <= RECOUP_EVENT_SIZE_MAX);
-    if (padding->length == NULL || record->type > RECOUP__RECORD_INITIALIZED) {
-        return 0;  // Flink has no others
+    // Flink has no other records, but a snapshot has its size in whichever record it is.
+    if (padding->length == NULL
+        || (record->type > RECOUP__RECORD_INITIALIZED && record->type != RECOUP__RECORD_SNAPSHOT)) {
+        return 0;
     }
     wanted = padding->length(padding->context, record);
     RECOUP_ASSERT(wanted <= RECOUP__PADDED_SIZE_MAX);

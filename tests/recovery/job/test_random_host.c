@@ -370,7 +370,7 @@ static uint32_t padded_length(void *context, const struct recoup__record *record
 {
     const struct world *w = context;
 
-    return w->padding_bytes * (uint32_t)record->type;
+    return record->type == RECOUP__RECORD_SNAPSHOT ? 0 : w->padding_bytes * (uint32_t)record->type;
 }
 
 static void imitate_flink(struct world *w, struct master *master)
