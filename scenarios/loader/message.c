@@ -16,6 +16,7 @@
 #define MESSAGE_BYTES 1024u
 #define QUOTE_BYTES 60u
 #define SOURCE_BYTES_MAX 160u
+#define QUOTED_LINE_BYTES_MAX 65536u
 
 struct scenario_place scenario_no_place(void)
 {
@@ -194,7 +195,7 @@ static bool is_secret_pair(const struct scenario_file *file, uint32_t line)
     return false;
 }
 
-// The line of `place` as it may be shown; NULL for an empty one.
+// The line of `place` as it may be shown; NULL for an empty or a huge one.
 static const char *source_line(struct scenario_loader *loader, struct scenario_place place)
 {
     const char *text;
@@ -203,7 +204,8 @@ static const char *source_line(struct scenario_loader *loader, struct scenario_p
         return NULL;
     }
     line_bounds(place.file, place.line, &text, &size);
-    if (size == 0) {
+    // Each message searches its whole line for secrets, which takes seconds for megabytes.
+    if (size == 0 || size > QUOTED_LINE_BYTES_MAX) {
         return NULL;
     }
     if (inside_secret(loader, place) || below_secret(place.file, place.line) ||

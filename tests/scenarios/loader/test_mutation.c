@@ -106,6 +106,9 @@ static void CostlyShapes(void **state)
         }
         assert_i64(scenario_parse(&s, "a.yaml", text, size, NULL), SCENARIO_INVALID);
         assert_true(s.n_errors > 0);
+        if (memchr(text, '\n', size) == NULL) {
+            assert_null(s.errors[0].source);
+        }
         scenario_release(&s);
     }
     free(text);
