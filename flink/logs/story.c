@@ -101,6 +101,7 @@ static void note_version(struct story_process *process, const char *text)
     size = size < sizeof process->version ? size : sizeof process->version - 1;
     process->is_worker =
         strstr(text, "TaskManager") != NULL || strstr(text, "TaskExecutor") != NULL;
+    process->is_jobmanager = strstr(text, "ClusterEntry") != NULL;
     process->is_application =
         strstr(text, "ApplicationCluster") != NULL || strstr(text, "JobCluster") != NULL;
     process->on_kubernetes = strstr(text, " Starting Kubernetes") != NULL;
@@ -433,6 +434,12 @@ static const struct story_silence *find_hang(const struct story *story,
     return NULL;
 }
 
+// A log may lack the line that names its process.
+static bool may_be_worker(const struct story_process *process)
+{
+    return !process->leads && !process->is_jobmanager;
+}
+
 // When the old JobManager died, and how that is known.
 static void find_death(const struct story *story, struct story_failover *f)
 {
@@ -465,7 +472,8 @@ static void find_death(const struct story *story, struct story_failover *f)
             (f->how != STORY_DEATH_STOPPED || e->at_ms < f->death_ms)) {
             f->how = STORY_DEATH_STOPPED;
             f->death_ms = e->at_ms;
-        } else if (!own && e->sign == SIGN_CONNECTION_LOST && f->how != STORY_DEATH_STOPPED &&
+        } else if (e->sign == SIGN_CONNECTION_LOST && f->how != STORY_DEATH_STOPPED &&
+                   may_be_worker(&story->processes[e->process]) &&
                    e->at_ms > silent_ms - CONNECTION_SLACK_MS &&
                    (f->how == STORY_DEATH_SILENT || e->at_ms < f->death_ms)) {
             f->how = STORY_DEATH_CONNECTION;
@@ -628,7 +636,7 @@ bool story_has_worker_logs(const struct story *story)
     for (uint32_t i = 0; i < story->n_processes; i++) {
         const struct story_process *process = &story->processes[i];
 
-        if (!process->leads && (process->is_worker || process->told)) {
+        if (may_be_worker(process) && (process->is_worker || process->told)) {
             return true;
         }
     }

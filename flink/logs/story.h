@@ -21,6 +21,7 @@ struct story_process {
     int64_t steps;                // in time from line to line: those on less those back
     bool leads;                   // it had a job, so it is a JobManager
     bool is_worker;               // it started as a TaskManager
+    bool is_jobmanager;           // it started as one, but may never have had a job
     bool is_application;          // it runs the program's main method, again after each restart
     bool creates;                 // a job was submitted to it
     bool on_kubernetes, on_yarn;  // by the name of its entry point
@@ -182,7 +183,7 @@ void story_event_release(struct story_event *event);
 // that begins in its midst may lack the first lines of an attempt.
 bool story_is_scheduled(const struct story_event *event);
 
-// Whether any log is from a process that never led a job.
+// Whether any log may be a TaskManager's.
 bool story_has_worker_logs(const struct story *story);
 
 // Whether the new JobManager came so far that what is kept of the job is known.

@@ -454,6 +454,15 @@ class Outcomes(Case):
                 self.assertEqual(job['end_is_known'], not options)
                 self.assertNotIn('taskmanager.memory', job['remedy'])
 
+    def test_another_jobmanager_is_not_taken_for_a_taskmanager(self):
+        old, _, new = crashed(HA)
+        standby = Log(110, HA)
+        for log in standby, new.log:
+            log.add(125, 'Association with remote system [a] has failed')
+        self.report(old, standby, new.log)
+        self.assertEqual(self.json['failovers'][0]['seen_by'], 'silent')
+        self.assertIn('what the TaskManagers did (add their logs)', self.text)
+
     def test_restart_of_an_application(self):
         entry = 'YarnApplicationClusterEntryPoint'
         for number, name, at, restarts in ((2, 'etl', 100, True), (1, 'etl', 100, True),
