@@ -22,6 +22,7 @@ struct inquiry {
     struct hazard_report remedied;   // every known issue whose remedy is given
     bool failover_lost_partitions;
     bool shows_pause; // the JobManager's pause is among the causes
+    uint32_t shown_exits[LOG_STORAGES]; // how many of each kind are among the causes
 };
 
 static bool is_state(const struct outcome *outcome, const char *state)
@@ -296,7 +297,9 @@ static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
     bool follows_loss =
         kind == LOG_FAILURE_PARTITION_LOST && q->run != NULL && count_worker_losses(q->run) > 0;
     if (kind == LOG_FAILURE_EXCEPTION && shown == kind && !is_imposed) {
-        advise(q->outcome, q->run != NULL ? exception_remedy(q, is_fatal) : startup_remedy(e));
+        bool is_of_job = q->run != NULL && e->sign != SIGN_FATAL;
+
+        advise(q->outcome, is_of_job ? exception_remedy(q, is_fatal) : startup_remedy(e));
     } else if (!follows_loss && (is_fatal || kind != LOG_FAILURE_UNKNOWN)) {
         advise(q->outcome, about.remedy);
     }
@@ -412,6 +415,65 @@ static void judge_stalls(struct inquiry *q)
 
 // --- the end of a JobManager ---------------------------------------------------------------------
 
+// Adds the fatal error with which the last of `count` JobManagers exited. 0: it is another run's.
+static void add_exit(struct inquiry *q, uint32_t event, uint32_t count)
+{
+    static const char *const titles[LOG_STORAGES] = {
+        [LOG_STORAGE_RESULT_UNWRITTEN] = "a JobManager exited, unable to write a job's result",
+        [LOG_STORAGE_RESULT_DAMAGED] = "an empty or incomplete result file stops every JobManager",
+        [LOG_STORAGE_UNAVAILABLE] = "a JobManager exited, unable to use its storage"};
+    enum log_storage storage = log_storage_of(q->story->events[event].trace);
+    struct outcome *outcome = q->outcome;
+    struct outcome_cause *cause = &outcome->causes[outcome->n_causes];
+
+    if (storage == LOG_STORAGE_RESULT_DAMAGED) {
+        advise(outcome, "Delete the empty or incomplete JOBID_DIRTY.json in "
+                        "job-result-store.storage-path (by default "
+                        "STORAGE-DIR/job-result-store/CLUSTER-ID). That job then runs again.");
+    }
+    if (storage == LOG_STORAGE_UNRELATED) {
+        add_failure(q, event, true);
+    } else {
+        add_issue(q, "STORAGE-DOWN", outcome_quote_of(q->story, event));
+        cause->kind = failure_kind_of(kind_at(q->story, event), true).name;
+        cause->title = titles[storage];
+    }
+    cause->count = count > 1 ? count : 0;
+    q->shown_exits[storage] += count;
+}
+
+// Adds the exits that are not yet among the causes.
+static void add_exits(struct inquiry *q, const struct story_exits *exits)
+{
+    for (enum log_storage kind = 0; kind < LOG_STORAGES; kind++) {
+        if (exits[kind].count > q->shown_exits[kind]) {
+            add_exit(q, exits[kind].last, exits[kind].count - q->shown_exits[kind]);
+        }
+    }
+}
+
+// A job that has ended must not look healthy if its cluster then failed.
+static void judge_exits(struct inquiry *q)
+{
+    const struct story_run *run = q->run;
+
+    add_exits(q, run->exits);
+    for (enum log_storage kind = 0; kind < LOG_STORAGES; kind++) {
+        if (q->outcome->reason == NULL && run->has_ended && run->exits[kind].count > 0 &&
+            q->story->events[run->exits[kind].last].at_ms >= run->end_ms) {
+            q->outcome->reason = "a JobManager then exited with a fatal error";
+        }
+    }
+    if (run->unsaved != STORY_NONE) {
+        if (q->outcome->reason == NULL && run->has_ended &&
+            q->story->events[run->unsaved].at_ms < q->start->at_ms) {
+            q->outcome->reason = "it had already ended, and ran again as its result was not saved";
+        }
+        advise(q->outcome, "The job's result was not saved, so the next JobManager can run the job "
+                           "again. Check the output for duplicate rows.");
+    }
+}
+
 // The first incident of this sign that the job's last JobManager logged after the job's start.
 static uint32_t find_own(const struct inquiry *q, enum sign sign)
 {
@@ -469,7 +531,7 @@ static bool has_used_all_attempts(struct inquiry *q)
 {
     struct hazard_yarn_limit limit =
         hazard_yarn_limit(&(struct hazard_check){.context = &q->outcome->logged.context});
-    int64_t failures = 1;
+    int64_t failures = 1 + (int64_t)q->run->n_failed_successors;
 
     for (uint32_t i = 0; i < q->run->n_failovers; i++) {
         int64_t age_ms = q->run->end_ms - q->story->failovers[q->run->first_failover + i].death_ms;
@@ -522,7 +584,7 @@ static void judge_interruption(struct inquiry *q)
                         outcome_quote_of(q->story, request));
         advise(outcome, JUDGE_SHUTDOWN_REQUEST_REMEDY);
     } else if (fatal != STORY_NONE) {
-        add_failure(q, fatal, true);
+        add_exit(q, fatal, 1);
     } else if (signal != STORY_NONE) {
         (void)add_cause(outcome, "sigterm", "the JobManager received SIGTERM",
                         outcome_quote_of(q->story, signal));
@@ -538,6 +600,8 @@ static void judge_interruption(struct inquiry *q)
         return;
     } else if (is_state(outcome, "SUSPENDED")) {
         judge_suspension(q);
+    } else if (q->run->n_failed_successors > 0) {
+        add_exit(q, q->run->latest_exits.last, q->run->latest_exits.count);
     } else if (witness != STORY_NONE) {
         (void)add_cause(outcome, "jobmanager-lost", "the TaskManagers lost the JobManager",
                         outcome_quote_of(q->story, witness));
@@ -554,6 +618,8 @@ static void judge_interruption(struct inquiry *q)
     outcome->is_open = true;
     if (on_yarn) {
         judge_attempts(q, outcome->reason != NULL);
+    } else if (q->run->n_failed_successors > 0) {
+        advise(outcome, "No JobManager in these logs resumed the job. Start one after the repair.");
     } else if (outcome->reason != NULL) {
         advise(outcome, "Another JobManager may have taken over the job. Add its log.");
     }
@@ -566,7 +632,11 @@ static void judge_repetition(struct inquiry *q)
     bool is_same_job = strcmp(first->job, q->story->events[q->run->first].job) == 0;
     struct outcome *outcome = q->outcome;
 
-    add_issue(q, "RUNS-AGAIN", outcome_quote_of(q->story, first->end));
+    if (first->unsaved != STORY_NONE) { // no restart policy prevents this rerun
+        add_exit(q, first->unsaved, 0);
+    } else {
+        add_issue(q, "RUNS-AGAIN", outcome_quote_of(q->story, first->end));
+    }
     outcome->lost_all = outcome->lost_all || is_same_job;
     if (outcome->reason == NULL && !outcome->is_open) {
         outcome->reason = is_same_job ? "it had already finished, and ran again after its "
@@ -666,6 +736,7 @@ void outcome_of_run(struct outcome *outcome, const struct story *story, const st
     if (run->repeats != STORY_NONE) {
         judge_repetition(&q);
     }
+    judge_exits(&q);
     sum_lost_work(&q);
     hazard_report_release(&q.remedied);
 }
@@ -675,14 +746,10 @@ bool outcome_of_startup(struct outcome *outcome, const struct story *story)
     struct inquiry q = {.outcome = outcome, .story = story};
 
     memset(outcome, 0, sizeof *outcome);
-    for (uint32_t i = 0; i < story->n_events && outcome->n_causes == 0; i++) {
-        const struct story_event *e = &story->events[i];
-
-        if (e->sign == SIGN_FATAL && strstr(e->text, "TaskM") == NULL &&
-            strstr(e->text, "TaskE") == NULL && !story->processes[e->process].is_worker) {
-            add_failure(&q, i, true);
-        }
+    if (story->n_processes > 0) { // remedies need a configuration
+        logged_config_read(&outcome->logged, &story->processes[0], NULL);
     }
+    add_exits(&q, story->exits);
     hazard_report_release(&q.remedied);
     return outcome->n_causes > 0;
 }

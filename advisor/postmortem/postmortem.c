@@ -443,6 +443,7 @@ static void json_story(struct results_text *page, const struct story *story,
     if (story->n_runs == 0) {
         (void)outcome_of_startup(&outcome, story);
         outcome_causes_json(&outcome, &json);
+        outcome_remedies_json(&outcome, &json);
         outcome_release(&outcome);
     }
     if (count_used_traces(story) > 0) {

@@ -2,6 +2,7 @@
 #define _XOPEN_SOURCE 700
 #include "flink/logs/runs.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -270,6 +271,7 @@ void story_add_run(struct story *story, uint32_t start, uint32_t first_failover,
                             .begins_late = story_is_cut_start(begin),
                             .shares_subtasks = story_is_cut_start(begin) && begin->count > 1,
                             .repeats = STORY_NONE,
+                            .unsaved = STORY_NONE,
                             .culprit = STORY_NONE};
 
     for (uint32_t i = first_failover; i < story->n_failovers; i++) {
@@ -325,6 +327,105 @@ static void index_incidents(struct story *story)
     }
 }
 
+// The run that an exit concerns most: the one that it names, the last one if a successor still has
+// to take that over, or else the nearest in time. NULL: there is no run.
+static struct story_run *run_of_exit(struct story *story, uint32_t index)
+{
+    const struct story_event *e = &story->events[index];
+    struct story_run *before = NULL;
+    struct story_run *after = NULL;
+
+    for (uint32_t i = story->n_runs; i-- > 0;) {
+        struct story_run *run = &story->runs[i];
+
+        if (story->events[run->first].at_ms > e->at_ms) {
+            after = run;
+        } else if (e->trace != NULL && run->job != NULL &&
+                   strcmp(e->trace->unsaved_job, run->job) == 0) {
+            run->unsaved = index;
+            return run;
+        } else if (before == NULL || run->end_ms > before->end_ms) {
+            before = run;
+        }
+    }
+    if (before == NULL || after == NULL) {
+        return before != NULL ? before : after;
+    }
+    int64_t ms = e->at_ms - before->end_ms;
+    bool waits = before->unsaved != STORY_NONE || (!before->has_ended && ms <= RESTART_WITHIN_MS);
+    return waits || ms <= story->events[after->first].at_ms - e->at_ms ? before : after;
+}
+
+static void assign_exit(struct story *story, uint32_t index)
+{
+    const struct story_event *e = &story->events[index];
+    const struct story_run *owner = run_of_exit(story, index);
+    enum log_storage kind = log_storage_of(e->trace);
+
+    if (owner == NULL) {
+        story->exits[kind] = (struct story_exits){story->exits[kind].count + 1, index};
+        return;
+    }
+    for (uint32_t i = 0; i < story->n_runs; i++) {
+        struct story_run *run = &story->runs[i];
+        uint32_t process = story->events[run->last].process;
+        // The other jobs of a session depend on the same JobManager.
+        bool is_affected = story->events[run->first].at_ms <= e->at_ms &&
+                           (e->at_ms <= run->end_ms ||
+                            (!run->has_ended && process == story->events[owner->last].process));
+
+        if (run == owner || is_affected) {
+            run->exits[kind] = (struct story_exits){run->exits[kind].count + 1, index};
+            run->latest_exits = run->exits[kind];
+            run->n_failed_successors += e->process != process && e->at_ms > run->end_ms ? 1 : 0;
+        }
+    }
+}
+
+static bool is_jobmanager_exit(const struct story *story, const struct story_event *e)
+{
+    const struct story_process *process = &story->processes[e->process];
+
+    if (e->sign != SIGN_FATAL || process->is_worker || strstr(e->text, "TaskM") != NULL ||
+        strstr(e->text, "TaskE") != NULL) {
+        return false;
+    }
+    // Any process can log the end of a thread. Next to a job's log, it is probably a TaskManager.
+    return process->leads || process->is_jobmanager || story->n_runs == 0 ||
+           strstr(e->text, "FATAL: Thread") == NULL;
+}
+
+// On YARN, these errors follow a shutdown request or a lost leadership, which is the real cause.
+static bool is_consequence(const struct story *story, const struct story_event *e)
+{
+    return story->processes[e->process].leads && e->trace != NULL &&
+           (strstr(e->trace->exception, "Received shutdown request") != NULL ||
+            strstr(e->trace->exception, "termination of ResourceManagerService") != NULL);
+}
+
+// Only the first fatal error of a process counts, because the others follow from it.
+static void assign_exits(struct story *story)
+{
+    uint32_t *exits = util_calloc((size_t)story->n_incidents + 1, sizeof *exits);
+    uint32_t n = 0;
+
+    for (uint32_t k = 0; k < story->n_incidents; k++) {
+        const struct story_event *e = &story->events[story->incidents[k]];
+
+        if (is_jobmanager_exit(story, e) &&
+            (n == 0 || story->events[exits[n - 1]].process != e->process)) {
+            exits[n++] = story->incidents[k];
+        }
+    }
+    util_sort(exits, n, sizeof *exits, story_event_before, story->events);
+    for (uint32_t i = 0; i < n; i++) {
+        if (!is_consequence(story, &story->events[exits[i]])) {
+            assign_exit(story, exits[i]);
+        }
+    }
+    free(exits);
+}
+
 // Whether `next` began because the application of `run` was restarted after its job had finished.
 // A scheduler can start the same application again at once, so another job ID must follow sooner.
 static bool is_repetition(const struct story *story, const struct story_run *run,
@@ -333,7 +434,13 @@ static bool is_repetition(const struct story *story, const struct story_run *run
     const struct story_event *start = &story->events[run->last];
     const struct story_event *again = &story->events[next->first];
     if (run->end == STORY_NONE || !is_state(&story->events[run->end], "FINISHED") ||
-        run->job == NULL || again->job == NULL || !follows(story, start, again)) {
+        run->job == NULL || again->job == NULL) {
+        return false;
+    }
+    if (run->unsaved != STORY_NONE && strcmp(run->job, again->job) == 0) {
+        return true; // also in a session, and however long the repair took
+    }
+    if (!follows(story, start, again)) {
         return false;
     }
     int64_t begun_ms = story->processes[again->process].first_ms;
@@ -386,5 +493,6 @@ void story_complete_runs(struct story *story)
     json_decref(submissions);
     json_decref(ids);
     util_sort(story->runs, story->n_runs, sizeof *story->runs, run_before, story->events);
+    assign_exits(story);
     link_repetitions(story);
 }

@@ -20,6 +20,7 @@ void story_link_restarts(struct story *story, const uint32_t *starts, uint32_t n
 // The next run with its ID starts at `until_ms`.
 void story_add_run(struct story *story, uint32_t start, uint32_t first_failover, int64_t until_ms);
 // Adds the jobs that end in the logs without a start, sorts all runs and indexes the incidents.
+// Assigns the fatal errors of JobManagers to the runs.
 void story_complete_runs(struct story *story);
 
 #endif

@@ -364,7 +364,7 @@ static void name_starts(struct story *story, const uint32_t *starts, uint32_t n)
     }
 }
 
-static bool starts_before(const void *left, const void *right, const void *context)
+bool story_event_before(const void *left, const void *right, const void *context)
 {
     const struct story_event *events = context;
     uint32_t a = *(const uint32_t *)left;
@@ -388,7 +388,7 @@ static bool job_before(const void *left, const void *right, const void *context)
     const struct story_event *events = context;
     int order = compare_jobs(&events[*(const uint32_t *)left], &events[*(const uint32_t *)right]);
 
-    return order != 0 ? order < 0 : starts_before(left, right, context);
+    return order != 0 ? order < 0 : story_event_before(left, right, context);
 }
 
 // The starts of jobs, by their time. Returns their number.
@@ -402,7 +402,7 @@ static uint32_t find_starts(struct story *story, uint32_t **starts)
             (*starts)[n++] = i;
         }
     }
-    util_sort(*starts, n, sizeof **starts, starts_before, story->events);
+    util_sort(*starts, n, sizeof **starts, story_event_before, story->events);
     name_starts(story, *starts, n);
     story_link_restarts(story, *starts, n);
     return n;

@@ -109,6 +109,12 @@ struct story_failures {
     bool differ;   // their exceptions are of different classes
 };
 
+// JobManagers that exited with a fatal error of one kind.
+struct story_exits {
+    uint32_t count;
+    uint32_t last; // event, if there is one
+};
+
 // Waits of readers for a TaskManager whose heartbeat had timed out.
 struct story_stalls {
     uint32_t count;
@@ -140,10 +146,14 @@ struct story_run {
     uint32_t n_untimed; // attempts whose start is not in the logs
 
     struct story_failures failures[LOG_FAILURES];
+    struct story_exits exits[LOG_STORAGES]; // during the run, or before or after it
+    struct story_exits latest_exits;        // those of the kind that occurred last
+    uint32_t n_failed_successors;           // exits of other JobManagers after its last line
     struct story_stalls stalls;
     // Events, or STORY_NONE.
     uint32_t failing; // the job's failure
     uint32_t culprit; // the failure of a subtask that led to it
+    uint32_t unsaved; // the fatal error of a JobManager that could not write the job's result
 };
 
 struct story {
@@ -155,6 +165,7 @@ struct story {
     struct story_silence *silences;
     struct story_graph *graphs;
     struct bare_traces bare; // of files that hold no log
+    struct story_exits exits[LOG_STORAGES]; // if there is no run
     uint32_t *incidents; // ascending indices of the few events about the end or loss of a process
     uint32_t n_incidents, incidents_capacity;
     uint32_t n_graphs, graphs_capacity;
@@ -178,6 +189,9 @@ void story_release(struct story *story); // accepts a zeroed one
 
 // Frees the texts and the trace of an event.
 void story_event_release(struct story_event *event);
+
+// Orders indices of events by time, for util_sort. `context` is the array of events.
+bool story_event_before(const void *left, const void *right, const void *context);
 
 // Whether a subtask is to run: a job that fails may never deploy what it had to do again. A log
 // that begins in its midst may lack the first lines of an attempt.

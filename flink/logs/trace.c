@@ -185,6 +185,57 @@ enum log_failure log_failure_of(const char *message)
                                                                            : LOG_FAILURE_EXCEPTION;
 }
 
+static bool contains_any(const char *text, const char *const *parts, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (strstr(text, parts[i]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Only Flink's wrappers and frames show which storage it was: main() can fail on a job's input.
+static void note_storage(struct log_trace *trace, const char *line)
+{
+    static const char *const accesses[] = {"from JobResultStore", "finished in JobResultStore",
+                                           "the retrieved state handle is broken",
+                                           ".FileSystemJobResultStore.", ".FileSystemBlobStore."};
+    const char *end = strstr(line, " couldn't be marked as pre-cleanup finished");
+
+    trace->uses_storage = trace->uses_storage || contains_any(line, accesses, COUNT(accesses));
+    if (end != NULL && end - line >= 32) {
+        memcpy(trace->unsaved_job, end - 32, 32);
+    }
+}
+
+enum log_storage log_storage_of(const struct log_trace *trace)
+{
+    // Every file system has its own exceptions, so this lists the root causes that are no outage:
+    // errors of the JVM, bugs, cut traces, wrong settings, upgrades and deleted files.
+    static const char *const others[] = {"java.lang.",
+                                         "java.util.",
+                                         "org.apache.flink.util.",
+                                         "UnsupportedFileSystemScheme",
+                                         "InvalidClassException",
+                                         "No such file",
+                                         "does not exist"};
+
+    if (trace != NULL && strstr(trace->exception, "JobResultStore isn't accessible") != NULL) {
+        return LOG_STORAGE_UNAVAILABLE; // a mounted file system reports no exception of its own
+    }
+    if (trace == NULL || !trace->uses_storage ||
+        contains_any(trace->exception, others, COUNT(others))) {
+        return LOG_STORAGE_UNRELATED;
+    }
+    if (trace->unsaved_job[0] != '\0') {
+        return LOG_STORAGE_RESULT_UNWRITTEN;
+    }
+    // Jackson's word for a file that is empty or cut.
+    return strstr(trace->exception, "end-of-input") != NULL ? LOG_STORAGE_RESULT_DAMAGED
+                                                            : LOG_STORAGE_UNAVAILABLE;
+}
+
 // Whether the text begins with a qualified class name that a message or nothing follows.
 static bool is_exception(const char *text)
 {
@@ -334,6 +385,9 @@ void log_trace_add(struct log_trace *trace, const char *line, uint64_t number)
 {
     const char *exception = find_exception(trace, line);
 
+    if (exception != NULL || !trace->in_suppressed) {
+        note_storage(trace, line);
+    }
     if (exception == NULL) {
         trace->in_suppressed = trace->in_suppressed || strstr(line, "Suppressed: ") != NULL;
         add_frame(trace, line);

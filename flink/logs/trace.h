@@ -31,6 +31,15 @@ enum log_failure {
     LOG_FAILURES
 };
 
+// The part that the high-availability storage had in a JobManager's fatal error.
+enum log_storage {
+    LOG_STORAGE_RESULT_UNWRITTEN,
+    LOG_STORAGE_RESULT_DAMAGED,
+    LOG_STORAGE_UNAVAILABLE,
+    LOG_STORAGE_UNRELATED,
+    LOG_STORAGES
+};
+
 // Starts zeroed.
 struct log_trace {
     enum log_failure kind;
@@ -46,6 +55,8 @@ struct log_trace {
     bool is_of_jobmanager; // the JobManager's own code created the root cause
     bool is_of_transport;  // a connection between TaskManagers failed
     bool has_timeout;      // of a TCP connection, or of the attempt to open one
+    bool uses_storage;     // it arose in an access to the high-availability storage
+    char unsaved_job[33];  // whose result was not written; or ""
 };
 
 // Adds the next line of a trace. `number` is its number in the file.
@@ -60,6 +71,8 @@ bool log_trace_is_header(const char *line);
 bool log_trace_is_stamped(const char *line);
 // The kind of failure that a message shows; LOG_FAILURE_EXCEPTION if it shows none.
 enum log_failure log_failure_of(const char *message);
+// Classifies the trace of a fatal error, which may be NULL.
+enum log_storage log_storage_of(const struct log_trace *trace);
 
 // Whether a failure of this kind shows that a TaskManager has gone.
 bool log_failure_loses_worker(enum log_failure kind);

@@ -42,6 +42,15 @@ CONNECT_TIMEOUT = (f'{NO_CONNECTION}\nCaused by: a.RemoteTransportException: Con
 READ_TIMEOUT = ('a.LocalTransportException: readAddress(..) failed: Connection timed out '
                 "(connection to 'h:1')")
 
+FATAL = 'Fatal error occurred in the cluster entrypoint.'
+UNREAD = ('org.apache.flink.util.FlinkRuntimeException: Could not retrieve JobResults of '
+          'globally-terminated jobs from JobResultStore\nCaused by: ')
+UNSAVED = (f"org.apache.flink.util.FlinkException: The job {1:032x} couldn't be marked as "
+           'pre-cleanup finished in JobResultStore.\nCaused by: ')
+SAFE_MODE = ('org.apache.hadoop.ipc.RemoteException: Cannot create directory /flink/ha. Name node '
+             'is in safe mode.')
+EMPTY = 'a.MismatchedInputException: No content to map due to end-of-input'
+
 
 def yarn(code, diagnostics):
     return (f'Container container_7_01_000009 marked as failed.\n Exit code:{code}.\n'
@@ -113,6 +122,25 @@ def crashed(options, entry='StandaloneSessionClusterEntrypoint'):
     new = Job(Log(120, options, entry), 130)
     new.log.add(131, 'Try to recover status from previously failed job master.')
     return old.log, worker, new
+
+
+def exited(at, trace):
+    """A JobManager that starts no job."""
+    log = Log(at, HA)
+    log.add(at + 1, FATAL, trace)
+    log.add(at + 2, FATAL, 'a.LaterException: shutting down')
+    return log
+
+
+def finished(log, at, number=1):
+    job = Job(log, at, number)
+    job.run(at, at + 10, 0)
+    job.state(at + 10, 'FINISHED')
+    return log
+
+
+def exits(job):
+    return [(cause['rule'], cause['evidence']) for cause in job['causes']]
 
 
 def recover(job):
@@ -463,6 +491,69 @@ class Outcomes(Case):
         self.assertEqual(self.json['failovers'][0]['seen_by'], 'silent')
         self.assertIn('what the TaskManagers did (add their logs)', self.text)
 
+    def test_successors_that_exit(self):
+        old, _, _ = crashed(HA)
+        broken = 'a.E: This indicates that the retrieved state handle is broken.\nCaused by: '
+        for wrapper, root, rule in (
+                (UNREAD, SAFE_MODE, 'STORAGE-DOWN'), (UNREAD, EMPTY, 'STORAGE-DOWN'),
+                (broken, 'java.io.IOException: Input/output error', 'STORAGE-DOWN'),
+                (broken, 'java.io.InvalidClassException: JobGraph', None),
+                (broken, 'java.io.FileNotFoundException: File does not exist: /ha/a', None),
+                ('', "java.lang.IllegalStateException: The base directory of the JobResultStore "
+                     "isn't accessible.", 'STORAGE-DOWN'),
+                (UNREAD, HEAP, None), ('', 'java.net.BindException: in use', None),
+                ('a.ProgramInvocationException: main\nCaused by: ', SAFE_MODE, None)):
+            loop = exited(120, wrapper + root), exited(110, wrapper + root)
+            for logs in (*loop, old), loop:
+                (job,) = self.report(*logs) or [self.json]
+                self.assertEqual((exits(job), job['causes'][0]['failures']), ([(rule, root)], 2))
+                self.assertEqual('incomplete JOBID_DIRTY' in job['remedy'], root == EMPTY)
+                self.assertRegex(self.text, rf'process-0.log:\d+: {root}')
+                self.assertNotRegex(self.text, 'state is unknown|its successor|Add its log')
+        (job,) = self.report(old, exited(110, UNREAD + SAFE_MODE), exited(120, HEAP))
+        self.assertEqual(job['reason'], 'the JobManager ran out of heap')
+        self.report(old, exited(110, UNREAD + 'a.IOException: s3://me:hunter2@b/\x1b[2J'))
+        self.assertIn('STORAGE-DOWN', self.text)
+        self.assertNotRegex(self.text + json.dumps(self.json), 'hunter2|\x1b')
+
+    def test_a_result_that_was_not_saved(self):
+        for entry in ON_YARN, 'StandaloneSessionClusterEntrypoint':
+            for root, rule in (SAFE_MODE, 'STORAGE-DOWN'), (HEAP, None):
+                old = finished(Log(0, HA, entry), 0)
+                old.add(11, FATAL, UNSAVED + root)
+                first, second = self.report(exited(90, UNREAD + EMPTY), old,
+                                            finished(Log(100, HA, entry), 100))
+                self.assertCountEqual(exits(first), [(rule, root), ('STORAGE-DOWN', EMPTY)])
+                self.assertEqual((exits(second), second['lost_work_ms']), ([(rule, root)], 10000))
+                self.assertIn('FINISHED after 10 s: a JobManager then exited', self.text)
+
+    def test_a_finished_job_that_is_recovered_from_its_event_log(self):
+        old, (_, _, new) = finished(Log(0, HA), 0), crashed(HA)
+        old.add(11, FATAL, UNSAVED + SAFE_MODE)
+        new.run(140, 150, 0)
+        new.state(150, 'FINISHED')
+        (job,) = self.report(old, new.log)
+        self.assertEqual(exits(job), [('STORAGE-DOWN', SAFE_MODE)])
+        self.assertIn('ran again', job['reason'])
+
+    def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
+        jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
+                           finished(Log(HOUR, HA), HOUR))
+        self.assertEqual([(len(exits(job)), job['reason']) for job in jobs], [(0, None), (1, None)])
+        session = finished(finished(Log(0, HA), 0), 1, 2)
+        Job(session, 2, 3)
+        session.add(12, FATAL, UNSAVED + SAFE_MODE)
+        self.assertEqual([(len(exits(job)), 'was not saved' in job['remedy'])
+                          for job in self.report(session)], [(1, True), (0, False), (1, False)])
+
+    @unittest.skipUnless((RUNS / 'remote').is_dir(), 'the logs of real runs are absent')
+    def test_real_logs_of_hdfs_incidents(self):
+        for run in 4, 7, 10, 11:
+            (job,) = self.read(RUNS / f'remote/logs/tally-{run}')
+            self.assertEqual([(rule, 'safe mode' in quote) for rule, quote in exits(job)],
+                             [('STORAGE-DOWN', True)] if run >= 10 else [])
+            self.assertEqual('WRITE-ERROR' in self.text, run < 10)
+
     def test_restart_of_an_application(self):
         entry = 'YarnApplicationClusterEntryPoint'
         for number, name, at, restarts in ((2, 'etl', 100, True), (1, 'etl', 100, True),
@@ -694,6 +785,7 @@ class Outcomes(Case):
         self.assertIn('taskmanager.registration.timeout', job['settings'])
         self.read(RUNS / 'yarn/logs/zookeeper-plain.txt.gz')
         self.assertEqual(self.rules(), ['ZOOKEEPER-BREAK'])
+        self.assertNotIn('Fix the cause', self.text)
         phases_ms = self.json['failovers'][0]['phases_ms']
         self.assertEqual((phases_ms['redeploy'] // 1000, round(sum(phases_ms.values()) / 1000)),
                          (133, 275))
