@@ -221,9 +221,29 @@ enum model_storage_kind {
     MODEL_STORAGE_KINDS
 };
 
+// What an operation needs from a metadata server, such as the NameNode. A write includes a read.
+enum model_metadata_access { MODEL_METADATA_NONE, MODEL_METADATA_READ, MODEL_METADATA_WRITE };
+
+// How a storage's client meets faults. All zero is a local disk.
+struct model_storage_client {
+    enum model_metadata_access metadata[MODEL_STORAGE_OPS];
+    // If not 0, the metadata server allocates space in blocks, and only a new block needs quota.
+    uint64_t block_bytes;
+    uint32_t replicas; // of each block
+    int64_t lease_ns;  // until the server closes a file that its writer has abandoned
+    int64_t eio_retry_ns, etimedout_retry_ns; // for how long these errors are retried
+    int64_t stall_timeout_ns;                 // until an unanswered request fails; 0: never
+};
+
+static inline bool model_has_metadata_server(const struct model_storage_client *client)
+{
+    return client->metadata[MODEL_STORAGE_CREATE] != MODEL_METADATA_NONE;
+}
+
 struct model_storage {
     enum model_storage_kind kind; // semantics of namespace and crash
     enum recoup_durable_at durable_at;
+    struct model_storage_client client;
     struct sim_law latency[MODEL_STORAGE_OPS];
     uint64_t bandwidth; // bytes a second, 0: without a limit
     uint64_t capacity_bytes; // for the event log, 0: without a limit
@@ -320,6 +340,8 @@ struct model_fault {
     int64_t share_nano;       // WHEN: 500000000 is 50 %
     enum model_storage_op op; // ON, or with `selects_op`
     bool selects_op;          // a storage fault affects only that operation of the event log
+    // Unless NONE, only the metadata server has the fault, for this access and any stronger one.
+    enum model_metadata_access metadata;
     uint64_t nth;             // ON: from 1, over the whole run
     enum model_fault_moment moment;
     int error;      // STORE_ERROR: the RECOUP_E... code that the operation reports

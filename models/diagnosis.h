@@ -83,7 +83,8 @@ enum model_root_cause {
     X(SUBMISSION_REJECTED, "submission-rejected")                                                  \
     X(LOG_NOT_OPENED, "event-log-not-opened")                                                      \
     X(STORAGE_UNAVAILABLE, "storage-unavailable")                                                  \
-    X(NOT_REELECTED, "jobmanager-not-reelected")
+    X(NOT_REELECTED, "jobmanager-not-reelected")                                                   \
+    X(RESULT_EMPTY, "job-result-empty")
 
 enum model_incident {
     MODEL_INCIDENT_NONE, // the outcome is good

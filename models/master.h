@@ -46,7 +46,8 @@ struct model_master_state {
     bool is_paused_out;   // it ends because a freeze outlasts its leadership
     int64_t unaware_ns;   // then: how long it will not notice
     bool publishing;      // all subtasks have finished, but the last finish is not recorded yet
-    bool awaits_result;   // all subtasks have finished, but the storage rejects the result
+    bool awaits_result;   // all subtasks have finished, but the result is not stored yet
+    int64_t result_wait_ns; // at the end of the run, and no part of the job's duration
     bool stopped;         // STOPPED was seen
     bool was_busy_at_end; // librecoup wanted another step when the job finished
     uint32_t incarnation; // from 1
@@ -126,7 +127,7 @@ bool master_may_initialize(const struct model_world *w, const struct recoup_job 
 void master_initialize_possible(struct model_world *w); // every stage whose inputs allow it
 void master_check_completion(struct model_world *w);    // ends the job if every subtask is finished
 
-// Event: a storage fault has ended, so the master tries again to write the job's result.
+// Event: the write of the job's result is due, or is tried again after a storage fault.
 void master_retry_result(struct model_world *w, uint32_t incarnation);
 
 // The restart strategy (restart.c). Each master begins with one that has seen no failure. It is

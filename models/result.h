@@ -91,6 +91,9 @@ struct model_storage_hits {
     uint64_t count;
     enum model_storage_op op; // of the first
     int64_t at_ns;
+    bool are_retried;   // the fault is an error that the client retries
+    uint64_t expired;   // those that the client gave up on
+    int64_t expired_ns; // when it first did
 };
 
 struct model_fired {

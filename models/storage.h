@@ -62,9 +62,14 @@ void storage_count_hit(const struct model_world *w, struct model_storage_hits *h
 void storage_load_job(struct model_world *w, int64_t jar_ns);
 // Returns by how much the faults so far delay that.
 int64_t storage_load_delay_ns(const struct model_world *w);
-// Writes the result of the finished job. Returns whether that fails.
-bool storage_fails_result(struct model_world *w);
-// When the first of the active faults ends. At least one must be active.
+// Counts an operation that ends now, if its client has given up on it.
+void storage_count_expiry(struct model_world *w, const struct model_storage_operation *o);
+// Begins to write the result of the finished job, which takes until w->storage.result.due_ns.
+void storage_begin_result(struct model_world *w);
+enum model_result_write { MODEL_RESULT_WRITTEN, MODEL_RESULT_MISSING, MODEL_RESULT_EMPTY };
+// Ends that write, and returns the state of the result's file.
+enum model_result_write storage_end_result(struct model_world *w);
+// When the first of the active faults ends; now, if there is none.
 int64_t storage_next_fault_end_ns(const struct model_world *w);
 // Whether a fault that has kept a master from loading or finishing the job is still active.
 bool storage_blocks_job(const struct model_world *w);

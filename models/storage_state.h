@@ -34,6 +34,7 @@ struct model_file {
     uint32_t listed;                // last leading master in whose LIST it was
     uint32_t reader;                // last leading master that read it, and up to where
     uint64_t seen;
+    int64_t lease_end_ns;           // if it was abandoned; else 0
     bool open;                      // its writer lives and has not closed it
     bool visible;                   // listed; an object appears only once it is closed
     struct model_file *next;        // of the open files, or of the free ones
@@ -55,6 +56,10 @@ struct model_storage_operation {  // the one under way
     enum model_storage_op op;
     int error;               // that a fault makes it report; 0: none
     bool has_timed_error;    // that fault has a duration
+    bool is_expired;         // its error is that the client gives up on `expired_fault`
+    bool meets_metadata_fault, meets_other_fault; // apart from slowdowns
+    uint32_t expired_fault;
+    int64_t waited_ns; // without progress, until `served_ns`
     enum model_storage_use use;
     uint64_t stored_bytes; // that it adds to the storage
     int64_t issued_ns;
@@ -82,6 +87,7 @@ struct model_storage_state {
     struct model_file_pool pool;
     struct model_storage_operation operation; // of the leading master
     struct model_storage_operation load;      // of the job by that master, before it starts
+    struct model_storage_operation result;    // its last write of the job's result
     int64_t usual_load_end_ns;                // without a fault
     int64_t faults_until_ns;                  // no fault is active from then on
     struct model_storage_hits over_capacity;

@@ -4,9 +4,9 @@ base: base.yaml
 name: storage-freeze
 about: What does a crash cost during a NameNode failover of two minutes?
 faults:
-  - {name: namenode, when: {stage: scan, finished: 100%}, freeze: storage, for: 2 min}
+  - {name: namenode, when: {stage: scan, finished: 100%}, freeze: namenode, for: 2 min}
   - {name: crash, when: {stage: join, finished: 50%}, kill: master}
-# The job runs on during the freeze, but its events are not written. The new JobManager waits.
+# The job runs on during the freeze, but the join gets no event file. The new JobManager waits.
 expect:
   outcome: finished
   outage: {at-least: 90 s}

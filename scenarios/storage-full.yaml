@@ -3,6 +3,7 @@ version: 1
 base: base.yaml
 name: storage-full
 about: What does a crash cost long after the disk was full for a moment?
+storage: posix
 faults:
   - {name: disk, at: 10 s, fail: ENOSPC, for: 25 s}
   - {name: crash, when: {stage: join, finished: 50%}, kill: master}

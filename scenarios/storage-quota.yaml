@@ -2,12 +2,12 @@
 version: 1
 base: base.yaml
 name: storage-quota
-about: Can a short snapshot pause exhaust a quota that the default pause fits into?
+about: Is an HDFS quota of 400 mb enough for an event log of 13 mb?
 config: {execution.batch.job-recovery.snapshot.min-pause: 0 s}
-storage: {capacity: 1 mb}
+storage: {capacity: 400 mb}
 faults:
   - {name: crash, when: {stage: join, finished: 50%}, kill: master}
-# Yes. The snapshots fill the quota, and event logging stops.
+# No. The scan's events count three times, and the join's file needs three blocks of 128 mb.
 expect:
   outcome: finished
   lost-work.recording-stopped: {at-least: 2 min}

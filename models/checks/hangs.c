@@ -138,6 +138,8 @@ void invariants_note_omission(struct model_world *w)
         root = late_completion_root(w, s);
     }
     if (is_complete) {
+        // If the job had already ended, no setting of the event log prevents this.
+        root = w->storage.result.use == MODEL_USE_JOB_RESULT ? MODEL_ROOT_STORAGE_DOWN : root;
         note_omission(w, "H24", incident_now(w, MODEL_INCIDENT_COMPLETION_MISSED, root));
     }
 }

@@ -462,6 +462,7 @@ void election_job_loaded(struct model_world *w)
         return;
     }
     w->storage.load.busy = false;
+    storage_count_expiry(w, &w->storage.load);
     if (w->storage.load.error != 0) {
         master_exits(w);
     } else {

@@ -239,6 +239,7 @@ static void die(struct model_world *w, enum death how)
     if (m->started)
         protection_leader_ended(w);
     m->started = m->running = m->terminating = m->asking = m->answering = m->failed = false;
+    w->storage.result.busy = false;
     m->publishing = m->awaits_result = m->todo.adopted = m->is_paused_out = false;
     engine_throttle(w, false);
     m->todo.adoption = 0;

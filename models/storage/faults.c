@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Storage faults with a duration, and the capacity.
+// Storage faults with a duration.
 //
 // A fault is active from its injection until `until_ns`. An operation has an amount of work, which
 // advances at the pace that the active faults allow. Faults only slow it down, so its pending event
-// is never late: if that comes before `due_ns`, it is scheduled again.
+// is never late: if that comes before `due_ns`, it is scheduled again. An error that the
+// client retries stops the work like a freeze, until the fault ends or the client gives up.
 #include "models/storage/faults.h"
 
-#include "models/storage/requests.h"
+#include "models/storage/client.h"
 #include "models/wide.h"
 
 #include "sim/banned.h"
+
+#define PENDING_MAX (MODEL_ZOMBIES_MAX + 3)
 
 // How the storage serves an operation until the next fault ends.
 struct pace {
     bool is_frozen;
     uint64_t factor_nano;
     int64_t until_ns;
+    int64_t timeout_ns; // the shortest one of the faults that freeze it
+    uint32_t fault;     // that has this timeout
 };
 
 static int64_t earlier(int64_t a_ns, int64_t b_ns)
@@ -24,47 +29,30 @@ static int64_t earlier(int64_t a_ns, int64_t b_ns)
     return a_ns < b_ns ? a_ns : b_ns;
 }
 
-static bool needs_space(const struct model_world *w, const struct model_storage_operation *o)
-{
-    return o->stored_bytes > 0 ||
-           (!w->storage.object_store && (o->op == MODEL_STORAGE_CREATE ||
-                                         (o->op == MODEL_STORAGE_MKDIR && !w->storage.directory)));
-}
-
-static bool affects(const struct model_world *w, const struct model_fault *fault,
-                    const struct model_storage_operation *o)
-{
-    if (fault->selects_op) {
-        return o->use == MODEL_USE_EVENT_LOG && o->op == fault->op;
-    }
-    if (fault->kind == MODEL_FAULT_STORE_ERROR && fault->error == RECOUP_ENOSPC) {
-        return needs_space(w, o);
-    }
-    // A client buffers appends, and on an object store everything until the close.
-    return o->use != MODEL_USE_EVENT_LOG ||
-           storage_reaches_server(&w->config->storage, &o->action, o->op);
-}
-
 static bool is_active(const struct model_world *w, uint32_t fault, int64_t at_ns)
 {
     return at_ns < w->faults.state[fault].until_ns;
 }
 
-static struct pace pace_at(const struct model_world *w, const struct model_storage_operation *o,
+static struct pace pace_at(struct model_world *w, const struct model_storage_operation *o,
                            int64_t at_ns)
 {
-    struct pace pace = {.factor_nano = (uint64_t)SIM_LAW_NANO, .until_ns = SIM_LAW_MAX};
+    struct pace pace = {
+        .factor_nano = (uint64_t)SIM_LAW_NANO, .until_ns = SIM_LAW_MAX, .timeout_ns = SIM_LAW_MAX};
 
     for (uint32_t i = 0; i < w->config->n_faults; i++) {
         const struct model_fault *fault = &w->config->faults[i];
+        bool applies = is_active(w, i, at_ns) && storage_is_affected(w, fault, o);
+        int64_t timeout_ns = applies ? storage_timeout_ns(w, fault, o) : 0;
 
-        if (!is_active(w, i, at_ns) || fault->kind == MODEL_FAULT_STORE_ERROR ||
-            !affects(w, fault, o)) {
+        if (timeout_ns == 0) {
             continue;
         }
         pace.until_ns = earlier(pace.until_ns, w->faults.state[i].until_ns);
-        if (fault->kind == MODEL_FAULT_FREEZE) {
+        if (fault->kind != MODEL_FAULT_SLOW) {
             pace.is_frozen = true;
+            pace.fault = timeout_ns < pace.timeout_ns ? i : pace.fault;
+            pace.timeout_ns = earlier(pace.timeout_ns, timeout_ns);
         } else {
             pace.factor_nano =
                 wide_muldiv(pace.factor_nano, (uint64_t)fault->factor_nano, (uint64_t)SIM_LAW_NANO);
@@ -74,34 +62,60 @@ static struct pace pace_at(const struct model_world *w, const struct model_stora
     return pace;
 }
 
-// Advances the operation until it is complete, but not beyond `limit_ns`.
-static void serve(const struct model_world *w, struct model_storage_operation *o, int64_t limit_ns)
+// Advances the operation until it is complete, but not beyond `limit_ns`. Returns the fault on
+// which the client gives up before that, or MODEL_NONE.
+static uint32_t serve(struct model_world *w, struct model_storage_operation *o, int64_t limit_ns)
 {
     while (o->served_ns < limit_ns) {
         struct pace pace = pace_at(w, o, o->served_ns);
-        uint64_t span_ns = (uint64_t)(earlier(pace.until_ns, limit_ns) - o->served_ns);
+        int64_t span_ns = earlier(pace.until_ns, limit_ns) - o->served_ns;
+        int64_t left_ns = pace.timeout_ns - earlier(o->waited_ns, pace.timeout_ns);
         uint64_t needed_ns =
             wide_muldiv((uint64_t)o->work_ns, pace.factor_nano, (uint64_t)SIM_LAW_NANO);
 
-        if (!pace.is_frozen && needed_ns <= span_ns) {
+        if (pace.is_frozen && span_ns > left_ns) {
+            o->served_ns += left_ns;
+            return pace.fault;
+        }
+        if (!pace.is_frozen && needed_ns <= (uint64_t)span_ns) {
             o->served_ns += (int64_t)needed_ns;
             o->work_ns = 0;
-            return;
+            break;
         }
         if (!pace.is_frozen) {
-            o->work_ns -= (int64_t)wide_muldiv(span_ns, (uint64_t)SIM_LAW_NANO, pace.factor_nano);
+            o->work_ns -=
+                (int64_t)wide_muldiv((uint64_t)span_ns, (uint64_t)SIM_LAW_NANO, pace.factor_nano);
         }
-        o->served_ns += (int64_t)span_ns;
+        o->waited_ns = pace.is_frozen ? o->waited_ns + span_ns : 0;
+        o->served_ns += span_ns;
         SIM_ASSERT(o->work_ns >= 0);
+    }
+    return MODEL_NONE;
+}
+
+// No fault ends early, so a client that will give up gets its error now.
+static void plan(struct model_world *w, struct model_storage_operation *o)
+{
+    struct model_storage_operation rest = *o;
+    uint32_t fault = serve(w, &rest, SIM_LAW_MAX);
+
+    o->due_ns = rest.served_ns > o->due_ns ? rest.served_ns : o->due_ns;
+    if (fault != MODEL_NONE && o->error == 0) {
+        int error = w->config->faults[fault].error;
+
+        o->error = error != 0 ? error : RECOUP_ETIMEDOUT;
+        o->has_timed_error = o->is_expired = true;
+        o->expired_fault = fault;
     }
 }
 
-static void plan(const struct model_world *w, struct model_storage_operation *o)
+void storage_count_expiry(struct model_world *w, const struct model_storage_operation *o)
 {
-    struct model_storage_operation rest = *o;
+    if (o->is_expired && !w->ended) {
+        struct model_storage_hits *hits = &w->faults.state[o->expired_fault].hits[o->use];
 
-    serve(w, &rest, SIM_LAW_MAX);
-    o->due_ns = rest.served_ns > o->due_ns ? rest.served_ns : o->due_ns;
+        hits->expired_ns = hits->expired++ == 0 ? o->due_ns : hits->expired_ns;
+    }
 }
 
 void storage_count_hit(const struct model_world *w, struct model_storage_hits *hits,
@@ -117,32 +131,28 @@ void storage_count_hit(const struct model_world *w, struct model_storage_hits *h
 static void hit(struct model_world *w, uint32_t fault, struct model_storage_operation *o)
 {
     const struct model_fault *f = &w->config->faults[fault];
-    bool is_error = f->kind == MODEL_FAULT_STORE_ERROR;
+    struct model_storage_hits *hits = &w->faults.state[fault].hits[o->use];
+    int64_t timeout_ns = storage_timeout_ns(w, f, o);
 
-    // The job has ended before its result is written, so only an error matters then. Neither does
-    // anyone wait for the end of the log after the job.
-    if (!affects(w, f, o) || (is_error ? o->error != 0 : o->use == MODEL_USE_JOB_RESULT)) {
+    if (!storage_is_affected(w, f, o)) {
         return;
     }
-    if (is_error) {
+    o->meets_metadata_fault |= f->metadata != MODEL_METADATA_NONE;
+    o->meets_other_fault |= f->metadata == MODEL_METADATA_NONE && f->kind != MODEL_FAULT_SLOW;
+    // The job has ended before its result is written, so only what can fail matters then. Neither
+    // does anyone wait for the end of the log after the job.
+    if (timeout_ns == 0 ? o->error != 0
+                        : timeout_ns == SIM_LAW_MAX && o->use == MODEL_USE_JOB_RESULT) {
+        return;
+    }
+    if (timeout_ns == 0) {
         o->error = f->error;
         o->has_timed_error = true;
     }
     if (!w->ended) {
-        storage_count_hit(w, &w->faults.state[fault].hits[o->use], o->op);
+        storage_count_hit(w, hits, o->op);
+        hits->are_retried = f->kind == MODEL_FAULT_STORE_ERROR && timeout_ns > 0;
     }
-}
-
-// What the storage holds, without the bytes that are still in a client's buffer.
-static uint64_t used_bytes(const struct model_storage_state *s)
-{
-    uint64_t bytes = s->bytes_appended - s->bytes_lost - s->bytes_removed;
-
-    for (const struct model_file *file = s->open; file != NULL; file = file->next) {
-        bytes -= file->bytes.size - file->sent;
-    }
-    SIM_ASSERT(bytes <= s->bytes_appended);
-    return bytes;
 }
 
 void storage_faults_apply(struct model_world *w, struct model_storage_operation *o)
@@ -158,30 +168,20 @@ void storage_faults_apply(struct model_world *w, struct model_storage_operation 
     plan(w, o);
 }
 
-bool storage_exceeds_capacity(struct model_world *w, const struct model_storage_operation *o)
-{
-    uint64_t capacity_bytes = w->config->storage.capacity_bytes;
-
-    if (capacity_bytes == 0 || o->stored_bytes == 0 ||
-        used_bytes(&w->storage) + o->stored_bytes <= capacity_bytes) {
-        return false;
-    }
-    storage_count_hit(w, &w->storage.over_capacity, o->op);
-    return true;
-}
-
-// Returns the number of operations that the storage has not completed before this instant.
+// Returns the number of operations that the storage has not completed before this instant, and
+// that their clients will not give up on anyway.
 static uint32_t find_pending(struct model_world *w,
-                             struct model_storage_operation *pending[MODEL_ZOMBIES_MAX + 2])
+                             struct model_storage_operation *pending[PENDING_MAX])
 {
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < (w->zombies.alive > 0 ? MODEL_ZOMBIES_MAX + 2 : 2); i++) {
+    for (uint32_t i = 0; i < (w->zombies.alive > 0 ? PENDING_MAX : 3); i++) {
         struct model_storage_operation *o = i == 0   ? &w->storage.operation
                                             : i == 1 ? &w->storage.load
-                                                     : &w->zombies.list[i - 2].operation;
+                                            : i == 2 ? &w->storage.result
+                                                     : &w->zombies.list[i - 3].operation;
 
-        if (o->busy && o->due_ns >= w->now_ns) {
+        if (o->busy && !o->is_expired && o->due_ns >= w->now_ns) {
             pending[n++] = o;
         }
     }
@@ -191,7 +191,7 @@ static uint32_t find_pending(struct model_world *w,
 void storage_fault_begins(struct model_world *w, uint32_t fault, int64_t lasts_ns)
 {
     const struct model_fault *f = &w->config->faults[fault];
-    struct model_storage_operation *pending[MODEL_ZOMBIES_MAX + 2];
+    struct model_storage_operation *pending[PENDING_MAX];
     uint32_t n = find_pending(w, pending);
     int64_t until_ns = w->now_ns + earlier(lasts_ns, SIM_LAW_MAX - w->now_ns);
     bool is_new = !is_active(w, fault, w->now_ns) && until_ns > w->now_ns;
@@ -199,7 +199,7 @@ void storage_fault_begins(struct model_world *w, uint32_t fault, int64_t lasts_n
     SIM_ASSERT(f->process == MODEL_PROCESS_STORAGE && f->trigger != MODEL_TRIGGER_ON);
     // The work so far was done at the old pace.
     for (uint32_t i = 0; i < n; i++) {
-        serve(w, pending[i], w->now_ns);
+        (void)serve(w, pending[i], w->now_ns);
     }
     // A short strike must not end a longer one that is under way.
     if (until_ns > w->faults.state[fault].until_ns) {
@@ -244,26 +244,53 @@ int64_t storage_load_delay_ns(const struct model_world *w)
     return w->storage.load.due_ns - w->storage.usual_load_end_ns;
 }
 
-bool storage_fails_result(struct model_world *w)
+void storage_begin_result(struct model_world *w)
 {
-    struct model_storage_operation write = {
-        .use = MODEL_USE_JOB_RESULT, .op = MODEL_STORAGE_CREATE, .stored_bytes = 1};
+    const struct model_storage_client *client = &w->config->storage.client;
+    struct model_storage_operation *o = &w->storage.result;
 
-    storage_faults_apply(w, &write);
-    return write.error != 0;
+    // Where only blocks need space, the file is created before a quota can reject its content.
+    *o = (struct model_storage_operation){.busy = true,
+                                          .use = MODEL_USE_JOB_RESULT,
+                                          .op = MODEL_STORAGE_CREATE,
+                                          .stored_bytes = client->block_bytes > 0 ? 0 : 1,
+                                          .issued_ns = w->now_ns,
+                                          .served_ns = w->now_ns,
+                                          .due_ns = w->now_ns};
+    storage_faults_apply(w, o);
+    // The job has ended, so a wait is only simulated if the client can give up.
+    if (client->stall_timeout_ns == 0 || (o->error != 0 && !o->is_expired)) {
+        o->due_ns = w->now_ns;
+    }
+}
+
+enum model_result_write storage_end_result(struct model_world *w)
+{
+    struct model_storage_operation *o = &w->storage.result;
+
+    SIM_ASSERT(o->busy && o->due_ns <= w->now_ns);
+    o->busy = false;
+    storage_count_expiry(w, o);
+    if (o->error != 0) {
+        return MODEL_RESULT_MISSING;
+    }
+    if (o->stored_bytes == 0) {
+        o->stored_bytes = 1;
+        storage_faults_apply(w, o);
+    }
+    return o->error == RECOUP_ENOSPC ? MODEL_RESULT_EMPTY : MODEL_RESULT_WRITTEN;
 }
 
 int64_t storage_next_fault_end_ns(const struct model_world *w)
 {
     int64_t end_ns = w->storage.faults_until_ns;
 
-    SIM_ASSERT(end_ns > w->now_ns);
     for (uint32_t i = 0; i < w->config->n_faults; i++) {
         if (is_active(w, i, w->now_ns)) {
             end_ns = earlier(end_ns, w->faults.state[i].until_ns);
         }
     }
-    return end_ns;
+    return end_ns > w->now_ns ? end_ns : w->now_ns;
 }
 
 bool storage_blocks_job(const struct model_world *w)

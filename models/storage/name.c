@@ -248,6 +248,7 @@ void storage_name_abandon(struct model_world *w, struct model_file *file)
     SIM_ASSERT(file->open);
     SIM_ASSERT(file->kept <= file->bytes.size);
     s->bytes_lost += file->bytes.size - file->kept;
+    file->lease_end_ns = w->now_ns + w->config->storage.client.lease_ns;
     settle_marks(w, file, true);
     unlink_open(s, file);
     if (!file->visible) {

@@ -14,6 +14,7 @@
 #include "recovery/log/padding.h"
 #include "sim/time_units.h"
 
+#include "models/storage/client.h"
 #include "models/storage/faults.h"
 #include "models/storage/power_loss.h"
 #include "models/storage/requests.h"
@@ -482,6 +483,20 @@ static int do_on_open(struct model_world *w, const struct model_storage_operatio
     return do_flush(w, file, operation->op);
 }
 
+// A close first sends the buffered bytes, and only then waits for the metadata server.
+static void flush_before_close(struct model_world *w, const struct model_storage_operation *o)
+{
+    if (o->op == MODEL_STORAGE_CLOSE && o->meets_metadata_fault && !o->meets_other_fault &&
+        !storage_adds_block(w, o)) {
+        struct model_file *file =
+            storage_name_find_open(&w->storage, o->action.io.file, o->incarnation);
+
+        if (file != NULL) {
+            (void)do_flush(w, file, MODEL_STORAGE_FLUSH);
+        }
+    }
+}
+
 // A close that fails ends the use of the file all the same, with what the storage has of it.
 static void let_go(struct model_world *w, const struct model_storage_operation *operation)
 {
@@ -490,6 +505,7 @@ static void let_go(struct model_world *w, const struct model_storage_operation *
 
     SIM_ASSERT(operation->op == MODEL_STORAGE_CLOSE);
     if (file != NULL) {
+        flush_before_close(w, operation);
         storage_name_abandon(w, file);
     }
     SIM_ASSERT(operation->error != 0);
@@ -587,6 +603,7 @@ void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnati
         return;
     }
     under_way->busy = false;
+    storage_count_expiry(w, &operation);
     if (operation.error == 0 && storage_exceeds_capacity(w, &operation)) {
         operation.error = RECOUP_ENOSPC;
     }
@@ -663,6 +680,8 @@ void storage_client_died(struct model_world *w, uint32_t incarnation)
     if (operation->busy && operation->incarnation == incarnation) {
         if (operation->torn) {
             tear(w, operation);
+        } else if (w->now_ns > operation->issued_ns) {
+            flush_before_close(w, operation);
         }
         trace(w, operation, RECOUP_EIO);
         operation->busy = false;

@@ -1,26 +1,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 6
 baseline: result-waits
-scenario: 188c304c205928fd5ec3415cb36ce7ad
+scenario: f9e4beecee37f72dd63848e7f5e96547
 scenario-file: '../../scenarios/library/result-waits.yaml'
 not-simulated: []
 recoup: '0.6.0'
 model: 9
-source-digest: '833a1c282683621e'
+source-digest: 'bd0a47f369eb92ed'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1954
-    fingerprint: 7bde128877bbf99313df677c43ab4089
+    events: 1889
+    fingerprint: ed737ef7ce8144168b3ddfa9cd131bbc
     layers:
-      F1: e066e46ac41901d01c17d00100f216dc
-      F2: 462d82ce13fccfabcb7f7cd50eb5dc96
-      F3: 96d083d2cc1153d8c7d3033021950dac
+      F1: 34d692c983608c98499bc053da382081
+      F2: 0951458246d17072169462d407fbe75e
+      F3: cd6f36d7dcb00cfc49cd56164102dc24
       F4: 875d1ddc346ee7d5c6a6a3fdccdc9b12
       F5: 3e8762aafe736565c27e579957c755ac
-      F6: 84bdb550bb569fe12128245f737c25df
+      F6: 7438fe8243f30d01c0886ec04c1a5c1d
     spacing: 64
     points: [
       873421cb2fe54c86, 5dd3331a4d726cdc, 4a145affc0da2172, d1aecc470b05b73e,
@@ -29,10 +30,10 @@ runs:
       4fcbd208c41c2cc3, 9accc84ecee70d88, 896e82faadcaa005, bb7be3603849a5b8,
       6e249b4b0c60d1e3, 423b0fb243a70aad, a7afe52ca5a83ab8, 4de644b1a66888b1,
       16c1e5ba336c9069, 76053e4eb54fa273, 20e6dd41f8d36e57, bb92410ac86714e0,
-      20597b040b292381, b8d946ad1aa2fd0a, 8c05b1804392a6e3, 530128cef8eee213,
-      b21c9b3961cd975b, 35210d9a8697d10a]
+      20597b040b292381, b8d946ad1aa2fd0a, 8c05b1804392a6e3, 8770659900135001,
+      5270e858f21f9099]
 metrics:
-  events: {values: [1954], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1889], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [922281253934], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
   delay: {values: [596744633798], better: lower, tolerance: 1%, gate: true}
@@ -49,7 +50,7 @@ metrics:
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [0], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [717], better: neither, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [522], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [1226583], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [222], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [221], better: lower, tolerance: 1%, gate: false}
@@ -61,14 +62,14 @@ metrics:
   io-replay-reads: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [67], better: lower, tolerance: 1%, gate: false}
-  io-requests-create: {values: [69], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-append: {values: [222], better: lower, tolerance: 1%, gate: true}
   io-requests-flush: {values: [222], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [1], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [374], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [309], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [324000956695], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [598280297239], better: lower, tolerance: 1%, gate: true}

@@ -1,36 +1,37 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 6
 baseline: retries
-scenario: d78374cc00885df015af9ea430a0ecd4
+scenario: 8c249896aef19c2b5b19a252afd17093
 scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
 recoup: '0.6.0'
 model: 9
-source-digest: '833a1c282683621e'
+source-digest: 'bd0a47f369eb92ed'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2005
-    fingerprint: df741c47de1622046e2c610ff1a5f6af
+    fingerprint: 314e30332fc9a39978ab442b144a4449
     layers:
       F1: fb04a51041b246322a6f63ee467c1573
       F2: b7c6a48f9bf498707fa877c62b134210
-      F3: 47606c205c1dc79e75dd1ab9fb6ac9d6
+      F3: 3958f5e83c9c26fbc3b7cc9a046087b6
       F4: 5a507fe9d698a5ed5c5d1fdcb85190ae
-      F5: 088808041753c6c0a7f4e5c24d6ab1d7
+      F5: f1d6edbd806348b7f9f0a76544a4e358
       F6: ab075e57defd92762c3b11b8028e8f39
     spacing: 64
     points: [
       5faf79ca888e7a3b, ca3089a59d2aedcf, c1dd250dc7b5ae8b, 376e4cf0e2c6a525,
       47ff94dd30db68eb, bf47d2feb1f080db, 60ba6c80fae7eead, fe84e80b06b4769f,
       b2c83087dc15e214, 57d289ee9fc666b7, 7bfd4767865f612f, 4049140b4b74b628,
-      43cf600e75b8c824, df23d07dae67db70, 9ab100ca40356279, 76f2cb14fa27577b,
-      c6105f2c51cd43be, 606b194569af3df7, 45edf8a43c3bb985, 16e14254b05c20ce,
-      5f199c8520bafec8, 357097b978c9d645, 752c7e949fdbef7d, b1deae4e5d9c43e3,
-      e665c79dcbbbe6bd, 2685e61206d63a86, 2dbac8ac512df96c, 10af0c7f3b37f88e,
-      215c3633eec64e99, a761501943debd80, 3abb49440ddabe4a]
+      43cf600ec431ec43, df23d07db2a431ff, 9ab100caf0d43351, 76f2cb148d53f0f9,
+      c6105f2c120df4df, 606b1945b53e04c0, 45edf8a418874bcc, 16e1425439d32784,
+      5f199c85e01d3450, 357097b993fca1cc, 752c7e94df85e69c, b1deae4e6dd48c0e,
+      e665c79d88c8922c, 2685e612df10395c, 2dbac8acfa405c9c, 10af0c7fd69d81b4,
+      215c36333c02cd8e, a7615019c4b6d340, 3abb49447ec088e7]
 metrics:
   events: {values: [2005], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [399486764893], better: lower, tolerance: 1%, gate: true}

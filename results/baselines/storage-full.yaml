@@ -1,58 +1,60 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 6
 baseline: storage-full
-scenario: 101f77f3aede73e06cb22167afced4d2
+scenario: eaa0853b75558f605eb5cff20b7e063d
 scenario-file: '../../scenarios/storage-full.yaml'
 not-simulated: []
 recoup: '0.6.0'
 model: 9
+source-digest: 'bd0a47f369eb92ed'
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1969
-    fingerprint: dfbbc582022255310aff3c9e62e0b2e4
+    events: 1967
+    fingerprint: ea1f21a9ceb5c9dc9b7c3de80deefb96
     layers:
-      F1: 083db33d98f650ea9f3d65a9068ee896
-      F2: bfc6c94ce870aa6fb5cb90891640d550
-      F3: 93f99ecf979da019578b96ad7d3d8ddd
-      F4: c05c5dce1e553cfdf0459036b6989f59
-      F5: c4a91b774766b37e8de53b6475b53cc5
-      F6: 4efa544b566c882cb8c76107b72733a5
+      F1: 811acb23d669b2934d79cb94cb9698a3
+      F2: 422d31f68b4a13f3f9a5f4e24f9d40d6
+      F3: ee12338fa07ce57f17d40b4f2f7f2a8c
+      F4: da3c4a5db40b7fe2329274db50063618
+      F5: 86333c742cb6409f5b1e76900c795dbc
+      F6: 54ed26184d4dc936bb2657d5330b8b55
     spacing: 64
     points: [
-      400555e559fddb26, b1bf93621f61b91d, 190d59bd1f61b91d, 69f042691f61b91d,
-      d5c302921f61b91d, e76b561c1f61b91d, 49f7a14d1f61b91d, 67e443c11f61b91d,
-      c99bfce71f61b91d, 227f344b459f46fa, 3bf6f0e8459f46fa, 39a48b41459f46fa,
-      949fe4f3459f46fa, 715802cc459f46fa, a1f2eda492ed368b, bdedd80392ed368b,
-      81b892e992ed368b, ade3706092ed368b, 7aba1d1192ed368b, 43db8d9392ed368b,
-      d02b629e92ed368b, 7dadd3de92ed368b, 412f29fb92ed368b, bdb5a6b516e9ae1b,
-      dc667f92d942a0fb, 4676b5fbd942a0fb, 7d94ec88d942a0fb, 74877ff86937a0ce,
-      5d384d6e26fa3f7a, 127f40b2bbeab670]
+      9eebd9bc59fddb26, ad365e9b08806b09, 9bfb380b08806b09, bb889d8908806b09,
+      64e360f908806b09, 802250c108806b09, a8dce7a908806b09, de32dd4d08806b09,
+      cfb8db1308806b09, 04c9467667ae74c1, a175d5c367ae74c1, f1dd974b67ae74c1,
+      df31e17b67ae74c1, 2741dd7d67ae74c1, 90c72700122bc065, 6d874e56122bc065,
+      5146a528122bc065, 79e6a8d9122bc065, 6f99e553122bc065, 35b07541122bc065,
+      d9a310dd122bc065, 3be2fc9a122bc065, fcbcb534122bc065, 525a53084ff1ae84,
+      0b18c518129974fe, ca2690f9129974fe, c4b31d81129974fe, a80acfd863855864,
+      af355647d53ebc47, 956bdb93af831c41]
 metrics:
-  events: {values: [1969], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [144489565289], better: lower, tolerance: 1%, gate: true}
-  faultless-makespan: {values: [59029995241], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [85459570048], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [85459570048], better: lower, tolerance: 1%, gate: false}
+  events: {values: [1967], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [144479622499], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [59027172037], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [85452450462], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [85452450462], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [100], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39344040023], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39336920437], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [100], better: lower, tolerance: 1%, gate: true}
   busy: {values: [3519559281108], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809429746839], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1710129534269], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [59300212570], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [147], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1172252], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [20], better: lower, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [747274], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
@@ -63,18 +65,18 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [20], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [20], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [20], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [18], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [33], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [51], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [84039652106], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [21120201749], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [84037484257], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [21112426808], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [27411960], better: lower, tolerance: 1%, gate: false}
-  heap-peak: {values: [27199716], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [27358540], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
   shuffle-peak: {values: [1234803095], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 6
 baseline: storage-outage
-scenario: 310021daf723bf2503a6acc6902d78bb
+scenario: b001a5b88547b8d0f2315df250fca4c0
 scenario-file: '../../scenarios/storage-outage.yaml'
 not-simulated: []
 recoup: '0.6.0'
 model: 9
+source-digest: 'bd0a47f369eb92ed'
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -61,13 +63,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [18], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [18], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [18], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [18], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [29], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [29], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [61602067147], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [26742512], better: lower, tolerance: 1%, gate: true}

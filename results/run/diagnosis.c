@@ -43,9 +43,12 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_STALE_STATE_RESTORED] =
         "a recovery left a source's splits and its finished subtasks out of step",
     [MODEL_INCIDENT_SUBMISSION_REJECTED] = "Flink rejected the job",
-    [MODEL_INCIDENT_LOG_NOT_OPENED] = "the JobManager could not list the event log's folder",
+    [MODEL_INCIDENT_LOG_NOT_OPENED] =
+        "the JobManager could not create or list the event log's folder",
     [MODEL_INCIDENT_STORAGE_UNAVAILABLE] =
         "a storage fault still kept the JobManager from loading or ending the job",
+    [MODEL_INCIDENT_RESULT_EMPTY] = "the finished job left an empty result file, and no JobManager "
+                                    "starts until that file is deleted",
     [MODEL_INCIDENT_NOT_REELECTED] =
         "the JobManager reconnected to ZooKeeper, and never became the leader again",
 };

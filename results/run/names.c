@@ -71,7 +71,7 @@ const char *results_fault_target(char buffer[RESULTS_TARGET_SIZE], const struct 
                                  const struct model_fired *fired)
 {
     if (fault->process == MODEL_PROCESS_STORAGE) {
-        return "store";
+        return fault->metadata != MODEL_METADATA_NONE ? "namenode" : "store";
     }
     if (fault->kind == MODEL_FAULT_RESTART) {
         return "zookeeper";

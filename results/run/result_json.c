@@ -186,6 +186,9 @@ static void write_storage_hits(const struct model_fault *fault, const struct mod
     results_json_put_u64(json, "operations", log->count);
     results_json_put_u64(json, "job_loads", fired->hits[MODEL_USE_JOB_LOAD].count);
     results_json_put_u64(json, "job_results", fired->hits[MODEL_USE_JOB_RESULT].count);
+    results_json_put_u64(json, "client_timeouts",
+                         log->expired + fired->hits[MODEL_USE_JOB_LOAD].expired +
+                             fired->hits[MODEL_USE_JOB_RESULT].expired);
 }
 
 static void write_faults(const struct results_run *run, struct results_json *json)

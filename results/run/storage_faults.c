@@ -17,7 +17,10 @@ void results_storage_fault(const struct model_fault *fault, struct results_text 
     if (fault->length.kind != SIM_LAW_CONSTANT) {
         (void)snprintf(time, sizeof(time), "a random time");
     }
-    if (fault->kind == MODEL_FAULT_FREEZE) {
+    if (fault->metadata != MODEL_METADATA_NONE) {
+        results_text_format(text, "%s (for %s",
+                            fault->error != 0 ? "HDFS safe mode" : "a NameNode freeze", time);
+    } else if (fault->kind == MODEL_FAULT_FREEZE) {
         results_text_format(text, "a storage freeze (for %s", time);
     } else if (fault->kind == MODEL_FAULT_SLOW) {
         results_text_format(text, "a storage slowdown (factor %g for %s",
@@ -44,10 +47,12 @@ bool results_storage_effect_find(const struct model_config *config,
         *effect = (struct results_storage_effect){
             .fault = is_capacity ? NULL : &config->faults[result->fired[fault].fault],
             .use = use,
+            .outcome = result->diagnosis.incident,
             .hits = is_capacity ? &result->over_capacity : &result->fired[fault].hits[use]};
         if (effect->hits->count > 0) {
             if (use != MODEL_USE_EVENT_LOG && !is_capacity &&
-                effect->fault->kind == MODEL_FAULT_STORE_ERROR) {
+                (effect->hits->expired > 0 ||
+                 (effect->fault->error != 0 && !effect->hits->are_retried))) {
                 effect->rule = hazard_of_root(MODEL_ROOT_STORAGE_DOWN);
             }
             return true;
@@ -62,7 +67,9 @@ static void put_operation(const struct model_config *config,
     enum model_storage_op op = effect->hits->op;
 
     if (effect->use == MODEL_USE_JOB_LOAD) {
-        results_text_format(text, "The new %s's read of the job", results_master(config->profile));
+        results_text_format(text, "The new %s's %s", results_master(config->profile),
+                            effect->fault->metadata == MODEL_METADATA_WRITE ? "mkdir"
+                                                                            : "read of the job");
     } else if (effect->use == MODEL_USE_JOB_RESULT) {
         results_text_add(text, "The write of the finished job's result");
     } else {
@@ -70,20 +77,43 @@ static void put_operation(const struct model_config *config,
     }
 }
 
+static const char *consequence(const struct model_config *config,
+                               const struct results_storage_effect *effect)
+{
+    if (effect->use == MODEL_USE_JOB_LOAD) {
+        return "the process exits";
+    }
+    if (config->profile != RECOUP_PROFILE_FLINK_1_20) {
+        return "the job waits for the storage";
+    }
+    return config->storage.client.block_bytes > 0 && effect->fault->error == RECOUP_ENOSPC
+               ? "it leaves an empty file"
+           : effect->outcome == MODEL_INCIDENT_COMPLETION_MISSED ? "the process exits"
+                                                                 : "the job runs again";
+}
+
 void results_storage_effect(const struct model_config *config,
                             const struct results_storage_effect *effect, struct results_text *text)
 {
     const struct model_fault *fault = effect->fault;
     bool fails = fault == NULL || fault->kind == MODEL_FAULT_STORE_ERROR;
-    char size[RESULTS_UNITS_SIZE];
+    const struct model_storage_client *client = &config->storage.client;
+    char size[RESULTS_UNITS_SIZE], time[RESULTS_UNITS_SIZE];
 
     put_operation(config, effect, text);
     if (fault == NULL) {
         results_text_format(text, " fails with ENOSPC (storage.capacity of %s",
                             results_size(size, config->storage.capacity_bytes));
+        if (client->block_bytes > 0) {
+            results_text_format(text, ", of which each open file needs %s",
+                                results_size(size, client->block_bytes * client->replicas));
+        }
+    } else if (fails && fault->metadata != MODEL_METADATA_NONE) {
+        results_text_format(text, " fails in safe mode ('%s'", fault->name);
     } else if (fails) {
-        results_text_format(text, " fails with %s ('%s'", model_storage_error_name(fault->error),
-                            fault->name);
+        results_text_format(text, " %s %s ('%s'",
+                            effect->hits->are_retried ? "is retried after" : "fails with",
+                            model_storage_error_name(fault->error), fault->name);
     } else {
         results_text_format(text, " %s ('%s'",
                             fault->kind == MODEL_FAULT_FREEZE ? "waits" : "is slow", fault->name);
@@ -93,12 +123,12 @@ void results_storage_effect(const struct model_config *config,
                             effect->use == MODEL_USE_EVENT_LOG ? "operations" : "times");
     }
     results_text_char(text, ')');
+    if (effect->hits->expired > 0) {
+        results_text_format(text, ". The client gives up at %s",
+                            results_duration(time, effect->hits->expired_ns));
+    }
     if (effect->rule != NULL) {
-        results_text_format(text, ", so %s",
-                            effect->use == MODEL_USE_JOB_LOAD ? "the process exits"
-                            : config->profile == RECOUP_PROFILE_FLINK_1_20
-                                ? "the job runs again"
-                                : "the job waits for the storage");
+        results_text_format(text, ", so %s", consequence(config, effect));
     }
 }
 
@@ -157,13 +187,19 @@ void results_report_storage(struct results_page *page, const struct results_run 
         results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
     if (run->result->over_capacity.count > 0 && config->profile == RECOUP_PROFILE_FLINK_1_20) {
-        results_text_add(words, "This assumes that the job's result can still be written. If not, "
-                                "Flink runs the job again (STORAGE-DOWN).");
+        results_text_format(words,
+                            "This assumes that the job's result can still be written. If not, %s "
+                            "(STORAGE-DOWN).",
+                            config->storage.client.block_bytes > 0
+                                ? "an empty file stops every JobManager"
+                                : "Flink runs the job again");
         results_report_paragraph(page, "", RESULTS_YELLOW, words);
     }
     if (name_idle_faults(config, run->result, limit, words) > 0) {
         results_text_add(words, config->storage.durable_at == RECOUP_DURABLE_AT_CLOSE
                                     ? ". This storage gets no write until a file is closed."
+                                : config->storage.client.block_bytes > 0
+                                    ? ". An open file needs no NameNode or quota within a block."
                                     : ".");
         results_report_paragraph(page, n == 0 ? "Storage" : "", RESULTS_PLAIN, words);
     }

@@ -17,6 +17,7 @@ struct results_storage_effect {
     enum model_storage_use use;
     const struct model_storage_hits *hits;
     const struct hazard *rule; // that describes the consequence; NULL: none
+    enum model_incident outcome; // of the run
 };
 
 // Finds the effect with the lowest index from `*index` on, and sets `*index` to it. Returns false

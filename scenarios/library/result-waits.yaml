@@ -4,7 +4,7 @@ base: base.yaml
 name: result-waits
 about: Does the job wait until the storage accepts its result?
 faults:
-  - {name: full, at: 99%, fail: ENOSPC, for: 10 min}
+  - {name: denied, at: 99%, fail: EACCES, for: 10 min}
 expect:
   state: FINISHED
   outcome: finished

@@ -330,6 +330,43 @@ static void bind_bandwidth(struct scenario_loader *loader,
     }
 }
 
+// These keys have no default, so a scenario without them does not record them.
+static const struct scenario_node *bind_optional(struct scenario_loader *loader,
+                                                 const struct scenario_node *map, const char *key)
+{
+    const struct scenario_node *node = scenario_node_find(map, key);
+    if (node != NULL) {
+        (void)scenario_bind_row(loader, storage_row(key), node,
+                                scenario_key_path(loader, "storage", key), &loader->draft);
+    }
+    return node;
+}
+
+static void bind_client(struct scenario_loader *loader, const struct scenario_node *map)
+{
+    static const char *const block_keys[] = {"block-size", "replication"};
+    struct model_storage *storage = &loader->draft.config.storage;
+    struct model_storage_client *client = &storage->client;
+    const char *uri = loader->draft.storage_dir;
+    const struct scenario_storage_scheme *scheme =
+        uri != NULL ? scenario_storage_scheme_of(uri) : NULL;
+    if (scheme != NULL && scheme->client != NULL && scheme->kind == storage->kind) {
+        *client = *scheme->client;
+    }
+    bool has_blocks = client->block_bytes > 0;
+    for (size_t i = 0; i < sizeof(block_keys) / sizeof(block_keys[0]); i++) {
+        const struct scenario_node *node = bind_optional(loader, map, block_keys[i]);
+        if (node != NULL && !has_blocks) {
+            scenario_error(loader, node->key_place, "only HDFS has blocks; remove '%s'", node->key);
+        }
+    }
+    if (bind_optional(loader, map, "client-timeout") != NULL) {
+        client->etimedout_retry_ns = client->stall_timeout_ns;
+        client->eio_retry_ns = client->eio_retry_ns > 0 ? client->stall_timeout_ns : 0;
+    }
+    (void)bind_optional(loader, map, "capacity");
+}
+
 static void bind_storage(struct scenario_loader *loader)
 {
     const struct scenario_node *node = scenario_node_find(loader->root, "storage");
@@ -345,11 +382,7 @@ static void bind_storage(struct scenario_loader *loader)
     loader->draft.config.storage = profile->storage;
     bind_durable_at(loader, profile, map);
     bind_bandwidth(loader, profile, map);
-    const struct scenario_node *capacity = scenario_node_find(map, "capacity");
-    if (capacity != NULL) {
-        (void)scenario_bind_row(loader, storage_row("capacity"), capacity, "storage.capacity",
-                                &loader->draft);
-    }
+    bind_client(loader, map);
     const struct scenario_node *prices = scenario_node_find(map, "price");
     if (prices != NULL &&
         !scenario_bind_keys(loader, SCENARIO_SECTION_PRICE, prices, "storage.price")) {

@@ -61,7 +61,7 @@ static bool is_of_storage(const struct fault_binding *b)
     const struct scenario_node *freeze = field(b, "freeze");
     return field(b, "fail") != NULL || field(b, "slow") != NULL ||
            (freeze != NULL && freeze->kind == SCENARIO_NODE_SCALAR &&
-            scenario_choice_index("storage", freeze->text, true) == 0);
+            scenario_choice_index("storage|namenode", freeze->text, true) >= 0);
 }
 
 // --- triggers ------------------------------------------------------------------------------------
@@ -196,6 +196,21 @@ static void bind_trigger(const struct fault_binding *b)
 
 // --- effects -------------------------------------------------------------------------------------
 
+static void bind_metadata(const struct fault_binding *b, const struct scenario_node *node,
+                          enum model_metadata_access access, const char *alternative)
+{
+    b->fault->process = MODEL_PROCESS_STORAGE;
+    b->fault->metadata = access;
+    if (!model_has_metadata_server(&b->loader->draft.config.storage.client)) {
+        scenario_error(b->loader, node->place,
+                       "'%s: %s' needs HDFS, and this storage has no NameNode; use %s", node->key,
+                       node->text, alternative);
+    } else if (b->fault->trigger == MODEL_TRIGGER_ON) {
+        scenario_error(b->loader, node->place, "start '%s: %s' with 'at', 'every' or 'when'",
+                       node->key, node->text);
+    }
+}
+
 static void bind_process(const struct fault_binding *b, const struct scenario_node *node)
 {
     int64_t choice = 0;
@@ -206,12 +221,16 @@ static void bind_process(const struct fault_binding *b, const struct scenario_no
                             : strcmp(canonical, "storage") == 0 ? MODEL_PROCESS_STORAGE
                                                                 : MODEL_PROCESS_WORKER;
         record(b, node->key, canonical, node);
+        if (strcmp(canonical, "namenode") == 0) {
+            bind_metadata(b, node, MODEL_METADATA_READ, "'freeze: storage'");
+        }
     }
 }
 
 static void bind_fail(const struct fault_binding *b, const struct scenario_node *node)
 {
-    static const int codes[] = {RECOUP_EIO, RECOUP_ENOSPC, RECOUP_EACCES, RECOUP_ETIMEDOUT};
+    static const int codes[] = {RECOUP_EIO, RECOUP_ENOSPC, RECOUP_EACCES, RECOUP_ETIMEDOUT,
+                                RECOUP_EIO};
     int64_t choice = 0;
     const char *canonical = "";
     b->fault->kind = MODEL_FAULT_STORE_ERROR;
@@ -219,6 +238,9 @@ static void bind_fail(const struct fault_binding *b, const struct scenario_node 
     if (scenario_bind_scalar(b->loader, fault_row("fail"), node, &choice, &canonical)) {
         b->fault->error = codes[choice];
         record(b, "fail", canonical, node);
+        if (strcmp(canonical, "safe-mode") == 0) {
+            bind_metadata(b, node, MODEL_METADATA_WRITE, "'fail: ENOSPC' to reject only writes");
+        }
     }
 }
 

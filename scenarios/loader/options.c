@@ -482,7 +482,17 @@ static const struct scenario_option rows[] = {
      "Transfer rate.", NULL},
     {SCENARIO_SECTION_STORAGE, "capacity", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
      CONFIG(storage.capacity_bytes), NONE,
-     "A quota for the event log alone. A write that would exceed it fails with ENOSPC.", NULL},
+     "A quota for the event log alone. A write that would exceed it fails with ENOSPC. HDFS "
+     "counts all replicas, and a whole block for each open file.", NULL},
+    {SCENARIO_SECTION_STORAGE, "block-size", SCENARIO_SIZE, NULL, 1, INT64_C(1) << 40, NULL, 0,
+     CONFIG(storage.client.block_bytes), NONE, "On HDFS: dfs.blocksize, if it is not 128 mb.",
+     NULL},
+    {SCENARIO_SECTION_STORAGE, "replication", SCENARIO_COUNT32, NULL, 1, 512, NULL, 0,
+     CONFIG(storage.client.replicas), NONE, "On HDFS: dfs.replication, if it is not 3.", NULL},
+    {SCENARIO_SECTION_STORAGE, "client-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
+     CONFIG(storage.client.stall_timeout_ns), NONE,
+     "For how long the client retries a transient error, or waits during a freeze, before the "
+     "operation fails. The default depends on the profile.", NULL},
     {SCENARIO_SECTION_STORAGE, "price", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Price of each kind of request.", NULL},
 #define PRICE(name)                                                                                \
@@ -551,8 +561,10 @@ static const struct scenario_option rows[] = {
      "Effect: the JobManager loses contact with TaskManagers and the HA service, but keeps writing "
      "to storage.",
      NULL},
-    {SCENARIO_SECTION_FAULT, "freeze", SCENARIO_CHOICE, PROCESSES "|storage", 0, 0, NULL, 0, NONE,
-     NONE, "Effect: the process pauses, as in a GC pause, or storage operations wait.", NULL},
+    {SCENARIO_SECTION_FAULT, "freeze", SCENARIO_CHOICE, PROCESSES "|storage|namenode", 0, 0, NULL,
+     0, NONE, NONE,
+     "Effect: the process pauses, as in a GC pause, or storage operations wait. With namenode, "
+     "only those wait that need the NameNode of HDFS.", NULL},
     {SCENARIO_SECTION_FAULT, "slow", SCENARIO_CHOICE, "storage", 0, 0, NULL, 0, NONE, NONE,
      "Effect: storage operations take longer.", NULL},
     {SCENARIO_SECTION_FAULT, "factor", SCENARIO_DECIMAL, NULL, ONE, 1000000 * ONE, NULL, 0,
@@ -569,10 +581,11 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "heals-after", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      MODEL(fault, lasts_ns), NONE,
      "With partition: only the HA service is unreachable, for this long.", NULL},
-    {SCENARIO_SECTION_FAULT, "fail", SCENARIO_CHOICE, "EIO|ENOSPC|EACCES|ETIMEDOUT", 0, 0, NULL, 0,
-     NONE, NONE,
-     "Effect: storage operations fail with this error. ENOSPC spares those that need no space, "
-     "unless `on` selects them.",
+    {SCENARIO_SECTION_FAULT, "fail", SCENARIO_CHOICE, "EIO|ENOSPC|EACCES|ETIMEDOUT|safe-mode", 0,
+     0, NULL, 0, NONE, NONE,
+     "Effect: the storage answers with this error, which its client may retry. ENOSPC spares "
+     "operations that need no space, unless `on` selects them. In safe-mode, HDFS rejects changes "
+     "to its metadata.",
      NULL},
     {SCENARIO_SECTION_FAULT, "count", SCENARIO_SPECIAL, "integer or all", 1, INT64_MAX, NULL, 0,
      NONE, NONE,

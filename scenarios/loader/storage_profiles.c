@@ -36,6 +36,24 @@ static const int64_t hdfs_close_weights[2] = {950000000, 50000000};
 #define HDFS_CLOSE                                                                                 \
     "200 closes on Hadoop 3.4.1 with three replicas: 5% waited for a retry; 80% with one replica"
 
+// Hadoop 3.4's defaults. The client gives up after 15 failovers between NameNodes, with pauses that
+// double from 0.5 s to 15 s. It does not retry an error that the NameNode has answered with.
+#define HDFS_CLIENT                                                                                \
+    {.metadata = {[MODEL_STORAGE_MKDIR] = MODEL_METADATA_WRITE,                                    \
+                  [MODEL_STORAGE_LIST] = MODEL_METADATA_READ,                                      \
+                  [MODEL_STORAGE_CREATE] = MODEL_METADATA_WRITE,                                   \
+                  [MODEL_STORAGE_CLOSE] = MODEL_METADATA_WRITE,                                    \
+                  [MODEL_STORAGE_READ] = MODEL_METADATA_READ,                                      \
+                  [MODEL_STORAGE_REMOVE] = MODEL_METADATA_WRITE},                                  \
+     .block_bytes = 128 * MIB, .replicas = 3, .lease_ns = 1200 * NS_PER_S,                         \
+     .etimedout_retry_ns = 180 * NS_PER_S, .stall_timeout_ns = 180 * NS_PER_S}
+
+// flink-s3-fs-hadoop 1.20.1 gave up after 108 requests and about 13 min. If the server does not
+// answer, each of them takes fs.s3a.connection.timeout, which is 200 s.
+#define S3_CLIENT                                                                                  \
+    {.eio_retry_ns = 780 * NS_PER_S, .etimedout_retry_ns = 780 * NS_PER_S,                         \
+     .stall_timeout_ns = 200 * NS_PER_S * 108}
+
 static const struct scenario_storage_profile
     profiles[MODEL_STORAGE_KINDS] =
         {
@@ -55,6 +73,7 @@ static const struct scenario_storage_profile
                     .storage =
                         {
                             .kind = MODEL_STORAGE_HDFS,
+                            .client = HDFS_CLIENT,
                             .durable_at = RECOUP_DURABLE_AT_FLUSH,
                             .latency =
                                 {
@@ -88,6 +107,7 @@ static const struct scenario_storage_profile
                     .storage =
                         {
                             .kind = MODEL_STORAGE_S3,
+                            .client = S3_CLIENT,
                             .durable_at = RECOUP_DURABLE_AT_CLOSE,
                             .latency =
                                 {
@@ -229,25 +249,26 @@ const struct scenario_storage_profile *scenario_storage_profile(enum model_stora
     "close: {lognormal: {median: 30 ms, sigma: 0.6}}, "                                            \
     "read: {lognormal: {median: 20 ms, sigma: 0.6}}}"
 #define ABFS_SOURCE "assumption: Azure keeps flushed data and is as fast as S3"
+#define AS_S3(name) "assumption: " name " has the behaviour and prices of S3"
+
+static const struct model_storage_client abfs_client = S3_CLIENT;
 
 static const struct scenario_storage_scheme schemes[] = {
-    {"hdfs", MODEL_STORAGE_HDFS, "hdfs", NULL},
-    {"viewfs", MODEL_STORAGE_HDFS, "hdfs", NULL},
-    {"webhdfs", MODEL_STORAGE_HDFS, "hdfs", "assumption: as hdfs"},
-    {"s3", MODEL_STORAGE_S3, "s3", NULL},
-    {"s3a", MODEL_STORAGE_S3, "s3", NULL},
-    {"s3p", MODEL_STORAGE_S3, "s3", NULL},
-    {"s3n", MODEL_STORAGE_S3, "s3", NULL},
-    {"gs", MODEL_STORAGE_GCS, "gcs", NULL},
-    {"oss", MODEL_STORAGE_S3, "s3", "assumption: Alibaba OSS has the behaviour and prices of S3"},
-    {"wasb", MODEL_STORAGE_S3, "s3", "assumption: Azure Blob Storage has the behaviour and prices "
-                                     "of S3"},
-    {"wasbs", MODEL_STORAGE_S3, "s3", "assumption: Azure Blob Storage has the behaviour and prices "
-                                      "of S3"},
-    {"abfs", MODEL_STORAGE_HDFS, ABFS, ABFS_SOURCE},
-    {"abfss", MODEL_STORAGE_HDFS, ABFS, ABFS_SOURCE},
-    {"file", MODEL_STORAGE_POSIX, "posix", NULL},
-    {"nfs", MODEL_STORAGE_NFS, "nfs", NULL},
+    {"hdfs", MODEL_STORAGE_HDFS, "hdfs", NULL, NULL},
+    {"viewfs", MODEL_STORAGE_HDFS, "hdfs", NULL, NULL},
+    {"webhdfs", MODEL_STORAGE_HDFS, "hdfs", "assumption: as hdfs", NULL},
+    {"s3", MODEL_STORAGE_S3, "s3", NULL, NULL},
+    {"s3a", MODEL_STORAGE_S3, "s3", NULL, NULL},
+    {"s3p", MODEL_STORAGE_S3, "s3", NULL, NULL},
+    {"s3n", MODEL_STORAGE_S3, "s3", NULL, NULL},
+    {"gs", MODEL_STORAGE_GCS, "gcs", NULL, NULL},
+    {"oss", MODEL_STORAGE_S3, "s3", AS_S3("Alibaba OSS"), NULL},
+    {"wasb", MODEL_STORAGE_S3, "s3", AS_S3("Azure Blob Storage"), NULL},
+    {"wasbs", MODEL_STORAGE_S3, "s3", AS_S3("Azure Blob Storage"), NULL},
+    {"abfs", MODEL_STORAGE_HDFS, ABFS, ABFS_SOURCE, &abfs_client},
+    {"abfss", MODEL_STORAGE_HDFS, ABFS, ABFS_SOURCE, &abfs_client},
+    {"file", MODEL_STORAGE_POSIX, "posix", NULL, NULL},
+    {"nfs", MODEL_STORAGE_NFS, "nfs", NULL, NULL},
 };
 
 const struct scenario_storage_scheme *scenario_storage_scheme_of(const char *uri)

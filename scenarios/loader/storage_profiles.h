@@ -25,6 +25,7 @@ struct scenario_storage_scheme {
     enum model_storage_kind kind;
     const char *written; // the value of `storage` that stands for it
     const char *source;  // NULL: the profile is made for it; else what is assumed
+    const struct model_storage_client *client; // NULL: the profile's
 };
 // The row of a URI, NULL for a scheme that Flink does not ship. A path without one is a local one.
 const struct scenario_storage_scheme *scenario_storage_scheme_of(const char *uri);

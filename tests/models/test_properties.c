@@ -186,6 +186,7 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     if (c->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] == 0)
         c->engine.snapshot_failures_nano = 0;
     c->storage.capacity_bytes = 0; // like any error, it starts librecoup's back-off
+    c->storage.client.stall_timeout_ns = 0; // so does a timeout
     c->master.cpu_factor_nano = 0;
     c->options.policy[RECOUP_POLICY_COMPACTION] = 0;
     // Behind a gap, a master without fencing can find the name of its next file taken. It would try

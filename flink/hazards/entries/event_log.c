@@ -354,14 +354,18 @@ static const struct hazard storage_down = {
         "A new JobManager reads the job from " KEY_STORAGE_DIR ". It waits during a stall. It "
         "exits on an error, which uses up a YARN attempt, and fails the job if it cannot list the "
         "event log. A JobManager also exits if it cannot write the result of a finished job, as on "
-        "a full disk. Its successor runs the job again, which can duplicate rows (SINK-TWICE).",
+        "a full disk. Its successor runs the job again, which can duplicate rows (SINK-TWICE), or "
+        "hangs if the log is complete. An HDFS quota instead leaves an empty result file, which "
+        "stops every successor.",
     .evidence = "Flink 1.20.5 and 2.3.0: waited in 2 of 2 stalls, exited after 4 of 4 read errors, "
                 "and ran the finished job again in 3 of 3. The one rerun that was watched to its "
-                "end wrote every row twice. A failed listing was run once. YARN was not run.",
+                "end wrote every row twice. A failed listing and an empty result file were run "
+                "once each. The hang and YARN were not run.",
     .remedy =
         "Monitor the free space and quota of " KEY_STORAGE_DIR
         ". To recover after an outage, allow enough JobManager restarts, and keep " KEY_RETENTION
-        " above its length.",
+        " above its length. If job-result-store has an empty JOBID_DIRTY.json, delete it; the job "
+        "then runs again.",
 };
 
 static const struct hazard log_damage = {
