@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "scenarios/loader/storage_profiles.h"
 #include "sim/random.h"
 #include "util/json.h"
 
@@ -84,7 +85,7 @@ struct generator {
     struct results_text *text;
     const struct model_stage *stages; // NULL: they are named s0, s1, ...
     uint32_t n_stages;
-    bool has_zookeeper;
+    bool has_zookeeper, has_namenode;
     uint64_t duration_ms; // of the job, roughly
 };
 
@@ -158,6 +159,18 @@ static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint6
     }
 }
 
+// On HDFS, the NameNode alone can have a storage fault.
+static const char *draw_effect(struct generator *g, const struct fuzz_kind *kind)
+{
+    if (g->has_namenode && strcmp(kind->name, "fail storage") == 0 && chance(g, 35)) {
+        return "fail: safe-mode, for: " SPAN SELECTION;
+    }
+    if (g->has_namenode && strcmp(kind->name, "freeze storage") == 0 && chance(g, 50)) {
+        return "freeze: namenode, for: " SPAN SELECTION;
+    }
+    return kind->effect;
+}
+
 // Each scenario uses a random subset of the kinds, so that rare kinds also occur together.
 static void add_faults(struct generator *g, struct fuzz_draw *draw)
 {
@@ -181,7 +194,7 @@ static void add_faults(struct generator *g, struct fuzz_draw *draw)
         add(g, i == 0 ? "[{" : ", {");
         add_trigger(g, &kinds[k], &last_ms);
         add(g, ", ");
-        add(g, kinds[k].effect);
+        add(g, draw_effect(g, &kinds[k]));
         add(g, "}");
     }
     add(g, "]");
@@ -241,7 +254,14 @@ static void add_storage(struct generator *g)
                                              "sync",  "close", "read",   "remove"};
     static const char *const latencies[] = {"0 s", "50 ms", "2 s",
                                             "{uniform: {from: 0 s, to: 300 ms}}"};
-    add(g, "storage: {profile: <hdfs|s3|gcs|posix|nfs|ideal>");
+    // The ideal storage comes last.
+    const struct scenario_storage_profile *profile = scenario_storage_profile(
+        (enum model_storage_kind)((1 + below(g, MODEL_STORAGE_KINDS)) % MODEL_STORAGE_KINDS));
+    const struct model_storage_client *client = &profile->storage.client;
+    results_text_format(g->text, "storage: {profile: %s", profile->name);
+    g->has_namenode = model_has_metadata_server(client);
+    add(g, client->block_bytes > 0 ? "<|, block-size: 100 b|, block-size: 8 kb>" : "");
+    add(g, client->stall_timeout_ns > 0 ? "<|, client-timeout: 3 s|, client-timeout: 40 s>" : "");
     const char *latency = chance(g, 20) ? latencies[below(g, COUNT(latencies))] : NULL;
     for (uint32_t i = 0; latency != NULL && i < COUNT(operations); i++) {
         results_text_format(g->text, ", %s: %s", operations[i], latency);
@@ -332,6 +352,7 @@ void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *co
                           .stages = config->stages,
                           .n_stages = config->n_stages,
                           .has_zookeeper = config->ha.kind == MODEL_HA_ZOOKEEPER,
+                          .has_namenode = model_has_metadata_server(&config->storage.client),
                           .duration_ms = 1 + (uint64_t)(duration_ns / NS_PER_MS)};
     add_faults(&g, draw);
 }
