@@ -71,6 +71,7 @@ static void put_outage(struct results_text *page, const struct story_failover *f
         [STORY_DEATH_HUNG] = "the JobManager was unresponsive",
         [STORY_DEATH_STOPPED] = "the JobManager shut down gracefully",
         [STORY_DEATH_CONNECTION] = "the TaskManagers lost their connection",
+        [STORY_DEATH_FATAL] = "the JobManager exited with a fatal error",
         [STORY_DEATH_SILENT] = "the log ends; the crash may be later"};
     struct phase phases[PHASES];
     char duration[RESULTS_UNITS_SIZE];
@@ -201,6 +202,7 @@ static void put_failover(struct results_text *page, const struct story *story,
     results_text_format(page, "\nThe JobManager %s ",
                         f->resigned                     ? "lost its leadership"
                         : f->how == STORY_DEATH_STOPPED ? "shut down"
+                        : f->how == STORY_DEATH_FATAL   ? "exited"
                         : f->how == STORY_DEATH_HUNG    ? "hung"
                                                         : "crashed");
     put_day(page, f->death_ms, story->events[run->first].at_ms);
@@ -283,6 +285,7 @@ static void json_failover(struct results_json *json, const struct story *story,
     static const char *const hows[] = {[STORY_DEATH_HUNG] = "hung",
                                        [STORY_DEATH_STOPPED] = "stopped",
                                        [STORY_DEATH_CONNECTION] = "connection",
+                                       [STORY_DEATH_FATAL] = "silent",
                                        [STORY_DEATH_SILENT] = "silent"};
     struct phase phases[PHASES];
     struct judge_verdict verdict;

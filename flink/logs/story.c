@@ -448,6 +448,7 @@ static void find_death(const struct story *story, struct story_failover *f)
     const struct story_silence *hang = find_hang(story, f);
     int64_t silent_ms = story->processes[before->process].last_ms;
     bool same = before->process == after->process;
+    bool has_exited = false;
     bool is_signalled = false;
 
     if (hang != NULL) {
@@ -466,6 +467,7 @@ static void find_death(const struct story *story, struct story_failover *f)
             story_is_foreign(story, e, before->job)) {
             continue;
         }
+        has_exited = has_exited || (own && e->sign == SIGN_FATAL && silent_ms < after->at_ms);
         is_signalled = is_signalled || (own && e->sign == SIGN_SIGTERM);
         f->resigned = f->resigned || (own && e->sign == SIGN_REVOKED && !is_signalled);
         if (own && (e->sign == SIGN_SIGTERM || e->sign == SIGN_STEPS_DOWN) &&
@@ -480,6 +482,7 @@ static void find_death(const struct story *story, struct story_failover *f)
             f->death_ms = e->at_ms;
         }
     }
+    f->how = has_exited && f->how == STORY_DEATH_SILENT ? STORY_DEATH_FATAL : f->how;
     f->resigned = f->resigned && f->how == STORY_DEATH_STOPPED;
 }
 

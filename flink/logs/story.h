@@ -76,6 +76,7 @@ enum story_death {
     STORY_DEATH_HUNG,       // it wrote again after another JobManager had taken over
     STORY_DEATH_STOPPED,    // SIGTERM, or it stepped down
     STORY_DEATH_CONNECTION, // its workers lost the connection
+    STORY_DEATH_FATAL,      // its log ends after a fatal error
     STORY_DEATH_SILENT      // its log ends; it may have lived on
 };
 

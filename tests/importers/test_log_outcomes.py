@@ -535,6 +535,8 @@ class Outcomes(Case):
         (job,) = self.report(old, new.log)
         self.assertEqual(exits(job), [('STORAGE-DOWN', SAFE_MODE)])
         self.assertIn('ran again', job['reason'])
+        self.assertIn('The JobManager exited at', self.text)
+        self.assertNotRegex(self.text, 'may be later|time of the crash')
 
     def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
         jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
