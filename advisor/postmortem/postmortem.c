@@ -104,7 +104,15 @@ static void put_outage(struct results_text *page, const struct story_failover *f
             results_text_format(page, ", predicted %9s",
                                 results_duration(duration, phases[i].predicted_ns));
         }
-        results_text_format(page, "  until %s\n", phases[i].until);
+        if (i == 0 && f->other_leads_ms != 0 && f->other_leads_ms < f->leads_ms) {
+            results_text_format(
+                page,
+                "  until the JobManager that loaded the job was the leader\n"
+                "%31s(an earlier one led after %s, but did not load it)\n",
+                "", results_duration(duration, (f->other_leads_ms - f->death_ms) * NS_PER_MS));
+        } else {
+            results_text_format(page, "  until %s\n", phases[i].until);
+        }
     }
     if (predicted != NULL) {
         results_text_format(page, "Predicted failover of %s, with %" PRIu64 " of %" PRIu64 " "

@@ -550,6 +550,8 @@ static void find_phases(const struct story *story, struct story_failover *f, int
         }
         if (own && e->sign == SIGN_LEADS) {
             note_first(&f->leads_ms, e->at_ms);
+        } else if (e->sign == SIGN_LEADS && e->at_ms > f->death_ms) {
+            note_first(&f->other_leads_ms, e->at_ms);
         } else if (own && e->sign == SIGN_RECOVERS) {
             note_first(&f->recovers_ms, e->at_ms);
         } else if (own && (e->sign == SIGN_REPLAYED || e->sign == SIGN_REPLAY_FAILED)) {

@@ -86,6 +86,7 @@ struct story_failover {
     enum story_death how;
     int64_t death_ms;
     int64_t leads_ms, recovers_ms, replayed_ms, running_ms; // 0: not in the logs
+    int64_t other_leads_ms; // when any other JobManager first became the leader; 0: none did
     int64_t works_ms, deploys_ms; // the same of the first subtask that was scheduled, and deployed
     uint32_t finished, rerun; // subtasks: at the death; of these not recovered, or scheduled again
     uint32_t taken_back;      // of those by the recovery itself, before any subtask failed

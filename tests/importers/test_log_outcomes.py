@@ -537,6 +537,12 @@ class Outcomes(Case):
         self.assertIn('ran again', job['reason'])
         self.assertIn('The JobManager exited at', self.text)
         self.assertNotRegex(self.text, 'may be later|time of the crash')
+        loop = Log(50, HA)
+        new.log.add(125, 'Runner was granted leadership with leader id 2.')
+        loop.add(51, 'Runner was granted leadership with leader id 1.')
+        loop.add(52, FATAL, UNREAD + EMPTY)
+        self.report(old, loop, new.log)
+        self.assertIn('an earlier one led after 40 s', self.text)
 
     def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
         jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
