@@ -415,6 +415,19 @@ static void judge_stalls(struct inquiry *q)
 
 // --- the end of a JobManager ---------------------------------------------------------------------
 
+// Whether another JobManager started a job after this event.
+static bool is_repaired(const struct story *story, const struct story_event *fatal)
+{
+    for (uint32_t i = 0; i < story->n_runs; i++) {
+        const struct story_event *start = &story->events[story->runs[i].last];
+
+        if (start->process != fatal->process && start->at_ms > fatal->at_ms) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // Adds the fatal error with which the last of `count` JobManagers exited. 0: it is another run's.
 static void add_exit(struct inquiry *q, uint32_t event, uint32_t count)
 {
@@ -426,7 +439,7 @@ static void add_exit(struct inquiry *q, uint32_t event, uint32_t count)
     struct outcome *outcome = q->outcome;
     struct outcome_cause *cause = &outcome->causes[outcome->n_causes];
 
-    if (storage == LOG_STORAGE_RESULT_DAMAGED) {
+    if (storage == LOG_STORAGE_RESULT_DAMAGED && !is_repaired(q->story, &q->story->events[event])) {
         advise(outcome, "Delete the empty or incomplete JOBID_DIRTY.json in "
                         "job-result-store.storage-path (by default "
                         "STORAGE-DIR/job-result-store/CLUSTER-ID). That job then runs again.");

@@ -543,6 +543,7 @@ class Outcomes(Case):
         loop.add(52, FATAL, UNREAD + EMPTY)
         self.report(old, loop, new.log)
         self.assertIn('an earlier one led after 40 s', self.text)
+        self.assertNotIn('Delete the empty or incomplete', self.json['jobs'][0]['remedy'])
 
     def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
         jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
