@@ -311,9 +311,9 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
     } else if (f->missing == 0) {
         add(v, seen(f, SIGN_SOURCE_ANEW) ? "SOURCE-RESTART" : cause_of_lost_events(v),
             f->evidence[seen(f, SIGN_SOURCE_ANEW) ? SIGN_SOURCE_ANEW : SIGN_REPLAYED], NULL);
-    } else if (f->stopped) {
+    } else if (f->stopped && !v->released) {
         add_stop(v, story, f, missing);
-    } else if (has_stopped_workers(story, f)) {
+    } else if (v->released || has_stopped_workers(story, f)) {
         return;
     } else if (seen(f, SIGN_GIVES_UP) &&
                story->events[f->evidence[SIGN_GIVES_UP]].at_ms < f->running_ms) {
@@ -604,6 +604,7 @@ void judge(struct judge_verdict *verdict, const struct story *story,
         failover->finished > 0 && !verdict->recovery_failed &&
         (misses_output(story, failover, SIGN_OUTPUT_GONE) || seen(failover, SIGN_NEW_LEADER) ||
          (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
+    verdict->released = failover->missing > 0 && had_finished(story, failover);
     judge_duplicates(verdict, failover);
     find_causes(verdict, story, failover);
     judge_resignation(verdict, story, failover);

@@ -25,6 +25,7 @@ struct judge_verdict {
     bool hangs;   // it recovered and then did nothing
     bool may_be_cut; // or its log was cut just after the recovery
     bool may_duplicate; // the output may contain rows twice
+    bool released;      // the job had FINISHED, so the recovery missed its partitions
     bool recovery_failed;
     const char *unexplained;     // what the logs do not give a cause for; NULL: nothing
     struct logged_config logged; // by the new JobManager

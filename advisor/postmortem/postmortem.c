@@ -231,6 +231,10 @@ static void put_failover(struct results_text *page, const struct story *story,
                                "counted; add the rotated files\n");
     }
     put_outcome(page, &verdict);
+    if (verdict.released) {
+        results_text_add(page, "Cause     the job had FINISHED, so Flink had released its "
+                               "partitions\n");
+    }
     for (uint32_t i = 0; i < verdict.n_causes; i++) {
         put_cause(page, story, &verdict.causes[i]);
     }

@@ -545,6 +545,15 @@ class Outcomes(Case):
         self.assertIn('an earlier one led after 40 s', self.text)
         self.assertNotIn('Delete the empty or incomplete', self.json['jobs'][0]['remedy'])
 
+    def test_partitions_that_a_finished_job_released(self):
+        old, (_, _, new) = finished(Log(0, HA), 0), crashed(HA)
+        recover(new)
+        new.log.add(139, 'Partitions to be released: [], missed partitions: [a#0@b].')
+        new.run(140, 150, 0)
+        self.report(old, new.log)
+        self.assertIn('the job had FINISHED, so Flink had released its partitions', self.text)
+        self.assertEqual(self.rules(), [])
+
     def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
         jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
                            finished(Log(HOUR, HA), HOUR))
