@@ -123,8 +123,8 @@ static void put_outage(struct results_text *page, const struct story_failover *f
     }
 }
 
-static void put_kept(struct results_text *page, const struct judge_verdict *v,
-                     const struct story_failover *f)
+static void put_kept(struct results_text *page, const struct story *story,
+                     const struct judge_verdict *v, const struct story_failover *f)
 {
     if (f->finished == 0) {
         results_text_add(page, "Recovered no subtask had finished\n");
@@ -142,6 +142,17 @@ static void put_kept(struct results_text *page, const struct judge_verdict *v,
                                   "JobManager failed, or its log\n"
                                   "          ends, before the job was RUNNING again\n",
                                   f->finished);
+        return;
+    }
+    // Flink does not log which subtasks it reset. That shows only when it schedules them.
+    if (f->missing > 0 && f->rerun < f->finished && !v->failed && !v->dropped &&
+        (f->end == STORY_NONE || strcmp(story->events[f->end].state, "FINISHED") != 0)) {
+        results_text_format(page,
+                            "Recovered at most %" PRIu32 " of %" PRIu32 " finished subtasks: "
+                            "partitions were missing, and the log\n"
+                            "          may end before their producers ran again%s\n",
+                            f->finished - f->rerun, f->finished,
+                            v->hangs ? "; a hang loses all of them" : "");
         return;
     }
     results_text_format(page, "Recovered %" PRIu32 " of %" PRIu32 " finished subtasks",
@@ -224,7 +235,7 @@ static void put_failover(struct results_text *page, const struct story *story,
                             old_id);
     }
     put_outage(page, f, predicted);
-    put_kept(page, &verdict, f);
+    put_kept(page, story, &verdict, f);
     if (f->begins_late) {
         results_text_add(page, "Note      the old log begins late, after the job started. Subtasks "
                                "that finished before\n          it and were not recovered are not "

@@ -554,6 +554,14 @@ class Outcomes(Case):
         self.assertIn('the job had FINISHED, so Flink had released its partitions', self.text)
         self.assertEqual(self.rules(), [])
 
+    def test_a_log_that_ends_before_the_reruns(self):
+        for missed, bound in ('', ''), ('a#0@b', 'at most '):
+            old, _, new = crashed(HA)
+            recover(new)
+            new.log.add(139, f'Partitions to be released: [], missed partitions: [{missed}].')
+            self.report(old, new.log)
+            self.assertIn(f'Recovered {bound}1 of', self.text)
+
     def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
         jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
                            finished(Log(HOUR, HA), HOUR))
