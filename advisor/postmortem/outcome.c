@@ -660,6 +660,26 @@ static void judge_repetition(struct inquiry *q)
     advise(outcome, "Check whether the second run duplicated the job's output.");
 }
 
+// No failover shows that the last JobManager stopped its event log, but the next one would.
+static void judge_event_log(struct inquiry *q)
+{
+    const struct story *story = q->story;
+    uint32_t ended = find_own(q, SIGN_RECORDING_ENDS);
+
+    if (ended == STORY_NONE || story->events[ended].at_ms > q->run->end_ms) {
+        return;
+    }
+    add_issue(q, "WRITE-ERROR", outcome_quote_of(story, ended));
+    if (story->n_runs > 1) {
+        q->outcome->causes[q->outcome->n_causes - 1].doubt =
+            "possibly in another job; the message does not name its job";
+    }
+    if (q->outcome->is_open) {
+        advise(q->outcome, "If the job is still running, avoid a JobManager failover. It would "
+                           "lose the work since event logging stopped, and the job could hang.");
+    }
+}
+
 // --- the whole -----------------------------------------------------------------------------------
 
 // Keeps the longest silence of the JobManager of `event` that reached up to `at_ms`, or nearly.
@@ -750,6 +770,7 @@ void outcome_of_run(struct outcome *outcome, const struct story *story, const st
         judge_repetition(&q);
     }
     judge_exits(&q);
+    judge_event_log(&q);
     sum_lost_work(&q);
     hazard_report_release(&q.remedied);
 }

@@ -6,7 +6,7 @@
 
 #include "advisor/postmortem/judge.h"
 
-#define OUTCOME_CAUSES_MAX (LOG_FAILURES + LOG_STORAGES + 8u)
+#define OUTCOME_CAUSES_MAX (LOG_FAILURES + LOG_STORAGES + 9u)
 
 // A line of a log.
 struct outcome_quote {

@@ -168,7 +168,7 @@ struct story {
     struct story_graph *graphs;
     struct bare_traces bare; // of files that hold no log
     struct story_exits exits[LOG_STORAGES]; // if there is no run
-    uint32_t *incidents; // ascending indices of the few events about the end or loss of a process
+    uint32_t *incidents; // ascending indices of the few events about the end of a process or log
     uint32_t n_incidents, incidents_capacity;
     uint32_t n_graphs, graphs_capacity;
     uint32_t n_silences, silences_capacity;

@@ -562,6 +562,15 @@ class Outcomes(Case):
             self.report(old, new.log)
             self.assertIn(f'Recovered {bound}1 of', self.text)
 
+    def test_event_logging_that_stops_without_a_failover(self):
+        running = Job(Log(0, HA), 0)
+        running.log.add(5, 'Error happens when writing event. Do not record events any more.')
+        for is_running in True, False:
+            (job,) = self.report(running.log)
+            self.assertEqual([rule for rule, _ in exits(job)], ['WRITE-ERROR'])
+            self.assertEqual('avoid a JobManager failover' in job['remedy'], is_running)
+            running.state(10, 'FINISHED')
+
     def test_an_exit_is_listed_under_the_jobs_that_it_concerns(self):
         jobs = self.report(finished(Log(0, HA), 0), exited(HOUR - 9, UNREAD + SAFE_MODE),
                            finished(Log(HOUR, HA), HOUR))
@@ -577,8 +586,9 @@ class Outcomes(Case):
         for run in 4, 7, 10, 11:
             (job,) = self.read(RUNS / f'remote/logs/tally-{run}')
             self.assertEqual([(rule, 'safe mode' in quote) for rule, quote in exits(job)],
-                             [('STORAGE-DOWN', True)] if run >= 10 else [])
-            self.assertEqual('WRITE-ERROR' in self.text, run < 10)
+                             [('STORAGE-DOWN', True)] * (run >= 10)
+                             + [('WRITE-ERROR', False)] * (run == 11))
+            self.assertEqual('WRITE-ERROR' in self.text, run != 10)
 
     def test_restart_of_an_application(self):
         entry = 'YarnApplicationClusterEntryPoint'
