@@ -24,8 +24,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "scenarios/config/connectors.h"
 #include "util/input/limits.h"
-
 #include "util/region.h"
 
 #define CONFIG_SETTINGS_MAX ((unsigned)LIMIT_CONFIG_SETTINGS)
@@ -156,33 +156,26 @@ struct config_restart {
     bool is_default;             // the file does not state it
 };
 
-// A table or a catalog that a SQL script defines.
-struct config_table {
-    const char *name;      // without its catalog and database
-    const char *connector; // a table's 'connector', or a catalog's 'type'
-    const char *path;      // of the script
+// A kind of source in a SQL script, with the first table or catalog that has it.
+struct config_source {
+    const struct scenario_connector *connector; // NULL: unknown
+    enum scenario_source_kind kind; // as selected by the table's options; UNKNOWN: they select none
+    const char *path;
     uint32_t line;
-    bool is_catalog;
-    bool is_read;                         // a query reads the table, or one in the catalog
-    const struct config_setting *options; // only `key` and `value` are set
-    uint32_t n_options;
-};
-
-// A name that a query reads.
-struct config_table_use {
-    const char *catalog; // as written, or else as selected by USE CATALOG; NULL: neither
-    const char *name;
-    bool is_qualified; // the catalog is written
+    struct config_source *next;
 };
 
 // What SQL scripts show besides their options. Zeroed: there is no script.
 struct config_script {
     const char *path;         // of the script that has `second_job_line`
     uint32_t second_job_line; // 0: no script submits several jobs
-    const struct config_table *tables;
-    const struct config_table_use *uses;
-    uint32_t n_tables, n_uses;
-    const char *catalog; // that is selected at its end; NULL: none
+    struct config_source *sources; // that are read
+    struct config_unknown_tables { // that are read from a catalog or with an unknown connector
+        const char *names, *path;  // the first few, and where the first is read
+        uint32_t line, count;
+    } unknown;
+    const char *text, *text_path;
+    const struct config_script *previous; // that runs before it, as with `sql-client -i`
 };
 
 // The configuration of one cluster, or of one job with its cluster.
@@ -292,8 +285,8 @@ const struct config_setting *config_find(const struct config *config, enum confi
 // A setting whose key is a parent of `key`, as env.java.opts is of env.java.opts.all; or NULL.
 const struct config_setting *config_find_above(const struct config *config, const char *key);
 
-// The value of an option in a table's WITH clause, or NULL.
-const char *config_table_option(const struct config_table *table, const char *key);
+// The source of the scripts that is most surely an InputFormat, or NULL.
+const struct config_source *config_find_input_format(const struct config *config);
 
 // Whether the file has a place for one role alone, as a compose file has for each service.
 bool config_has_role(const struct config *config, enum config_role role);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#define _POSIX_C_SOURCE 200809L
 #include "scenarios/config/connectors.h"
 
-#include <ctype.h>
+#include <fnmatch.h>
 #include <string.h>
+#include <strings.h>
 
 #define SEQUENCE_SOURCE                                                                            \
     .source = SCENARIO_SOURCE_SNAPSHOTS, .source_evidence = "Flink 1.20 IteratorSourceEnumerator", \
@@ -17,7 +19,8 @@
 
 static const struct scenario_connector connectors[] = {
     {.name = "number-sequence", SEQUENCE_SOURCE},
-    {.name = "datagen", SEQUENCE_SOURCE},
+    {.name = "datagen", .other_signs = "only in a scenario; DataStream's, not SQL's",
+     SEQUENCE_SOURCE},
     {.name = SCENARIO_FILESYSTEM,
      .other_signs = "no sign of another connector",
      FILE_SOURCE,
@@ -61,6 +64,12 @@ static const struct scenario_connector connectors[] = {
      .input_format_versions = "-3.0.|-3.1.|-3.2.|-3.3.|-4.0.",
      .commit = SCENARIO_COMMIT_UNKNOWN,
      .commit_evidence = "a retry inserts rows again, unless the table has a primary key"},
+    {.name = "hbase",
+     .sql = "hbase-*",
+     .jar = "connector-hbase",
+     .source = SCENARIO_SOURCE_INPUT_FORMAT,
+     .source_evidence = "AbstractHBaseDynamicTableSource: an InputFormat with a split per region",
+     .commit = SCENARIO_COMMIT_UNKNOWN},
     {.name = "kafka",
      .sql = "kafka",
      .source = SCENARIO_SOURCE_RESTARTS,
@@ -110,16 +119,6 @@ static const struct scenario_connector connectors[] = {
      .commit = SCENARIO_COMMIT_UNKNOWN},
 };
 
-// Whether `text` is `word`, which is in lower case, in any case.
-static bool is_word(const char *text, const char *word)
-{
-    while (*word != '\0' && tolower((unsigned char)*text) == *word) {
-        text++;
-        word++;
-    }
-    return *word == '\0' && *text == '\0';
-}
-
 uint32_t scenario_connectors_count(void)
 {
     return (uint32_t)(sizeof(connectors) / sizeof(connectors[0]));
@@ -143,7 +142,8 @@ const struct scenario_connector *scenario_connectors_find(const char *name)
 const struct scenario_connector *scenario_connectors_find_sql(const char *identifier)
 {
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
-        if (connectors[i].sql != NULL && is_word(identifier, connectors[i].sql)) {
+        const char *sql = connectors[i].sql;
+        if (sql != NULL && (strcasecmp(identifier, sql) == 0 || fnmatch(sql, identifier, 0) == 0)) {
             return &connectors[i];
         }
     }
@@ -163,9 +163,9 @@ const struct scenario_connector *scenario_connectors_find_committer(const char *
 enum scenario_source_kind scenario_connector_source(const struct scenario_connector *connector,
                                                     const char *option_value)
 {
-    if (option_value != NULL && is_word(option_value, "false")) {
+    if (option_value != NULL && strcasecmp(option_value, "false") == 0) {
         return SCENARIO_SOURCE_INPUT_FORMAT;
     }
-    return option_value != NULL && is_word(option_value, "true") ? SCENARIO_SOURCE_RESTARTS
-                                                                 : connector->source;
+    return option_value != NULL && strcasecmp(option_value, "true") == 0 ? SCENARIO_SOURCE_RESTARTS
+                                                                         : connector->source;
 }

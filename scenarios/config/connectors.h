@@ -32,7 +32,7 @@ enum scenario_commit_kind {
 // Any text may be NULL, except `name` and `source_evidence`. Lists have the form "a|b".
 struct scenario_connector {
     const char *name;
-    const char *sql;       // a table's 'connector' or a catalog's 'type'
+    const char *sql;       // a table's 'connector' or a catalog's 'type'; * stands for a version
     const char *jar;       // a part of the name of its jar
     const char *committer; // a part of the name of its committer's vertex, or of the one before it
     const char *other_signs; // by which `import` recognizes it, for the manual

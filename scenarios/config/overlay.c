@@ -158,7 +158,7 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     }
     all.unread = over->unread != NULL ? over->unread : under->unread;
     all.kubernetes = under->kubernetes || over->kubernetes;
-    all.script = config_sql_merge(memory, &under->script, &over->script);
+    all.script = over->script.text != NULL ? over->script : under->script;
     all.streams = under->streams || over->streams;
     if (under->jobmanager.kind == CONFIG_WORKLOAD_NONE) {
         all.jobmanager = over->jobmanager;
@@ -220,6 +220,22 @@ static const struct config_file *read_above(const struct config_file *file,
     return again;
 }
 
+// The last value of each option counts, so most jobs of a long script need no merge.
+static struct config merge_jobs(struct scenario_memory *memory, const struct config_file *script)
+{
+    struct config all = script->configs[script->n_configs - 1];
+    for (uint32_t k = script->n_configs; k-- > 0;) {
+        const struct config *job = &script->configs[k];
+        for (uint32_t i = 0; i < job->n_settings; i++) {
+            if (config_find(&all, CONFIG_ALL, job->settings[i].key) == NULL &&
+                !contains(all.later_keys, all.n_later_keys, job->settings[i].key)) {
+                all = config_merge(memory, job, &all);
+            }
+        }
+    }
+    return all;
+}
+
 bool config_overlay(struct config_file *file, struct scenario_memory *memory,
                     const struct config_file *overlay, const char *path)
 {
@@ -228,6 +244,18 @@ bool config_overlay(struct config_file *file, struct scenario_memory *memory,
     const char *copy = scenario_copy_text(memory, path);
     bool is_used = false;
     overlay = file->last_overlay = read_above(file, memory, overlay);
+    struct config_file merged = *overlay;
+    struct config jobs;
+    if (overlay->n_configs > 0 && overlay->configs[0].script.text != NULL) {
+        jobs = merge_jobs(memory, overlay);
+        // Scripts name no cluster, so all clusters have the same ones.
+        if (file->n_configs > 0 && file->configs[0].script.text != NULL) {
+            config_sql_find_sources(memory, &jobs.script, &file->configs[0].script);
+        }
+        merged.configs = &jobs;
+        merged.n_configs = 1;
+        overlay = &merged;
+    }
     for (uint32_t i = 0; i < file->n_configs; i++) {
         struct config *config = &configs[i];
         for (uint32_t k = 0; k < overlay->n_configs; k++) {

@@ -10,6 +10,7 @@
 #include "util/input/input.h"
 #include "util/names.h"
 
+#define DATE "dddd-dd-dd"
 #define WHERE                                                                                      \
     "Expected conf/config.yaml, a FlinkDeployment with spec.flinkConfiguration, a ConfigMap, "     \
     "or the response of /jobmanager/config"
@@ -144,6 +145,10 @@ static void read_any(struct config_reader *reader)
     uint32_t column = 0;
     uint32_t known = 0;
     uint32_t other = 0;
+    // Its comments may look like any other format.
+    if (util_ends_with(reader->file->path, ".sql") && config_sql_read(reader)) {
+        return;
+    }
     config_lines_known(&text, &known, &other);
     if (has_lines_name(reader->file->path) && (known != 0 || other == 0)) {
         read_lines(reader);
@@ -192,16 +197,13 @@ static const char *word_take(struct config_reader *reader, const char **at, cons
     return word;
 }
 
-static bool date_is_written(const char *text)
+// In `form`, d stands for any digit.
+static bool starts_like(const char *text, const char *form)
 {
-    static const char form[] = "dddd-dd-dd";
-    for (size_t i = 0; i < sizeof(form); i++) {
-        bool digit = text[i] >= '0' && text[i] <= '9';
-        if (form[i] == 'd' ? !digit : text[i] != form[i]) {
-            return false;
-        }
+    while (*form != '\0' && (*form == 'd' ? *text >= '0' && *text <= '9' : *text == *form)) {
+        text++, form++;
     }
-    return true;
+    return *form == '\0';
 }
 
 // "recoup: allow RULE until 2027-03-01, reason", behind a '#'. False: it is something else.
@@ -225,7 +227,7 @@ static bool allowance_read(struct config_reader *reader, const char *at, const c
     if (util_starts_with(at, "until ")) {
         at += strlen("until ");
         out->until = word_take(reader, &at, end);
-        if (!date_is_written(out->until)) {
+        if (!starts_like(out->until, DATE) || strlen(out->until) != strlen(DATE)) {
             config_complain(reader, false, line, 1,
                             "'%.40s' is not a date such as 2027-03-01, so this comment suppresses "
                             "nothing",
@@ -414,16 +416,9 @@ static void publish(struct config_reader *reader)
 // command line, whose few -D words are not the configuration.
 static bool is_log(const char *text)
 {
-    static const char form[] = "dddd-dd-dd dd:dd:dd";
     for (const char *line = text; line != NULL; line = strchr(line, '\n')) {
-        size_t i = 0;
         line += *line == '\n' ? 1 : 0;
-        while (form[i] != '\0' && (form[i] == 'd'   ? line[i] >= '0' && line[i] <= '9'
-                                   : form[i] == ' ' ? line[i] == ' ' || line[i] == 'T'
-                                                    : line[i] == form[i])) {
-            i++;
-        }
-        if (form[i] == '\0') {
+        if (starts_like(line, DATE " dd:dd:dd") || starts_like(line, DATE "Tdd:dd:dd")) {
             return true;
         }
     }
@@ -454,7 +449,7 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
         config_complain(reader, true, 0, 0, "the file is empty. " WHERE);
         return CONFIG_INVALID;
     }
-    file->is_log = is_log(file->text);
+    file->is_log = !util_ends_with(path, ".sql") && is_log(file->text);
     if (file->is_log) {
         file->is_foreign = true;
         config_complain(reader, true, 0, 0,

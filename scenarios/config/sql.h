@@ -1,25 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the readers of SQL scripts share.
+// The tokenizer of SQL scripts, and what is derived from its tokens. There is no parser.
 #ifndef RECOUP_SCENARIOS_CONFIG_SQL_H
 #define RECOUP_SCENARIOS_CONFIG_SQL_H
 
 #include "scenarios/config/parts.h"
 
-// The first character from `at` on that is neither a space nor part of a comment.
-const char *config_sql_skip_comments(const char *at);
-// The start of the statement after the one at `at`, or the end of the text.
-const char *config_sql_next_statement(const char *at);
-// The end of `word`, which is in capitals, if the text begins with it in any case; otherwise NULL.
-const char *config_sql_keyword(const char *at, const char *word);
-// Takes a string literal, or bare text up to one of `stops`. NULL if it is not terminated.
-const char *config_sql_operand(struct scenario_memory *memory, const char **at, const char *stops);
+// A word, a string, a quoted name or one other character. It is empty at the end of the text.
+struct sql_token {
+    const char *at, *end;
+    const char *hint; // the content of a hint between the previous token and this one, or NULL
+};
 
-// Finds the tables and catalogs that the script defines, and the names that it reads.
-void config_sql_read_tables(struct config_reader *reader, struct config_script *script);
-// Returns the script that `over` makes when it runs after `under`, as after `sql-client -i`.
-struct config_script config_sql_merge(struct scenario_memory *memory,
-                                      const struct config_script *under,
-                                      const struct config_script *over);
+// The first token from `from` on.
+struct sql_token sql_token_at(const char *from);
+// Whether the token is one of `words`, which are in capitals and separated by spaces.
+bool sql_is(struct sql_token token, const char *words);
+// Whether the token is a word or a quoted name.
+bool sql_is_name(struct sql_token token);
+// The first token from this one on that is none of `words`.
+struct sql_token sql_skip(struct sql_token token, const char *words);
+// The first of `words` outside parentheses, or else the end of the statement.
+struct sql_token sql_find(struct sql_token token, const char *words);
+// The first token of the following statement.
+struct sql_token sql_next_statement(struct sql_token token);
+// The token's text without its quotes.
+char *sql_text(struct scenario_memory *memory, struct sql_token token);
+
+// Finds the sources of `script` and of the scripts before it, which may be NULL.
+void config_sql_find_sources(struct scenario_memory *memory, struct config_script *script,
+                             const struct config_script *previous);
 
 #endif

@@ -1,270 +1,337 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables and catalogs that a SQL script defines, and which of them it reads. This is not a
-// parser: any name after FROM or JOIN, or after a comma in a FROM clause, counts as read.
+// The sources of SQL scripts. In doubt, a table counts as read: names ignore case, all definitions
+// of a name apply everywhere, and so does any mention in a query, except as a target or a lookup.
+#define _POSIX_C_SOURCE 200809L
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "scenarios/config/sql.h"
-#include "util/sort.h"
+#include "util/names.h"
+
+#define UNKNOWN_NAMED_MAX 3u
+
+// A node of a hash trie. Its key is "table", "catalog." or "catalog.database.table".
+struct symbol {
+    const char *key;
+    struct symbol *children[4];
+    struct config_source *definitions;
+    bool is_defined, is_reported;
+    bool is_disabled;  // it is an option, which is set to false for some job
+    const char *scope; // of a common table expression: the `start` of its level
+    uint32_t depth;
+};
+
+struct name {
+    const char *catalog, *database, *table;
+    uint32_t parts;
+};
+
+enum clause { CLAUSE_OTHER, CLAUSE_WITH, CLAUSE_SELECT, CLAUSE_FROM };
+
+// A query, or a pair of parentheses in it.
+struct level {
+    const char *start;
+    enum clause clause;
+    struct symbol *expression; // that its WITH clause is defining
+};
 
 struct scanner {
     struct scenario_memory *memory;
-    struct config_script *script;
-    struct config_table *tables;
-    struct config_table_use *uses;
-    uint32_t tables_capacity, uses_capacity;
+    struct config_script *result;
+    const char *path, *catalog, *database;
+    struct config_position position;
+    struct symbol *symbols;
+    struct level *levels;
+    uint32_t depth, capacity;
 };
 
-// --- tokens --------------------------------------------------------------------------------------
-
-static bool is_word_character(char c)
+static struct symbol *symbol_of(struct scanner *s, const char *key)
 {
-    return isalnum((unsigned char)c) != 0 || c == '_' || c == '$' || (unsigned char)c >= 0x80;
+    uint64_t hash = 0;
+    for (const char *at = key; *at != '\0'; at++) {
+        hash = (hash ^ (uint64_t)tolower((unsigned char)*at)) * UINT64_C(0x9e3779b97f4a7c15);
+    }
+    struct symbol **link = &s->symbols;
+    for (; *link != NULL && strcasecmp((*link)->key, key) != 0; hash <<= 2) {
+        link = &(*link)->children[hash >> 62];
+    }
+    if (*link == NULL) {
+        *link = scenario_allocate(s->memory, sizeof(**link));
+        (*link)->key = key;
+    }
+    return *link;
 }
 
-static const char *token_end(const char *at)
+static struct symbol *qualified(struct scanner *s, struct name name)
 {
-    if (*at == '\'' || *at == '"' || *at == '`') {
-        const char *end = strchr(at + 1, *at);
-        return end != NULL ? end + 1 : at + strlen(at);
-    }
-    const char *end = at;
-    while (is_word_character(*end)) {
-        end++;
-    }
-    return end > at || *at == '\0' ? end : at + 1;
+    return symbol_of(
+        s, scenario_print(s->memory, "%.99s.%.99s.%s", name.catalog, name.database, name.table));
 }
 
-static const char *next_token(const char *at)
+static struct symbol *catalog_of(struct scanner *s, const char *name)
 {
-    return config_sql_skip_comments(token_end(at));
+    return symbol_of(s, scenario_print(s->memory, "%.99s.", name));
 }
 
-// Whether the token is one of `words`, which are in capitals and separated by spaces.
-static bool is_one_of(const char *at, const char *words)
+static struct name take_name(struct scanner *s, struct sql_token *token)
 {
-    char word[16];
-    size_t size = (size_t)(token_end(at) - at);
-    if (size == 0 || size >= sizeof(word)) {
-        return false;
+    struct name name = {s->catalog, s->database, "", 0};
+    for (bool continues = true; continues && sql_is_name(*token); name.parts++) {
+        name.catalog = name.parts >= 2 ? name.database : name.catalog;
+        name.database = name.parts >= 1 ? name.table : name.database;
+        name.table = sql_text(s->memory, *token);
+        *token = sql_token_at(token->end);
+        continues = *token->at == '.';
+        *token = sql_skip(*token, ".");
     }
-    for (size_t i = 0; i < size; i++) {
-        word[i] = (char)toupper((unsigned char)at[i]);
-    }
-    word[size] = '\0';
-    return config_is_one_of(word, words);
+    return name;
 }
 
-static const char *skip_words(const char *at, const char *words)
+// The last value of 'key' = 'value' in the statement or hint at `from`. Either may be NULL.
+static const char *find_option(struct scanner *s, const char *from, const char *key)
 {
-    while (is_one_of(at, words)) {
-        at = next_token(at);
-    }
-    return at;
-}
-
-// Takes "table", "database.table" or "catalog.database.table". `name` is NULL if there is none.
-static struct config_table_use take_name(struct scenario_memory *memory, const char **at)
-{
-    struct config_table_use use = {0};
-    const char *first = NULL;
-    for (uint32_t parts = 1; **at == '`' || is_word_character(**at); parts++) {
-        size_t size = (size_t)(token_end(*at) - *at);
-        size_t quote = **at == '`' && size >= 2 ? 1 : 0;
-        use.name = scenario_copy(memory, *at + quote, size - 2 * quote);
-        first = first != NULL ? first : use.name;
-        use.is_qualified = parts >= 3;
-        *at = next_token(*at);
-        if (**at != '.') {
-            break;
+    const char *value = NULL;
+    struct sql_token token = sql_token_at(from != NULL && key != NULL ? from : "");
+    while (key != NULL && strchr(";*", *token.at) == NULL && !sql_is(token, "AS")) {
+        struct sql_token next = sql_token_at(token.end);
+        if (*next.at == '=' && strcasecmp(sql_text(s->memory, token), key) == 0) {
+            value = sql_text(s->memory, sql_token_at(next.end));
         }
-        *at = next_token(*at);
+        token = next;
     }
-    use.catalog = use.is_qualified ? first : NULL;
-    return use;
+    return value;
 }
 
-// --- statements ----------------------------------------------------------------------------------
-
-// Every 'key' = 'value' of the statement.
-static void read_options(struct scenario_memory *memory, const char *at, const char *end,
-                         struct config_table *table)
+// Adds `source` as the options at `from` change it. Lists have no duplicates, so they stay short.
+static void add(struct scanner *s, struct config_source **list, struct config_source source,
+                const char *from)
 {
-    struct config_setting *options = NULL;
-    uint32_t capacity = 0;
-    while (at < end) {
-        const char *key_at = at;
-        at = next_token(at);
-        if (*key_at != '\'' || *at != '=' || *next_token(at) != '\'') {
-            continue;
-        }
-        const char *value_at = next_token(at);
-        struct config_setting option = {.key = config_sql_operand(memory, &key_at, ""),
-                                        .value = config_sql_operand(memory, &value_at, "")};
-        if (option.key != NULL && option.value != NULL) {
-            options = config_grow(memory, options, table->n_options, &capacity, sizeof(*options));
-            options[table->n_options++] = option;
-        }
+    const char *key = source.connector != NULL ? source.connector->source_option : NULL;
+    const char *value = find_option(s, from, key);
+    value = value == NULL && key != NULL && symbol_of(s, key)->is_disabled ? "false" : value;
+    source.kind = value != NULL ? scenario_connector_source(source.connector, value) : source.kind;
+    source.next = NULL;
+    while (*list != NULL &&
+           ((*list)->connector != source.connector || (*list)->kind != source.kind)) {
+        list = &(*list)->next;
     }
-    table->options = options;
+    if (*list == NULL) {
+        *list = memcpy(scenario_allocate(s->memory, sizeof(source)), &source, sizeof(source));
+    }
 }
 
-const char *config_table_option(const struct config_table *table, const char *key)
+// Adds what `name` can stand for, with the options at `from`. Returns whether all of it is known.
+static bool resolve(struct scanner *s, struct config_source **list, struct name name,
+                    const char *from, bool may_be_in_catalog)
 {
-    for (uint32_t i = 0; i < table->n_options; i++) {
-        if (strcmp(table->options[i].key, key) == 0) {
-            return table->options[i].value;
+    const struct symbol *table = symbol_of(s, name.table);
+    const struct config_source *lists[2] = {table->definitions};
+    if (may_be_in_catalog && !qualified(s, name)->is_defined) {
+        lists[1] = catalog_of(s, name.catalog)->definitions;
+    }
+    bool is_known = (table->is_defined || !may_be_in_catalog) && lists[1] == NULL;
+    for (size_t i = 0; i < 2; i++) {
+        for (const struct config_source *at = lists[i]; at != NULL; at = at->next) {
+            add(s, list, *at, from);
+            is_known &= at->connector != NULL && at->connector->source != SCENARIO_SOURCE_UNKNOWN;
         }
     }
-    return NULL;
+    return is_known;
 }
 
-// `at` is the token after CREATE.
-static void read_definition(struct scanner *s, const char *at, const char *end, uint32_t line)
+// Adds the connector that the options at `from` name, if any.
+static bool add_named(struct scanner *s, struct config_source **list, const char *from,
+                      const char *key)
 {
-    at = skip_words(at, "OR REPLACE TEMPORARY");
-    struct config_table table = {
-        .path = s->script->path, .line = line, .is_catalog = is_one_of(at, "CATALOG")};
-    if (!is_one_of(at, "TABLE CATALOG")) {
+    const char *named = find_option(s, from, key);
+    struct config_source source = {.path = s->path, .line = s->position.line};
+    if (named != NULL) {
+        source.connector = scenario_connectors_find_sql(named);
+        add(s, list, source, from);
+    }
+    return named != NULL;
+}
+
+// `kind` is TABLE, VIEW or CATALOG. A table without a connector has that of the table which it is
+// LIKE or was renamed from, or else that of its catalog.
+static void read_definition(struct scanner *s, struct sql_token kind)
+{
+    struct sql_token rest = sql_skip(sql_token_at(kind.end), "IF NOT EXISTS");
+    struct name name = take_name(s, &rest), parent = name;
+    const char *options = sql_find(rest, "WITH SET AS").at;
+    struct sql_token link = sql_find(rest, "LIKE TO AS"), other = sql_token_at(link.end);
+    if (sql_is(kind, "CATALOG")) {
+        (void)add_named(s, &catalog_of(s, name.table)->definitions, options, "type");
         return;
     }
-    at = skip_words(next_token(at), "IF NOT EXISTS");
-    table.name = take_name(s->memory, &at).name;
-    read_options(s->memory, at, end, &table);
-    table.connector = config_table_option(&table, table.is_catalog ? "type" : "connector");
-    // A table without a connector has that of its catalog.
-    if (table.name != NULL && table.connector != NULL) {
-        s->tables = config_grow(s->memory, s->tables, s->script->n_tables, &s->tables_capacity,
-                                sizeof(*s->tables));
-        s->tables[s->script->n_tables++] = table;
+    if (sql_is(link, "LIKE") || sql_is(sql_skip(rest, "RENAME"), "TO")) {
+        *(sql_is(link, "LIKE") ? &parent : &name) = take_name(s, &other);
+    }
+    struct symbol *table = symbol_of(s, name.table);
+    if (sql_is(kind, "TABLE") && !add_named(s, &table->definitions, options, "connector") &&
+        !resolve(s, &table->definitions, parent, options, true)) {
+        add(s, &table->definitions, (struct config_source){0}, NULL);
+    }
+    for (struct config_source *at = table->definitions; at != NULL; at = at->next) {
+        at->kind = sql_is(rest, "RESET") ? SCENARIO_SOURCE_UNKNOWN : at->kind;
+    }
+    table->is_defined = qualified(s, name)->is_defined = true;
+}
+
+// The name reaches comments in configuration files, so only harmless characters are kept.
+static void report_unknown(struct scanner *s, const char *name)
+{
+    struct config_unknown_tables *unknown = &s->result->unknown;
+    char *shown = scenario_copy(s->memory, name, strnlen(name, 40));
+    for (char *at = shown; *at != '\0'; at++) {
+        *at = isalnum((unsigned char)*at) != 0 || strchr("_-", *at) != NULL ? *at : '?';
+    }
+    if (unknown->count++ == 0) {
+        *unknown = (struct config_unknown_tables){shown, s->path, s->position.line, 1};
+    } else if (unknown->count <= UNKNOWN_NAMED_MAX + 1) {
+        unknown->names = scenario_print(s->memory, "%s, %s", unknown->names,
+                                        unknown->count <= UNKNOWN_NAMED_MAX ? shown : "and more");
     }
 }
 
-static void read_uses(struct scanner *s, const char *at, const char *end)
+// Any name can be a table of the scripts, but only one in a table's place can be in a catalog.
+static void read_mention(struct scanner *s, struct sql_token before, struct sql_token *token,
+                         bool is_table)
 {
-    bool is_in_from = false;
-    while (at < end) {
-        bool precedes_table =
-            is_one_of(at, "FROM JOIN") || (is_in_from && is_one_of(at, ", TABLE"));
-        is_in_from = precedes_table ||
-                     (is_in_from && !is_one_of(at, "SELECT WHERE GROUP ORDER HAVING INSERT"));
-        at = next_token(at);
-        if (!precedes_table || is_one_of(at, "TABLE")) {
+    struct name name = take_name(s, token);
+    struct symbol *symbol = symbol_of(s, name.table);
+    // With a timestamp instead of the other table's column, this is time travel, which scans.
+    struct sql_token time = sql_skip(*token, is_table ? "FOR SYSTEM_TIME AS OF" : "");
+    bool is_lookup = sql_is(before, "JOIN") && sql_is(*token, "FOR") &&
+                     (sql_is(time, "PROCTIME") || *sql_token_at(time.end).at == '.');
+    if (s->levels[s->depth].clause == CLAUSE_WITH && sql_is(before, "WITH ,")) {
+        s->levels[s->depth].expression = symbol;
+    } else if (!is_lookup && !sql_is(before, "AS INTO OVERWRITE") && *token->at != '(') {
+        bool is_expression = name.parts == 1 && symbol->depth <= s->depth &&
+                             s->levels[symbol->depth].start == symbol->scope;
+        (void)add_named(s, &s->result->sources, is_table ? token->hint : NULL, "connector");
+        if (!resolve(s, &s->result->sources, name, token->hint, is_table && !is_expression) &&
+            !symbol->is_reported) {
+            symbol->is_reported = true;
+            report_unknown(s, name.table);
+        }
+    }
+}
+
+static void enter(struct scanner *s, uint32_t depth, const char *start, enum clause clause)
+{
+    s->levels = config_grow(s->memory, s->levels, depth, &s->capacity, sizeof(*s->levels));
+    s->levels[s->depth = depth] = (struct level){start, clause, NULL};
+}
+
+static void read_query(struct scanner *s, struct sql_token token)
+{
+    bool is_table = false; // the token is in a table's place
+    enter(s, 0, token.at, CLAUSE_OTHER);
+    for (struct sql_token before = token, next; strchr(";", *token.at) == NULL; token = next) {
+        struct level *level = &s->levels[s->depth];
+        next = sql_token_at(token.end);
+        // In its own definition, the name of an expression still means a table.
+        if (level->expression != NULL && sql_is(token, ", SELECT")) {
+            level->expression->scope = level->start;
+            level->expression->depth = s->depth;
+        }
+        if (sql_is(token, "( [")) {
+            enter(s, s->depth + 1, token.end, is_table ? CLAUSE_FROM : CLAUSE_OTHER);
+        } else if (sql_is(token, ") ]")) {
+            s->depth -= s->depth > 0;
+        } else if (sql_is(token, "SELECT DELETE") ||
+                   (sql_is(token, "WITH") && !sql_is(next, "ORDINALITY"))) {
+            level->clause = sql_is(token, "WITH") ? CLAUSE_WITH : CLAUSE_SELECT;
+        } else if (sql_is(token, "WHERE GROUP ORDER HAVING WINDOW VALUES")) {
+            level->clause = CLAUSE_OTHER;
+        } else if (sql_is(token, "FROM") && level->clause == CLAUSE_SELECT) {
+            level->clause = sql_is(before, "DISTINCT") ? CLAUSE_SELECT : CLAUSE_FROM;
+        } else if (sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
+            next = token;
+            read_mention(s, before, &next, is_table);
+        }
+        if (sql_is(token, "TABLE") && sql_is(before, "INTO OVERWRITE")) {
             continue;
         }
-        struct config_table_use use = take_name(s->memory, &at);
-        if (use.name != NULL) {
-            use.catalog = use.is_qualified ? use.catalog : s->script->catalog;
-            s->uses = config_grow(s->memory, s->uses, s->script->n_uses, &s->uses_capacity,
-                                  sizeof(*s->uses));
-            s->uses[s->script->n_uses++] = use;
-        }
+        is_table = sql_is(token, "JOIN APPLY UPDATE") ||
+                   (sql_is(token, "TABLE USING") && *next.at != '(') ||
+                   (s->levels[s->depth].clause == CLAUSE_FROM && sql_is(token, "FROM , (") &&
+                    !sql_is(before, "DISTINCT"));
+        before = token;
     }
 }
 
-// --- which tables are read -----------------------------------------------------------------------
-
-static int compare(const struct config_table *table, bool is_catalog, const char *name)
+static void read_statement(struct scanner *s, struct sql_token first, bool defines)
 {
-    return table->is_catalog != is_catalog ? (int)table->is_catalog - (int)is_catalog
-                                           : strcmp(table->name, name);
+    struct sql_token kind = sql_skip(first, "CREATE OR REPLACE ALTER TEMPORARY MATERIALIZED");
+    if (sql_is(first, "USE")) {
+        struct sql_token second = sql_token_at(first.end), rest = sql_skip(second, "CATALOG");
+        struct name name = take_name(s, &rest);
+        s->catalog = sql_is(second, "CATALOG") ? name.table
+                     : name.parts > 1          ? name.database
+                                               : s->catalog;
+        s->database = sql_is(second, "CATALOG") ? "" : name.table;
+    } else if (sql_is(first, "SET")) {
+        symbol_of(s, sql_text(s->memory, sql_token_at(first.end)))->is_disabled |=
+            sql_is(sql_token_at(sql_find(first, "=").end), "'FALSE'");
+    } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
+        read_definition(s, kind);
+    } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE RESET")) {
+        read_query(s, kind.at != first.at ? sql_find(kind, "AS") : first);
+    }
 }
 
-static bool is_before(const void *a, const void *b, const void *context)
+static void read_scripts(struct scanner *s, const struct config_script *script, bool defines)
 {
-    const struct config_table *other = b;
-    (void)context;
-    return compare(a, other->is_catalog, other->name) < 0;
+    s->catalog = s->database = "";
+    if (script->previous != NULL) {
+        read_scripts(s, script->previous, defines);
+    }
+    s->path = script->text_path;
+    s->position = (struct config_position){script->text, script->text, 1};
+    for (struct sql_token first = sql_token_at(script->text); *first.at != '\0';
+         first = sql_next_statement(first)) {
+        config_position_advance(&s->position, first.at);
+        read_statement(s, first, defines);
+    }
 }
 
-// Marks the first of the sorted tables that has this name. Returns whether there is one.
-static bool mark(struct config_table *tables, uint32_t n, bool is_catalog, const char *name)
+void config_sql_find_sources(struct scenario_memory *memory, struct config_script *script,
+                             const struct config_script *previous)
 {
-    uint32_t low = 0;
-    for (uint32_t high = n; low < high;) {
-        uint32_t middle = low + (high - low) / 2;
-        if (compare(&tables[middle], is_catalog, name) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
+    struct scanner s = {.memory = memory, .result = script};
+    if (previous != NULL && script->second_job_line == 0) {
+        script->path = previous->path;
+        script->second_job_line = previous->second_job_line;
     }
-    if (low == n || compare(&tables[low], is_catalog, name) != 0) {
-        return false;
-    }
-    tables[low].is_read = true;
-    return true;
+    script->previous = previous;
+    script->sources = NULL;
+    script->unknown.count = 0;
+    // Definitions come first, so that the order of the overlays hides none.
+    read_scripts(&s, script, true);
+    read_scripts(&s, script, false);
 }
 
-static void resolve(struct config_script *script, struct config_table *tables)
+const struct config_source *config_find_input_format(const struct config *config)
 {
-    util_sort(tables, script->n_tables, sizeof(*tables), is_before, NULL);
-    for (uint32_t i = 0; i < script->n_uses; i++) {
-        const struct config_table_use *use = &script->uses[i];
-        // A temporary table hides a table of the current catalog, but not one of another catalog.
-        bool is_found = use->is_qualified && mark(tables, script->n_tables, true, use->catalog);
-        if (!is_found && !mark(tables, script->n_tables, false, use->name) &&
-            use->catalog != NULL) {
-            (void)mark(tables, script->n_tables, true, use->catalog);
+    const struct config_source *found = NULL;
+    for (const struct config_source *at = config->script.sources; at != NULL; at = at->next) {
+        enum scenario_source_kind kind = at->kind;
+        if (kind == SCENARIO_SOURCE_UNKNOWN && at->connector != NULL) {
+            const char *key = at->connector->source_option;
+            // Any other option acts only in a table's definition or a hint.
+            bool is_global = key != NULL && util_starts_with(key, "table.");
+            const struct config_setting *set =
+                is_global ? config_find(config, CONFIG_CLIENT, key) : NULL;
+            kind = scenario_connector_source(at->connector, set != NULL ? set->value : NULL);
+        }
+        if (kind == SCENARIO_SOURCE_INPUT_FORMAT &&
+            (found == NULL || found->connector->input_format_versions != NULL)) {
+            found = at;
         }
     }
-    // A script can drop a table and define it again.
-    for (uint32_t i = 1; i < script->n_tables; i++) {
-        if (compare(&tables[i - 1], tables[i].is_catalog, tables[i].name) == 0) {
-            tables[i].is_read = tables[i - 1].is_read;
-        }
-    }
-    script->tables = tables;
-}
-
-void config_sql_read_tables(struct config_reader *reader, struct config_script *script)
-{
-    struct scanner s = {.memory = reader->memory, .script = script};
-    struct config_position position = config_position_start(reader);
-    for (const char *at = config_sql_skip_comments(position.at); *at != '\0';) {
-        const char *end = config_sql_next_statement(at);
-        const char *second = next_token(at);
-        config_position_advance(&position, at);
-        if (is_one_of(at, "CREATE")) {
-            read_definition(&s, second, end, position.line);
-        } else if (is_one_of(at, "USE") && is_one_of(second, "CATALOG")) {
-            const char *name = next_token(second);
-            script->catalog = take_name(s.memory, &name).name;
-        }
-        if (!is_one_of(at, "SHOW EXPLAIN")) {
-            read_uses(&s, at, end);
-        }
-        at = end;
-    }
-    script->uses = s.uses;
-    resolve(script, s.tables);
-}
-
-struct config_script config_sql_merge(struct scenario_memory *memory,
-                                      const struct config_script *under,
-                                      const struct config_script *over)
-{
-    if (under->path == NULL || over->path == NULL) {
-        return over->path != NULL ? *over : *under;
-    }
-    struct config_script all = over->second_job_line != 0 ? *over : *under;
-    all.n_tables = under->n_tables + over->n_tables;
-    all.n_uses = under->n_uses + over->n_uses;
-    all.catalog = over->catalog != NULL ? over->catalog : under->catalog;
-    struct config_table *tables =
-        scenario_allocate_array(memory, all.n_tables + 1, sizeof(*tables));
-    struct config_table_use *uses = scenario_allocate_array(memory, all.n_uses + 1, sizeof(*uses));
-    for (uint32_t i = 0; i < all.n_tables; i++) {
-        tables[i] = i < under->n_tables ? under->tables[i] : over->tables[i - under->n_tables];
-    }
-    for (uint32_t i = 0; i < all.n_uses; i++) {
-        uses[i] = i < under->n_uses ? under->uses[i] : over->uses[i - under->n_uses];
-        if (i >= under->n_uses && uses[i].catalog == NULL) {
-            uses[i].catalog = under->catalog;
-        }
-    }
-    all.uses = uses;
-    resolve(&all, tables);
-    return all;
+    return found;
 }

@@ -179,7 +179,7 @@ static bool bind_boolean(struct scenario_loader *loader, enum scenario_section s
 
 static const struct scenario_connector *connector_of(struct scenario_loader *loader,
                                                      const struct scenario_node *node,
-                                                     const char *other_key)
+                                                     const char *alternative)
 {
     struct scenario_nearest nearest;
     const char *text = node->kind == SCENARIO_NODE_SCALAR ? node->text : "";
@@ -195,8 +195,7 @@ static const struct scenario_connector *connector_of(struct scenario_loader *loa
                    nearest.best != NULL
                        ? scenario_nearest_text(loader, &nearest)
                        : scenario_print(&loader->memory,
-                                        "; see `recoup list connectors`, or set %s instead",
-                                        other_key));
+                                        "; see `recoup list connectors`, or %s", alternative));
     return NULL;
 }
 
@@ -215,7 +214,8 @@ static const char *source_option_value(const struct scenario_loader *loader,
 static void bind_connector(struct scenario_loader *loader, const struct scenario_node *named,
                            const char *path, struct model_stage *stage)
 {
-    const struct scenario_connector *connector = connector_of(loader, named, "batch-snapshot");
+    const struct scenario_connector *connector = connector_of(
+        loader, named, "use 'input-format' for an InputFormat and 'other' for the Source API");
     if (connector == NULL) {
         return;
     }
@@ -245,7 +245,7 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
     const struct scenario_node *named = scenario_node_find(map, "sink");
     const struct scenario_node *commits = scenario_node_find(map, "commits");
     const struct scenario_connector *connector =
-        named != NULL ? connector_of(loader, named, "commits") : NULL;
+        named != NULL ? connector_of(loader, named, "set commits instead") : NULL;
     if (connector == NULL) {
         return;
     }

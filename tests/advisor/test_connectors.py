@@ -115,7 +115,7 @@ class Connectors(Case):
         catalog = "create catalog lake with ('type' = 'hudi');"
         for text, severity in [
                 (table('jdbc') + 'INSERT INTO lake.db.t SELECT * FROM t;', 'note'),
-                (table('jdbc') + 'INSERT INTO t SELECT a, t FROM other;', None),
+                (table('jdbc') + 'INSERT INTO t SELECT a, t FROM other;', 'note'),
                 (table('hudi') + 'INSERT INTO o SELECT * FROM x, t WHERE x.a = t.a;', 'warning'),
                 (table('hudi') + 'CREATE VIEW v AS SELECT * FROM x JOIN db.t ON true;', 'warning'),
                 (table('hudi', ", 'read.source-v2.enabled' = 'true'") + 'SELECT * FROM t;', None),
@@ -124,8 +124,8 @@ class Connectors(Case):
                  + 'SELECT * FROM t;', 'warning'),
                 (catalog + 'INSERT INTO o SELECT * FROM lake.db.x;', 'warning'),
                 (catalog + 'USE CATALOG lake; INSERT INTO o SELECT * FROM x;', 'warning'),
-                (catalog + "INSERT INTO lake.db.x SELECT 'FROM lake.db.x' FROM y;", None),
-                (table('hudi') + 'SELECT * FROM `t', None)]:
+                (catalog + "INSERT INTO lake.db.x SELECT 'FROM lake.db.x' FROM y;", 'note'),
+                (table('hudi') + 'SELECT * FROM `t', 'note')]:
             self.user.write('job.sql', text)
             found = self.user.lint('on.yaml', 'job.sql').get('INPUT-TWICE', {})
             self.assertEqual(found.get('severity'), severity, text)

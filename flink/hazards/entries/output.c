@@ -3,44 +3,36 @@
 // Hazards by which a job finishes with duplicate rows after one JobManager failure.
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
-#include "scenarios/config/connectors.h"
-
-static bool is_input_format(struct hazard_check *check, const struct config_table *table,
-                            const struct scenario_connector *connector)
-{
-    const char *option = connector->source_option;
-    const char *value = option != NULL ? config_table_option(table, option) : NULL;
-    if (option != NULL && value == NULL) {
-        value = hazard_value_for(check, CONFIG_CLIENT, option).text;
-    }
-    return scenario_connector_source(connector, value) == SCENARIO_SOURCE_INPUT_FORMAT;
-}
+#include "util/text.h"
 
 // A script does not show a connector's version, so a table that depends on it is only a note.
 static bool describe_script(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
-    bool is_found = false;
-    for (uint32_t i = 0; file != NULL && i < file->script.n_tables; i++) {
-        const struct config_table *table = &file->script.tables[i];
-        const struct scenario_connector *connector = scenario_connectors_find_sql(table->connector);
-        if (!table->is_read || connector == NULL || !is_input_format(check, table, connector)) {
-            continue;
-        }
-        bool is_certain = connector->input_format_versions == NULL;
-        hazard_describe(check, KEY_RECOVERY,
-                        "The script reads a table with the connector %s, whose source %s an "
-                        "InputFormat. A recovery reads all splits of such a source again.",
-                        connector->name, is_certain ? "is" : "can be");
-        check->finding->severity = is_certain ? HAZARD_WARNING : HAZARD_NOTE;
-        check->finding->path = table->path;
-        check->finding->line = table->line;
-        is_found = true;
-        if (is_certain) {
-            break;
-        }
+    const struct config_source *source = file != NULL ? config_find_input_format(file) : NULL;
+    if (file == NULL || (source == NULL && file->script.unknown.count == 0)) {
+        return false;
     }
-    return is_found;
+    const struct config_unknown_tables *unknown = &file->script.unknown;
+    bool is_certain = source != NULL && source->connector->input_format_versions == NULL;
+    struct results_text text = {0};
+    if (source != NULL) {
+        results_text_format(&text,
+                            "The script reads a table with the connector %s, whose source %s an "
+                            "InputFormat. ",
+                            source->connector->name, is_certain ? "is" : "can be");
+    }
+    if (!is_certain && unknown->count > 0) {
+        results_text_format(&text, "The source of %s (%s) is unknown, and may be an InputFormat. ",
+                            unknown->count == 1 ? "a table" : "some tables", unknown->names);
+    }
+    hazard_describe(check, KEY_RECOVERY, "%sA recovery reads all splits of such a source again.",
+                    results_text_string(&text));
+    results_text_release(&text);
+    check->finding->severity = is_certain ? HAZARD_WARNING : HAZARD_NOTE;
+    check->finding->path = source != NULL ? source->path : unknown->path;
+    check->finding->line = source != NULL ? source->line : unknown->line;
+    return true;
 }
 
 static bool input_twice_applies(struct hazard_check *check)
@@ -54,10 +46,15 @@ static bool input_twice_applies(struct hazard_check *check)
 
 static const char *input_twice_doubt(struct hazard_check *check)
 {
+    static const char doubt[] = "no source is an InputFormat, such as Hudi or JDBC";
     const struct hazard_job *job = &check->context->job;
-    return !job->is_known || job->has_unknown_source || describe_script(check)
-               ? "no source is an InputFormat, such as Hudi or JDBC"
-               : NULL;
+    const struct config *file = hazard_file(check->context);
+    // The message of a note is not used for a precondition, so it can hold this text.
+    if (check->finding->severity == HAZARD_NOTE && file != NULL && file->script.unknown.count > 0) {
+        hazard_describe(check, KEY_RECOVERY, "%s; unknown: %s", doubt, file->script.unknown.names);
+        return check->finding->message;
+    }
+    return !job->is_known || job->has_unknown_source || describe_script(check) ? doubt : NULL;
 }
 
 static void input_twice_fix(struct hazard_check *check)
@@ -73,12 +70,12 @@ static const struct hazard input_twice = {
     .benefit = "Prevents duplicate rows from an InputFormat source.",
     .description = "An InputFormat source has no operator coordinator. The new JobManager keeps "
                    "its finished subtasks, but assigns all splits again to the remaining ones. The "
-                   "job ends as FINISHED. Hudi and JDBC up to 3.3 and in 4.0 have such a source; "
-                   "see `recoup list connectors`. For a table in a SQL script, the rule is a "
-                   "warning, or a note if it depends on the connector's version.",
+                   "job ends as FINISHED. Hudi, HBase and JDBC up to 3.3 and in 4.0 have such a "
+                   "source; see `recoup list connectors`. For a table in a SQL script, the rule is "
+                   "a warning, or a note if the connector or its version is unknown.",
     .evidence = "12 rows instead of 8 in 2 of 2 crashes on Flink 1.20.5 and 1 of 1 on 2.3.0. With "
                 "job recovery disabled: 8 rows. Iceberg 1.9.2 with its legacy source: 1,500 rows "
-                "instead of 800. Hudi and JDBC were read in the source.",
+                "instead of 800. Hudi, HBase and JDBC were read in the source.",
     .remedy = "Disable job recovery until the job uses a connector with the Source API (FLIP-27).",
     .cost = "A crash then restarts the job from the beginning. To keep job recovery, replace the "
             "InputFormat source instead.",

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <ctype.h>
+#include <string.h>
+
+#include "scenarios/config/sql.h"
+
+static bool is_word_character(char c)
+{
+    return isalnum((unsigned char)c) != 0 || c == '_' || c == '$' || (unsigned char)c >= 0x80;
+}
+
+static bool is_quote(char c)
+{
+    return c == '\'' || c == '"' || c == '`';
+}
+
+static const char *token_end(const char *at)
+{
+    bool has_escapes = toupper((unsigned char)at[0]) == 'E' && at[1] == '\'';
+    const char *end = at += has_escapes;
+    if (is_quote(*at)) {
+        for (end++; *end != '\0' && (*end != *at || end[1] == *at); end++) {
+            end += *end == *at || (has_escapes && *end == '\\' && end[1] != '\0');
+        }
+        return end + (*end != '\0');
+    }
+    while (is_word_character(*end)) {
+        end++;
+    }
+    // The slashes of an unquoted URL start no comment.
+    return end > at || *at == '\0' ? end : at + 1 + (*at == ':' ? strspn(at + 1, "/") : 0);
+}
+
+struct sql_token sql_token_at(const char *from)
+{
+    const char *hint = NULL;
+    for (const char *at = from;;) {
+        at += strspn(at, CONFIG_BLANKS "\f");
+        if ((at[0] == '-' || at[0] == '/') && at[1] == at[0]) {
+            at += strcspn(at, "\r\n");
+        } else if (at[0] == '/' && at[1] == '*') {
+            // Unlike a comment, a hint has strings, and a path in one may contain "*/".
+            bool is_hint = at[2] == '+';
+            hint = is_hint ? at + 3 : hint;
+            for (at += 2; *at != '\0' && (at[0] != '*' || at[1] != '/');) {
+                at = is_hint ? token_end(at) : at + 1;
+            }
+            at += *at != '\0' ? 2 : 0;
+        } else {
+            return (struct sql_token){at, token_end(at), hint};
+        }
+    }
+}
+
+bool sql_is(struct sql_token token, const char *words)
+{
+    char word[16] = "";
+    size_t size = (size_t)(token.end - token.at);
+    for (size_t i = 0; i < size && size < sizeof(word); i++) {
+        word[i] = (char)toupper((unsigned char)token.at[i]);
+    }
+    return strstr(words, word) != NULL && config_is_one_of(word, words);
+}
+
+bool sql_is_name(struct sql_token token)
+{
+    return is_word_character(*token.at) || *token.at == '`' || *token.at == '"';
+}
+
+struct sql_token sql_skip(struct sql_token token, const char *words)
+{
+    while (sql_is(token, words)) {
+        token = sql_token_at(token.end);
+    }
+    return token;
+}
+
+struct sql_token sql_find(struct sql_token token, const char *words)
+{
+    for (int depth = 0; strchr(";", *token.at) == NULL && (depth > 0 || !sql_is(token, words));) {
+        depth += (*token.at == '(') - (*token.at == ')');
+        token = sql_token_at(token.end);
+    }
+    return token;
+}
+
+struct sql_token sql_next_statement(struct sql_token token)
+{
+    return sql_token_at(sql_find(token, "").end);
+}
+
+char *sql_text(struct scenario_memory *memory, struct sql_token token)
+{
+    size_t size = (size_t)(token.end - token.at);
+    size_t quote = size >= 2 && is_quote(*token.at) && token.end[-1] == *token.at;
+    return scenario_copy(memory, token.at + quote, size - 2 * quote);
+}
