@@ -10,6 +10,7 @@
 #include "flink/hazards/check.h"
 #include "models/invariants.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/sort.h"
 
@@ -366,6 +367,12 @@ void hazard_lint(const struct hazard_context *context, struct hazard_report *rep
     }
     util_sort(report->findings, report->n_findings, sizeof(*report->findings), is_more_severe,
               NULL);
+    // A finding takes kilobytes, and `lint` keeps those of thousands of jobs.
+    if (report->n_findings > 0) {
+        report->capacity = report->n_findings;
+        report->findings =
+            util_realloc(report->findings, report->capacity * sizeof(*report->findings));
+    }
 }
 
 static bool is_listed(const struct hazard *const *list, const struct hazard *hazard)
