@@ -412,6 +412,11 @@ static void end_report(const struct campaign_check *check, struct campaign_check
                        0);
         }
     }
+    for (uint32_t i = 0; item->loaded && i < item->scenario.n_warnings; i++) {
+        if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL) {
+            results_text_format(&report->details, "warning: %s\n", item->scenario.warnings[i].text);
+        }
+    }
     report->status =
         report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;
     results_json_put_string(json, "status",

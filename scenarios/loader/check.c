@@ -273,6 +273,26 @@ static void warn_storage(struct scenario_loader *loader)
     }
 }
 
+static void warn_script_source(struct scenario_loader *loader)
+{
+    const struct model_config *model = &loader->draft.config;
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct config *file = config != NULL ? config->cluster : NULL;
+    const struct config_source *source = file != NULL ? config_find_input_format(file) : NULL;
+    for (uint32_t i = 0; i < model->n_stages; i++) {
+        source = model->stages[i].source.is_input_format ? NULL : source; // the runs show it
+    }
+    if (source != NULL && model->options.recovery_enabled && model->ha.kind != MODEL_HA_NONE) {
+        scenario_warning(loader, key_place(loader, "execution.batch.job-recovery.enabled"),
+                         SCENARIO_SCRIPT_WARNING ", because "
+                         "the %s source at %s:%u %s an InputFormat; the runs show that only if its "
+                         "stage has 'source: {connector: %s}'",
+                         source->connector->name, source->path, (unsigned)source->line,
+                         source->connector->input_format_versions == NULL ? "is" : "can be",
+                         source->connector->name);
+    }
+}
+
 // Results, baselines and reports know a scenario by its name alone.
 static void warn_name(struct scenario_loader *loader)
 {
@@ -298,6 +318,7 @@ void scenario_check(struct scenario_loader *loader)
         warn_unknown_splits(loader);
         warn_default_bound(loader);
         warn_storage(loader);
+        warn_script_source(loader);
         warn_name(loader);
         scenario_warn_of_unused_options(loader);
     }

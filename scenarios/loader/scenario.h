@@ -19,6 +19,9 @@
 #define SCENARIO_ERRORS_MAX 20u
 
 // One message about the input. `file` is the path as given ("--set" and "--fault" for overrides).
+// Begins the warning that the runs cannot show the wrong output of a SQL script's source.
+#define SCENARIO_SCRIPT_WARNING "a recovered job can finish with duplicate rows (INPUT-TWICE)"
+
 struct scenario_message {
     const char *file;
     uint32_t line;         // from 1; 0 where there is no place
