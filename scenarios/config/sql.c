@@ -188,8 +188,18 @@ bool config_sql_read(struct config_reader *reader)
     struct config_script script = {.path = file->path, .text_path = file->path, .text = file->text};
     script.second_job_line = read_submissions(reader, &block);
     config_sql_find_sources(reader->memory, &script, NULL);
+    struct sql_token last = sql_token_at(first);
+    struct config_position end = config_position_start(reader);
+    while (*last.end != '\0') {
+        last = sql_token_at(last.end);
+    }
+    config_position_advance(&end, last.at);
     for (uint32_t i = 0; i < reader->n_clusters; i++) {
         reader->clusters[i].config.script = script;
+        if (last.is_unclosed) {
+            config_unread(reader, i, end.line, (uint32_t)(end.at - end.line_start) + 1,
+                          "what follows an unclosed quote or comment");
+        }
     }
     return true;
 }

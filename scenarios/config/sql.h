@@ -10,6 +10,7 @@
 struct sql_token {
     const char *at, *end;
     const char *hint; // the content of a hint between the previous token and this one, or NULL
+    bool is_unclosed; // a quote or comment that takes the rest of the text
 };
 
 // The first token from `from` on.

@@ -14,6 +14,7 @@ static bool is_quote(char c)
     return c == '\'' || c == '"' || c == '`';
 }
 
+// Returns NULL if a quote is never closed.
 static const char *token_end(const char *at)
 {
     bool has_escapes = toupper((unsigned char)at[0]) == 'E' && at[1] == '\'';
@@ -22,10 +23,11 @@ static const char *token_end(const char *at)
         for (end++; *end != '\0' && (*end != *at || end[1] == *at); end++) {
             end += *end == *at || (has_escapes && *end == '\\' && end[1] != '\0');
         }
-        return end + (*end != '\0');
+        return *end != '\0' ? end + 1 : NULL;
     }
-    while (is_word_character(*end)) {
-        end++;
+    // A variable of a template, ${name} or {{ name }}, is part of a word.
+    while (is_word_character(*end) || *end == '{' || *end == '}') {
+        end += *end == '{' ? strcspn(end, "};\n") : 1;
     }
     // The slashes of an unquoted URL start no comment.
     return end > at || *at == '\0' ? end : at + 1 + (*at == ':' ? strspn(at + 1, "/") : 0);
@@ -38,17 +40,21 @@ struct sql_token sql_token_at(const char *from)
         at += strspn(at, CONFIG_BLANKS "\f");
         if ((at[0] == '-' || at[0] == '/') && at[1] == at[0]) {
             at += strcspn(at, "\r\n");
-        } else if (at[0] == '/' && at[1] == '*') {
-            // Unlike a comment, a hint has strings, and a path in one may contain "*/".
-            bool is_hint = at[2] == '+';
-            hint = is_hint ? at + 3 : hint;
-            for (at += 2; *at != '\0' && (at[0] != '*' || at[1] != '/');) {
-                at = is_hint ? token_end(at) : at + 1;
-            }
-            at += *at != '\0' ? 2 : 0;
-        } else {
-            return (struct sql_token){at, token_end(at), hint};
+            continue;
         }
+        // The comments and tags of a Jinja template are skipped too.
+        bool is_tag = at[0] == '{' && (at[1] == '#' || at[1] == '%');
+        bool is_comment = is_tag || (at[0] == '/' && at[1] == '*');
+        const char *end = is_comment ? at + 2 : token_end(at);
+        hint = is_comment && at[2] == '+' ? at + 3 : hint;
+        while (is_comment && end != NULL && (end[0] != at[1] || end[1] != (is_tag ? '}' : '/'))) {
+            // Unlike a comment, a hint has strings, and a path in one may contain "*/".
+            end = *end == '\0' ? NULL : at[2] == '+' ? token_end(end) : end + 1;
+        }
+        if (end == NULL || !is_comment) {
+            return (struct sql_token){at, end != NULL ? end : at + strlen(at), hint, end == NULL};
+        }
+        at = end + 2;
     }
 }
 
@@ -64,7 +70,7 @@ bool sql_is(struct sql_token token, const char *words)
 
 bool sql_is_name(struct sql_token token)
 {
-    return is_word_character(*token.at) || *token.at == '`' || *token.at == '"';
+    return is_word_character(*token.at) || *token.at == '`' || *token.at == '{';
 }
 
 struct sql_token sql_skip(struct sql_token token, const char *words)

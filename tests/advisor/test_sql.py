@@ -135,7 +135,7 @@ class Scripts(Case):
                     self.assertEqual(found['ONE-EXECUTE'] == 'warning', case['jobs'] + added > 1)
 
     def test_a_comment_does_not_make_a_script_another_kind_of_file(self):
-        for comment in ('/*\nparallelism.default: 4\n*/', '--TODO: tidy\n ',
+        for comment in ('/*\nparallelism.default: 4\n*/', '--Owner: sales\n ',
                         '/*\n2026-01-01 10:00:00 changed\n*/'):
             self.assertEqual(self.severities(comment + SOURCES[0][0])['INPUT-TWICE'], 'warning')
 
@@ -159,9 +159,23 @@ class Scripts(Case):
         self.assertIn('unknown: orders, t,', unwrapped(self.user.read('off.yaml').replace('#', '')))
 
     def test_write_does_not_enable_recovery_for_a_hidden_source(self):
-        self.user.write('job.sql', TABLES + 'CREATE TABLE g LIKE h; INSERT INTO o TABLE g;')
-        self.user.run('advise', '--config', 'off.yaml', '--overlay', 'job.sql', '--write')
-        self.assertNotIn(RECOVERY, self.user.read('off.yaml') + self.user.read('job.sql'))
+        for tables in TABLES, TABLES.replace('hudi', 'jdbc'):
+            self.user.write('job.sql', tables + 'CREATE TABLE g LIKE h; INSERT INTO o TABLE g;')
+            self.user.run('advise', '--config', 'off.yaml', '--overlay', 'job.sql', '--write')
+            self.assertNotIn(RECOVERY, self.user.read('off.yaml') + self.user.read('job.sql'))
+
+    def test_a_template_hides_no_table_or_job(self):
+        found = self.severities(
+            "CREATE TABLE ${db}.h_{{ day }} WITH ('connector' = 'hudi'); SELECT 1; {# it's late #}"
+            '{% if full %} SELECT * FROM h_{{ day }}; {% endif %}')
+        self.assertEqual((found['INPUT-TWICE'], found['ONE-EXECUTE']), ('warning', 'warning'))
+
+    def test_an_unclosed_quote_or_comment_is_reported(self):
+        for opening in "'", '`', '/*', "/*+ '", '{#':
+            self.user.write('job.sql', f'SELECT 1;\nSELECT {opening} FROM h;\n')
+            errors = self.user.run('lint', '--config', 'on.yaml', '--overlay', 'job.sql',
+                                   codes=(0, 1)).stderr
+            self.assertRegex(unwrapped(errors), r'job.sql:2:8: .* unclosed quote or comment')
 
     def test_commands_that_simulate_warn_of_duplicate_rows(self):
         self.user.write('job.sql', TABLES + 'INSERT INTO o TABLE h;')

@@ -29,7 +29,15 @@ static bool describe_script(struct hazard_check *check)
     hazard_describe(check, KEY_RECOVERY, "%sA recovery reads all splits of such a source again.",
                     results_text_string(&text));
     results_text_release(&text);
-    check->finding->severity = is_certain ? HAZARD_WARNING : HAZARD_NOTE;
+    // Only the user can rule out that version, so no fix may enable job recovery for it.
+    struct hazard_context unfixed = *check->context;
+    unfixed.applied = NULL;
+    bool is_new = source != NULL && !hazard_lookup(&unfixed, CONFIG_MASTER, KEY_RECOVERY).number;
+    if (is_new && !is_certain) {
+        check->finding->remedy = "If `recoup help INPUT-TWICE` does not list your version of the "
+                                 "connector, enable job recovery yourself.";
+    }
+    check->finding->severity = is_certain || is_new ? HAZARD_WARNING : HAZARD_NOTE;
     check->finding->path = source != NULL ? source->path : unknown->path;
     check->finding->line = source != NULL ? source->line : unknown->line;
     return true;
