@@ -170,6 +170,14 @@ class SeveralJobs(Advising):
         self.assertNotIn('ONE-EXECUTE', screen)
 
 
+class SideEffects(Case):
+    def test_help_names_them(self):
+        for rule, effect in {'STOP': 'kill -3 terminates', 'NO-HA': 'folder of job results',
+                             'RECOVERY-OFF': "storage error at the job's start",
+                             'TIMEOUTS': 'taskmanager.slot.timeout'}.items():
+            self.assertIn(effect, unwrapped(self.user.run('help', rule).stdout))
+
+
 class SqlParallelism(Advising):
     def setUp(self):
         super().setUp()

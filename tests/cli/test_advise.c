@@ -155,7 +155,7 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     assert_has(p.out, "the 8 changes below");
     assert_has(p.out, "Add to spec.flinkConfiguration (");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
-    assert_has(p.out, "on signals. (STOP)\n");
+    assert_has(p.out, "ends the JVM. (STOP)\n");
     for (const char *c = p.out; *c != '\0'; c++) {
         lines += *c == '\n' ? 1 : 0;
     }

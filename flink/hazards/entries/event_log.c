@@ -436,8 +436,9 @@ static const struct hazard timeouts = {
               "tolerate-suspended-connections (see ZOOKEEPER-BREAK), a session outlasts a pause "
               "of two thirds of its timeout.",
     .side_effects = "Heartbeats and lease renewals change their frequency. A shorter timeout turns "
-                    "a pause above the stated one into a failure. A longer pekko.ask.timeout only "
-                    "delays the errors of calls that get no answer.",
+                    "a pause above the stated one into a failure. A longer pekko.ask.timeout "
+                    "delays the errors of calls that get no answer. Unless "
+                    "taskmanager.slot.timeout is set, inactive slots are also freed that late.",
 };
 
 const struct hazard *const hazards_of_event_log[] = {

@@ -80,7 +80,8 @@ static const struct hazard recovery_off = {
     .side_effects = "Every run writes an event log, and deletes it at its end. On Flink 2.x, joins "
                     "are no longer adaptive, and they fail unless the client has the option too "
                     "(CLIENT-OFF). A job that was healthy after a restart from the beginning can "
-                    "now read rows twice (INPUT-TWICE).",
+                    "now read rows twice (INPUT-TWICE). A storage error at the job's start now "
+                    "fails the job, despite a restart strategy.",
     .preconditions = {"INPUT-TWICE"},
     .example = "scenarios/recovery-off.yaml",
     .example_result = "Recovered 0 of 80 finished subtasks",

@@ -144,7 +144,7 @@ static const struct hazard stop = {
         "apply the other fixes of `recoup advise` too. On Kubernetes, the JVM is process 1 and "
         "then ignores SIGTERM until the grace period ends, so a node drain fails the job "
         "unless it has a restart strategy or the pod has shareProcessNamespace: true.",
-    .cost = "No shutdown hooks or thread dumps on signals. A container takes its whole grace "
+    .cost = "No shutdown hooks, and kill -3 ends the JVM. A container takes its whole grace "
             "period to stop. Keep any JVM options that you set elsewhere.",
     .caveat = "-Xrs does not save the partitions of TaskManagers that are evicted too. To prevent "
               "evictions on Kubernetes, use a PodDisruptionBudget with maxUnavailable: 0 that "
@@ -156,7 +156,8 @@ static const struct hazard stop = {
               "-fail` shuts the JobManager down without a signal, so -Xrs does not help.",
     .side_effects = "After a signal, the JVM runs no shutdown hooks, so temporary files stay. As "
                     "process 1, it holds up the deletion of its pod for the whole grace period. "
-                    "kill -3 prints no thread dump.",
+                    "kill -3 terminates the JVM unless the signal is ignored, so use jstack for "
+                    "thread dumps.",
     .is_verified = true,
     .is_advice_only = true,
     .has_policy = true,
