@@ -23,10 +23,8 @@ static struct config_workload operator_workload(const struct config_document *do
 const char *config_version_text(struct config_reader *reader, const char *version)
 {
     char *text = scenario_copy_text(reader->memory, version[0] == 'v' ? version + 1 : version);
-    for (char *p = text; *p != '\0'; p++) {
-        if (*p == '_') {
-            *p = '.';
-        }
+    for (char *at = strchr(text, '_'); at != NULL; at = strchr(at, '_')) {
+        *at = '.';
     }
     return text;
 }
@@ -276,6 +274,9 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
         config->jobmanager = config->taskmanager = operator_workload(document, map, spec);
         config->version =
             config_version_text(reader, config_node_text(document, spec, "flinkVersion"));
+        if (config->version[0] != '\0') {
+            config_version_from_image(reader, config, config_node_text(document, spec, "image"));
+        }
         config->masters = config_count(replicas, 1);
         config->has_default_masters = replicas[0] == '\0';
         config->is_fragment = session_job;

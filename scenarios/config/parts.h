@@ -134,7 +134,7 @@ bool config_is_of_processes(const char *key);
 void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key);
 // "1.20" for "v1_20".
 const char *config_version_text(struct config_reader *reader, const char *version);
-// Takes the version from an image such as flink:1.20.1, unless the configuration has one.
+// Takes the version from an image such as flink:1.20.1, unless the configuration has another.
 void config_version_from_image(struct config_reader *reader, struct config *config,
                                const char *image);
 // `over` laid over `under`.

@@ -377,7 +377,7 @@ void config_version_from_image(struct config_reader *reader, struct config *conf
                                const char *image)
 {
     const char *tag = strstr(image, "flink:");
-    if (tag != NULL && config->version[0] == '\0') {
+    if (tag != NULL && util_starts_with(tag + strlen("flink:"), config->version)) {
         tag += strlen("flink:");
         config->version = scenario_copy(reader->memory, tag, strspn(tag, "0123456789."));
     }

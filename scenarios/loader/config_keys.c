@@ -171,7 +171,8 @@ static bool ignored(struct scenario_loader *loader, const struct scenario_node *
     char clause[SCENARIO_CLAUSE_SIZE];
     // A version without a profile gets its fixes under their present names.
     if (loader->flink < FLINK_1_20 ||
-        !scenario_flink_lacks(node->key, loader->flink, clause, sizeof(clause))) {
+        !scenario_flink_lacks(node->key, scenario_flink_version_text(loader->flink), clause,
+                              sizeof(clause))) {
         return false;
     }
     scenario_warning(loader, node->key_place, "%s", clause);

@@ -46,6 +46,7 @@ struct scenario_flink_key {
     const char *old;                   // older names, "a|b" in the order in which Flink asks them
     enum scenario_flink_version since; // the first version that has it
     enum scenario_flink_version until; // the first version without it; 0: all have it
+    uint8_t since_patch[FLINK_VERSIONS]; // the patch release that added it to an earlier version
     // Earlier versions take this duration only as a number of milliseconds; FLINK_VERSIONS: all do.
     enum scenario_flink_version units_since;
     enum scenario_flink_version default_since; // earlier versions have `earlier_default`
@@ -102,8 +103,8 @@ const char *scenario_flink_default(const struct scenario_flink_key *key,
 bool scenario_flink_needs_ms(const struct scenario_flink_key *key,
                              enum scenario_flink_version version);
 // If `name` is the present name of an option that a version lacks, writes a clause about that.
-bool scenario_flink_lacks(const char *name, enum scenario_flink_version version, char *clause,
-                          size_t size);
+// A version without a patch number, such as "2.1", stands for its latest patch release.
+bool scenario_flink_lacks(const char *name, const char *version_text, char *clause, size_t size);
 // The profile for a version such as "2.1.3": the latest for a later one, NULL for an earlier one.
 const char *scenario_flink_profile(const char *version);
 // Whether the value of a key, by any of its names, is filled in later.

@@ -29,7 +29,7 @@ job:
     - {name: b, parallelism: 8, duration: 5 min, inputs: [{from: a}]}
 """
 HEAD = 'apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {name: c}\nspec:\n'
-FIRST_LINE = 7
+FIRST_LINE = 8
 
 
 def amount(text):
@@ -71,9 +71,10 @@ class Options(unittest.TestCase):
         assert done.stdout, done.stderr
         return json.loads(done.stdout)
 
-    def write(self, version, options):
+    def write(self, version, options, patch='.0'):
         pathlib.Path(self.folder.name, 'c.yaml').write_text(
-            f'{HEAD}  flinkVersion: v{version.replace(".", "_")}\n  flinkConfiguration:\n'
+            f'{HEAD}  flinkVersion: v{version.replace(".", "_")}\n'
+            f'  image: flink:{version}{patch}\n  flinkConfiguration:\n'
             + ''.join(f'    {key}: "{value}"\n' for key, value in options.items()))
 
     def findings(self):
@@ -100,6 +101,15 @@ class Options(unittest.TestCase):
                                    if key.startswith(CHECKED_PREFIXES))}
             self.assertEqual(self.reported('UNKNOWN-KEY', version, dict.fromkeys(sorted(keys), 1)),
                              keys - names(version).keys(), version)
+
+    def test_a_patch_release_can_add_an_option(self):
+        for version, patch, is_ignored in [('1.20', '.1', True), ('2.0', '.1', False),
+                                           ('2.1', '.0-java17', True), ('2.1', '.1', False),
+                                           ('2.1', '.10', False), ('2.1', '', False)]:
+            self.write(version, {'high-availability.zookeeper.client.max-retry-wait': 9}, patch)
+            loaded = self.recoup('lint', 'job.yaml', '--set', 'config-file=c.yaml')
+            for result in self.findings(), loaded:
+                self.assertEqual('exists only since' in str(result), is_ignored, version + patch)
 
     def test_the_listed_defaults_are_those_of_the_latest_version_with_the_option(self):
         for key, row in self.table.items():

@@ -72,8 +72,8 @@ static bool bad_value_applies_to(struct hazard_check *check, const struct config
 {
     const char *reason = why_rejected(check, setting);
     char clause[SCENARIO_CLAUSE_SIZE];
-    if (scenario_flink_lacks(setting->key, scenario_flink_release(check->context->config->version),
-                             clause, sizeof(clause))) {
+    if (scenario_flink_lacks(setting->key, check->context->config->version, clause,
+                             sizeof(clause))) {
         return false;
     }
     if (reason != NULL) {

@@ -307,7 +307,7 @@ static const struct scenario_flink_key rows[] = {
      .old = "recovery.zookeeper.client.retry-wait"},
     {NOT_MODELLED("high-availability.zookeeper.client.max-retry-wait", "60 s",
                   "Maximum delay between connection attempts.", "HighAvailabilityOptions"),
-     .since = FLINK_2_2},
+     .since = FLINK_2_2, .since_patch = {[FLINK_2_0] = 1, [FLINK_2_1] = 1}},
     {NOT_MODELLED("high-availability.zookeeper.client.max-retry-attempts", "3",
                   "Number of connection attempts.", "HighAvailabilityOptions"),
      .old = "recovery.zookeeper.client.max-retry-attempts"},

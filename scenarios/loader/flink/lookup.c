@@ -78,7 +78,7 @@ bool scenario_flink_ignores(const struct config *config, const struct config_set
     const struct config_block *block = &config->blocks[setting->block];
     // A scenario's own options always have their present names.
     if (block->wrapper != CONFIG_WRAPPER_SCENARIO &&
-        scenario_flink_lacks(setting->key, scenario_flink_release(config->version), clause, size)) {
+        scenario_flink_lacks(setting->key, config->version, clause, size)) {
         return true;
     }
     if (!has_other_source(config, setting)) {

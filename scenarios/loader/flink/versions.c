@@ -116,13 +116,21 @@ bool scenario_flink_needs_ms(const struct scenario_flink_key *key,
     return (version != FLINK_OLDER ? version : FLINK_VERSIONS - 1) < key->units_since;
 }
 
-bool scenario_flink_lacks(const char *name, enum scenario_flink_version version, char *clause,
-                          size_t size)
+bool scenario_flink_lacks(const char *name, const char *version_text, char *clause, size_t size)
 {
+    enum scenario_flink_version version = scenario_flink_release(version_text);
     const struct scenario_flink_key *key = scenario_flink_keys_find(name);
     if (key == NULL || version == FLINK_OLDER || scenario_flink_key_exists(key, version) ||
         strcmp(key->option.key, name) != 0) {
         return false;
+    }
+    if (key->since_patch[version] != 0) {
+        const char *dot = strrchr(version_text, '.');
+        const char *digits = dot != NULL && dot != strchr(version_text, '.') ? dot + 1 : "";
+        int patch = read_digits(&digits);
+        (void)snprintf(clause, size, "'%s' exists only since Flink %s.%d; %.20s ignores it", name,
+                       versions[version], key->since_patch[version], version_text);
+        return patch >= 0 && patch < key->since_patch[version];
     }
     bool is_new = version < key->since;
     // A name that was removed can live on as the older name of its successor.
