@@ -167,6 +167,10 @@ static void check_preconditions(struct hazard_check *check)
     for (size_t i = 0; i < HAZARD_PRECONDITIONS_MAX && names[i] != NULL; i++) {
         struct hazard_finding issue;
         const char *doubt = NULL;
+        struct hazard_check before = begin(check->context, hazard_find(names[i]), &issue);
+        if (evaluate(&before) && hazard_finding_is_open(&issue)) {
+            continue; // holding the fix back would not prevent it
+        }
         if (evaluate_after(check, hazard_find(names[i]), &issue, &doubt) &&
             hazard_finding_is_open(&issue)) {
             finding->fix.n_options = 0;

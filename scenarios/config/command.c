@@ -519,5 +519,7 @@ void config_command_read(struct config_reader *reader, uint32_t cluster,
     }
     if (config_command_submits(command)) {
         read_flag(reader, cluster, block, command, "-p --parallelism", "parallelism.default", "");
+    } else if (command->program == CONFIG_PROGRAM_STANDALONE_JOB) {
+        read_flag(reader, cluster, block, command, "-jid --job-id", CONFIG_JOB_ID, "");
     }
 }

@@ -30,6 +30,7 @@
 
 #define CONFIG_SETTINGS_MAX ((unsigned)LIMIT_CONFIG_SETTINGS)
 #define CONFIG_DATAPROC_PREFIX "flink:"
+#define CONFIG_JOB_ID "$internal.pipeline.job-id"
 #define CONFIG_MASKED "******"               // what Flink shows instead of a sensitive value
 #define CONFIG_VERSION_ENTRY "flink-version" // of /config; may be the first entry of an answer
 #define CONFIG_FILE_BYTES_MAX LIMIT_MIB(LIMIT_CONFIG_MIB)

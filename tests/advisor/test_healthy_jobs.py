@@ -27,6 +27,13 @@ spec:
     table.exec.iceberg.use-v2-sink: "true"
   job: {jarURI: "local:///runner.jar", upgradeMode: stateless}
 """
+APPLICATION = """execution.target: kubernetes-application
+kubernetes.container.image.ref: flink:1.20.1
+execution.runtime-mode: BATCH
+state.checkpoints.dir: s3://lake/checkpoints
+"""
+JOB_ID = '$internal.pipeline.job-id'
+ID = 'ab' * 16
 TWO_INSERTS = 'INSERT INTO a SELECT * FROM s;\nINSERT INTO b SELECT * FROM a;\n'
 ADAPTIVE = """version: 1
 name: job
@@ -67,6 +74,11 @@ job:
 
 def lines(options):
     return ''.join(f'{key}: {value}\n' for key, value in options.items())
+
+
+def deployment(options, version='v1_20'):
+    added = ''.join(f'    {key}: "{value}"\n' for key, value in options.items())
+    return DEPLOYMENT.replace('v1_20', version).replace('  job:', f'{added}  job:')
 
 
 def script(target, *options):
@@ -127,6 +139,27 @@ class JobId(Advising):
             self.assertEqual(self.severity('JOB-ID', 'run.sh'), severity)
             self.assertRegex(unwrapped(self.advise('run.sh').stdout), f'{label}.*same job ID')
 
+    def test_an_id_that_the_user_sets_wins(self):
+        sink = APPLICATION + 'table.exec.iceberg.use-v2-sink: true\n'
+        cluster = sink + lines({**HA, 'cluster.id': ID})
+        start = f'#!/bin/sh\nstandalone-job.sh start {V2_SINK} --job-id'
+        for name, text, severity in [
+                ('a.yaml', deployment({**HA, JOB_ID: ID}), 'warning'),
+                ('a.yaml', deployment({**HA, JOB_ID: ID}).replace('"true"', '"false"'), 'note'),
+                ('a.yaml', deployment({**HA, 'cluster.id': ID}, 'v2_3'), None),
+                ('a.yaml', sink + lines({JOB_ID: ID}), 'warning'),
+                ('a.yaml', cluster, None),
+                ('a.yaml', cluster.replace('1.20.1', '2.3.0'), 'warning'),
+                ('a.sh', f'{start} {ID}\n', 'warning'),
+                ('a.sh', f'{start} $RUN {KUBERNETES_HA}\n', None)]:
+            self.assertEqual(self.severity('JOB-ID', self.user.write(name, text)), severity, text)
+
+    def test_the_operator_lets_the_user_delete_results(self):
+        key = 'job-result-store.delete-on-commit'
+        for options, severity in ({}, None), ({key: 'true'}, 'warning'):
+            self.user.write('a.yaml', deployment({**HA, **options}))
+            self.assertEqual(self.severity('RUNS-AGAIN', 'a.yaml'), severity)
+
     def test_yarn_warns_of_any_cluster_id_but_its_own(self):
         for value, severity in ('nightly', 'warning'), ('application_17_0001', None):
             self.user.write('config.yaml', lines({**HA, 'execution.target': 'yarn-application',
@@ -138,7 +171,7 @@ class JobId(Advising):
 class SeveralJobs(Advising):
     def setUp(self):
         super().setUp()
-        self.user.write('app.yaml', DEPLOYMENT)
+        self.user.write('app.yaml', APPLICATION)
 
     def test_the_script_decides(self):
         insert = 'INSERT INTO a SELECT 1;'
@@ -156,16 +189,27 @@ class SeveralJobs(Advising):
     def test_the_written_comment_says_what_to_check_and_lint_finds_it(self):
         self.advise('app.yaml', '--write')
         self.assertRegex(self.user.read('app.yaml'), r'# Check that an application submits only '
-                         rf'one job \(ONE-EXECUTE\)\.\n +{HA_TYPE}')
+                         rf'one job \(ONE-EXECUTE\)\.\n{HA_TYPE}')
         self.user.write('steps.sql', TWO_INSERTS)
         finding = self.user.lint('app.yaml', 'steps.sql')['ONE-EXECUTE']
         self.assertEqual((finding['severity'], finding['file'], finding['line']),
                          ('warning', 'steps.sql', 2))
 
-    def test_flink_2_3_has_no_such_limit(self):
-        self.user.write('app.yaml', DEPLOYMENT.replace('v1_20', 'v2_3'))
+    def test_other_limits_do_not_hold_high_availability_back(self):
+        key = 'execution.submit-failed-job-on-application-error'
         self.user.write('steps.sql', TWO_INSERTS)
-        screen = self.advise('app.yaml', '--overlay', 'steps.sql').stdout
+        for text in (DEPLOYMENT, deployment({}, 'v2_3'), deployment({key: 'false'}, 'v2_3'),
+                     APPLICATION + lines({JOB_ID: ID})):
+            self.user.write('app.yaml', text)
+            self.assertRegex(unwrapped(self.advise('app.yaml', '--overlay', 'steps.sql').stdout),
+                             f'^Correct this first;.*warning ONE-EXECUTE.*{HA_TYPE}:')
+
+    def test_flink_2_3_limits_only_scripts(self):
+        self.user.write('app.yaml', APPLICATION.replace('1.20.1', '2.3.0'))
+        self.user.write('steps.sql', TWO_INSERTS)
+        self.assertIsNone(self.severity('ONE-EXECUTE', 'app.yaml', 'steps.sql'))
+        self.assertNotIn(HA_TYPE, self.options('app.yaml', '--overlay', 'steps.sql'))
+        screen = self.advise('app.yaml').stdout
         self.assertIn(HA_TYPE, screen)
         self.assertNotIn('ONE-EXECUTE', screen)
 

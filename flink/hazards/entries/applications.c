@@ -7,12 +7,19 @@
 #include "scenarios/config/connectors.h"
 #include "util/names.h"
 
-// The operator makes Flink keep the result. Flink 2.3 has a second store, for the application.
+#define KEY_DELETE_RESULT "job-result-store.delete-on-commit"
+
+static bool has_operator(const struct hazard_check *check)
+{
+    return check->context->config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR;
+}
+
+// The operator keeps the result by default. Flink 2.3 has a second store, for the application.
 static bool remembers_result(struct hazard_check *check)
 {
     return hazard_ha(check) != MODEL_HA_NONE &&
-           (check->context->config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR ||
-            hazard_value_is(check, "job-result-store.delete-on-commit", "false") ||
+           ((has_operator(check) && !hazard_value(check, KEY_DELETE_RESULT).is_set) ||
+            hazard_value_is(check, KEY_DELETE_RESULT, "false") ||
             hazard_value_is(check, "application-result-store.delete-on-commit", "false"));
 }
 
@@ -21,7 +28,7 @@ static bool runs_again_applies(struct hazard_check *check)
     static const char key[] = "execution.shutdown-on-application-finish";
     const struct config *config = check->context->config;
     const struct config_restart *restart = &config->restart;
-    bool is_operated = config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR;
+    bool is_operated = has_operator(check);
     if (config->mode != CONFIG_MODE_APPLICATION || restart->kind == CONFIG_RESTART_NEVER ||
         hazard_is_streaming(check) || remembers_result(check)) {
         return false;
@@ -35,6 +42,11 @@ static bool runs_again_applies(struct hazard_check *check)
                         : "Delete the cluster when the job has finished. Or enable high "
                           "availability, set job-result-store.delete-on-commit to false, and give "
                           "each run its own cluster ID.";
+        if (is_operated && hazard_value_is(check, KEY_DELETE_RESULT, "true")) {
+            hazard_locate(check, CONFIG_MASTER, KEY_DELETE_RESULT);
+            check->finding->remedy = "Remove " KEY_DELETE_RESULT ". With high availability, the "
+                                     "operator then keeps the result.";
+        }
         return true;
     }
     if (restart->repeats == NULL) {
@@ -55,7 +67,7 @@ static const struct hazard runs_again = {
     .description = "An application's JobManager runs the job whenever it starts, unless it finds "
                    "the job's result. Flink deletes that result at the end, even with high "
                    "availability, unless job-result-store.delete-on-commit is false. The "
-                   "Kubernetes operator sets that option.",
+                   "Kubernetes operator sets that option, unless you set it yourself.",
     .evidence = "Read in the source of Flink 1.20.1 and of the operator (FLINK-41262).",
     .remedy = "Restart the JobManager only after a failure: use a Kubernetes Job, or the Docker "
               "restart policy on-failure.",
@@ -95,10 +107,35 @@ static const struct hazard job_name = {
 
 // --- JOB-ID --------------------------------------------------------------------------------------
 
+#define POSSIBLE_HARM "A sink such as Iceberg's then drops the rows of later runs."
+
 static bool is_native_kubernetes(const struct config *file)
 {
     const struct config_setting *target = config_find(file, CONFIG_MASTER, "execution.target");
     return target != NULL && util_starts_with(target->value, "kubernetes");
+}
+
+// Whether the user sets an ID. A running JobManager also shows the IDs that were generated for it.
+static bool sets_id(const struct config *file, const char *key)
+{
+    const struct config_setting *id = file != NULL ? config_find(file, CONFIG_ALL, key) : NULL;
+    return id != NULL ? file->blocks[id->block].wrapper != CONFIG_WRAPPER_ANSWER
+                      : file != NULL && scenario_flink_is_later(file, key);
+}
+
+// The option that determines the job ID in place of the platform's cluster ID; or NULL.
+static const char *overriding_id_key(struct hazard_check *check)
+{
+    const struct config *file = hazard_file(check->context);
+    if (sets_id(file, CONFIG_JOB_ID)) {
+        return CONFIG_JOB_ID;
+    }
+    unsigned version = hazard_version(check);
+    return sets_id(file, "cluster.id") && (version == 0 || version >= 203) &&
+                   check->context->config->mode == CONFIG_MODE_APPLICATION &&
+                   !has_operator(check) && hazard_ha(check) != MODEL_HA_NONE
+               ? "cluster.id"
+               : NULL;
 }
 
 // The client of native Kubernetes overwrites the other option with its own.
@@ -115,7 +152,7 @@ static bool may_repeat_cluster_id(struct hazard_check *check)
     if (file == NULL) { // a scenario alone says nothing on it, so only its sink is a reason to ask
         return check->context->job.commits_by_job_id && hazard_ha(check) != MODEL_HA_NONE;
     }
-    if (file->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR || hazard_ha(check) == MODEL_HA_NONE) {
+    if (has_operator(check) || hazard_ha(check) == MODEL_HA_NONE) {
         return false;
     }
     const char *key = cluster_id_key(file);
@@ -139,19 +176,29 @@ static const char *find_job_id_harm(struct hazard_check *check)
         drops_commit = drops_commit || (connector->commit == SCENARIO_COMMIT_BY_JOB_ID &&
                                         hazard_value_is(check, connector->commit_option, "true"));
     }
-    return remembers_result(check) ? "Flink keeps the first run's result, and skips later runs."
+    // The operator gives each run its own folder for results.
+    return !has_operator(check) && remembers_result(check)
+               ? "Flink keeps the first run's result, and skips later runs."
            : drops_commit
                ? "The sink then drops the rows of all later runs, although they end as FINISHED."
                : NULL;
 }
 
+static bool overriding_id_applies(struct hazard_check *check, const char *key)
+{
+    const char *harm = find_job_id_harm(check);
+    hazard_describe(check, key, "Every run gets the same job ID unless it has a new %s. %s", key,
+                    harm != NULL ? harm : POSSIBLE_HARM);
+    check->finding->remedy = "Remove that ID, or give each run a new one. It must not change when "
+                             "a JobManager is restarted.";
+    check->finding->severity = harm != NULL ? HAZARD_WARNING : HAZARD_NOTE;
+    return strchr(hazard_value(check, key).text, '$') == NULL && !hazard_is_streaming(check);
+}
+
 static bool job_id_applies(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
-    if (!may_repeat_cluster_id(check)) {
-        return false;
-    }
-    if (file != NULL && config_is_for_yarn(file)) {
+    if (file != NULL && config_is_for_yarn(file) && may_repeat_cluster_id(check)) {
         hazard_describe(check, KEY_HA_CLUSTER_ID,
                         "On YARN, all applications with this " KEY_HA_CLUSTER_ID " share their "
                         "high-availability data, and every run gets the same job ID.");
@@ -159,8 +206,13 @@ static bool job_id_applies(struct hazard_check *check)
         check->finding->severity = HAZARD_WARNING;
         return true;
     }
+    const char *key = overriding_id_key(check);
+    if (key != NULL) {
+        return overriding_id_applies(check, key);
+    }
     enum config_mode mode = file != NULL ? file->mode : CONFIG_MODE_UNKNOWN;
-    if (mode == CONFIG_MODE_SESSION || hazard_is_streaming(check)) {
+    if (!may_repeat_cluster_id(check) || mode == CONFIG_MODE_SESSION ||
+        hazard_is_streaming(check)) {
         return false;
     }
     const char *harm = find_job_id_harm(check);
@@ -174,8 +226,7 @@ static bool job_id_applies(struct hazard_check *check)
     hazard_describe(
         check, cluster_id_key(file),
         "With high availability, every run gets the same job ID unless it has a new %s. %s",
-        cluster_id_key(file),
-        harm != NULL ? harm : "A sink such as Iceberg's then drops the rows of later runs.");
+        cluster_id_key(file), harm != NULL ? harm : POSSIBLE_HARM);
     // A running JobManager shows its own ID, but not whether the next run gets another.
     bool is_one_run = file->n_blocks > 0 && file->blocks[0].wrapper == CONFIG_WRAPPER_ANSWER;
     check->finding->severity = harm != NULL && !is_one_run ? HAZARD_WARNING : HAZARD_NOTE;
@@ -184,6 +235,10 @@ static bool job_id_applies(struct hazard_check *check)
 
 static const char *job_id_doubt(struct hazard_check *check)
 {
+    const char *key = overriding_id_key(check);
+    if (key != NULL && strcmp(key, CONFIG_JOB_ID) != 0) {
+        return "each run of an application gets a new cluster.id";
+    }
     if (!may_repeat_cluster_id(check)) {
         return NULL;
     }
@@ -204,7 +259,9 @@ static const struct hazard job_id = {
         "IcebergSink takes a second run with that ID for a retry, and commits nothing. SQL uses "
         "that sink with table.exec.iceberg.use-v2-sink. The rule is a warning if the files show "
         "this sink or job-result-store.delete-on-commit: false, and for any " KEY_HA_CLUSTER_ID
-        " on YARN. The Kubernetes operator is not affected.",
+        " on YARN. On Flink 2.3, cluster.id takes precedence. The Kubernetes operator draws a new "
+        "job ID for each run. An ID in " CONFIG_JOB_ID " or --job-id applies on every "
+        "platform, also under the operator and without high availability.",
     .evidence = "A standalone application with ZooKeeper, on Flink 1.20.5 with Iceberg 1.9.2 and "
                 "on 2.3.0 with 1.11.0, one run each: the second load of 800 rows FINISHED and "
                 "added none. With a new cluster ID, it added 800. SQL's default sink was not "
@@ -221,7 +278,19 @@ static const struct hazard job_id = {
 
 // --- ONE-EXECUTE ---------------------------------------------------------------------------------
 
-static bool is_limited_to_one_job(struct hazard_check *check)
+// What limits an application to one job even without high availability, as a phrase; or NULL.
+static const char *find_other_limit(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    const struct config_setting *id = config_find(config, CONFIG_MASTER, CONFIG_JOB_ID);
+    bool has_id = id != NULL ? !config->blocks[id->block].of_job
+                             : scenario_flink_is_later(config, CONFIG_JOB_ID);
+    return has_operator(check) ? "Under the Kubernetes operator"
+           : has_id            ? "With a configured job ID"
+                               : NULL;
+}
+
+static bool is_limited_by_ha(struct hazard_check *check)
 {
     return hazard_version(check) < 203 && hazard_ha(check) != MODEL_HA_NONE;
 }
@@ -229,23 +298,28 @@ static bool is_limited_to_one_job(struct hazard_check *check)
 static bool one_execute_applies(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
-    hazard_describe(check, KEY_HA_TYPE,
-                    "With high availability, an application may call execute() only once.");
-    if (file != NULL && file->script.second_job_line != 0) {
+    bool is_application = check->context->config->mode == CONFIG_MODE_APPLICATION;
+    if (!is_application || file == NULL || file->script.second_job_line == 0) {
         hazard_describe(check, KEY_HA_TYPE,
-                        "The script submits several jobs. With high availability, an application "
-                        "fails at the second one, in every run.");
-        check->finding->severity = HAZARD_WARNING;
-        check->finding->path = file->script.path;
-        check->finding->line = file->script.second_job_line;
+                        "With high availability, an application may call execute() only once.");
+        return is_application && is_limited_by_ha(check);
     }
-    return check->context->config->mode == CONFIG_MODE_APPLICATION && is_limited_to_one_job(check);
+    const char *limit = find_other_limit(check);
+    hazard_describe(check, KEY_HA_TYPE,
+                    "The script submits several jobs. %s, an application fails at the second one, "
+                    "in every run.",
+                    limit != NULL ? limit : "With high availability");
+    check->finding->severity = HAZARD_WARNING;
+    check->finding->path = file->script.path;
+    check->finding->line = file->script.second_job_line;
+    return limit != NULL || hazard_ha(check) != MODEL_HA_NONE;
 }
 
 static const char *one_execute_doubt(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
-    return file != NULL && file->mode != CONFIG_MODE_SESSION && is_limited_to_one_job(check)
+    return file != NULL && file->mode != CONFIG_MODE_SESSION && is_limited_by_ha(check) &&
+                   find_other_limit(check) == NULL
                ? "an application submits only one job"
                : NULL;
 }
@@ -254,13 +328,20 @@ static const struct hazard one_execute = {
     .name = "ONE-EXECUTE",
     .severity = HAZARD_NOTE,
     .title = "a program that submits several jobs fails",
-    .description = "Before Flink 2.3, application mode with high availability supports one job. "
-                   "The second call of execute() fails. The rule is a warning if a SQL script "
-                   "shows several jobs.",
+    .description = "An application with high availability or a configured job ID fails at its "
+                   "second job. The Kubernetes operator always configures a job ID. Flink 2.3 "
+                   "lifts the limit for programs, but not for its own runner of SQL scripts. The "
+                   "rule is a warning if a SQL script shows several jobs.",
     .evidence = "Flink 1.20.5, one run: the first INSERT finished, and the second failed the "
-                "application. Flink 2.3 was read in its documentation.",
-    .remedy = "Run one job per application, or use a session cluster or Flink 2.3. INSERTs that "
-              "do not depend on each other can share a STATEMENT SET.",
+                "application. Flink 2.3.0 with SqlDriver: the second INSERT was rejected in 3 of 3 "
+                "runs with ZooKeeper, one of which ended as FINISHED, and in 1 of 1 with only a "
+                "job ID. With neither, 2 of 2 ran both. The operator and other runners were not "
+                "run.",
+    .remedy = "Run one job per application, or use a session cluster. INSERTs that do not depend "
+              "on each other can share a STATEMENT SET.",
+    .caveat = "On Flink 2.3, your own runner with one TableEnvironment may submit several jobs if "
+              "execution.submit-failed-job-on-application-error is false. The operator's default "
+              "is true.",
     .applies = one_execute_applies,
     .doubt = one_execute_doubt,
 };

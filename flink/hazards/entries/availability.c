@@ -257,7 +257,8 @@ static const struct hazard no_ha = {
     .caveat = "A job that takes a few minutes may be cheaper to resubmit.",
     .side_effects =
         "An application's job ID then derives from its cluster ID (JOB-ID), and before Flink 2.3 "
-        "it may submit only one job (ONE-EXECUTE). If a run is stopped without cancelling its job, "
+        "or in a SQL script it may submit only one job (ONE-EXECUTE). "
+        "If a run is stopped without cancelling its job, "
         "the next run with the same cluster ID resumes that job. The JobManager does not start "
         "without access to the storage and to ZooKeeper or the ConfigMaps. The Kubernetes "
         "operator leaves a folder of job results in the storage for each run.",
