@@ -72,17 +72,11 @@ static void place(const struct config *config, enum config_role role, struct haz
     add_option(fix, &option);
 }
 
-static bool is_default_parallelism(const char *key)
-{
-    return strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
-           strcmp(key, SCENARIO_SQL_PARALLELISM_KEY) == 0;
-}
-
 // Whether an option changes how every job on the cluster runs, although a job can set it itself.
 static bool is_job_option(const char *key)
 {
-    return util_starts_with(key, "restart-strategy") || is_default_parallelism(key) ||
-           strcmp(key, KEY_AUTO_PARALLELISM) == 0;
+    enum config_scope scope = config_key_scope(key);
+    return scope == CONFIG_FOR_PLAN || scope == CONFIG_FOR_JOB;
 }
 
 // Adds an option to what the file submits with the job, or to the options for the job alone.
@@ -105,15 +99,11 @@ static void place_for_job(const struct config *file, struct hazard_option option
 
 unsigned hazard_processes_of(const char *key)
 {
-    if (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_WORKER_WAIT) == 0 ||
-        util_starts_with(key, "jobmanager.memory.") || util_starts_with(key, "job-event.") ||
-        util_starts_with(key, "env.java.") || util_starts_with(key, "restart-strategy") ||
-        util_starts_with(key, "high-availability.kubernetes.leader-election.")) {
+    enum config_scope scope = config_key_scope(key);
+    if (scope == CONFIG_FOR_JOB || scope == CONFIG_FOR_JOBMANAGER) {
         return HAZARD_JOBMANAGER;
     }
-    bool is_for_planner =
-        is_default_parallelism(key) || util_starts_with(key, "execution.batch.adaptive.");
-    return is_for_planner ? HAZARD_CLIENT : HAZARD_CLUSTER;
+    return scope == CONFIG_FOR_PLAN ? HAZARD_CLIENT : HAZARD_CLUSTER;
 }
 
 static bool has_value(const struct hazard_context *context, enum config_role role,

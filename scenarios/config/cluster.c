@@ -158,36 +158,6 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
     }
 }
 
-bool config_is_of_processes(const char *key)
-{
-    static const char *const starts[] = {"cluster.",       "execution.batch.job-recovery.",
-                                         "heartbeat.",     "high-availability",
-                                         "job-event.",     "jobmanager.",
-                                         "taskmanager.",   "pekko.framesize",
-                                         "akka.framesize", "pekko.remote-fork-join-executor."};
-    if (strcmp(key, "jobmanager.scheduler") == 0) {
-        return false; // the client builds the job graph for the scheduler that it is given
-    }
-    for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-        if (util_starts_with(key, starts[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// A copy of a job's setting that only the client sees.
-static const struct config_setting *for_client(struct config_reader *reader, uint32_t cluster,
-                                               const struct config_setting *setting)
-{
-    struct config_setting *copy = scenario_allocate(reader->memory, sizeof(*copy));
-    struct config_block block = reader->clusters[cluster].blocks[setting->block];
-    block.role = CONFIG_CLIENT;
-    *copy = *setting;
-    copy->block = config_block_add(reader, cluster, &block);
-    return copy;
-}
-
 // Of a directory in a script, only the scheme matters. Its path often contains a variable.
 static bool is_template(const struct config_block *block, const struct config_setting *setting)
 {
@@ -242,19 +212,20 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
         to->blocks[setting->block].is_unprinted = true;
         bare.key += strlen(CONFIG_DATAPROC_PREFIX);
         bare.outer = 0;
-        setting = &bare;
     }
-    bool of_job = to->blocks[setting->block].of_job;
-    if (of_job && strcmp(setting->key, "execution.batch.job-recovery.enabled") == 0) {
+    setting = &bare;
+    struct config_block block = to->blocks[setting->block];
+    if (block.of_job && strcmp(setting->key, "execution.batch.job-recovery.enabled") == 0) {
         config_complain(reader, false, setting->line, setting->column,
                         "here '%s' reaches only the client, which needs it from Flink 2.0 on; the "
-                        "session cluster must have the same value",
+                        "cluster must have the same value",
                         setting->key);
-        setting = for_client(reader, cluster, setting);
-    } else if (of_job && config_is_of_processes(setting->key)) {
+        block.role = CONFIG_CLIENT;
+        bare.block = config_block_add(reader, cluster, &block);
+    } else if (block.of_job && config_key_scope(setting->key) >= CONFIG_FOR_JOBMANAGER) {
         config_complain(reader, false, setting->line, setting->column,
-                        "'%s' has no effect in a session job and is ignored; set it in the running "
-                        "cluster's configuration",
+                        "'%s' has no effect here, because the JobManager is already running; set "
+                        "it in the cluster's configuration",
                         setting->key);
         return;
     }

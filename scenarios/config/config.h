@@ -90,7 +90,7 @@ struct config_block {
     uint32_t line;    // where the place begins: a new line goes right below its key, or at the end
     uint32_t indent;  // blanks before a new line
     bool writable;    // false: a REST response, or a place that Flink may not read
-    bool of_job;      // sent to a session with a job, long after its processes have read theirs
+    bool of_job;      // set by a job, after the cluster's processes have read their options
     enum config_layout layout;
     const char *file; // the overlay or included file that contains it; NULL: the main file
     bool is_whole;    // one value, such as a text: in an overlay it replaces the place below it
@@ -327,6 +327,15 @@ bool config_ignores_jvm_option(const struct config_block *block, const char *key
 
 // Whether Flink, in any version that Recoup knows, has this key.
 bool config_key_is_flink(const char *key);
+// Where an option acts. From CONFIG_FOR_JOBMANAGER on, a job cannot set it on a running cluster.
+enum config_scope {
+    CONFIG_FOR_ANY,        // accepted from a job, but advised for the cluster
+    CONFIG_FOR_PLAN,       // the client plans each job with it
+    CONFIG_FOR_JOB,        // the JobManager reads it for each job
+    CONFIG_FOR_JOBMANAGER, // read when the JobManager starts
+    CONFIG_FOR_CLUSTER,    // read when any process starts
+};
+enum config_scope config_key_scope(const char *key);
 // The platform that the options show; UNKNOWN also if they contradict each other. Only `settings`
 // is read, so a manifest without such options is UNKNOWN too.
 enum config_platform { CONFIG_PLATFORM_UNKNOWN, CONFIG_PLATFORM_YARN, CONFIG_PLATFORM_KUBERNETES };

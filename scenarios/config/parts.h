@@ -128,8 +128,6 @@ uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,
 // The last one of a key counts; one of the same block before it is told about.
 void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting);
-// Whether the JobManager and the TaskManagers read a key at their start, before any job.
-bool config_is_of_processes(const char *key);
 // Records that an overlay removes `key`.
 void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key);
 // "1.20" for "v1_20".

@@ -79,8 +79,10 @@ static void judge_place(const struct places *places, uint32_t cluster, uint32_t 
         *at = (char)tolower((unsigned char)*at);
     }
     for (uint32_t i = 0; i < to->config.n_settings; i++) {
-        has_cluster_options = has_cluster_options || (to->settings[i].block == index &&
-                                                      config_is_of_processes(to->settings[i].key));
+        const char *own = to->settings[i].block == index ? to->settings[i].key : "";
+        // An application may have an actor system of its own.
+        has_cluster_options |= config_key_scope(own) >= CONFIG_FOR_JOBMANAGER &&
+                               !util_starts_with(own, "akka.") && !util_starts_with(own, "pekko.");
     }
     const char *name = path + strlen(block->path) - strlen(key);
     bool is_flinks = strstr(name, "flink") != NULL || block->is_prefixed || reader->is_classified ||

@@ -214,6 +214,28 @@ class SeveralJobs(Advising):
         self.assertNotIn('ONE-EXECUTE', screen)
 
 
+class ScriptOptions(Advising):
+    def test_a_script_cannot_set_what_is_read_at_startup(self):
+        options = {**HA, 'env.java.opts.jobmanager': '-Xrs', 'pekko.ask.timeout': '1 min',
+                   'execution.batch.adaptive.auto-parallelism.max-parallelism': 8,
+                   'yarn.application-attempts': 5, 'job-result-store.delete-on-commit': 'false'}
+        self.user.write('a.sql', ''.join(f"SET '{key}' = '{value}';\n" for key, value in
+                                         {**options, RECOVERY: 'true'}.items()) + 'SELECT 1;\n')
+        for text in DEPLOYMENT, APPLICATION:
+            self.user.write('app.yaml', text)
+            self.assertEqual(self.severity('NO-HA', 'app.yaml', 'a.sql'), 'error')
+            done = self.advise('app.yaml', '--overlay', 'a.sql', '--write')
+            for key in options:
+                self.assertIn(f"'{key}' has no effect here", unwrapped(done.stderr))
+            for written in HA_TYPE, RECOVERY, '-Xrs':
+                self.assertIn(written, self.user.read('app.yaml'))
+
+    def test_an_application_combines_the_options_of_a_restart_strategy(self):
+        self.user.write('app.yaml', deployment({'restart-strategy.fixed-delay.attempts': 30}))
+        self.user.write('a.sql', "SET 'restart-strategy.type' = 'fixed-delay';\nSELECT 1;\n")
+        self.assertFalse({'UNKNOWN-KEY', 'NO-RESTART'} & {*self.user.lint('app.yaml', 'a.sql')})
+
+
 class SideEffects(Case):
     def test_help_names_them(self):
         for rule, effect in {'STOP': 'kill -3 terminates', 'NO-HA': 'folder of job results',

@@ -56,13 +56,14 @@ static bool starts_alike(const char *type, const char *strategy)
 }
 
 // Flink takes the restart strategy and all its values from one side: the job if that sets the type,
-// and otherwise the cluster.
+// and otherwise the cluster. An application's job starts with the options of its cluster.
 static bool has_other_source(const struct config *config, const struct config_setting *setting)
 {
     const struct config_block *block = &config->blocks[setting->block];
     bool is_restart = strncmp(setting->key, RESTART_PREFIX, strlen(RESTART_PREFIX)) == 0;
     const char *strategy = is_restart ? setting->key + strlen(RESTART_PREFIX) : "";
-    if (strchr(strategy, '.') == NULL || block->wrapper == CONFIG_WRAPPER_SCENARIO) {
+    if (strchr(strategy, '.') == NULL || block->wrapper == CONFIG_WRAPPER_SCENARIO ||
+        config->mode == CONFIG_MODE_APPLICATION) {
         return false;
     }
     const struct config_setting *type =
