@@ -56,11 +56,7 @@ static bool has_lines_name(const char *path)
 {
     const char *name = util_base_name(path);
     static const char start[] = "flink-conf";
-    if (!util_starts_with(name, start)) {
-        return false;
-    }
-    char next = name[sizeof(start) - 1];
-    return next == '\0' || next == '.' || next == '-' || next == '_';
+    return util_starts_with(name, start) && strcspn(name + strlen(start), ".-_") == 0;
 }
 
 // Whether a file that is not YAML, or is YAML only by accident, is a script with options.

@@ -183,7 +183,8 @@ bool config_sql_read(struct config_reader *reader)
     if (!found) {
         return false;
     }
-    block.of_job = strstr(target, "application") == NULL && strstr(target, "per-job") == NULL;
+    // Even an application's script runs inside a JobManager that has already started.
+    block.of_job = strstr(target, "per-job") == NULL;
     reader->file->has_client = true;
     struct config_script script = {.path = file->path, .text_path = file->path, .text = file->text};
     script.second_job_line = read_submissions(reader, &block);
