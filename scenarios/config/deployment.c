@@ -66,25 +66,16 @@ static void settings_read(struct config_reader *reader, uint32_t cluster,
     }
 }
 
-static uint32_t field_of(const struct config_document *document, uint32_t spec, const char *section,
-                         const char *name)
-{
-    uint32_t map = config_node_value(document, spec, section);
-    return map != UINT32_MAX ? config_node_value(document, map, name) : UINT32_MAX;
-}
-
 // The operator lays jobManager.podTemplate over the podTemplate of all pods.
 static enum config_namespace process_namespace(const struct config_document *document,
                                                uint32_t spec)
 {
     const uint32_t owners[] = {spec, config_node_value(document, spec, "jobManager")};
     enum config_namespace found = CONFIG_NAMESPACE_UNSET;
-    for (size_t i = 0; i < sizeof(owners) / sizeof(owners[0]) && owners[i] != UINT32_MAX; i++) {
-        uint32_t pod = field_of(document, owners[i], "podTemplate", "spec");
-        if (pod != UINT32_MAX) {
-            found = config_namespace_of(config_node_text(document, pod, "shareProcessNamespace"),
-                                        found);
-        }
+    for (size_t i = 0; i < sizeof(owners) / sizeof(owners[0]); i++) {
+        uint32_t pod = config_node_field(document, owners[i], "podTemplate", "spec");
+        found =
+            config_namespace_of(config_node_text(document, pod, "shareProcessNamespace"), found);
     }
     return found;
 }
@@ -105,8 +96,8 @@ static void field_add(struct config_reader *reader, uint32_t cluster, uint32_t b
 static void parallelism_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
                              const struct config_document *document, uint32_t spec)
 {
-    uint32_t replicas = field_of(document, spec, "taskManager", "replicas");
-    uint32_t node = field_of(document, spec, "job", "parallelism");
+    uint32_t replicas = config_node_field(document, spec, "taskManager", "replicas");
+    uint32_t node = config_node_field(document, spec, "job", "parallelism");
     struct config_setting setting = {.key = "parallelism.default", .field = "parallelism"};
     uint64_t slots = 1;
     if (replicas != UINT32_MAX && config_node_value(document, spec, "job") != UINT32_MAX) {
@@ -135,7 +126,7 @@ static void slot_limit_read(struct config_reader *reader, uint32_t cluster, uint
     const struct config_setting *slots =
         config_find(config, CONFIG_ALL, "taskmanager.numberOfTaskSlots");
     const struct config_setting *limit = config_find(config, CONFIG_ALL, setting.key);
-    uint32_t replicas = field_of(document, spec, "taskManager", "replicas");
+    uint32_t replicas = config_node_field(document, spec, "taskManager", "replicas");
     if (strcmp(config_node_text(document, spec, "mode"), "standalone") != 0) {
         return;
     }
@@ -188,15 +179,11 @@ static void memory_read(struct config_reader *reader, uint32_t cluster, uint32_t
                         const struct config_document *document, uint32_t spec)
 {
     uint32_t master = config_node_value(document, spec, "jobManager");
-    if (master == UINT32_MAX) {
-        return;
-    }
-    const uint32_t sections[] = {field_of(document, master, "resources", "requests"),
-                                 field_of(document, master, "resources", "limits"),
+    const uint32_t sections[] = {config_node_field(document, master, "resources", "requests"),
+                                 config_node_field(document, master, "resources", "limits"),
                                  config_node_value(document, master, "resource")};
     for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {
-        const char *text =
-            sections[i] != UINT32_MAX ? config_node_text(document, sections[i], "memory") : "";
+        const char *text = config_node_text(document, sections[i], "memory");
         if (text[0] != '\0') {
             field_add(reader, cluster, block, document, sections[i],
                       (struct config_setting){.key = "jobmanager.memory.process.size",
@@ -212,8 +199,8 @@ static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
                      const struct config_document *document, uint32_t spec)
 {
     uint32_t section = config_node_value(document, spec, "jobManager");
-    uint32_t enabled = field_of(document, spec, "jobManager", "highAvailabilityEnabled");
-    uint32_t directory = field_of(document, spec, "jobManager", "storageDir");
+    uint32_t enabled = config_node_field(document, spec, "jobManager", "highAvailabilityEnabled");
+    uint32_t directory = config_node_field(document, spec, "jobManager", "storageDir");
     if (enabled != UINT32_MAX && strcmp(document->nodes[enabled].text, "true") == 0) {
         field_add(reader, cluster, block, document, section,
                   (struct config_setting){.key = "high-availability.type",
@@ -250,9 +237,8 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
     }
     uint32_t spec = config_node_value(document, map, "spec");
     const char *path = "spec.flinkConfiguration";
-    if (blue_green && spec != UINT32_MAX) {
-        uint32_t template = config_node_value(document, spec, "template");
-        spec = template != UINT32_MAX ? config_node_value(document, template, "spec") : UINT32_MAX;
+    if (blue_green) {
+        spec = config_node_field(document, spec, "template", "spec");
         path = "spec.template.spec.flinkConfiguration";
     }
     if (spec == UINT32_MAX || document->nodes[spec].kind != CONFIG_NODE_MAP) {
@@ -268,8 +254,7 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
                                      document->nodes[map].line);
         struct config *config = &reader->clusters[cluster].config;
         uint32_t master = config_node_value(document, spec, "jobManager");
-        const char *replicas =
-            master != UINT32_MAX ? config_node_text(document, master, "replicas") : "";
+        const char *replicas = config_node_text(document, master, "replicas");
         config->kubernetes = true;
         config->jobmanager = config->taskmanager = operator_workload(document, map, spec);
         config->version =
@@ -282,8 +267,7 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
         config->is_fragment = session_job;
         config->session = session_job ? config_node_text(document, spec, "deploymentName") : NULL;
         uint32_t job = config_node_value(document, spec, "job");
-        const char *upgrade =
-            job != UINT32_MAX ? config_node_text(document, job, "upgradeMode") : "";
+        const char *upgrade = config_node_text(document, job, "upgradeMode");
         config->streams = strcmp(upgrade, "savepoint") == 0 || strcmp(upgrade, "last-state") == 0;
         config->mode =
             !session_job && job != UINT32_MAX ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;

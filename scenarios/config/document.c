@@ -233,6 +233,9 @@ struct config_document *config_documents(struct scenario_memory *memory,
 
 uint32_t config_node_value(const struct config_document *document, uint32_t map, const char *key)
 {
+    if (map == UINT32_MAX) {
+        return UINT32_MAX;
+    }
     const struct config_node *node = &document->nodes[map];
     for (uint32_t i = node->n; node->kind == CONFIG_NODE_MAP && i >= 2; i -= 2) {
         if (strcmp(document->nodes[node->items[i - 2]].text, key) == 0) {
@@ -240,6 +243,12 @@ uint32_t config_node_value(const struct config_document *document, uint32_t map,
         }
     }
     return UINT32_MAX;
+}
+
+uint32_t config_node_field(const struct config_document *document, uint32_t map,
+                           const char *section, const char *key)
+{
+    return config_node_value(document, config_node_value(document, map, section), key);
 }
 
 const struct config_node *config_node_key(const struct config_document *document, uint32_t map,

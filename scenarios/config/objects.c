@@ -73,7 +73,6 @@ static bool is_plain(struct config_reader *reader, const struct config_document 
 static void read_object(struct config_reader *reader, const struct config_document *document,
                         uint32_t object)
 {
-    uint32_t metadata = config_node_value(document, object, "metadata");
     if (config_deployment_read(reader, document, object) ||
         config_config_map_read(reader, document, object) ||
         config_pod_of(document, object) != UINT32_MAX) {
@@ -83,8 +82,7 @@ static void read_object(struct config_reader *reader, const struct config_docume
         config_patch_warn(reader, &document->nodes[object]);
     }
     // Argo's applications, releases of Flux, patches of Kustomize, resources of other operators.
-    config_values_read(reader, document, object,
-                       metadata != UINT32_MAX ? config_node_text(document, metadata, "name") : "");
+    config_values_read(reader, document, object, config_metadata_text(document, object, "name"));
 }
 
 static void read_other(struct config_reader *reader, const struct config_document *document)

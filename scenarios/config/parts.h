@@ -58,8 +58,11 @@ struct config_document {
 struct config_document *config_documents(struct scenario_memory *memory,
                                          const struct config_text *text, const char **fault,
                                          uint32_t *line, uint32_t *column);
-// The value of `key` in a map; UINT32_MAX if there is none.
+// The value of `key` in a map; UINT32_MAX if there is none, or if `map` is UINT32_MAX.
 uint32_t config_node_value(const struct config_document *document, uint32_t map, const char *key);
+// The same for `key` in the map's `section`.
+uint32_t config_node_field(const struct config_document *document, uint32_t map,
+                           const char *section, const char *key);
 // The node of `key` itself; `map` if it is not there.
 const struct config_node *config_node_key(const struct config_document *document, uint32_t map,
                                           const char *key);

@@ -171,9 +171,8 @@ static void environment_read(struct config_reader *reader, uint32_t cluster,
     static const char name[] = "FLINK_PROPERTIES";
     const char *key = process->kubernetes ? "env" : "environment";
     bool is_in_file = has_config_map(&reader->clusters[cluster].config);
-    uint32_t value = config_node_value(document, map, key);
+    uint32_t value = config_node_field(document, map, key, name);
     const uint32_t *items = NULL;
-    value = value != UINT32_MAX ? config_node_value(document, value, name) : UINT32_MAX;
     if (value != UINT32_MAX) {
         properties_read(reader, cluster, process, &document->nodes[value], 0);
     }
@@ -441,7 +440,7 @@ static void services_read(struct config_reader *reader, const struct config_docu
         const char *name = document->nodes[map->items[i]].text;
         uint32_t deploy = config_node_value(document, map->items[i + 1], "deploy");
         const char *scale = config_node_text(document, map->items[i + 1], "scale");
-        if (scale[0] == '\0' && deploy != UINT32_MAX) {
+        if (scale[0] == '\0') {
             scale = config_node_text(document, deploy, "replicas");
         }
         struct process process = {.name = name,
@@ -464,10 +463,9 @@ static void containers_read(struct config_reader *reader, const struct config_do
     uint32_t spec = config_node_value(document, object, "spec");
     bool is_job = strcmp(config_node_text(document, object, "kind"), "Job") == 0;
     const char *replicas = config_node_text(document, spec, is_job ? "parallelism" : "replicas");
-    uint32_t containers = config_node_value(document, pod, "containers");
-    const struct config_node *list = containers != UINT32_MAX ? &document->nodes[containers] : NULL;
-    for (uint32_t i = 0; list != NULL && list->kind == CONFIG_NODE_LIST && i < list->n; i++) {
-        const char *name = config_node_text(document, list->items[i], "name");
+    const uint32_t *items = NULL;
+    for (uint32_t i = 0, n = items_of(document, pod, "containers", &items); i < n; i++) {
+        const char *name = config_node_text(document, items[i], "name");
         owner.container = name;
         struct process process = {.name = scenario_print(reader->memory, "%s/%s", owner.name, name),
                                   .workload = owner,
@@ -478,7 +476,7 @@ static void containers_read(struct config_reader *reader, const struct config_do
                                   .restart = config_restart_of_pod(document, object)};
         process.process_namespace = config_namespace_of(
             config_node_text(document, pod, "shareProcessNamespace"), CONFIG_NAMESPACE_UNSET);
-        process_read(reader, document, list->items[i], &process);
+        process_read(reader, document, items[i], &process);
     }
 }
 
@@ -491,9 +489,7 @@ uint32_t config_pod_of(const struct config_document *document, uint32_t object)
         uint32_t inner = config_node_value(document, spec, below[i]);
         spec = inner != UINT32_MAX ? inner : spec;
     }
-    bool has_containers =
-        spec != UINT32_MAX && config_node_value(document, spec, "containers") != UINT32_MAX;
-    return has_containers ? spec : UINT32_MAX;
+    return config_node_value(document, spec, "containers") != UINT32_MAX ? spec : UINT32_MAX;
 }
 
 bool config_pods_read(struct config_reader *reader, const struct config_document *document,

@@ -7,17 +7,10 @@
 
 #define LABELS_MAX 64u // further labels could only narrow the selector
 
-static uint32_t child(const struct config_document *document, uint32_t map, const char *key)
-{
-    return map != UINT32_MAX ? config_node_value(document, map, key) : UINT32_MAX;
-}
-
 const char *config_metadata_text(const struct config_document *document, uint32_t object,
                                  const char *key)
 {
-    uint32_t value = child(document, child(document, object, "metadata"), key);
-
-    return value != UINT32_MAX ? document->nodes[value].text : "";
+    return config_node_text(document, config_node_value(document, object, "metadata"), key);
 }
 
 static const char *pod_labels(struct scenario_memory *memory,
@@ -28,11 +21,11 @@ static const char *pod_labels(struct scenario_memory *memory,
     const char *labels = "";
 
     for (size_t i = 0; i < sizeof(templates) / sizeof(templates[0]); i++) {
-        uint32_t inner = child(document, child(document, object, "spec"), templates[i]);
+        uint32_t inner = config_node_field(document, object, "spec", templates[i]);
 
         object = inner != UINT32_MAX ? inner : object;
     }
-    object = child(document, child(document, object, "metadata"), "labels");
+    object = config_node_field(document, object, "metadata", "labels");
     if (object == UINT32_MAX || document->nodes[object].kind != CONFIG_NODE_MAP) {
         return labels;
     }
@@ -90,8 +83,8 @@ void config_workload_add(struct config_workload *known, const struct config_work
 struct config_restart config_restart_of_pod(const struct config_document *document, uint32_t object)
 {
     const char *kind = config_node_text(document, object, "kind");
-    uint32_t spec = child(document, object, "spec");
-    uint32_t job = child(document, child(document, spec, "jobTemplate"), "spec");
+    uint32_t spec = config_node_value(document, object, "spec");
+    uint32_t job = config_node_field(document, spec, "jobTemplate", "spec");
     job = job != UINT32_MAX ? job : spec;
     if (config_is_one_of(kind, "Job CronJob") &&
         strcmp(config_node_text(document, job, "backoffLimit"), "0") == 0) {
@@ -106,7 +99,7 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
             .kind = CONFIG_RESTART_ALWAYS,
             .line = config_node_key_line(document, object, "kind"),
             .repeats = repeats ? "This object replaces every container that exits" : NULL,
-            .is_default = child(document, job, "backoffLimit") == UINT32_MAX};
+            .is_default = config_node_value(document, job, "backoffLimit") == UINT32_MAX};
     }
     const char *policy = config_node_text(document, spec, "restartPolicy");
     bool is_never = strcmp(policy, "Never") == 0;
@@ -124,12 +117,12 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
 struct config_restart config_restart_of_service(const struct config_document *document,
                                                 uint32_t service)
 {
-    uint32_t policy = child(document, child(document, service, "deploy"), "restart_policy");
+    uint32_t policy = config_node_field(document, service, "deploy", "restart_policy");
     uint32_t owner = policy != UINT32_MAX ? policy : service;
     const char *key = policy != UINT32_MAX ? "condition" : "restart";
     const char *value = config_node_text(document, owner, key);
     bool is_default = policy == UINT32_MAX && value[0] == '\0';
-    if (is_default && child(document, service, "extends") != UINT32_MAX) {
+    if (is_default && config_node_value(document, service, "extends") != UINT32_MAX) {
         return (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
     }
     if (!is_default && !config_is_one_of(value, "no none false")) {
