@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a running JobManager says: GET /jobmanager/config answers [{"key": "...", "value": "..."}].
-#include <string.h>
-
 #include "scenarios/config/parts.h"
 
 bool config_answer_read(struct config_reader *reader, const struct config_document *document,

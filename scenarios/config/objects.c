@@ -115,7 +115,7 @@ static void read_document(struct config_reader *reader, const struct config_docu
         if (object && is_session_job(document, objects[i])) {
             (void)(second && config_deployment_read(reader, document, objects[i]));
         } else if (second && (object || services)) {
-            (void)config_pods_read(reader, document, objects[i]);
+            config_pods_read(reader, document, objects[i]);
         } else if (!second && object) {
             read_object(reader, document, objects[i]);
         } else if (!second && !services) {

@@ -244,7 +244,7 @@ bool config_config_map_read(struct config_reader *reader, const struct config_do
                             uint32_t map);
 // Pods of Kubernetes and services of a compose file: FLINK_PROPERTIES, -D, and who is the master.
 // They go on top of the only cluster of the file's ConfigMaps, where there is one.
-bool config_pods_read(struct config_reader *reader, const struct config_document *document,
+void config_pods_read(struct config_reader *reader, const struct config_document *document,
                       uint32_t map);
 // The pod of an object: where its containers stand; UINT32_MAX if it has none.
 uint32_t config_pod_of(const struct config_document *document, uint32_t object);

@@ -29,14 +29,12 @@ static bool has(const char *text, const char *word)
     return strstr(text, word) != NULL;
 }
 
-static enum config_role role_of_word(const char *word, bool *application)
+static enum config_role role_of_word(const char *word)
 {
-    *application = false;
     if (has(word, "sql-client") || has(word, "sql-gateway")) {
         return CONFIG_CLIENT;
     }
-    *application = has(word, "standalone-job");
-    if (*application || has(word, "jobmanager") || has(word, "job-manager")) {
+    if (has(word, "standalone-job") || has(word, "jobmanager") || has(word, "job-manager")) {
         return CONFIG_MASTER;
     }
     return has(word, "taskmanager") || has(word, "task-manager") ? CONFIG_WORKERS : CONFIG_ALL;
@@ -93,11 +91,12 @@ static void judge_command(const struct config_words *words, struct process *proc
         return;
     }
     for (uint32_t i = 0; i < words->n && process->role == CONFIG_ALL; i++) {
-        process->role = role_of_word(words->items[i].text, &process->application);
+        process->role = role_of_word(words->items[i].text);
+        process->application =
+            process->role == CONFIG_MASTER && has(words->items[i].text, "standalone-job");
     }
     if (process->role == CONFIG_ALL) {
-        bool application = false;
-        process->role = role_of_word(process->name, &application);
+        process->role = role_of_word(process->name);
     }
 }
 
@@ -492,18 +491,14 @@ uint32_t config_pod_of(const struct config_document *document, uint32_t object)
     return config_node_value(document, spec, "containers") != UINT32_MAX ? spec : UINT32_MAX;
 }
 
-bool config_pods_read(struct config_reader *reader, const struct config_document *document,
+void config_pods_read(struct config_reader *reader, const struct config_document *document,
                       uint32_t map)
 {
     uint32_t services = config_node_value(document, map, "services");
+    uint32_t pod = config_pod_of(document, map);
     if (services != UINT32_MAX && document->nodes[services].kind == CONFIG_NODE_MAP) {
         services_read(reader, document, services);
-        return true;
+    } else if (pod != UINT32_MAX) {
+        containers_read(reader, document, map, pod);
     }
-    uint32_t pod = config_pod_of(document, map);
-    if (pod == UINT32_MAX) {
-        return false;
-    }
-    containers_read(reader, document, map, pod);
-    return true;
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a file is, and the clusters that it describes.
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -146,8 +146,7 @@ static void text_read(const struct places *places, const struct config_node *nod
     }
     struct config_block block = {.wrapper = CONFIG_WRAPPER_VALUES,
                                  .role = role_of_path(path),
-                                 .path = path,
-                                 .writable = true};
+                                 .path = path};
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = reader->clusters[cluster].config.n_blocks;
     config_embedded_read(reader, cluster, &block, named ? "config.yaml" : "flink-conf.yaml", node);
@@ -167,8 +166,7 @@ static bool map_read(const struct places *places, const struct config_document *
                                  .role = role_of_path(path),
                                  .path = path,
                                  .line = node->line,
-                                 .indent = node->column - 1,
-                                 .writable = true};
+                                 .indent = node->column - 1};
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = config_block_add(reader, cluster, &block);
     config_map_read(reader, cluster, index, document, map, false);
