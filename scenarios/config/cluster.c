@@ -39,6 +39,20 @@ bool config_is_one_of(const char *word, const char *choices)
     return false;
 }
 
+bool config_mentions(const char *text, size_t size, const char *marks)
+{
+    for (const char *mark = marks; *mark != '\0'; mark += strspn(mark, "|")) {
+        size_t length = strcspn(mark, "|");
+        for (size_t at = 0; at + length <= size; at++) {
+            if (text[at] == mark[0] && memcmp(text + at, mark, length) == 0) {
+                return true;
+            }
+        }
+        mark += length;
+    }
+    return false;
+}
+
 enum config_style config_manifest_style(const struct config_reader *reader)
 {
     const char *text = reader->file->text + strspn(reader->file->text, " \t\r\n");

@@ -2,10 +2,12 @@
 //
 // The arguments of Flink's commands, by the rules of Flink's own parsers. `flink run` stops at its
 // first argument that is no option of Flink's, and reads either -D or -yD, never both.
+#define _POSIX_C_SOURCE 200809L
 #include "scenarios/config/command.h"
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "util/names.h"
 
@@ -55,11 +57,7 @@ static bool is_unknown(const char *text)
 static bool contains_folded(const char *text, const char *part)
 {
     for (; *text != '\0'; text++) {
-        size_t i = 0;
-        while (part[i] != '\0' && tolower((unsigned char)text[i]) == part[i]) {
-            i++;
-        }
-        if (part[i] == '\0') {
+        if (strncasecmp(text, part, strlen(part)) == 0) {
             return true;
         }
     }

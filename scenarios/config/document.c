@@ -276,11 +276,6 @@ const char *config_node_text(const struct config_document *document, uint32_t ma
 
 bool config_node_is_null(const struct config_node *node)
 {
-    static const char *const words[] = {"", "~", "null", "Null", "NULL"};
-    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
-        if (node->kind == CONFIG_NODE_SCALAR && node->plain && strcmp(node->text, words[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return node->plain &&
+           (node->text[0] == '\0' || config_is_one_of(node->text, "~ null Null NULL"));
 }

@@ -18,11 +18,6 @@ struct script {
     const struct config_word *edits; // a word that selects or changes config.yaml; or NULL
 };
 
-static bool is_space(char c)
-{
-    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
 // The value if a word sets FLINK_PROPERTIES, as a variable or for a container; otherwise NULL.
 static const char *properties_of(const struct config_word *word)
 {
@@ -329,13 +324,12 @@ uint32_t config_dynamic_known(const struct config_text *text)
     for (size_t at = 0; at < text->size; at++) {
         // Where a word begins: behind a blank, "-D" or a quote.
         const char *from = text->text + at;
-        bool begins =
-            at == 0 || is_space(from[-1]) || from[-1] == 'D' || from[-1] == '\'' || from[-1] == '"';
+        bool begins = at == 0 || strchr(CONFIG_BLANKS "D'\"", from[-1]) != NULL;
         size_t left = text->size - at;
         const char *equals = begins ? memchr(from, '=', left < 128 ? left : 128) : NULL;
         char key[128];
         size_t size = equals != NULL ? (size_t)(equals - from) : 0;
-        while (size > 0 && (is_space(from[size - 1]) || from[size - 1] == '"')) {
+        while (size > 0 && strchr(CONFIG_BLANKS "\"", from[size - 1]) != NULL) {
             size--;
         }
         if (size == 0 || size >= sizeof(key)) {

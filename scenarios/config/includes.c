@@ -2,7 +2,6 @@
 //
 // The files from which a Compose service takes its options: its env_file and a mounted config.yaml.
 #include <string.h>
-#include <sys/stat.h>
 
 #include "scenarios/config/parts.h"
 #include "util/input/input.h"
@@ -15,7 +14,6 @@ static const struct config_include *load(struct config_reader *reader, const cha
 {
     struct config_file *file = reader->file;
     struct util_input_status status;
-    struct stat found;
     written += util_starts_with(written, "./") ? 2 : 0;
     int folder = written[0] == '/' ? 0 : (int)(util_base_name(file->path) - file->path);
     const char *path = scenario_print(reader->memory, "%.*s%s", folder, file->path, written);
@@ -25,7 +23,7 @@ static const struct config_include *load(struct config_reader *reader, const cha
             return known;
         }
     }
-    if (strcmp(file->path, "-") == 0 || stat(path, &found) != 0 || !S_ISREG(found.st_mode)) {
+    if (strcmp(file->path, "-") == 0 || !util_is_file(path)) {
         return NULL;
     }
     struct config_include *include = scenario_allocate(reader->memory, sizeof(*include));

@@ -20,17 +20,6 @@ static uint32_t merge_at(const struct config_document *document, const struct co
     return UINT32_MAX;
 }
 
-static bool holds(const struct config_document *document, const uint32_t *items, uint32_t n,
-                  const char *key)
-{
-    for (uint32_t i = 0; i + 1 < n; i += 2) {
-        if (strcmp(document->nodes[items[i]].text, key) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // The keys of `from` that the map does not have yet go in front of its own, which count.
 static void take_over(struct scenario_memory *memory, const struct config_document *document,
                       struct config_node *map, const struct config_node *from)
@@ -39,7 +28,8 @@ static void take_over(struct scenario_memory *memory, const struct config_docume
         scenario_allocate_array(memory, (size_t)map->n + from->n + 1, sizeof(*items));
     uint32_t n = 0;
     for (uint32_t i = 0; i + 1 < from->n; i += 2) {
-        if (!holds(document, map->items, map->n, document->nodes[from->items[i]].text)) {
+        const char *key = document->nodes[from->items[i]].text;
+        if (config_node_value(document, (uint32_t)(map - document->nodes), key) == UINT32_MAX) {
             items[n++] = from->items[i];
             items[n++] = from->items[i + 1];
         }

@@ -104,15 +104,10 @@ static bool is_python(const struct config_file *file)
 // Whether a file describes pods, as charts do. Others may as well be for YARN.
 static bool mentions_kubernetes(const struct config_file *file)
 {
-    static const char *const marks[] = {"image",      "eplica",       "ubernetes",
-                                        "k8s",        "flinkVersion", "flinkConfiguration",
-                                        "apiVersion", "amespace"};
-    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        if (strstr(file->text, marks[i]) != NULL) {
-            return true;
-        }
-    }
-    return strstr(util_base_name(file->path), "values") != NULL;
+    const char *marks =
+        "image|eplica|ubernetes|k8s|flinkVersion|flinkConfiguration|apiVersion|amespace";
+    return config_mentions(file->text, file->size, marks) ||
+           strstr(util_base_name(file->path), "values") != NULL;
 }
 
 static void index_lines(struct config_reader *reader)
@@ -179,16 +174,11 @@ static void read_any(struct config_reader *reader)
 // --- accepted findings ---------------------------------------------------------------------------
 
 // A word of letters, digits and '-' at *at, which moves on behind it and the blanks that follow.
-static const char *word_take(struct config_reader *reader, const char **at, const char *end)
+static const char *word_take(struct config_reader *reader, const char **at)
 {
-    const char *from = *at;
-    while (*at < end && strchr(" ,\r", **at) == NULL) {
-        (*at)++;
-    }
-    const char *word = scenario_copy(reader->memory, from, (size_t)(*at - from));
-    while (*at < end && strchr(" ,\r", **at) != NULL) {
-        (*at)++;
-    }
+    size_t size = strcspn(*at, " ,\r\n");
+    const char *word = scenario_copy(reader->memory, *at, size);
+    *at += size + strspn(*at + size, " ,\r");
     return word;
 }
 
@@ -218,10 +208,10 @@ static bool allowance_read(struct config_reader *reader, const char *at, const c
     }
     at += sizeof(verb) - 1;
     *out = (struct config_allowance){.until = "", .reason = "", .line = line};
-    out->rule = word_take(reader, &at, end);
+    out->rule = word_take(reader, &at);
     if (util_starts_with(at, "until ")) {
         at += strlen("until ");
-        out->until = word_take(reader, &at, end);
+        out->until = word_take(reader, &at);
         if (!starts_like(out->until, DATE) || strlen(out->until) != strlen(DATE)) {
             config_complain(reader, false, line, 1,
                             "'%.40s' is not a date such as 2027-03-01, so this comment suppresses "
@@ -256,8 +246,7 @@ static void read_allowances(struct config_reader *reader, struct config *configs
     const char *end = reader->file->text + reader->file->size;
     uint32_t line = 1;
     for (const char *at = reader->file->text; at < end; line++) {
-        const char *feed = memchr(at, '\n', (size_t)(end - at));
-        const char *stop = feed != NULL ? feed : end;
+        const char *stop = at + strcspn(at, "\n");
         const char *comment = memchr(at, '#', (size_t)(stop - at));
         struct config_allowance allowance;
         if (comment != NULL && allowance_read(reader, comment, stop, line, &allowance)) {

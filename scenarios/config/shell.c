@@ -658,16 +658,7 @@ void config_shell_split(struct config_reader *reader, const struct config_text *
 
 bool config_mentions_command(const char *text, size_t size)
 {
-    static const char *const marks[] = {"flink run", "run-application", "-session.sh"};
-    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        size_t length = strlen(marks[i]);
-        for (size_t at = 0; at + length <= size; at++) {
-            if (text[at] == marks[i][0] && memcmp(text + at, marks[i], length) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
+    return config_mentions(text, size, "flink run|run-application|-session.sh");
 }
 
 struct config_words config_shell_unwrap(struct config_reader *reader,

@@ -54,14 +54,9 @@ static bool is_other_file(const char *name)
 // Whether a path (in lower case, between dots) leads through the application's own settings.
 static bool is_of_application(const char *path)
 {
-    static const char *const words[] = {".app.",    ".application.",    ".appconf",
-                                        ".appprop", ".applicationconf", ".jobconf",
-                                        ".jobprop", ".files."};
-    bool found = false;
-    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
-        found = found || strstr(path, words[i]) != NULL;
-    }
-    return found;
+    return config_mentions(path, strlen(path),
+                           ".app.|.application.|.appconf|.appprop|.applicationconf|.jobconf|"
+                           ".jobprop|.files.");
 }
 
 // Flink is known to read a place that is named as a configuration, if it is named as Flink's or
