@@ -39,13 +39,7 @@ static void read_properties(struct script *script, uint32_t cluster, enum config
         }
     }
     struct config_text lines = {value, strlen(value), word->value_line, 0, true};
-    struct config_block block = {.wrapper = CONFIG_WRAPPER_PROPERTIES,
-                                 .style = CONFIG_STYLE_LINES,
-                                 .role = role,
-                                 .path = "FLINK_PROPERTIES",
-                                 .line = word->value_line,
-                                 .writable = true};
-    config_lines_read(reader, cluster, config_block_add(reader, cluster, &block), &lines);
+    config_properties_read(reader, cluster, role, &lines);
 }
 
 // Docker does not restart a container unless it is told to.

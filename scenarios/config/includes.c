@@ -69,7 +69,7 @@ static bool find_properties(struct scenario_memory *memory, const char *text,
     return true;
 }
 
-static void read_properties(struct config_reader *reader, uint32_t cluster, enum config_role role,
+void config_properties_read(struct config_reader *reader, uint32_t cluster, enum config_role role,
                             const struct config_text *value)
 {
     struct config_block block = {.wrapper = CONFIG_WRAPPER_PROPERTIES,
@@ -80,7 +80,6 @@ static void read_properties(struct config_reader *reader, uint32_t cluster, enum
                                  .writable = true,
                                  .file = reader->include,
                                  .is_included = reader->include != NULL};
-    reader->visits += (uint32_t)(value->size / 64);
     config_lines_read(reader, cluster, config_block_add(reader, cluster, &block), value);
 }
 
@@ -89,7 +88,7 @@ bool config_env_read(struct config_reader *reader)
     struct config_text value;
     bool found = find_properties(reader->memory, reader->file->text, &value);
     if (found) {
-        read_properties(reader, config_cluster_add(reader, "", 1), CONFIG_ALL, &value);
+        config_properties_read(reader, config_cluster_add(reader, "", 1), CONFIG_ALL, &value);
     }
     return found;
 }
@@ -114,7 +113,8 @@ bool config_env_files_read(struct config_reader *reader, uint32_t cluster, enum 
         reader->visits += (uint32_t)(include->size / 64);
         if (find_properties(reader->memory, include->text, &value)) {
             reader->include = include->path;
-            read_properties(reader, cluster, role, &value);
+            reader->visits += (uint32_t)(value.size / 64);
+            config_properties_read(reader, cluster, role, &value);
             reader->include = NULL;
             break;
         }

@@ -122,15 +122,12 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
             continue;
         }
         struct config_setting setting = {
-            scenario_copy(reader->memory, line.text + line.key, line.key_end - line.key),
-            scenario_copy(reader->memory, line.text + line.value, line.value_end - line.value),
-            number,
-            column,
-            block,
-            false,
-            0,
-            NULL,
-            0};
+            .key = scenario_copy(reader->memory, line.text + line.key, line.key_end - line.key),
+            .value =
+                scenario_copy(reader->memory, line.text + line.value, line.value_end - line.value),
+            .line = number,
+            .column = column,
+            .block = block};
         const struct config *config = &reader->clusters[cluster].config;
         for (uint32_t i = 0; i < config->n_settings; i++) {
             if (config->settings[i].block == block && !config->settings[i].overridden &&

@@ -206,6 +206,9 @@ uint32_t config_dynamic_known(const struct config_text *text);
 // Terraform's maps, and the FLINK_PROPERTIES of an env file.
 bool config_pairs_read(struct config_reader *reader);
 bool config_env_read(struct config_reader *reader);
+// Adds a block with the value of FLINK_PROPERTIES in a script or an env file.
+void config_properties_read(struct config_reader *reader, uint32_t cluster, enum config_role role,
+                            const struct config_text *value);
 // Reads the FLINK_PROPERTIES of a Compose service's env files. Returns false if one is missing.
 bool config_env_files_read(struct config_reader *reader, uint32_t cluster, enum config_role role,
                            const struct config_document *document, uint32_t service);
