@@ -147,6 +147,9 @@ void config_complain(struct config_reader *reader, bool is_error, uint32_t line,
                      const char *format, ...) __attribute__((format(printf, 5, 6)));
 // How a key of a manifest is written in this file: as YAML, or as JSON.
 enum config_style config_manifest_style(const struct config_reader *reader);
+// The offsets of the lines of a text.
+const uint32_t *config_line_starts(struct scenario_memory *memory, const char *text, size_t size,
+                                   uint32_t *n_lines);
 // A whole number; `fallback` where the text is none.
 uint32_t config_count(const char *text, uint32_t fallback);
 

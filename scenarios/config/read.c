@@ -110,21 +110,21 @@ static bool mentions_kubernetes(const struct config_file *file)
            strstr(util_base_name(file->path), "values") != NULL;
 }
 
-static void index_lines(struct config_reader *reader)
+const uint32_t *config_line_starts(struct scenario_memory *memory, const char *text, size_t size,
+                                   uint32_t *n_lines)
 {
-    const struct config_file *file = reader->file;
     size_t n = 1;
-    for (size_t i = 0; i < file->size; i++) {
-        n += file->text[i] == '\n' ? 1 : 0;
+    for (size_t i = 0; i < size; i++) {
+        n += text[i] == '\n' ? 1 : 0;
     }
-    uint32_t *starts = scenario_allocate_array(reader->memory, n, sizeof(*starts));
-    reader->n_lines = 1;
-    for (size_t i = 0; i < file->size; i++) {
-        if (file->text[i] == '\n') {
-            starts[reader->n_lines++] = (uint32_t)i + 1;
+    uint32_t *starts = scenario_allocate_array(memory, n, sizeof(*starts));
+    *n_lines = 1;
+    for (size_t i = 0; i < size; i++) {
+        if (text[i] == '\n') {
+            starts[(*n_lines)++] = (uint32_t)i + 1;
         }
     }
-    reader->line_starts = starts;
+    return starts;
 }
 
 static void read_any(struct config_reader *reader)
@@ -452,7 +452,7 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
     reader->visits_max = CONFIG_VISITS_FREE + (uint32_t)file->size;
     reader->is_for_kubernetes = mentions_kubernetes(file);
     reader->is_classified = strstr(file->text, "flink-conf") != NULL;
-    index_lines(reader);
+    reader->line_starts = config_line_starts(memory, file->text, file->size, &reader->n_lines);
     read_any(reader);
     if (reader->n_errors == 0 && reader->visits >= reader->visits_max) {
         config_complain(reader, true, 0, 0, "its aliases or variables expand to too many values");

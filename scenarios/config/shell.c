@@ -47,7 +47,8 @@ struct lexer {
     struct config_reader *reader;
     const struct config_text *text;
     struct config_words *words;
-    uint32_t *line_starts, n_lines;
+    const uint32_t *line_starts;
+    uint32_t n_lines;
     size_t at;
     struct cells word;
     struct variable *variables;
@@ -91,18 +92,6 @@ static bool has_budget(const struct lexer *lexer)
 }
 
 // --- positions and words -------------------------------------------------------------------------
-
-static void index_lines(struct lexer *lexer)
-{
-    uint32_t capacity = 0;
-    for (size_t i = 0; i <= lexer->text->size; i++) {
-        if (i == 0 || lexer->text->text[i - 1] == '\n') {
-            lexer->line_starts = config_grow(lexer->reader->memory, lexer->line_starts,
-                                             lexer->n_lines, &capacity, sizeof(uint32_t));
-            lexer->line_starts[lexer->n_lines++] = (uint32_t)i;
-        }
-    }
-}
 
 static uint32_t line_of(const struct lexer *lexer, size_t offset, uint32_t *column)
 {
@@ -641,7 +630,7 @@ void config_shell_split(struct config_reader *reader, const struct config_text *
                         struct config_words *words)
 {
     struct lexer lexer = {.reader = reader, .text = text, .words = words, .command = words->n};
-    index_lines(&lexer);
+    lexer.line_starts = config_line_starts(reader->memory, text->text, text->size, &lexer.n_lines);
     index_assignments(&lexer);
     for (skip_blanks(&lexer); peek(&lexer, 0) != '\0' && has_budget(&lexer); skip_blanks(&lexer)) {
         if (peek(&lexer, 0) == '<' && peek(&lexer, 1) == '<') {
