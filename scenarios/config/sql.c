@@ -24,8 +24,8 @@ static const char *take_operand(struct scenario_memory *memory, const char **at,
     return sql_text(memory, token);
 }
 
-static bool read_set(struct scenario_memory *memory, struct sql_token first, const char **key,
-                     const char **value)
+bool sql_read_set(struct scenario_memory *memory, struct sql_token first, const char **key,
+                  const char **value)
 {
     const char *at = first.end;
     *key = sql_is(first, "SET") ? take_operand(memory, &at, "=;" BLANKS) : "";
@@ -111,7 +111,7 @@ static void read_options(struct config_reader *reader, struct config_position po
     for (struct sql_token first = sql_token_at(position.at); first.at < end;
          first = sql_next_statement(first)) {
         config_position_advance(&position, first.at);
-        if (read_set(reader->memory, first, &key, &value)) {
+        if (sql_read_set(reader->memory, first, &key, &value)) {
             if (strchr(value, ' ') != NULL && *sql_token_at(sql_find(first, "=").end).at != '\'') {
                 config_complain(reader, false, position.line, 1,
                                 "Flink's SQL client rejects a value with spaces but no quotes; "
@@ -175,7 +175,7 @@ bool config_sql_read(struct config_reader *reader)
                   (isalpha((unsigned char)*first) != 0 && strcspn(first, ":=") >= word);
     for (struct sql_token token = sql_token_at(first); is_sql && *token.at != '\0';
          token = sql_next_statement(token)) {
-        if (read_set(reader->memory, token, &key, &value)) {
+        if (sql_read_set(reader->memory, token, &key, &value)) {
             found = found || config_key_is_flink(key);
             target = strcmp(key, CONFIG_TARGET) == 0 ? value : target;
         }

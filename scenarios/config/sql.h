@@ -27,6 +27,9 @@ struct sql_token sql_find(struct sql_token token, const char *words);
 struct sql_token sql_next_statement(struct sql_token token);
 // The token's text without its quotes.
 char *sql_text(struct scenario_memory *memory, struct sql_token token);
+// Whether the statement at `first` sets an option, and if so its key and value.
+bool sql_read_set(struct scenario_memory *memory, struct sql_token first, const char **key,
+                  const char **value);
 
 // Finds the sources of `script` and of the scripts before it, which may be NULL.
 void config_sql_find_sources(struct scenario_memory *memory, struct config_script *script,

@@ -267,6 +267,7 @@ static void read_query(struct scanner *s, struct sql_token token)
 static void read_statement(struct scanner *s, struct sql_token first, bool defines)
 {
     struct sql_token kind = sql_skip(first, "CREATE OR REPLACE ALTER TEMPORARY MATERIALIZED");
+    const char *key = NULL, *value = NULL;
     if (sql_is(first, "USE")) {
         struct sql_token second = sql_token_at(first.end), rest = sql_skip(second, "CATALOG");
         struct name name = take_name(s, &rest);
@@ -274,12 +275,11 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
                      : name.parts > 1          ? name.database
                                                : s->catalog;
         s->database = sql_is(second, "CATALOG") ? "" : name.table;
-    } else if (sql_is(first, "SET")) {
-        symbol_of(s, sql_text(s->memory, sql_token_at(first.end)))->is_disabled |=
-            sql_is(sql_token_at(sql_find(first, "=").end), "'FALSE'");
+    } else if (sql_read_set(s->memory, first, &key, &value)) {
+        symbol_of(s, key)->is_disabled |= strcasecmp(value, "false") == 0;
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
         read_definition(s, kind);
-    } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE RESET")) {
+    } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET RESET")) {
         read_query(s, kind.at != first.at ? sql_find(kind, "AS") : first);
     }
 }

@@ -108,6 +108,11 @@ class Scripts(Case):
             with self.subTest(script):
                 self.assertEqual(self.severities(script).get('INPUT-TWICE'), severity)
 
+    def test_an_unquoted_option_selects_the_source_of_an_earlier_job(self):
+        jobs = f'{LEGACY}false; SELECT * FROM t; {LEGACY}true; SELECT * FROM t'.replace("'", '')
+        found = self.severities("CREATE TABLE t WITH ('connector' = 'iceberg');" + jobs)
+        self.assertEqual(found.get('INPUT-TWICE'), 'warning')
+
     def test_jobs(self):
         for statement, is_job in STATEMENTS:
             with self.subTest(statement):
