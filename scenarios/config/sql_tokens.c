@@ -46,10 +46,11 @@ struct sql_token sql_token_at(const char *from)
         bool is_tag = at[0] == '{' && (at[1] == '#' || at[1] == '%');
         bool is_comment = is_tag || (at[0] == '/' && at[1] == '*');
         const char *end = is_comment ? at + 2 : token_end(at);
-        hint = is_comment && at[2] == '+' ? at + 3 : hint;
+        bool is_hint = is_comment && !is_tag && at[2] == '+';
+        hint = is_hint ? at + 3 : hint;
         while (is_comment && end != NULL && (end[0] != at[1] || end[1] != (is_tag ? '}' : '/'))) {
             // Unlike a comment, a hint has strings, and a path in one may contain "*/".
-            end = *end == '\0' ? NULL : at[2] == '+' ? token_end(end) : end + 1;
+            end = *end == '\0' ? NULL : is_hint ? token_end(end) : end + 1;
         }
         if (end == NULL || !is_comment) {
             return (struct sql_token){at, end != NULL ? end : at + strlen(at), hint, end == NULL};

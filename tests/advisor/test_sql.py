@@ -175,6 +175,10 @@ class Scripts(Case):
             '{% if full %} SELECT * FROM h_{{ day }}; {% endif %}')
         self.assertEqual((found['INPUT-TWICE'], found['ONE-EXECUTE']), ('warning', 'warning'))
 
+    def test_a_tag_with_a_plus_is_no_hint(self):
+        for query in f'SELECT * FROM h {{#+ {V2} #}}', "{#+ it's late #} SELECT * FROM h":
+            self.assertEqual(self.severities(TABLES + query).get('INPUT-TWICE'), 'warning')
+
     def test_an_unclosed_quote_or_comment_is_reported(self):
         for opening in "'", '`', '/*', "/*+ '", '{#':
             self.user.write('job.sql', f'SELECT 1;\nSELECT {opening} FROM h;\n')
