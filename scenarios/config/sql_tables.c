@@ -126,12 +126,10 @@ static void add(struct scanner *s, struct config_source **list, struct config_so
 static bool resolve(struct scanner *s, struct config_source **list, struct name name,
                     const char *from, bool may_be_in_catalog)
 {
-    const struct symbol *table = symbol_of(s, name.table);
-    const struct config_source *lists[2] = {table->definitions};
-    if (may_be_in_catalog && !qualified(s, name)->is_defined) {
-        lists[1] = catalog_of(s, name.catalog)->definitions;
-    }
-    bool is_known = (table->is_defined || !may_be_in_catalog) && lists[1] == NULL;
+    bool is_known = !may_be_in_catalog || qualified(s, name)->is_defined;
+    const struct config_source *lists[2] = {
+        symbol_of(s, name.table)->definitions,
+        is_known ? NULL : catalog_of(s, name.catalog)->definitions};
     for (size_t i = 0; i < 2; i++) {
         for (const struct config_source *at = lists[i]; at != NULL; at = at->next) {
             add(s, list, *at, from);
@@ -177,7 +175,7 @@ static void read_definition(struct scanner *s, struct sql_token kind)
     for (struct config_source *at = table->definitions; at != NULL; at = at->next) {
         at->kind = sql_is(rest, "RESET") ? SCENARIO_SOURCE_UNKNOWN : at->kind;
     }
-    table->is_defined = qualified(s, name)->is_defined = true;
+    qualified(s, name)->is_defined = true;
 }
 
 // The name reaches comments in configuration files, so only harmless characters are kept.
@@ -274,7 +272,7 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         s->catalog = sql_is(second, "CATALOG") ? name.table
                      : name.parts > 1          ? name.database
                                                : s->catalog;
-        s->database = sql_is(second, "CATALOG") ? "" : name.table;
+        s->database = sql_is(second, "CATALOG") ? "default_database" : name.table;
     } else if (sql_read_set(s->memory, first, &key, &value)) {
         symbol_of(s, key)->is_disabled |= strcasecmp(value, "false") == 0;
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
@@ -286,7 +284,8 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
 
 static void read_scripts(struct scanner *s, const struct config_script *script, bool defines)
 {
-    s->catalog = s->database = "";
+    s->catalog = "default_catalog";
+    s->database = "default_database";
     if (script->previous != NULL) {
         read_scripts(s, script->previous, defines);
     }
