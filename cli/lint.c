@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "campaigns/scenario_files.h"
 #include "cli/job.h"
 #include "cli/inputs/urls.h"
 #include "cli/lint_config.h"
@@ -14,6 +15,7 @@
 #include "cli/program.h"
 #include "results/run/lint.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/names.h"
 #include "util/shown.h"
 
 static const struct cli_option lint_options[] = {
@@ -212,6 +214,30 @@ static void print_counts(const struct cli_lint_files *files, bool quiet)
     }
 }
 
+static bool overrides_scenario(const struct cli_arguments *arguments)
+{
+    return cli_arguments_value(arguments, "set") != NULL ||
+           cli_arguments_value(arguments, "fault") != NULL;
+}
+
+// Earlier releases accepted these arguments beside --config, so they are not errors.
+static void warn_of_scenario_arguments(const struct cli_arguments *arguments)
+{
+    if (overrides_scenario(arguments)) {
+        cli_complain("warning: --set and --fault apply to scenarios, and have no effect with "
+                     "--config; put the option into a file for --overlay");
+    }
+    for (uint32_t i = 0; i < arguments->n_words; i++) {
+        const char *path = arguments->words[i];
+
+        if (util_is_file(path) && campaign_kind_of(path) == CAMPAIGN_KIND_SCENARIO) {
+            cli_complain("warning: %s is a scenario, but --config reads it as a Flink "
+                         "configuration; use --set config-file=FILE instead",
+                         path);
+        }
+    }
+}
+
 // Complains about options that do not fit the files.
 static bool options_fit(const struct cli_arguments *arguments, const struct cli_lint_files *files)
 {
@@ -221,8 +247,7 @@ static bool options_fit(const struct cli_arguments *arguments, const struct cli_
                         cli_arguments_value(arguments, "quiet") == NULL && !only_configs &&
                         files->counts[CLI_LINT_SWEEP] == 0;
 
-    if (only_configs && (cli_arguments_value(arguments, "set") != NULL ||
-                         cli_arguments_value(arguments, "fault") != NULL)) {
+    if (only_configs && overrides_scenario(arguments)) {
         cli_complain("--set and --fault apply to scenarios, not to Flink configurations");
     } else if (!one_scenario && asks_for_values(arguments)) {
         cli_complain("--verbose, --given and --assumed require exactly one scenario, without "
@@ -270,7 +295,9 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
     }
     int code = find_files(arguments, are_configs, &files);
 
-    if (!are_configs && !options_fit(arguments, &files)) {
+    if (are_configs) {
+        warn_of_scenario_arguments(arguments);
+    } else if (!options_fit(arguments, &files)) {
         cli_lint_files_release(&files);
         return CLI_USAGE;
     }

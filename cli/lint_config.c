@@ -93,7 +93,8 @@ int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments 
         }
     }
     if (overlays->n > 0 && cli_arguments_value(arguments, "config") == NULL) {
-        cli_complain("--overlay requires --config FILE");
+        cli_complain("--overlay requires --config FILE; a scenario can also list both under "
+                     "config-file");
         return CLI_USAGE;
     }
     return code;
