@@ -45,6 +45,9 @@ SOURCES = [
         'SELECT * FROM (WITH t AS (SELECT * FROM f) SELECT * FROM t) x, t',
         'SELECT * FROM other.f',
         'CREATE TABLE t (id INT); SELECT * FROM t']),
+    (TABLES + 'SELECT * FROM elsewhere.shop.f', 'note'),
+    (TABLES + 'USE CATALOG elsewhere; SELECT * FROM f', 'note'),
+    (TABLES + 'SELECT * FROM default_catalog.default_database.f, default_database.f', None),
     (TABLES + LAKE.replace('TABLE f', 'TABLE g') + 'SELECT * FROM f', 'warning'),
     (LAKE + 'INSERT INTO t WITH a AS (SELECT EXTRACT(DAY FROM d), x IS DISTINCT FROM y, z FROM f),'
      'b AS (SELECT * FROM a, UNNEST(z) AS u (k, v)) SELECT * FROM b ORDER BY k, v', None),
@@ -195,6 +198,20 @@ class Scripts(Case):
                 done = self.user.run(*command, 'sql.yaml', codes=range(6))
                 self.assertEqual('the hudi source at job.sql:1 is an InputFormat'
                                  in unwrapped(done.stdout + done.stderr), warns, done)
+
+    def test_the_headline_has_duplicate_rows_and_failed_runs(self):
+        self.user.write('job.sql', TABLES + 'INSERT INTO o TABLE h;')
+        self.user.write('bare.yaml', f'{RECOVERY}: true\n' + self.user.read('off.yaml'))
+        done = self.user.run('advise', 'job.yaml', '--config', 'bare.yaml', '--overlay', 'job.sql',
+                             '--no-tune', '--runs', 4)
+        self.assertRegex(unwrapped(done.stdout), 'prevent duplicate rows from a table of the SQL '
+                         r'script, and reduce failed runs from [1-9]\d* to 0 of')
+
+    def test_lint_says_that_a_configuration_ignores_the_arguments_of_a_scenario(self):
+        for words, warning in ((['--set', f'{RECOVERY}=false'], 'have no effect with --config'),
+                               (['job.yaml'], 'job.yaml is a scenario')):
+            done = self.user.run('lint', '--config', 'on.yaml', *words, codes=(0, 1, 2))
+            self.assertIn(warning, unwrapped(done.stderr))
 
     def test_a_scenario_knows_hbase_and_names_the_general_case(self):
         source = 'job.stages.scan.source={connector: %s}'

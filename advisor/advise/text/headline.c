@@ -117,7 +117,7 @@ static void describe_current(struct headline *h)
 // --- the gain ------------------------------------------------------------------------------------
 
 // Returns whether the changes prevent bad outcomes.
-static bool describe_fewer_failures(struct headline *h)
+static bool describe_fewer_failures(struct headline *h, const char *lead)
 {
     uint32_t runs = 0, before = 0, after = 0, silent = 0;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
@@ -130,7 +130,7 @@ static bool describe_fewer_failures(struct headline *h)
         }
     }
     if (after < before) {
-        results_text_format(&h->text, "%s from %" PRIu32 " to %" PRIu32 " of %" PRIu32,
+        results_text_format(&h->text, "%s%s from %" PRIu32 " to %" PRIu32 " of %" PRIu32, lead,
                             silent > 0 ? "failed, hung or wrong runs" : "failed runs", before,
                             after, runs);
     }
@@ -155,10 +155,11 @@ static void describe_gain(struct headline *h, uint32_t n)
     results_text_format(&h->text, n == 1 ? "the change below " : "the %" PRIu32 " changes below ",
                         n);
     if (fixes_unsimulated_source(advice)) {
-        results_text_format(&h->text,
-                            "prevent%s duplicate rows from a table of the SQL script. The runs do "
-                            "not show them, because the scenario lacks that source.",
+        results_text_format(&h->text, "prevent%s duplicate rows from a table of the SQL script",
                             n == 1 ? "s" : "");
+        (void)describe_fewer_failures(h, n == 1 ? ", and reduces " : ", and reduce ");
+        results_text_add(&h->text,
+                         ". The runs show no duplicates, because the scenario lacks that source.");
         return;
     }
     size_t verb = h->text.size;
@@ -173,7 +174,7 @@ static void describe_gain(struct headline *h, uint32_t n)
                             is_delay ? " h" : "");
         return;
     }
-    bool is_safer = describe_fewer_failures(h);
+    bool is_safer = describe_fewer_failures(h, "");
     if (is_cheaper) {
         results_text_format(&h->text, "%sthe %s of a crash from %s to %s", is_safer ? ", and " : "",
                             cost == DELAY ? "delay" : "lost work",
