@@ -26,7 +26,10 @@ struct checkup {
     int *errors; // of reading each file
     const struct cli_lint_file **sources;
     struct cli_overlays overlays;
-    struct hazard_case *cases;
+    const char *format;
+    struct results_text text;
+    const char *example;       // the first rule with an error or a warning; or NULL
+    struct hazard_case *cases; // only for the formats other than text
     uint32_t n_files, n_cases, capacity, n_foreign;
     int code;
 };
@@ -217,6 +220,25 @@ static const struct config *selection(const struct config_file *file, const char
     return config;
 }
 
+// A finding takes kilobytes and a script can have thousands of jobs, so text keeps no case.
+static void add_case(struct checkup *checkup, struct hazard_case *item)
+{
+    const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
+    struct results_page page;
+    if (strcmp(checkup->format, "text") != 0) {
+        UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1);
+        checkup->cases[checkup->n_cases++] = *item;
+        return;
+    }
+    results_page_init(&page, &checkup->text, &style);
+    hazard_print_case(item, &page);
+    results_printed_add_case(&checkup->all->printed, item);
+    if (checkup->example == NULL && item->report.n_errors + item->report.n_warnings != 0) {
+        checkup->example = item->report.findings[0].hazard->name;
+    }
+    hazard_report_release(&item->report);
+}
+
 static void examine(struct checkup *checkup, uint32_t index)
 {
     const struct cli_lint_file *source = checkup->sources[index];
@@ -250,59 +272,42 @@ static void examine(struct checkup *checkup, uint32_t index)
         struct hazard_case item = {.context = hazard_context_of_config(config),
                                    .is_named = file->n_configs > 1};
         item.context.today = cli_today(checkup->today);
-        UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1);
         hazard_lint(&item.context, &item.report);
         check_allowances(file, &file->configs[i]);
-        checkup->cases[checkup->n_cases++] = item;
         bool fails = checkup->is_strict ? hazard_report_fails_strict(&item.report)
                                         : item.report.n_errors > 0;
         checkup->code = cli_worse(checkup->code, fails ? CLI_FAILED : CLI_DONE);
+        add_case(checkup, &item);
     }
 }
 
-static void print_text(const struct checkup *checkup, struct results_text *text)
+static int print(struct checkup *checkup)
 {
-    const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
-    const char *example = NULL;
-    struct results_page page;
-    results_page_init(&page, text, &style);
-    for (uint32_t i = 0; i < checkup->n_cases; i++) {
-        const struct hazard_report *report = &checkup->cases[i].report;
-        hazard_print_case(&checkup->cases[i], &page);
-        results_printed_add_case(&checkup->all->printed, &checkup->cases[i]);
-        if (example == NULL && report->n_errors + report->n_warnings != 0) {
-            example = report->findings[0].hazard->name;
+    struct results_text *text = &checkup->text;
+
+    if (strcmp(checkup->format, "text") == 0) {
+        if (checkup->example != NULL) {
+            results_text_format(text, "To read about a rule or suppress it: recoup help %s\n",
+                                checkup->example);
         }
+        return cli_output_page(text);
     }
-    if (example != NULL) {
-        results_text_format(text, "To read about a rule or suppress it: recoup help %s\n", example);
-    }
-}
-
-static int print(const struct checkup *checkup, const char *format)
-{
-    struct results_text text;
-    int code;
-
-    results_text_init(&text);
-    if (strcmp(format, "json") == 0) {
-        hazard_cases_json(checkup->cases, checkup->n_cases, &text);
-    } else if (strcmp(format, "sarif") == 0) {
-        hazard_cases_sarif(checkup->cases, checkup->n_cases, &text);
-    } else if (strcmp(format, "github") == 0) {
-        hazard_cases_github(checkup->cases, checkup->n_cases, &text);
+    if (strcmp(checkup->format, "json") == 0) {
+        hazard_cases_json(checkup->cases, checkup->n_cases, text);
+    } else if (strcmp(checkup->format, "sarif") == 0) {
+        hazard_cases_sarif(checkup->cases, checkup->n_cases, text);
     } else {
-        print_text(checkup, &text);
+        hazard_cases_github(checkup->cases, checkup->n_cases, text);
     }
-    code = strcmp(format, "text") == 0 ? cli_output_page(&text) : cli_output_result(&text);
-    results_text_release(&text);
-    return code;
+    return cli_output_result(text);
 }
 
 static void checkup_init(struct checkup *checkup, const struct cli_arguments *arguments,
                          size_t files)
 {
+    const char *format = cli_arguments_value(arguments, "format");
     memset(checkup, 0, sizeof(*checkup));
+    checkup->format = format != NULL ? format : "text";
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
     checkup->is_strict = cli_arguments_value(arguments, "strict") != NULL;
     checkup->files = util_calloc(files, sizeof(*checkup->files));
@@ -319,6 +324,7 @@ static void checkup_release(struct checkup *checkup)
         hazard_report_release(&checkup->cases[i].report);
     }
     cli_overlays_release(&checkup->overlays);
+    results_text_release(&checkup->text);
     free(checkup->errors);
     free(checkup->sources);
     free(checkup->files);
@@ -327,7 +333,6 @@ static void checkup_release(struct checkup *checkup)
 
 int cli_lint_config(const struct cli_arguments *arguments, struct cli_lint_files *files)
 {
-    const char *format = cli_arguments_value(arguments, "format");
     struct checkup checkup;
     checkup_init(&checkup, arguments, (size_t)files->count + 1);
     checkup.all = files;
@@ -348,7 +353,7 @@ int cli_lint_config(const struct cli_arguments *arguments, struct cli_lint_files
         cli_complain("skipped files without Flink options: %u",
                      (unsigned)checkup.n_foreign);
     }
-    code = cli_worse(checkup.code, print(&checkup, format != NULL ? format : "text"));
+    code = cli_worse(checkup.code, print(&checkup));
     checkup_release(&checkup);
     return code;
 }
