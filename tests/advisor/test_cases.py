@@ -2,14 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Situations in which plausible advice is incomplete, misplaced or harmful."""
 import pathlib
+import sys
 import tempfile
 import unittest
 
 import formats
 from user import User
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RUNS = ROOT.parent / 'shared' / 'data' / 'flink-runs' / 'sql'
 RECOVERY = 'execution.batch.job-recovery.enabled'
 LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
 AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
@@ -215,18 +219,18 @@ class Cases(unittest.TestCase):
         self.assertIn('not modelled: ' + key, unwrapped(self.screen(name)))
         self.assertEqual(self.advice(name)['not_modelled'], [key])
 
-    @unittest.skipUnless(RUNS.is_dir(), 'the recorded Flink runs are absent')
     def test_an_imported_adaptive_join(self):
-        self.user.run('import', RUNS / 'skew-2.3/job.json.gz', '-o', 'imported')
+        runs = recorded('sql')
+        self.user.run('import', runs / 'skew-2.3/job.json.gz', '-o', 'imported')
         screen = self.user.run('advise', 'imported/job.yaml', '--config',
-                               RUNS / 'skew-2.3/free/config.yaml').stdout
+                               runs / 'skew-2.3/free/config.yaml').stdout
         self.assertTrue(screen.startswith('This job has an adaptive join.'))
 
-    @unittest.skipUnless(RUNS.is_dir(), 'the recorded Flink runs are absent')
     def test_postmortem_without_a_snapshot_pause(self):
+        runs = recorded('sql', logs=True)
         for run in ('q3-1.20/sink-pause-0', 'knobs-1.20/pause-0s-flush-1s',
                     'stream-1.20/commit-pause-0'):
-            text = self.user.run('postmortem', *(RUNS / run).glob('*.log.gz')).stdout
+            text = self.user.run('postmortem', *(runs / run).glob('*.log.gz')).stdout
             self.assertIn('NOT-FLUSHED', text)
             self.assertNotRegex(text, 'min-pause|recovery.timeout')
 

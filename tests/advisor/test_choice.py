@@ -13,10 +13,10 @@ from user import User
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / 'bench'))
+sys.path.append(str(ROOT / 'tests' / 'records'))
 
-from generated_jobs import generate_job  # noqa: E402 - found through the line above
-
-SHARED = ROOT.parent / 'shared'
+from generated_jobs import generate_job  # noqa: E402 - found through the lines above
+from records import CASES, recorded  # noqa: E402
 
 
 def prose(text):
@@ -70,10 +70,10 @@ class Choice(unittest.TestCase):
         self.user.run('sweep', 'job.yaml', '--runs', '10')
         self.assertEqual(self.user.run('sweep', '--hash', 'job.db').stdout, whole)
 
-    @unittest.skipUnless(SHARED.is_dir(), 'the shared cases are absent')
     def test_real_archives_are_swept_and_get_no_more_wrong_output(self):
-        runs = SHARED / 'data' / 'flink-runs'
+        runs = recorded('sql')
         archives = sorted([*runs.glob('**/job.json.gz'), *runs.glob('**/archive.json.gz')])
+        self.assertEqual(len(archives), 11)
         screens = ''
         for number, archive in enumerate(archives):
             database = f'{number}.db'
@@ -87,9 +87,8 @@ class Choice(unittest.TestCase):
                 self.assertLessEqual(*shares, archive)
         self.assertRegex(screens, r'\n0 s wrong output ')
 
-    @unittest.skipUnless(SHARED.is_dir(), 'the shared cases are absent')
     def test_the_screen_of_a_long_job_explains_its_figures(self):
-        shutil.copytree(SHARED / 'cases/first-use/study', self.user.folder, dirs_exist_ok=True)
+        shutil.copytree(CASES / 'first-use/study', self.user.folder, dirs_exist_ok=True)
         screen = prose(self.user.run('sweep', 'long.yaml', '--runs', '6').stdout)
         pulls = ('The subtasks of read request splits until none is left, so all finish at the end '
                  'of the stage (source.assignment: pull).')

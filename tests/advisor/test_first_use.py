@@ -1,18 +1,22 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The screens for large and long jobs. FirstUse skips without the files of its job."""
+"""The screens for large and long jobs."""
 import pathlib
 import re
 import shutil
+import sys
 import unittest
 
 from support import Case, unwrapped
 from test_tables import assert_screen_equals_sql, table
 from user import plan_of
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import CASES, recorded  # noqa: E402 - found through the line above
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 RECORDED = ROOT / 'validation' / 'flink' / 'blind' / '2026-12-29'
-CASES = ROOT.parent / 'shared' / 'cases' / 'first-use'
 JOB = ('nightly.yaml', '--config', 'nightly-before.yaml')
 ADVISE = ('advise', *JOB, '--deadline', '75min', '--rate', 'killed=0.5', '--rate', 'worker-lost=3',
           '--rate', 'drained=1', '--slot-price', '0.02 usd/h')
@@ -73,11 +77,10 @@ class OwnJobs(Case):
             self.assertIn('are equally good', screen)
 
 
-@unittest.skipUnless(CASES.is_dir(), f'{CASES} is absent')
 class FirstUse(Case):
     def setUp(self):
         super().setUp()
-        for path in CASES.glob('*.yaml'):
+        for path in CASES.glob('first-use/*.yaml'):
             shutil.copyfile(path, self.user.folder / path.name)
         # This file is older than the fix for REPORT-RACE.
         self.user.write('nightly-advised.yaml', self.user.read('nightly-advised.yaml').replace(
@@ -126,7 +129,7 @@ class FirstUse(Case):
         screen = self.user.run('sweep', *JOB).stdout
         self.assertLessEqual(len(screen.splitlines()), 91)
         self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *JOB).stdout))
-        manual = (ROOT / 'docs' / 'results.md').read_text()
+        manual = (ROOT / 'docs' / 'sql.md').read_text()
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])
         self.assertIn(40, rows[0], 'the first row has all its runs, and says so')
 
@@ -149,7 +152,7 @@ class FirstUse(Case):
 
     def test_the_sweep_of_recorded_long_jobs(self):
         for name in 'ledger', 'visits':
-            folder = CASES.parents[1] / 'data' / 'flink-runs' / 'long' / name
+            folder = recorded('long') / name
             screen = self.user.run('sweep', folder / f'{name}.json.gz', '--config',
                                    folder / 'untuned.yaml').stdout
             assert_screen_equals_sql(self, screen, f'{name}.db')

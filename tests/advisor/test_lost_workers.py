@@ -6,9 +6,14 @@ import json
 import pathlib
 import re
 import statistics
+import sys
 import unittest
 
 from support import Case, unwrapped
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
 
 # Three stages of 100 s, each with one subtask on each of four TaskManagers.
 CHAIN = """version: 1
@@ -45,7 +50,6 @@ CONNECT = 'taskmanager.network.netty.client.connectTimeoutSec'
 TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
 RESTART = 'restart-strategy.type=exponential-delay'
 MIB = 1 << 20
-REAL_RUNS = pathlib.Path(__file__).resolve().parents[3] / 'shared' / 'data' / 'flink-runs' / 'wide'
 
 
 class Workers(Case):
@@ -318,22 +322,22 @@ class Advice(Workers):
         self.assertEqual(self.result(faults, *sets, name='job.yaml')['job']['state'], 'FINISHED')
 
 
-@unittest.skipUnless(REAL_RUNS.exists(), 'the real runs of wide jobs are absent')
 class RealRuns(Case):
     FAULTS = {'worker-lost': 'kill: worker', 'drained': 'drain: master',
               'paused': 'freeze: master, for: {for_s} s'}
 
     def test_the_means_and_ranges_of_lost_work_agree(self):
+        wide = recorded('wide')
         sums, held = collections.defaultdict(lambda: [0, 0]), []
         for job in 'funnel', 'margins':
-            self.user.run('import', REAL_RUNS / job / f'{job}.json.gz', '--splits', 500)
-        for run in map(json.loads, (REAL_RUNS / 'runs.jsonl').read_text().splitlines()):
+            self.user.run('import', wide / job / f'{job}.json.gz', '--splits', 500)
+        for run in map(json.loads, (wide / 'runs.jsonl').read_text().splitlines()):
             fault = run['faults'][0]
             if run['delay_s'] < 0:  # the job had ended before its fault
                 continue
             action = self.FAULTS[fault['type']].format(**fault)
             done = self.user.run(
-                'run', f"{run['job']}.yaml", '--config', REAL_RUNS / run['job'] / run['config'],
+                'run', f"{run['job']}.yaml", '--config', wide / run['job'] / run['config'],
                 '--set', 'master.pid-1=false', '--set', 'master.replace=15s', '--set',
                 f"faults=[{{at: {fault['at_s']} s, {action}}}]", '--runs', 200, '--format', 'json',
                 codes=(0, 1))

@@ -14,8 +14,11 @@ import sys
 import tempfile
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import CASES  # noqa: E402 - found through the line above
+
 RECOUP = os.path.abspath(sys.argv[1])
-CASES = pathlib.Path(__file__).resolve().parents[3] / 'shared/cases'
 OPTIONS = '''high-availability.type: zookeeper
 high-availability.zookeeper.quorum: zk:2181
 high-availability.storageDir: hdfs:///ha
@@ -54,11 +57,6 @@ class Case(unittest.TestCase):
                               capture_output=True, check=False)
         self.assertIn(done.returncode, codes, done.stdout + done.stderr)
         return done
-
-    def shared(self, name):
-        if not (CASES / name).exists():
-            self.skipTest(f'{CASES / name} is absent')
-        return CASES / name
 
 
 class Files(Case):
@@ -147,7 +145,7 @@ class Causes(Case):
             self.assertEqual('set recoup.event-store.fencing to true' in prose(done.stdout), named)
 
     def test_a_deposed_jobmanager_removes_the_log_of_its_successor(self):
-        scenario = self.shared('reliability/mixed-policies.yaml')
+        scenario = CASES / 'reliability/mixed-policies.yaml'
         for flags in (), ('--set', 'job.stages.s0.duration={uniform: {from: 0 s, to: 420 s}}'):
             said = prose(self.recoup('run', scenario, *flags, codes=(0, 1)).stdout)
             self.assertIn('set recoup.event-store.fencing to true', said)
@@ -175,7 +173,7 @@ faults: [{at: 30 s, freeze: worker, for: 40 s}]
             said = prose(self.recoup('run', 't.yaml', *flags, codes=(1,)).stdout)
             self.assertIn('taskmanager.registration.timeout is too short', said)
             self.assertNotIn('after it has recovered', said)
-        done = self.recoup('run', self.shared('reliability/frozen-taskmanager.yaml'), codes=(1,))
+        done = self.recoup('run', CASES / 'reliability/frozen-taskmanager.yaml', codes=(1,))
         self.assertIn('registration.timeout is too short', prose(done.stdout))
 
     def test_a_job_that_lacks_memory_is_counted(self):
@@ -249,4 +247,4 @@ reasons:
 
 
 if __name__ == '__main__':
-    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
+    unittest.main(argv=[sys.argv[0], *sys.argv[2:]], verbosity=2)

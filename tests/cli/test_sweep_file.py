@@ -13,7 +13,7 @@ import tempfile
 import unittest
 
 RECOUP = os.path.abspath(sys.argv[1])
-FIRST_USE = pathlib.Path(__file__).resolve().parents[3] / 'shared/cases/first-use'
+FIRST_USE = pathlib.Path(__file__).resolve().parents[1] / 'records/cases/first-use'
 JOB = '''version: 1
 name: job
 profile: flink-1.20
@@ -441,7 +441,6 @@ class SweepFile(unittest.TestCase):
                           ' [{name: x, %s}]\n' % PAUSES.strip(), scenario=None, code=2).stderr
         self.assertIn('this sweep has no scenario', said)
 
-    @unittest.skipUnless(FIRST_USE.is_dir(), 'the shared cases are absent')
     def test_a_first_sweep_file(self):
         done = self.recoup('sweep', str(FIRST_USE / 'grid.yaml'))
         self.assertIn(WARNING, done.stderr)

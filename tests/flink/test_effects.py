@@ -7,11 +7,15 @@ import os
 import pathlib
 import sqlite3
 import subprocess
+import sys
 import tempfile
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-STACK = ROOT.parent / 'shared' / 'data' / 'flink-runs' / 'stack'
 SINK = 'scenarios/file-sink-commits-twice.yaml'
 SOURCE = 'scenarios/input-format-source.yaml'
 PLAIN = 'scenarios/node-loss.yaml'
@@ -238,10 +242,9 @@ class Storage(Case):
                     'config.job-event.store.write-buffer.flush-interval=1h', CRASH)
         self.assertEqual(found['tasks_rerun'], 3)
 
-    @unittest.skipUnless(STACK.is_dir(), 'the recorded runs on real services are absent')
     def test_recorded_runs(self):
         misses = []
-        for path in sorted(STACK.glob('*.json')):
+        for path in sorted(recorded('stack').glob('*.json')):
             record = json.loads(path.read_text())
             seen = record['observed']
             # Flink 2.3 ran with flink-s3-fs-native.

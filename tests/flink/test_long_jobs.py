@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bytes and ranges against real runs of two 11-minute jobs. Skips without their records.
+"""Bytes and ranges against real runs of two 11-minute jobs.
 
 Each job is imported again. Each run comes with the prediction of release 0.4.0.
 """
@@ -14,7 +14,11 @@ import sys
 import tempfile
 import unittest
 
-RECORDS = pathlib.Path(__file__).resolve().parents[3] / 'shared' / 'data' / 'flink-runs' / 'long'
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
+RECORDS = recorded('long')
 SPLITS = {'ledger': 400, 'visits': 600}
 PATH = 'file:///tmp/lab/data/visits/clicks/0001.csv'
 FAULTS = {'killed': 'kill: master', 'node-lost': 'node-loss: master', 'drained': 'drain: master',
@@ -91,7 +95,4 @@ class LongJobs(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    if not RECORDS.is_dir():
-        print(f'skipped: {RECORDS} is absent')
-        sys.exit(77)
     unittest.main()

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Storage faults against real runs of a job of 165 s. Skips without the job's record."""
+"""Storage faults against real runs of a job of 165 s."""
 import collections
 import json
 import os
@@ -10,8 +10,12 @@ import subprocess
 import sys
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RECORDS = ROOT.parent / 'shared' / 'data' / 'flink-runs' / 'settings'
+RECORDS = recorded('settings')
 EFFECTS = {'killed': 'kill: master', 'storage-full': 'fail: ENOSPC, for: {for_s} s',
            'storage-frozen': 'freeze: storage, for: {for_s} s'}
 Prediction = collections.namedtuple('Prediction', 'outcome duration_s lost_slot_s')
@@ -60,7 +64,4 @@ class StorageRuns(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    if not RECORDS.is_dir():
-        print(f'skipped: {RECORDS} is absent')
-        sys.exit(77)
     unittest.main()

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pauses, timeouts and YARN against real runs. Skips without their records."""
+"""Pauses, timeouts and YARN against real runs."""
 import collections
 import json
 import os
@@ -10,8 +10,11 @@ import subprocess
 import sys
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RECORDS = ROOT.parent / 'shared' / 'data' / 'flink-runs'
 SEEDS = 200
 EFFECTS = {
     'killed': 'kill: master', 'paused': 'freeze: master, for: {for_s} s',
@@ -21,7 +24,7 @@ EFFECTS = {
 
 
 def records(folder):
-    return [json.loads(line) for line in (RECORDS / folder / 'runs.jsonl').read_text().splitlines()]
+    return [json.loads(line) for line in (recorded(folder) / 'runs.jsonl').read_text().splitlines()]
 
 
 def simulate(scenario, config, faults, *sets):
@@ -35,7 +38,7 @@ def simulate(scenario, config, faults, *sets):
 
 def simulate_setting(run):
     """The harness restarted a process after 5 s, and replaced a node after 15 s."""
-    folder = RECORDS / 'settings' / run['job']
+    folder = recorded('settings') / run['job']
     faults = ', '.join(
         f'{{at: {fault["at_s"]} s, '
         f'{EFFECTS[fault["type"]].format(**{"target": fault.get("worker", 0), **fault})}}}'
@@ -46,7 +49,7 @@ def simulate_setting(run):
 
 
 def simulate_yarn(plan, *sets):
-    folder, version = RECORDS / 'yarn', plan['flink']
+    folder, version = recorded('yarn'), plan['flink']
     return simulate(folder / f'stages-{version}.yaml', folder / f'{plan["config"]}-{version}.yaml',
                     plan['model'], *sets,
                     *(f'{key}={value}' for key, value in plan.get('options', {}).items()))
@@ -129,7 +132,4 @@ class Yarn(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    if not (RECORDS / 'yarn').is_dir():
-        print(f'skipped: {RECORDS} is absent')
-        sys.exit(77)
     unittest.main()

@@ -131,7 +131,8 @@ def main():
     recoup, root = (os.path.abspath(path) for path in sys.argv[1:])
     data = os.path.join(os.path.dirname(root), 'shared', 'data')
     if not os.path.exists(os.path.join(data, 'spark-nds')):
-        print('skipped: the recordings are not in ../shared/data')
+        print('skipped: the third-party recordings (spark-nds, wfinstances, flink-rest) are not '
+              'in ../shared/data')
         return 77
     with tempfile.TemporaryDirectory() as folder:
         checker = Checker(recoup, root, data, folder)

@@ -4,12 +4,15 @@ import datetime
 import gzip
 import json
 import pathlib
-import unittest
+import sys
 
 from command import Case, as_json, main, recoup
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs/examples'
-RUNS = pathlib.Path(__file__).resolve().parents[3] / 'shared/data/flink-runs'
 ON_YARN = 'YarnApplicationClusterEntryPoint'
 HOUR = 3600
 HA = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
@@ -50,6 +53,10 @@ UNSAVED = (f"org.apache.flink.util.FlinkException: The job {1:032x} couldn't be 
 SAFE_MODE = ('org.apache.hadoop.ipc.RemoteException: Cannot create directory /flink/ha. Name node '
              'is in safe mode.')
 EMPTY = 'a.MismatchedInputException: No content to map due to end-of-input'
+
+
+def real_logs(name):
+    return recorded(name, logs=True) / 'logs'
 
 
 def yarn(code, diagnostics):
@@ -581,10 +588,9 @@ class Outcomes(Case):
         self.assertEqual([(len(exits(job)), 'was not saved' in job['remedy'])
                           for job in self.report(session)], [(1, True), (0, False), (1, False)])
 
-    @unittest.skipUnless((RUNS / 'remote').is_dir(), 'the logs of real runs are absent')
     def test_real_logs_of_hdfs_incidents(self):
         for run in 4, 7, 10, 11:
-            (job,) = self.read(RUNS / f'remote/logs/tally-{run}')
+            (job,) = self.read(real_logs('remote') / f'tally-{run}')
             self.assertEqual([(rule, 'safe mode' in quote) for rule, quote in exits(job)],
                              [('STORAGE-DOWN', True)] * (run >= 10)
                              + [('WRITE-ERROR', False)] * (run == 11))
@@ -660,13 +666,12 @@ class Outcomes(Case):
                 self.assertEqual(self.causes()[1], [rule])
                 self.assertEqual(self.json['failovers'][1]['finished'], 0)
 
-    @unittest.skipUnless((RUNS / 'remote').is_dir(), 'the logs of real recoveries are absent')
     def test_real_logs_of_the_report_race(self):
         race, following = ['REPORT-RACE'], ['NEXT-RECOVERY']
         for name, causes in (('race-a', [race, race, race, following, []]),
                              ('daily-26', [race, following]), ('race-c', [])):
             with self.subTest(name):
-                self.read(RUNS / 'remote/logs' / name)
+                self.read(real_logs('remote') / name)
                 self.assertEqual(self.causes(), causes)
                 self.assertIn('REPORT-RACE', self.text)
                 self.assertIn('pekko.remote-fork-join-executor.parallelism-max: 1', self.text)
@@ -814,30 +819,28 @@ class Outcomes(Case):
         self.report(*(log.text().replace('1.20.1', '2.3.0') for log in (old, new.log)))
         self.assertEqual(self.rules(), [])
 
-    @unittest.skipUnless((RUNS / 'yarn').is_dir(), 'the logs of real runs are absent')
     def test_real_logs_from_yarn(self):
-        (job,) = self.read(RUNS / 'yarn/logs/node-plain.txt.gz')
+        (job,) = self.read(real_logs('yarn') / 'node-plain.txt.gz')
         self.assertEqual(self.rules(), ['WORKER-TIMER'])
         self.assertIn('taskmanager.registration.timeout', job['settings'])
-        self.read(RUNS / 'yarn/logs/zookeeper-plain.txt.gz')
+        self.read(real_logs('yarn') / 'zookeeper-plain.txt.gz')
         self.assertEqual(self.rules(), ['ZOOKEEPER-BREAK'])
         self.assertNotIn('Fix the cause', self.text)
         phases_ms = self.json['failovers'][0]['phases_ms']
         self.assertEqual((phases_ms['redeploy'] // 1000, round(sum(phases_ms.values()) / 1000)),
                          (133, 275))
-        (job,) = self.read(RUNS / 'yarn/logs/twice-capped.txt.gz')
+        (job,) = self.read(real_logs('yarn') / 'twice-capped.txt.gz')
         self.assertEqual(job['causes'][-1]['rule'], 'YARN-ONCE')
         self.assertIn('yarn application -status application_1798541747774_0007', self.text)
         self.assertNotIn('Add its log', self.text)
-        self.read(RUNS / 'yarn/logs/node-advised.txt.gz')
+        self.read(real_logs('yarn') / 'node-advised.txt.gz')
         self.assertIn('FINISHED after at least 1 min 28 s', self.text)
         self.assertIn('yarn logs', self.errors)
         self.assertNotIn('kubectl', self.errors)
 
-    @unittest.skipUnless((RUNS / 'settings').is_dir(), 'the logs of real runs are absent')
     def test_real_logs_of_paused_jobmanagers(self):
         for run, kinds in (21, ['LEADER-LATCH']), (33, ['LEADER-LATCH']), (27, []):
-            (job,) = self.read(RUNS / f'settings/logs/tally-{run}')
+            (job,) = self.read(real_logs('settings') / f'tally-{run}')
             self.assertEqual([cause['rule'] or cause['kind'] for cause in job['causes']],
                              [*kinds, 'jobmanager-paused'])
             self.assertEqual('Restart the JobManager' in job['remedy'], bool(kinds))

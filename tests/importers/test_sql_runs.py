@@ -8,7 +8,11 @@ import sys
 
 from command import Case, as_json, main, simulate
 
-DATA = pathlib.Path(__file__).resolve().parents[3] / 'shared/data/flink-runs/sql'
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
+DATA = recorded('sql', logs=True)
 SPLITS = {'knobs': 6, 'many': 3000, 'stream': 24}
 SEEDS = range(1, 8)
 # In these runs a flush came just in time, which the simulation finds unlikely or misses.
@@ -79,12 +83,12 @@ class SqlRuns(Case):
                     # The logs show the crash up to a second late, in each of six slots.
                     self.assertAlmostEqual(outcome['lost_work_ms'] / 1000, run['lost_work_s'],
                                            delta=6, msg=folder)
-        print(f'postmortem: {len(kept)} runs')
+        self.assertEqual(len(kept), 40)
         self.assertEqual(kept['q3-1.20', 'join-object-store'], 38)
         self.assertEqual(kept['stream-1.20', 'commit-on'], 16)
 
     def test_postmortem_of_a_failed_recovery(self):
-        tuning = DATA.parent / 'tuning'
+        tuning = recorded('tuning', logs=True)
         for name in ('paused', 'paused-restart'):
             run = json.loads((tuning / 'runs' / f'{name}.json').read_text())
             report = as_json('postmortem', tuning / 'logs' / name)
@@ -95,7 +99,4 @@ class SqlRuns(Case):
 
 
 if __name__ == '__main__':
-    if not DATA.is_dir():
-        print('skipped: the recordings are not in ../shared/data')
-        sys.exit(77)
     main()

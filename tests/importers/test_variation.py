@@ -3,11 +3,15 @@
 import json
 import pathlib
 import re
-import unittest
+import sys
 
 from command import Case, as_json, main, recoup
 
-DATA = pathlib.Path(__file__).resolve().parents[3] / 'shared/data/flink-runs/tuning'
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
+DATA = recorded('tuning')
 # The crash comes just after Flink has chosen the parallelism of the second stage.
 TWO_STAGES = '''version: 1
 name: job
@@ -94,7 +98,6 @@ class Records(Case):
         self.assertGreater(slow, fast + 5)
 
 
-@unittest.skipUnless(DATA.is_dir(), 'the recordings are not in ../shared/data')
 class RealRuns(Case):
     def test_the_ranges_hold_the_real_runs(self):
         scenario = self.import_job(DATA / 'scores.json.gz', '--splits', 30)

@@ -17,7 +17,7 @@ sys.path.append(str(ROOT / 'tests' / 'advisor'))
 
 from user import RECOUP, User  # noqa: E402 - found through the line above
 
-STUDY = ROOT.parent / 'shared' / 'cases' / 'first-use' / 'study'
+STUDY = ROOT / 'tests' / 'records' / 'cases' / 'first-use' / 'study'
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 CONFIG = '''execution.batch.job-recovery.enabled: true
 high-availability.type: kubernetes
@@ -239,7 +239,6 @@ class Conditions(Case):
                          r'The new results are in s-2\.db')
 
 
-@unittest.skipUnless(STUDY.is_dir(), 'the shared cases are absent')
 class Studies(Case):
     def setUp(self):
         super().setUp()

@@ -7,8 +7,8 @@
 
 targets.csv holds the exact values with their sources, and for each the sample that is compared
 with it, and by which statistic. A row that names no sample, and a sample that no row names, is a
-mistake. --data is a folder with validation_targets.csv, the list of what is to be validated, where
-there is one: each of its rows must be in targets.csv, with the same value.
+mistake. --data is a folder with validation_targets.csv, the list of what is to be validated:
+each of its rows must be in targets.csv, with the same value.
 
 Seeds are 1 to n, fixed before anything was seen. --times K makes K times as many runs, --seed
 others; of rows with other runs one in a thousand misses by chance. Exit 0 when all rows hold.
@@ -234,10 +234,8 @@ CORRECTED = {('LE', 'Flink Kubernetes HA 15/15/5'), ('LE', 'client-go 15/10/2')}
 
 
 def missing_from(targets, folder):
-    """What the list in `folder` asks for and targets.csv does not hold; None without a list."""
+    """What the list in `folder` asks for and targets.csv does not hold."""
     path = os.path.join(folder, 'validation_targets.csv')
-    if not os.path.exists(path):
-        return None
     held = {identity(row): row['value'] for row in targets}
     corrected = CORRECTED & {(row['id'], row['parameters']) for row in targets}
     return ['%s: not in targets.csv%s' % (' | '.join(identity(row)), ' with the value %s'
@@ -310,7 +308,7 @@ def main():
     parser.add_argument('--times', type=int, default=1)
     parser.add_argument('--share', type=int, default=1)
     parser.add_argument('--seed', type=int, default=1)
-    parser.add_argument('--data', default=os.path.join(os.path.dirname(ROOT), 'shared', 'data'))
+    parser.add_argument('--data', default=os.path.join(ROOT, 'tests', 'records'))
     parser.add_argument('--targets', default=os.path.join(HERE, 'targets.csv'))
     parser.add_argument('--check')
     parser.add_argument('--update')
@@ -322,12 +320,7 @@ def main():
         print('%-4s %-42.42s %-28.28s exact %-14s %s%s' % (
             row.target['id'], row.target['parameters'], row.target['quantity'], row.exact,
             row.found, '' if row.ok else '  MISSED'))
-    mistakes = loose_ends(targets, samples)
-    absent = missing_from(targets, options.data)
-    if absent is None:
-        print('not compared with the list of what is to be validated: no validation_targets.csv '
-              'in %s' % options.data)
-    mistakes += absent or []
+    mistakes = loose_ends(targets, samples) + missing_from(targets, options.data)
     if options.update:
         with open(options.update, 'w', encoding='utf-8') as stream:
             stream.write(page(rows))

@@ -111,7 +111,7 @@ class Completeness(unittest.TestCase):
 
     def test_a_list_with_more_rows_is_told(self):
         with tempfile.TemporaryDirectory() as folder:
-            self.assertIsNone(targets.missing_from(TARGETS, folder))
+            self.assertRaises(FileNotFoundError, targets.missing_from, TARGETS, folder)
             path = os.path.join(folder, 'validation_targets.csv')
             rows = [dict(TARGETS[0]), dict(TARGETS[1], value='1'), dict(TARGETS[2], id='XX')]
             with open(path, 'w', encoding='utf-8', newline='') as stream:

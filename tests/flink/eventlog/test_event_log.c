@@ -2,7 +2,7 @@
 //
 // Flink's own event log. The one of the examples was written by the classes of Flink 2.0.0: a stage
 // of four subtasks, of which 0 and 2 are taken back and 2 finishes once more. Real logs of whole
-// jobs are compared where they lie beside the project.
+// jobs come from tests/records, which CMake unpacks.
 #define _XOPEN_SOURCE 700
 #include "check.h"
 
@@ -18,7 +18,7 @@
 #include "results/support_result.h"
 
 #define LOG RECOUP_SOURCE_DIR "/docs/examples/job-events"
-#define REAL RECOUP_SOURCE_DIR "/../shared/data/flink-runs"
+#define REAL RECOUP_BINARY_DIR "/tests/records/event-logs"
 #define LOG_BYTES 11952u
 
 static void read_log(char bytes[LOG_BYTES])
@@ -277,25 +277,21 @@ static size_t compare_run(const json_t *run, char *dumped)
 
 static void logs_of_real_jobs(void **state)
 {
-    DIR *runs = opendir(REAL "/logs");
+    DIR *runs = opendir(REAL);
     const struct dirent *entry;
     size_t records = 0;
 
     (void)state;
-    if (runs == NULL) {
-        print_message("skipped: the logs are not in ../shared/data/flink-runs\n");
-        skip();
-        return;
-    }
+    assert_non_null(runs);
     while ((entry = readdir(runs)) != NULL) {
         char path[600];
         char *dumped;
         json_t *run;
 
-        (void)snprintf(path, sizeof path, REAL "/mini/%s.json", entry->d_name);
+        (void)snprintf(path, sizeof path, REAL "/%s.json", entry->d_name);
         run = entry->d_name[0] == '.' ? NULL : json_load_file(path, 0, NULL);
         if (run != NULL) {
-            (void)snprintf(path, sizeof path, REAL "/logs/%s", entry->d_name);
+            (void)snprintf(path, sizeof path, REAL "/%s", entry->d_name);
             (void)dump(path, true, &dumped);
             records += compare_run(run, dumped);
             free(dumped);
