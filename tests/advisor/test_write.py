@@ -534,4 +534,4 @@ class Diff(WriteCase):
 
 
 if __name__ == '__main__':
-    unittest.main()
+    unittest.main(verbosity=2)

@@ -125,4 +125,4 @@ class OutOfMemory(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    unittest.main()
+    unittest.main(verbosity=2)

@@ -590,6 +590,7 @@ static void colours_on_a_terminal(void **state)
         struct support_call call = {.arguments = {"run", TINY}, .environment = {environments[i]}};
 
         if (master < 0 || grantpt(master) != 0 || unlockpt(master) != 0) {
+            print_message("skipped: there is no pseudo-terminal\n");
             skip();
         }
         call.stdout_path = ptsname(master);

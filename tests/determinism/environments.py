@@ -88,7 +88,7 @@ def ways_to_run(recoup, scenarios, temporary):
     if layout:
         ways.append(Way('a fixed address layout', recoup, scenarios, before=layout))
     else:
-        print('setarch -R does not work here: the address layout is left out')
+        print('skipped: a fixed address layout, because setarch -R does not work here')
     return ways
 
 

@@ -118,6 +118,7 @@ class Matrix:
             work()
         except Absent as error:
             row.status, row.detail = 'absent', str(error)
+            print('skipped: the row %s: %s' % (row.name, error), flush=True)
         except Failed as error:
             row.status, row.detail = 'failed', str(error)
         self.shown(row)

@@ -79,4 +79,4 @@ if __name__ == '__main__':
     parser.add_argument('--recoup', required=True)
     parser.add_argument('scenarios')
     ARGUMENTS = parser.parse_args()
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1], verbosity=2)

@@ -126,6 +126,8 @@ class Consumer:
                      % (path, self.a.compiler, shlex.quote(include))])
                 if shutil.which('clang'):
                     self.check_cplusplus(include, path)
+                else:
+                    print('skipped: %s as C++, because clang is absent' % path)
 
     def check_cplusplus(self, include, path):
         source, made = (os.path.join(self.work, 'header.' + end) for end in ('cpp', 'o'))

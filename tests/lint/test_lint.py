@@ -56,6 +56,8 @@ def check(kind):
 
 def main():
     kinds = [kind for kind in sorted(PLANTED) if shutil.which(lint.KINDS[kind][0])]
+    for kind in sorted(set(PLANTED) - set(kinds)):
+        print('skipped: %s, because %s is absent' % (kind, lint.KINDS[kind][0]))
     wrong = [kind + ': ' + found for kind, found in ((k, check(k)) for k in kinds) if found]
     print('\n'.join(wrong + ['%d linters tried, %d failed' % (len(kinds), len(wrong))]))
     return 1 if wrong else 0 if kinds else lint.SKIPPED

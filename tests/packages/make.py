@@ -12,6 +12,8 @@ def test(build, _):
     if shutil.which('lintian'):
         run(['lintian', '--allow-root', '--fail-on', 'error', '--tag-display-limit', '0',
              *build.packages.glob('*.deb')])
+    else:
+        print('skipped: the check of the Debian packages, because lintian is absent')
     return 'made %s' % ', '.join(names)
 
 

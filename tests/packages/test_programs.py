@@ -56,6 +56,7 @@ def by_archive(build, folder):
     (folder / 'work').mkdir()
     if os.geteuid() == 0:
         return ['chroot', folder, '/bin/recoup']
+    print('skipped: the static program in an empty root folder, because chroot needs root')
     return [program]
 
 

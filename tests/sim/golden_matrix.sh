@@ -29,7 +29,7 @@ compare() { # NAME FILE
 }
 
 for compiler in gcc clang; do
-    command -v $compiler >/dev/null 2>&1 || { echo "no $compiler here, left out"; continue; }
+    command -v $compiler >/dev/null 2>&1 || { echo "skipped: $compiler is absent"; continue; }
     for level in "-O0" "-O3" "-O3 -DNDEBUG -march=native" "-O2 -fsigned-char"; do
         name=$(printf '%s%s' $compiler "$level" | tr -c 'A-Za-z0-9\n' _)
         # shellcheck disable=SC2086

@@ -167,7 +167,7 @@ def main():
     arguments = parser.parse_args()
     Elsewhere.recoup = os.path.abspath(arguments.recoup)
     Elsewhere.source = arguments.source
-    unittest.main(argv=[sys.argv[0]])
+    unittest.main(argv=[sys.argv[0]], verbosity=2)
 
 
 if __name__ == '__main__':

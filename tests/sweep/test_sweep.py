@@ -259,7 +259,7 @@ class Runs(SweepCase):
 
     def test_the_queries_of_the_documentation_work(self):
         self.sweep()
-        with open(os.path.join(self.source, 'docs/results.md'), encoding='utf-8') as stream:
+        with open(os.path.join(self.source, 'docs/sql.md'), encoding='utf-8') as stream:
             blocks = re.findall(r'^```sql\n(.*?)^```$', stream.read(), re.M | re.S)
         queries = [query for block in blocks for query in block.split(';') if query.strip()]
         self.assertGreaterEqual(len(queries), 4)
@@ -724,4 +724,4 @@ if __name__ == '__main__':
     ctypes.CDLL(None).prctl(SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     SweepCase.recoup = os.path.abspath(OPTIONS.recoup)
     SweepCase.source, SweepCase.tasks = OPTIONS.source, OPTIONS.tasks
-    unittest.main(argv=[sys.argv[0]] + REST)
+    unittest.main(argv=[sys.argv[0]] + REST, verbosity=2)

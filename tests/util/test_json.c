@@ -107,6 +107,7 @@ static void a_full_disk_is_reported(void **state)
 
     (void)state;
     if (fd < 0) {
+        print_message("skipped: there is no /dev/full\n");
         skip();
     }
     results_text_init(&text);

@@ -433,6 +433,7 @@ static void a_read_only_database_is_named(void **state)
 
     (void)state;
     if (geteuid() == 0) {
+        print_message("skipped: root may write everywhere\n");
         skip();
     }
     support_run_init(&s);
@@ -449,6 +450,7 @@ static void a_read_only_folder_is_named(void **state)
 
     (void)state;
     if (geteuid() == 0) {
+        print_message("skipped: root may write everywhere\n");
         skip();
     }
     (void)mkdir(support_path(folder, "no-writing"), 0755);
