@@ -57,7 +57,7 @@ void results_schema_sweep(struct results_text *sql)
              "  message TEXT NOT NULL DEFAULT '', UNIQUE(point_id, replication)) STRICT;\n");
     results_text_format(sql,
                         "INSERT INTO info VALUES(%d, '" RECOUP_VERSION
-                        "', 'Results of Recoup. docs/results.md describes the tables.');\n",
+                        "', 'Results of Recoup. docs/sql.md describes the tables.');\n",
                         RESULTS_DATABASE_VERSION);
 }
 

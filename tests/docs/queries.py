@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The queries of docs/results.md work: on a small sweep each runs and gives rows.
+"""The queries of docs/sql.md work: on a small sweep each runs and gives rows.
 
     queries.py RECOUP ROOT
 
@@ -19,7 +19,7 @@ QUERIES = 4
 
 
 def queries(root):
-    with open(os.path.join(root, 'docs', 'results.md'), encoding='utf-8') as stream:
+    with open(os.path.join(root, 'docs', 'sql.md'), encoding='utf-8') as stream:
         blocks = re.findall(r'^```sql\n(.*?)^```$', stream.read(), re.MULTILINE | re.DOTALL)
     return [query.strip() for block in blocks for query in re.split(r';\n', block)
             if query.strip()]
