@@ -177,8 +177,9 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
         return;
     }
     SIM_ASSERT(self->registered == self->leader);
-    // A recovery that has failed since then has forgotten an early report, and asks again.
-    bool is_forgotten = w->master.failed && w->config->engine.takes_early_reports;
+    // A recovery that has failed or found nothing has forgotten an early report, and asks again.
+    bool is_forgotten = w->config->engine.takes_early_reports &&
+                        (w->master.failed || (w->master.running && w->master.todo.nothing_there));
     if (self->reported_ns == w->now_ns && !is_forgotten) {
         return;  // the same answer at the same instant: messages take no time in this world
     }

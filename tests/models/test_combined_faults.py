@@ -33,7 +33,8 @@ class CombinedFaults(unittest.TestCase):
         for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
                      "no-memory-for-reset", "late-report-after-global-failure",
                      "skipped-file-name", "overflow-during-removal",
-                     "throttled-when-recovery-fails", "reader-starts-after-its-reset"):
+                     "throttled-when-recovery-fails", "reader-starts-after-its-reset",
+                     "early-report-before-empty-log"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
