@@ -9,7 +9,8 @@ quality    For ten generated jobs on HDFS and ten sets of seeds: the lost work o
            it loses at most 15% more, or what the job does in 15 s. Jobs on object stores are
            skipped, because the pause has no effect there.
 again      For ten jobs with a configuration file: the options that `advise` changes after --write.
-cost       CPU time and memory for 1,600 and 20,000 subtasks, in turns with the program of --beside.
+cost       CPU time and memory for daily.yaml, and for 1,600 and 20,000 subtasks, in turns with the
+           program of --beside.
 """
 import argparse
 import collections
@@ -101,9 +102,11 @@ class Bench:
             changed[f'job-{number}'] = case.options(*self.few)
         return changed
 
-    def size_cost(self, subtasks: int) -> dict[str, float]:
-        job = self.write('sized.yaml', SCENARIO % {
+    def sized_job(self, subtasks: int) -> str:
+        return self.write(f'sized-{subtasks}.yaml', SCENARIO % {
             'wide': subtasks * 2 // 5, 'narrow': subtasks // 5, 'workers': max(1, subtasks // 40)})
+
+    def job_cost(self, job: str) -> dict[str, float]:
         programs = [self.given.recoup, self.given.beside or self.given.recoup]
         rounds = []
         for i in range(1 if self.given.quick else 3):
@@ -117,7 +120,11 @@ class Bench:
                                                      for ours, theirs in rounds), 2)}
 
     def cost(self) -> dict[str, Any]:
-        return {str(n): self.size_cost(n) for n in ((20,) if self.given.quick else (1600, 20000))}
+        if self.given.quick:
+            return {'20': self.job_cost(self.sized_job(20))}
+        self.output('examples', str(self.folder / 'examples'))
+        return {'daily': self.job_cost(str(self.folder / 'examples' / 'daily.yaml')),
+                **{str(n): self.job_cost(self.sized_job(n)) for n in (1600, 20000)}}
 
 
 def query(database: str, sql: str) -> list[Any]:

@@ -29,8 +29,9 @@ void schedule_clear(struct model_world *w); // a new master knows of nothing
 // With hybrid shuffle, Flink 1.20 waits until this JobManager has scheduled each producer. It never
 // schedules a recovered one. Counts those among `count` subtasks.
 uint32_t schedule_unscheduled_producers(const struct model_world *w, uint32_t gid, uint32_t count);
-void schedule_recompute(
-    struct model_world *w); // readiness of every subtask, from the library's state
+// Sets the readiness of every subtask from the library's state. `only_canceled` promises that no
+// subtask has begun to wait since the last call, which spares most of the work.
+void schedule_recompute(struct model_world *w, bool only_canceled);
 // One more of the stage is finished, or with it all of them: its consumers may be ready.
 void schedule_finished(struct model_world *w, uint32_t index, uint32_t gid, bool complete);
 void schedule_deploy(struct model_world *w); // places what can be placed

@@ -357,6 +357,17 @@ static bool named(const struct recoup__closure *closure, uint32_t stage, uint32_
            s->marks[subtask] == RECOUP_RESET_COORDINATOR_UNSUPPORTED + 1;
 }
 
+// Skips unmarked subtasks eight at a time, but never the last one. Most failures mark only one.
+static uint32_t next_marked(const struct recoup__stage *s, uint32_t subtask)
+{
+    static const uint8_t unmarked[8] = {0};
+    while (s->parallelism - subtask > sizeof unmarked &&
+           memcmp(s->marks + subtask, unmarked, sizeof unmarked) == 0) {
+        subtask += sizeof unmarked;
+    }
+    return subtask;
+}
+
 // Walks the ranges of one stage; counts them, and writes them where `ranges` is given.
 static uint32_t stage_ranges(const struct recoup__closure *closure, uint32_t stage,
                              struct recoup_reset_range *ranges, uint32_t *n_partitions)
@@ -366,6 +377,9 @@ static uint32_t stage_ranges(const struct recoup__closure *closure, uint32_t sta
     RECOUP_ASSERT(stage < closure->state->graph->n_stages);
     uint8_t last = 0; // reason mark of the range that is open
     for (uint32_t i = 0; i < s->parallelism; i++) {
+        if (last == 0) {
+            i = next_marked(s, i);
+        }
         uint8_t reason = named(closure, stage, i) ? s->marks[i] : 0;
         if (reason != 0 && reason != last) {
             if (ranges != NULL) {

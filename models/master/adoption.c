@@ -160,7 +160,7 @@ void adoption_resume(struct model_world *w)
     m->todo.adopted = false;
     if (!m->alive || !m->running || w->ended)
         return;
-    schedule_recompute(w);
+    schedule_recompute(w, false);
     master_initialize_possible(w);
     master_check_completion(w);
     if (m->alive && m->running && !w->ended)

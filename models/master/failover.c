@@ -186,7 +186,7 @@ static void resume_subtasks(struct model_world *w)
             subtask->attempt = MODEL_NONE;
         }
     }
-    schedule_recompute(w);
+    schedule_recompute(w, false);
 }
 
 static void resets_done(struct model_world *w)
@@ -251,7 +251,7 @@ static void after_failure(struct model_world *w)
 {
     if (w->master.alive && w->master.running && w->master.recompute) {
         w->master.recompute = false;
-        schedule_recompute(w);
+        schedule_recompute(w, true);
         schedule_deploy(w);
     }
     SIM_ASSERT(SIM_ERGO(w->master.running, w->master.job != NULL));
@@ -399,6 +399,18 @@ void master_worker_registered(struct model_world *w, uint32_t worker)
     SIM_ASSERT(w->workers.list[worker].registered == w->master.incarnation);
 }
 
+// The first subtask from `gid` on that is active on the worker, or the number of subtasks.
+static uint32_t next_active_on(struct model_world *w, uint32_t worker, uint32_t gid)
+{
+    for (; gid < w->n_subtasks; gid++) {
+        const struct model_subtask *subtask = &w->subtasks[gid];
+        if (subtask->state == MODEL_SUBTASK_ACTIVE &&
+            world_attempt(w, subtask->attempt)->worker == worker)
+            break;
+    }
+    return gid;
+}
+
 // Fails what ran on a worker that is gone. Flink fails each subtask by itself.
 static void fail_subtasks_of(struct model_world *w, uint32_t worker)
 {
@@ -406,12 +418,10 @@ static void fail_subtasks_of(struct model_world *w, uint32_t worker)
     uint32_t n_batched = 0;
 
     SIM_ASSERT(worker < w->config->cluster.workers);
-    for (uint32_t gid = 0; gid < w->n_subtasks && m->running && m->alive && !w->ended; gid++) {
-        const struct model_subtask *subtask = &w->subtasks[gid];
-        if (subtask->state != MODEL_SUBTASK_ACTIVE ||
-            world_attempt(w, subtask->attempt)->worker != worker)
-            continue;
-        if (!ended(world_attempt(w, subtask->attempt)))
+    for (uint32_t gid = next_active_on(w, worker, 0);
+         gid < w->n_subtasks && m->running && m->alive && !w->ended;
+         gid = next_active_on(w, worker, gid + 1)) {
+        if (!ended(world_attempt(w, w->subtasks[gid].attempt)))
             continue; // of a newer registration of the same worker
         uint32_t stage = world_stage_of(w, gid);
         uint32_t index = gid - w->stages[stage].gid_first;

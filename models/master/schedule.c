@@ -149,12 +149,20 @@ static void settle(struct model_world *w, const struct model_world_stage *stage,
     bitset_add(&w->schedule.ready, gid);
 }
 
-static void recompute_stage(struct model_world *w, uint32_t index)
+static inline bool has_waiting(const struct model_world *w, const struct model_world_stage *stage)
+{
+    for (uint32_t i = 0; i < stage->parallelism; i++)
+        if (w->subtasks[stage->gid_first + i].state == MODEL_SUBTASK_WAITING)
+            return true;
+    return false;
+}
+
+static void recompute_stage(struct model_world *w, uint32_t index, bool only_canceled)
 {
     struct model_world_stage *stage = &w->stages[index];
+    bool has_pointwise = false, was_blocked = stage->blocked_inputs != 0;
 
     SIM_ASSERT(stage->parallelism <= stage->capacity);
-    bool has_pointwise = false;
     stage->blocked_inputs = 0;
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
@@ -167,7 +175,14 @@ static void recompute_stage(struct model_world *w, uint32_t index)
         if (schedule_unscheduled_producers(w, producer->gid_first, producer->parallelism) > 0)
             stage->blocked_inputs++;
     }
-    // This runs for all subtasks after each failure, and most of them stay as they are.
+    // A lost worker causes a failure for each reader, so visiting every subtask would be quadratic.
+    if (!has_pointwise && stage->blocked_inputs != 0 &&
+        bitset_count_range(&w->schedule.ready, stage->gid_first, stage->parallelism) == 0)
+        return;
+    if (!has_pointwise && stage->blocked_inputs == 0 && !was_blocked && only_canceled) {
+        SIM_DEBUG_ASSERT(!has_waiting(w, stage));
+        return;
+    }
     for (uint32_t i = 0; i < stage->parallelism; i++) {
         struct model_subtask *subtask = &w->subtasks[stage->gid_first + i];
         subtask->waiting_for = 0;
@@ -185,11 +200,11 @@ static void recompute_stage(struct model_world *w, uint32_t index)
     }
 }
 
-void schedule_recompute(struct model_world *w)
+void schedule_recompute(struct model_world *w, bool only_canceled)
 {
     SIM_ASSERT(w->master.job != NULL);
     for (uint32_t i = 0; i < w->config->n_stages; i++)
-        recompute_stage(w, i);
+        recompute_stage(w, i, only_canceled);
     SIM_ASSERT(SIM_ERGO(w->schedule.ready.count > 0, w->n_subtasks > 0));
 }
 
@@ -242,7 +257,7 @@ void schedule_finished(struct model_world *w, uint32_t index, uint32_t gid, bool
 void schedule_stage_initialized(struct model_world *w, uint32_t stage)
 {
     SIM_ASSERT(w->stages[stage].parallelism > 0);
-    recompute_stage(w, stage);
+    recompute_stage(w, stage, false);
 }
 
 // --- deployment ---------------------------------------------------------------------------------
