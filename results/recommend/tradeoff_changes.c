@@ -2,6 +2,7 @@
 //
 // Turns the balanced setting and the fixes of its sweep into options, placed in the user's files.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -13,6 +14,7 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
 #include "util/names.h"
 
 #define PLACES_MAX 6u // that hazard_fix_set adds for one option
@@ -162,6 +164,21 @@ static bool is_regular_file(const char *path)
     return stat(path, &status) == 0 && S_ISREG(status.st_mode);
 }
 
+// The keys of 0.6.0 and earlier were computed before every scenario had this estimate.
+static bool has_key(const char *canonical, const char *stored_key)
+{
+    const char *line = strstr(canonical, "\nestimates.report-race-max = ");
+    char key[SCENARIO_SWEEP_KEY_SIZE];
+    scenario_point_key(canonical, key);
+    if (strcmp(key, stored_key) != 0 && line != NULL) {
+        char *earlier = util_format("%.*s%s", (int)(line - canonical), canonical,
+                                    line + 1 + strcspn(line + 1, "\n"));
+        scenario_point_key(earlier, key);
+        free(earlier);
+    }
+    return strcmp(key, stored_key) == 0;
+}
+
 // Leaves `scenario` zeroed unless the files still describe the job that was swept.
 static int load_original(const struct survey *survey, struct scenario *scenario)
 {
@@ -169,7 +186,6 @@ static int load_original(const struct survey *survey, struct scenario *scenario)
     struct hazard_overrides sets = {0};
     struct results_text imported = {0};
     struct results_text errors = {0};
-    char key[SCENARIO_SWEEP_KEY_SIZE] = "";
     int code = recommend_read_origin(survey, "$.origin.scenario", &names);
     code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.key", &names) : code;
     code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
@@ -179,10 +195,7 @@ static int load_original(const struct survey *survey, struct scenario *scenario)
             .sets = sets.sets, .n_sets = sets.n_sets, .text = imported.size > 0 ? &imported : NULL};
         int status = scenario_load(scenario, names.sets[0], &overrides);
         code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
-        if (status == SCENARIO_OK) {
-            scenario_point_key(scenario->canonical, key);
-        }
-        if (status != SCENARIO_OK || strcmp(key, names.sets[1]) != 0) {
+        if (status != SCENARIO_OK || !has_key(scenario->canonical, names.sets[1])) {
             scenario_release(scenario);
         }
     }
