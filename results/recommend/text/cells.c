@@ -122,11 +122,30 @@ enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct 
     return has_changes || shows_objective(b) ? SWEEP_TABLE_CHANGES : SWEEP_TABLE_COSTS;
 }
 
+static bool has_wrong_output(const struct survey *survey)
+{
+    bool found = false;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        found |= survey->points[i].outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0;
+    }
+    return found;
+}
+
+const char *table_outcome_heading(const struct table_builder *b)
+{
+    const struct survey *whole = b->study->survey;
+    bool is_wider = has_wrong_output(whole);
+    for (uint32_t i = 0; i < whole->n_sensitivities; i++) {
+        is_wider |= has_wrong_output(&whole->sensitivities[i]);
+    }
+    return is_wider ? "Not OK" : "Failed";
+}
+
 // Next to the change, the headings have no room for units, so the caption names them.
 void table_add_cost_headings(const struct table_builder *b, struct sweep_table *table)
 {
     struct util_table *cells = &table->cells;
-    util_table_add(cells, "Failed");
+    util_table_add(cells, table_outcome_heading(b));
     if (table->kind == SWEEP_TABLE_CHANGES) {
         util_table_add(cells, "Lost");
         util_table_add(cells, shows_objective(b) ? "Objective" : "Change");

@@ -45,6 +45,9 @@ struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
 void table_add_label(struct util_table *cells, const char *value, struct results_text *rest);
 // Appends " current", " recommended" or both.
 void table_describe_marks(bool is_current, bool is_recommended, struct results_text *text);
+// The heading of the runs with a bad outcome. It is "Failed" only if none has wrong output, because
+// on every screen a failed run is one that did not finish.
+const char *table_outcome_heading(const struct table_builder *b);
 // Adds the headings of the cells of table_add_costs.
 void table_add_cost_headings(const struct table_builder *b, struct sweep_table *table);
 // Adds the failed runs, the lost work, its change if the table has that, and the delay.

@@ -40,7 +40,7 @@ static void add_about_shown(const struct study *study, struct results_text *sent
     results_text_release(sentences);
 }
 
-// The column "Failed" does not tell wrong output from a failure, so the worst case is named.
+// The table does not tell wrong output from a failure, so the worst case is named.
 static void describe_wrong_output(const struct survey *survey, struct results_text *text)
 {
     const struct survey_point *worst = NULL;

@@ -85,7 +85,7 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
     struct results_text failures = {0};
     table_add_label(&table->cells, survey_axis_title(&survey->axes[0]), NULL);
     for (uint32_t c = 0; has_sides && c < 2 * SWEEP_TABLE_SIDE_COLUMNS; c++) {
-        static const char *const headings[SWEEP_TABLE_SIDE_COLUMNS] = {"Failed", "Lost", "Delay"};
+        const char *headings[] = {table_outcome_heading(b), "Lost", "Delay"};
         util_table_add(&table->cells, headings[c % SWEEP_TABLE_SIDE_COLUMNS]);
     }
     if (!has_sides) {
