@@ -139,7 +139,7 @@ const struct cli_command cli_list = {
              "  options     Keys of a scenario file, with type, range, default and source\n"
              "  sweep       Keys of a sweep file\n"
              "  faults      Fault types and their triggers\n"
-             "  invariants  Properties that are checked in every run\n"
+             "  invariants  Properties that runs are checked for\n"
              "  metrics     Measurements of a run, for `expect` and the database\n"
              "  storage     File system profiles\n"
              "  connectors  Known connectors\n"

@@ -98,7 +98,7 @@ static void try_hdfs(struct advice *advice)
     int64_t pause_ns = (context.job.min_duration_ns < 5 * NS_PER_MIN ? 5 : 30) * NS_PER_S;
     if (hazard_value(&check, KEY_MIN_PAUSE).number > pause_ns &&
         hazard_heap_fits(&context, pause_ns)) {
-        hazard_cost(&alternative.fix, "The pause needs about %s.",
+        hazard_cost(&alternative.fix, "This snapshot pause needs about %s.",
                     hazard_heap_words_for(&context, pause_ns).text);
         hazard_fix_set(&context, &alternative.fix, HAZARD_JOBMANAGER, KEY_MIN_PAUSE,
                        hazard_duration(pause_ns).text);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: daily
-about: What do the recovery settings change for a job with several waves per stage?
+about: What do the recovery settings change for a job whose join runs in several waves?
 preset: yarn-zookeeper
 config-file: daily-config.yaml   # your Flink configuration
 job:

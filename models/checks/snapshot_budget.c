@@ -20,7 +20,7 @@ void watch_check_budget(struct model_world *w, uint32_t stage, bool takes_snapsh
     if (!budget->is_forced && pause_ns < w->config->options.snapshot_min_pause_ns) {
         invariants_report(w, "N6", NULL,
                           "JobManager %u takes a snapshot %lld ns after the previous one, but the "
-                          "minimum pause is %lld ns",
+                          "snapshot pause is %lld ns",
                           w->master.incarnation, (long long)pause_ns,
                           (long long)w->config->options.snapshot_min_pause_ns);
     }

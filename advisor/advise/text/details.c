@@ -96,10 +96,10 @@ static void describe_timeouts(const struct advice *advice, struct results_text *
         has_trials = has_trials || advice->candidates[i].fix.n_options > 0;
     }
     if (hazard_report_find(&advice->plan, hazard_find("TIMEOUTS")) != NULL) {
-        results_text_add(text, "The timeouts were tuned for a pause and for a node loss.");
+        results_text_add(text, "The timeouts were tuned for a JobManager pause and a node loss.");
     } else if (has_trials) {
-        results_text_add(text,
-                         "Other timeouts were not clearly better after a pause or a node loss.");
+        results_text_add(text, "Other timeouts were not clearly better after a JobManager pause or "
+                               "a node loss.");
     }
     if (input->failure.pause_ns == 0) {
         results_text_format(text, "%sShorter timeouts are tried only with --longest-pause.",

@@ -236,7 +236,7 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     const struct model_config *config = &job->scenario.config;
     struct results_text text = {0};
     char time[RESULTS_UNITS_SIZE];
-    results_text_format(&text, "%s pause of %s%s",
+    results_text_format(&text, "%s JobManager pause of %s%s",
                         job->scenario.is_preset_assumed ? "Kubernetes (--set preset=NAME); a" : "A",
                         results_duration(time, scenario_failure_pause_ns(&job->input.failure)),
                         job->input.failure.pause_ns > 0 ? "" : " (--longest-pause)");

@@ -415,7 +415,7 @@ static const struct hazard timeouts = {
     .name = "TIMEOUTS",
     .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
-    .title = "a pause counts as a failure, or a failover takes longer than necessary",
+    .title = "a GC pause counts as a failure, or a failover takes longer than necessary",
     .benefit = "Fits the timeouts to the longest pause of a process.",
     .description =
         "A JobManager that pauses for longer than heartbeat.timeout fails all running tasks. One "

@@ -152,7 +152,7 @@ static const struct hazard sink_twice = {
                    "sinks of SQL's filesystem connector, Iceberg and Paimon are not affected.",
     .evidence =
         "Flink 1.20 and 2.3, for 15,000 rows: about 23,450 in 3 of 3 crashes with the "
-        "default snapshot pause or without recovery, 15,892 with a pause of 0 s, and "
+        "default snapshot pause or without recovery, 15,892 with a snapshot pause of 0 s, and "
         "15,000 with a flush interval of 10 ms as well (one run each). With enableCompact, "
         "0 of 6 failures before the commit duplicated rows, on both versions. During the "
         "commit on 2.3.0, 2 of 2 TaskManager losses did, and 3 of 3 crashes failed the job.",

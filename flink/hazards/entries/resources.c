@@ -73,7 +73,7 @@ static void heap_fix(struct hazard_check *check)
                                         hazard_heap_limit_bytes(context)) {
             hazard_set(check, HAZARD_JOBMANAGER, KEY_MIN_PAUSE, hazard_duration(longer_ns).text);
             hazard_cost(&finding->fix,
-                        "A crash then loses more finished work. This pause needs about %s.",
+                        "A crash then loses more finished work. This value needs about %s.",
                         hazard_heap_words_for(context, longer_ns).text);
             more_memory_fix(context, pause_ns, &finding->alternative);
             return;
@@ -101,7 +101,7 @@ static const struct hazard heap = {
                 "burst of snapshots stopped event logging.",
     .remedy = "Raise " KEY_MIN_PAUSE ", or the JobManager's memory. `recoup run` reports the heap "
               "that a setting needs.",
-    .cost = "A longer pause loses more finished work in a crash.",
+    .cost = "A longer snapshot pause loses more finished work in a crash.",
     .caveat = "The need covers one job. On a session cluster, add that of the other jobs.",
     .side_effects = "A JobManager with more memory needs a container of that size. YARN rejects "
                     "one above yarn.scheduler.maximum-allocation-mb, and Kubernetes leaves a pod "
