@@ -21,6 +21,16 @@ import unittest
 NOBODY = 65534
 # Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
 TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40)}
+# Cases for what only later releases stored, with the sample that each needs.
+NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.json',
+         'test_a_sweep_of_options_keeps_its_recommendation': 'options.json',
+         'test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials':
+         'conditions.json',
+         'test_a_default_sweep_keeps_its_recommendation': 'tuned.json',
+         'test_a_printed_sweep_file_runs': 'tuned-sweep.yaml',
+         'test_fleet_tables_survive_and_accept_new_results': 'fleet.db.gz',
+         'test_statistical_baseline': 'guarded.yaml',
+         'test_migration_keeps_a_view_of_the_user': 'guarded.yaml'}  # as old as the outcomes
 
 
 class Stored(unittest.TestCase):
@@ -211,8 +221,6 @@ class Stored(unittest.TestCase):
 
     def assert_same_recommendation(self, name):
         """Checks that NAME.db gives the recommendation in NAME.json, and returns that."""
-        if not os.path.exists(self.path(name + '.db')):
-            self.skipTest('there is no such sample of this release')
         then = json.loads(self.bytes(name + '.json')[0])
         now = json.loads(self.expect(0, 'recommend', name + '.db', '--format', 'json'))
         for key in 'verdict', 'current', 'fixed', 'balanced':
@@ -229,8 +237,6 @@ class Stored(unittest.TestCase):
         self.assert_same_recommendation('options')
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
-        if not os.path.exists(self.path('conditions.db')):
-            self.skipTest('there is no such sample of this release')
         # 0.6.0 compared each point with itself.
         with open(os.path.join(self.samples, '../release-0.5.0/conditions.json'),
                   encoding='utf-8') as stream:
@@ -272,8 +278,6 @@ class Stored(unittest.TestCase):
             self.assert_old('tuned.db')
 
     def test_a_printed_sweep_file_runs(self):
-        if not os.path.exists(self.path('tuned-sweep.yaml')):
-            self.skipTest('there is no sample of a printed sweep file')
         self.expect(0, 'sweep', 'tuned-sweep.yaml', '--db', 'new.db',
                     words=['heartbeat.timeout', '(K8S-RACE)', 'min-pause'])
         points = 'SELECT DISTINCT sweep, point FROM v_run ORDER BY 1, 2'
@@ -284,8 +288,6 @@ class Stored(unittest.TestCase):
         self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', words=['invocation: 12 new'])
 
     def test_fleet_tables_survive_and_accept_new_results(self):
-        if self.facts['recoup'] == '0.1.0':
-            self.skipTest('this release has no fleet tables')
         queries = ['SELECT %s FROM %s' % (', '.join(
             '"%s"' % row[1] for row in self.ask('PRAGMA table_info(%s)' % table, 'fleet.db')),
             table) for table in ('fleet', 'fleet_job', 'fleet_case')]
@@ -315,8 +317,6 @@ class Stored(unittest.TestCase):
         self.expect(0, 'check', 'tiny.yaml', '--strict')
 
     def test_statistical_baseline(self):
-        if not os.path.exists(self.path('guarded.yaml')):
-            self.skipTest('this release has no statistical baselines')
         version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
@@ -327,8 +327,6 @@ class Stored(unittest.TestCase):
         self.expect(1, 'check', 'guarded.yaml')
 
     def test_migration_keeps_a_view_of_the_user(self):
-        if self.facts['schema'] < 4:
-            self.skipTest('this release has no outcomes')
         self.ask('CREATE VIEW mine AS SELECT job_outcome FROM run', 'finished.db')
         self.expect(0, 'merge', 'finished.db', 'killed.db')
         self.assertEqual(self.ask('SELECT DISTINCT * FROM mine', 'finished.db'), [('finished',)])
@@ -345,4 +343,8 @@ if __name__ == '__main__':
     OPTIONS, REST = PARSER.parse_known_args()
     Stored.recoup, Stored.source = OPTIONS.recoup, OPTIONS.source
     Stored.samples = OPTIONS.samples
+    for case, sample in NEEDS.items():
+        assert glob.glob(os.path.join(OPTIONS.samples, '../release-*', sample)), sample
+        if not os.path.exists(os.path.join(OPTIONS.samples, sample)):
+            delattr(Stored, case)
     unittest.main(argv=[sys.argv[0]] + REST)
