@@ -83,10 +83,13 @@ static const struct hazard *rule_against_value(const struct survey *survey,
         return rule;
     }
     const struct survey_point *fixed = &survey->points[survey->fixed];
+    // Every partial fix shortens a time, so its direction is known even if its value is not swept.
+    bool is_milder = selection_rule_of(survey)->checks_output && rule->is_partial &&
+                     survey->axes[axis].numeric && point->values[axis] < fixed->values[axis];
     bool is_accepted =
         point->values[axis] == fixed->values[axis] ||
         (selection_rule_of(survey)->has_safeguards && rule == fixed->settings[axis].flagged &&
-         is_toward_sound_value(survey, axis, point->values[axis]));
+         (is_milder || is_toward_sound_value(survey, axis, point->values[axis])));
     return is_accepted ? NULL : rule;
 }
 
