@@ -168,8 +168,12 @@ static void try_tolerating_pause(struct advice *advice)
     const struct hazard_context context = advice_context_with_plan(advice);
     struct hazard_finding finding = {.hazard = hazard_find("TIMEOUTS")};
     struct hazard_check check = {.context = &context, .finding = &finding};
+    const struct hazard *broken_connection = hazard_find("ZOOKEEPER-BREAK");
     if (advice_pause_suspends_zookeeper(advice) && hazard_value(&check, KEY_TOLERATE).number == 0) {
-        hazard_remedy(&context, hazard_find("ZOOKEEPER-BREAK"), &finding);
+        if (advice_holds(advice, broken_connection)) {
+            return; // the option awaits the user's decision, and is shown there with its risk
+        }
+        hazard_remedy(&context, broken_connection, &finding);
     }
     hazard_raise_ask_timeout(&check, scenario_failure_pause_ns(&advice->job.input.failure));
     struct advice_alternative alternative = {.title = "Let the job wait for a paused JobManager",

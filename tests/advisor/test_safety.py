@@ -306,5 +306,34 @@ class Withheld(Safety):
             self.assertIn('lease-duration', str(offered['options']))
 
 
+class FileSink(Case):
+    def setUp(self):
+        super().setUp()
+        self.user.write('config.yaml', lines({**HA, RECOVERY: 'true'}))
+        self.user.write('sink.yaml', """version: 1
+name: sink
+preset: yarn-zookeeper
+config-file: config.yaml
+job:
+  fixed-parallelism: true
+  stages:
+    - {name: scan, parallelism: 16, duration: {lognormal: {median: 1 min, sigma: 0.3}},
+       output: 128 mb, source: {connector: filesystem, splits: 32}}
+    - {name: join, parallelism: 12, duration: {lognormal: {median: 90 s, sigma: 0.3}},
+       inputs: [{from: scan}]}
+    - {name: commit, parallelism: 4, duration: 40 s, commits: true, inputs: [{from: join}]}
+cluster: {workers: 2, slots: 2}
+""")
+
+    def test_a_shorter_snapshot_pause_is_not_rejected_for_duplicate_rows(self):
+        self.user.run('sweep', 'sink.yaml', '--vary', 'min-pause=10s', '--runs', 20)
+        self.assertEqual(self.user.json('recommend', 'sink.db')['balanced']['values']['min-pause'],
+                         '10 s')
+
+    def test_an_option_that_is_held_back_is_not_suggested(self):
+        screen = self.user.run('advise', 'sink.yaml', '--no-tune').stdout
+        self.assertEqual(screen.count('tolerate-suspended-connections'), 1, screen)
+
+
 if __name__ == '__main__':
     unittest.main()
