@@ -197,7 +197,7 @@ static void describe_dependence(const struct study *study, struct results_text *
         tradeoff_describe_values(study->pooled, study->common, text);
         results_text_char(text, '.');
         describe_worst_condition(study->pooled, study->common, text);
-    } else if (n > 1) {
+    } else if (n > 1 && !study->survey->lacks_runs && !tradeoff_is_incomplete(study->survey)) {
         results_text_add(text, " No swept setting suits all of them.");
     }
     if (n < study->n_with_runs) {

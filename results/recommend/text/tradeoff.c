@@ -509,7 +509,8 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
         tradeoff_describe_gaps(tradeoff->survey, text);
     }
     if (tradeoff->survey->tuning > 0 && tradeoff->survey->tuning < RESULTS_CHOICE_RUNS) {
-        results_text_format(text, " These are too few runs to choose reliably; use %u or more.",
+        results_text_format(text,
+                            " These are too few runs to choose reliably; use --runs %u or more.",
                             RESULTS_CHOICE_RUNS);
     }
 }
