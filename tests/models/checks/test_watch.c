@@ -224,7 +224,7 @@ static void N6_a_snapshot_ignores_the_pause(void **state)
     assert_u64(o.w->invariants.total, 0);
     finish.subtask_finished.stage = 1;
     plant(&o, &finish, take);
-    found(&o, "N6", "minimum pause");
+    found(&o, "N6", "snapshot pause");
     oracle_end(&o);
 }
 
