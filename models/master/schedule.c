@@ -149,7 +149,9 @@ static void settle(struct model_world *w, const struct model_world_stage *stage,
     bitset_add(&w->schedule.ready, gid);
 }
 
-static inline bool has_waiting(const struct model_world *w, const struct model_world_stage *stage)
+// Only an assertion calls this.
+__attribute__((unused)) static bool has_waiting(const struct model_world *w,
+                                                const struct model_world_stage *stage)
 {
     for (uint32_t i = 0; i < stage->parallelism; i++)
         if (w->subtasks[stage->gid_first + i].state == MODEL_SUBTASK_WAITING)
