@@ -2,7 +2,6 @@
 #define _POSIX_C_SOURCE 200809L
 #include "scenarios/config/connectors.h"
 
-#include <fnmatch.h>
 #include <string.h>
 #include <strings.h>
 
@@ -143,7 +142,9 @@ const struct scenario_connector *scenario_connectors_find_sql(const char *identi
 {
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const char *sql = connectors[i].sql;
-        if (sql != NULL && (strcasecmp(identifier, sql) == 0 || fnmatch(sql, identifier, 0) == 0)) {
+        // A final '*' stands for a version. Otherwise the terminator is compared too.
+        if (sql != NULL &&
+            strncasecmp(identifier, sql, strcspn(sql, "*") + (strchr(sql, '*') == NULL)) == 0) {
             return &connectors[i];
         }
     }
