@@ -50,7 +50,9 @@ ROWS: dict[str, dict[str, Selects | str]] = {
         'JobManager pause': failure('paused'),
         'Full or stalled disk, then a crash': setting('then a crash'),
         'TaskManager node loss': fitted('lost-taskmanagers', ': the delay is rough'),
-        'Other storage errors': fitted('storage-faults', '; slow storage was not run')},
+        'Other storage errors': fitted(
+            'storage-faults', ', also [on HDFS and MinIO](../validation/flink/remote.md'
+            '#storage-incidents); slow storage was not run')},
     'Platform': {
         'Flink 1.20, standalone, ZooKeeper': begins('flink', '1.20'),
         'Flink 2.3, standalone, ZooKeeper': begins('flink', '2.3'),
