@@ -269,7 +269,7 @@ class Timeouts(Case):
         self.assertGreater(paused['today']['means']['lost_work_ns'], 0)
         self.assertEqual(paused['with_lines']['means']['lost_work_ns'], 0)
         self.assertFalse(advice['longest_pause_assumed'])
-        self.assertIn('Assumed A pause of 30 s (--longest-pause)', prose(self.screen()))
+        self.assertIn('Assumed A JobManager pause of 30 s (--longest-pause)', prose(self.screen()))
 
     def test_they_are_lowered_only_for_a_stated_pause(self):
         self.configure(self.LONG)
