@@ -271,6 +271,14 @@ class Studies(Case):
         self.assertLessEqual(max(map(len, screen.splitlines())), 80)
         self.assertIn('K8S-RACE in 25 of 30 runs', screen)
 
+    def test_a_gain_names_its_condition_after_a_sentence_on_all(self):
+        screen = self.user.run('sweep', 'sink.yaml', '--config', 'sink-config.yaml', '--runs', '10',
+                               '--vary', 'failure=crash,shutdown', '--vary',
+                               'min-pause=10s,3min').stdout
+        self.assertRegex(prose(screen.split('\n\n')[0]),
+                         r"^For the scenario's failure=crash: .* depends? on failure.* "
+                         r"For the scenario's failure=crash: ")
+
     def test_held_fixes_are_in_the_headline(self):
         flags = '--config', 'sink-config.yaml', '--runs', '10'
         screen = self.user.run('sweep', 'sink.yaml', *flags).stdout
@@ -278,7 +286,7 @@ class Studies(Case):
         self.assertRegex(screen, r'\n1 min +\d')
         again = self.user.run('recommend', 'sink.db').stdout
         for text in screen, again:
-            self.assertIn('Fixes await your decision', prose(text.split('\n\n')[0]))
+            self.assertIn('Some fixes await your decision', prose(text.split('\n\n')[0]))
         comment = re.search(r'"(# recoup: allow .*?)"', prose(screen))[1]
         self.user.write('sink-config.yaml', self.user.read('sink-config.yaml')
                         + comment.replace('YYYY-MM-DD', '2999-01-01') + '\n')

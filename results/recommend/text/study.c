@@ -26,8 +26,9 @@ static void add_about_shown(const struct study *study, struct results_text *sent
     if (sentences->size > 0) {
         table_begin_sentence(text);
     }
-    // The sentences on failures may have named it already.
-    bool is_named = strstr(results_text_string(text), OWN_LEAD) != NULL;
+    // The sentences on failures may have named it already. If sentences on other conditions stand
+    // in between, the reader would take these for more about the last of them.
+    bool is_named = study->n_with_runs == 1 && strstr(results_text_string(text), OWN_LEAD) != NULL;
     if (sentences->size > 0 && condition->label[0] != '\0' && !is_named) {
         results_text_add(text, condition->is_own ? OWN_LEAD : "For ");
         results_shown(text, condition->label);
@@ -74,9 +75,9 @@ void study_describe_failures(const struct study *study, struct results_text *tex
     if (study->survey->has_held_fixes) {
         table_begin_sentence(text);
         results_text_add(
-            text, "Fixes await your decision, and no row has them: a run that continues instead "
-                  "of failing can commit rows twice (SINK-TWICE). `recoup advise` shows both "
-                  "sides. To sweep with them, add this comment to the configuration: "
+            text, "Some fixes await your decision, and no row has those: a run that continues "
+                  "instead of failing can commit rows twice (SINK-TWICE). `recoup advise` shows "
+                  "both sides. To sweep with them, add this comment to the configuration: "
                   "\"# recoup: allow SINK-TWICE until YYYY-MM-DD, YOUR REASON\".");
     }
 }
