@@ -251,30 +251,71 @@ static void failover_line(struct results_page *page, const struct model_failover
     results_page_line(page);
 }
 
+// The phase that the time limit interrupted, or MODEL_PHASE_COUNT if every failover ended.
+static uint32_t find_open_phase(const struct model_result *r)
+{
+    uint32_t open = MODEL_PHASE_COUNT;
+
+    if (r->n_failovers == 0 || r->state != MODEL_JOB_TIMEOUT) {
+        return open;
+    }
+    const struct model_failover *last = &r->failovers[r->n_failovers - 1];
+    if (last->at_ns + last->outage_ns == r->makespan_ns) {
+        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+            open = last->phase_ns[p] > 0 ? p : open;
+        }
+    }
+    return open;
+}
+
+// The time of an open phase is only the distance to the time limit, so it is omitted.
+static void describe_outage(const struct results_run *run, const uint64_t sums[MODEL_PHASE_COUNT],
+                            struct results_text *words)
+{
+    const struct model_result *r = run->result;
+    uint32_t open = find_open_phase(r);
+    uint64_t open_ns = 0;
+    const char *separator = ": ";
+    char time[RESULTS_UNITS_SIZE];
+
+    if (open == MODEL_PHASE_COUNT) {
+        results_text_add(words, results_duration(time, r->outage_ns));
+        if (r->n_failovers > 1) {
+            results_text_format(words, " in %" PRIu32 " failovers", r->n_failovers);
+        }
+    } else {
+        if (r->n_failovers > 1) {
+            results_text_format(words, "the last of %" PRIu32 " ", r->n_failovers);
+        }
+        results_text_add(words, "did not end");
+        open_ns = (uint64_t)r->failovers[r->n_failovers - 1].phase_ns[open];
+        separator = "; completed phases: ";
+    }
+    for (uint32_t p = 0; !run->is_verbose && p < MODEL_PHASE_COUNT; p++) {
+        uint64_t ns = sums[p] - (p == open ? open_ns : 0);
+
+        // Phases below 1% of the outage are left to --verbose.
+        if (ns > ((uint64_t)r->outage_ns - open_ns) / 100) {
+            results_text_format(words, "%s%s %s", separator,
+                                results_report_phase((enum model_phase)p),
+                                results_duration(time, (int64_t)ns));
+            separator = ", ";
+        }
+    }
+}
+
 static void report_outage(struct results_page *page, const struct results_run *run,
                           const struct report_limits *limits, struct results_text *words)
 {
     const struct model_result *r = run->result;
     uint64_t sums[MODEL_PHASE_COUNT] = {0};
-    const char *separator = ": ";
-    char time[RESULTS_UNITS_SIZE];
 
-    results_text_add(words, results_duration(time, r->outage_ns));
-    if (r->n_failovers > 1) {
-        results_text_format(words, " in %" PRIu32 " failovers", r->n_failovers);
-    }
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
         for (uint32_t i = 0; i < r->n_failovers; i++) {
             sums[p] += (uint64_t)r->failovers[i].phase_ns[p];
         }
-        // Phases below 1% of the outage are left to --verbose.
-        if (!run->is_verbose && sums[p] > (uint64_t)r->outage_ns / 100) {
-            results_text_format(words, "%s%s %s", separator,
-                                results_report_phase((enum model_phase)p),
-                                results_duration(time, (int64_t)sums[p]));
-            separator = ", ";
-        }
     }
+    describe_outage(run, sums, words);
     results_report_paragraph(page, "Failover", RESULTS_PLAIN, words);
     if (!run->is_verbose) {
         return;

@@ -3,9 +3,12 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "results/run/report_parts.h"
 #include "results/run/run.h"
+#include "util/allocate.h"
+#include "util/sort.h"
 #include "util/units.h"
 
 void results_storage_fault(const struct model_fault *fault, struct results_text *text)
@@ -162,26 +165,50 @@ static uint32_t name_idle_faults(const struct model_config *config,
     return n;
 }
 
+static bool is_earlier(const void *left, const void *right, const void *context)
+{
+    const struct results_storage_effect *a = left;
+    const struct results_storage_effect *b = right;
+
+    (void)context;
+    return a->hits->at_ns < b->hits->at_ns;
+}
+
+// Returns the `*n` effects in the order of their times. The caller frees them.
+static struct results_storage_effect *list_effects(const struct results_run *run, uint32_t *n)
+{
+    // One more for the capacity, and one for the search that finds nothing.
+    struct results_storage_effect *effects =
+        util_calloc((size_t)run->result->n_fired * MODEL_USES + 2, sizeof(*effects));
+
+    *n = 0;
+    for (uint32_t i = 0;
+         results_storage_effect_find(&run->scenario->config, run->result, &i, &effects[*n]); i++) {
+        ++*n;
+    }
+    util_sort(effects, *n, sizeof(*effects), is_earlier, NULL);
+    return effects;
+}
+
 void results_report_storage(struct results_page *page, const struct results_run *run,
                             const struct report_limits *limits, struct results_text *words)
 {
     const struct model_config *config = &run->scenario->config;
     // One fault can have an effect on each use of the storage.
     uint32_t limit = run->is_verbose ? UINT32_MAX : MODEL_USES - 1 + limits->findings;
-    struct results_storage_effect effect;
     char time[RESULTS_UNITS_SIZE];
     uint32_t n = 0;
+    struct results_storage_effect *effects = list_effects(run, &n);
 
-    for (uint32_t i = 0; results_storage_effect_find(config, run->result, &i, &effect); i++) {
-        if (n++ < limit) {
-            results_text_format(words, "At %s: ", results_duration(time, effect.hits->at_ns));
-            results_storage_effect(config, &effect, words);
-            if (effect.rule != NULL) {
-                results_text_format(words, " (%s)", effect.rule->name);
-            }
-            results_report_paragraph(page, n == 1 ? "Storage" : "", RESULTS_PLAIN, words);
+    for (uint32_t i = 0; i < n && i < limit; i++) {
+        results_text_format(words, "At %s: ", results_duration(time, effects[i].hits->at_ns));
+        results_storage_effect(config, &effects[i], words);
+        if (effects[i].rule != NULL) {
+            results_text_format(words, " (%s)", effects[i].rule->name);
         }
+        results_report_paragraph(page, i == 0 ? "Storage" : "", RESULTS_PLAIN, words);
     }
+    free(effects);
     if (n > limit) {
         results_text_format(words, "%" PRIu32 " more (see --verbose)", n - limit);
         results_report_paragraph(page, "", RESULTS_PLAIN, words);

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Storage faults through the clients of HDFS and S3, against results that are calculated here."""
 import json
+import re
 import unittest
 
 from test_storage_faults import CRASH, KEEPS_7, KEEPS_14, Case
@@ -70,6 +71,17 @@ class Hdfs(Case):
     def test_a_complete_log_without_a_result_is_blamed_on_the_storage(self):
         job = self.result(['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS)['job']
         self.assertEqual((job['outcome'], job['cause']['name']), ('hung', 'STORAGE-DOWN'))
+
+    def test_the_wait_for_the_time_limit_is_no_phase_of_a_failover(self):
+        text = ' '.join(self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'],
+                                  *HDFS).split())
+        self.assertIn('Failover did not end; completed phases: detection 7 s', text)
+        self.assertNotIn('redeployment', text)
+
+    def test_storage_effects_are_in_the_order_of_their_times(self):
+        text = self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS)
+        self.assertEqual(re.findall(r'At ([^:,]+): The (event log|write|new)', text),
+                         [('14 s', 'event log'), ('14 s', 'write'), ('3 min 21 s', 'new')])
 
     def test_only_a_quota_leaves_an_empty_result(self):
         full = '{at: 13 s, fail: ENOSPC, for: 2 s}'
