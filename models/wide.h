@@ -10,7 +10,8 @@
 // floor(a b / divisor), at most INT64_MAX; divisor > 0.
 static inline uint64_t wide_muldiv(uint64_t a, uint64_t b, uint64_t divisor)
 {
-    uint64_t value = sim_wide_quotient(sim_wide_product(a, b), divisor);
+    // A factor of 1 is the usual case for each subtask, and the division is slow.
+    uint64_t value = b == divisor ? a : sim_wide_quotient(sim_wide_product(a, b), divisor);
 
     return value > INT64_MAX ? (uint64_t)INT64_MAX : value;
 }
