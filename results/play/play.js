@@ -314,6 +314,7 @@ const state = {
     failure : data.failure,
     seed : data.seed,
     runs : {},
+    remaining : [], // the rules that lint reports as errors even with the advice
     now : Infinity,
     turn : 0,
     zoom : null,
@@ -337,7 +338,10 @@ function changes() {
 }
 const listItems = (id, texts) => byId(id).replaceChildren(
   ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
-const rejections = () => state.runs.changed.findings.filter((f) => f.severity === 'error');
+const errorRules = (run) => run.findings.filter((f) => f.severity === 'error').map((f) => f.rule);
+// An error that the advice cannot remove is no reason to withhold the advice.
+const rejections = () =>
+  errorRules(state.runs.changed).filter((rule) => !state.remaining.includes(rule));
 const setsOf = (own, seed = state.seed) => [...data.sets, ...crashSets(), ...own, `seed=${seed}`];
 
 function end() {
@@ -440,7 +444,7 @@ function verdict() {
     ? 'Move a slider to compare other settings.'
     : `With the changes, it ${a === b ? 'also ' : ''}${b}.`);
   if (rejections().length > 0) {
-    text += ` recoup lint rejects these options (${rejections().map((f) => f.rule).join(', ')}).`;
+    text += ` recoup lint rejects these options (${rejections().join(', ')}).`;
   }
   byId('verdict').textContent = text;
 }
@@ -522,9 +526,12 @@ async function seeds(turn) {
       (changes().length ? ` With the changes: ${means('changed')}.` : '');
   }
   if (turn !== state.turn) return;
+  // The run shown can miss a gain that only some seeds have.
+  const delay = (name) => mean(name, 'effective_delay_ns', duration);
+  const comparison = `; with the changes, ${bad('changed')}${causes('changed')}. The mean ` +
+    `effective delay is ${delay('today')}; with the changes, ${delay('changed')}`;
   byId('verdict').textContent = `${bad('today')} runs failed, hung or had wrong output` +
-    ` with ${faults}${causes('today')}` +
-    (changes().length ? `; with the changes, ${bad('changed')}${causes('changed')}` : '') + `. ${single}`;
+    ` with ${faults}${causes('today')}${changes().length ? comparison : ''}. ${single}`;
 }
 
 // Removes everything that described the previous settings.
@@ -541,8 +548,10 @@ function showNoResult() {
 
 async function simulate() {
   const turn = ++state.turn;
+  const isAdvice = byId('advised').checked && state.steps.every((step) => step === null);
   const [today, changed = today] = await Promise.all([ask(setsOf([]), true),
     changes().length ? askSecond(setsOf(changes()), true) : undefined]);
+  if (isAdvice && !changed.errors) state.remaining = errorRules(changed);
   if (turn !== state.turn) return;
   const errors = today.errors || changed.errors;
   byId('numbers-part').hidden = byId('take-part').hidden = Boolean(errors);

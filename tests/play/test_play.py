@@ -215,6 +215,17 @@ class Play(unittest.TestCase):
         self.browser.wait('document.getElementById("error").hidden')
         self.assertEqual(self.browser.run(LABELS).count('Stages'), 2)
 
+    def test_an_error_that_the_advice_cannot_remove_does_not_hide_it(self):
+        self.page('../tests/records/cases/first-use/nightly', '--no-tune')
+        self.assertIn('error STORE-HANG', self.text('findings'))
+        self.assertNotIn('rejects', self.text('verdict'))
+        self.assertIn('executor.parallelism-max: "1"', self.text('lines'))
+        self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
+        means = re.findall(r'effective delay (\d[^,]*),', self.text('seeds'))
+        self.assertNotEqual(*means)
+        self.assertIn(f'mean effective delay is {means[0]}; with the changes, {means[1]}.',
+                      self.text('verdict'))
+
     def code(self):
         return self.browser.run('return [...document.querySelectorAll("#lines pre")]'
                                 '.map((pre) => pre.textContent).join("")').splitlines()
