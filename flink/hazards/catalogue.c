@@ -124,6 +124,13 @@ static void find_suppression(const struct hazard_context *context, struct hazard
     }
 }
 
+bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard)
+{
+    struct hazard_finding finding = {.hazard = hazard};
+    find_suppression(context, &finding);
+    return finding.accepted != NULL;
+}
+
 // An incomplete configuration may set a missing option elsewhere. The hazards of the options that
 // it does set remain errors.
 static void allow_for_fragment(const struct hazard_context *context, struct hazard_finding *finding)

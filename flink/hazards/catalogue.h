@@ -225,6 +225,8 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
 void hazard_report_release(struct hazard_report *report);
 // Whether a finding is an error or warning that is neither accepted nor exempt.
 bool hazard_finding_is_open(const struct hazard_finding *finding);
+// Whether a comment of the configuration suppresses the hazard, even if that does not apply now.
+bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard);
 // Whether the report has a finding that fails `lint --strict`.
 bool hazard_report_fails_strict(const struct hazard_report *report);
 

@@ -55,6 +55,18 @@ static void put_advice(struct results_json *json, const struct results_play_page
     results_text_release(&reason);
 }
 
+// The page has no comments of the configuration, which may hold secrets, so it gets their rules.
+static void put_suppressed(struct results_json *json, const struct hazard_context *context)
+{
+    results_json_put_array(json, "suppressed");
+    for (uint32_t i = 0; context != NULL && hazard_at(i) != NULL; i++) {
+        if (hazard_is_suppressed(context, hazard_at(i))) {
+            results_json_string(json, hazard_at(i)->name);
+        }
+    }
+    results_json_end_array(json);
+}
+
 // Each failure type as an override, in which the page replaces TIME.
 static void put_failures(struct results_json *json, const struct scenario *scenario)
 {
@@ -93,6 +105,7 @@ static void put_data(const struct results_play_page *page, struct results_text *
     put_settings(&json, page);
     scenario_export(page->scenario, &json);
     put_advice(&json, page);
+    put_suppressed(&json, page->context);
     results_play_snippets(page, &json);
     results_json_end_object(&json);
 }

@@ -338,7 +338,8 @@ function changes() {
 }
 const listItems = (id, texts) => byId(id).replaceChildren(
   ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
-const errorRules = (run) => run.findings.filter((f) => f.severity === 'error').map((f) => f.rule);
+const findings = (run) => run.findings.filter((f) => !data.suppressed.includes(f.rule));
+const errorRules = (run) => findings(run).filter((f) => f.severity === 'error').map((f) => f.rule);
 // An error that the advice cannot remove is no reason to withhold the advice.
 const rejections = () =>
   errorRules(state.runs.changed).filter((rule) => !state.remaining.includes(rule));
@@ -489,7 +490,7 @@ function take() {
   byId('command').textContent = [data.command,
     ...own.flatMap((set) => ['--set', shell(set)]), '--seed', state.seed].join(' ');
   byId('lines').replaceChildren(...(rejections().length > 0 ? [] : snippets()));
-  listItems('findings', state.runs.changed.findings.map(
+  listItems('findings', findings(state.runs.changed).map(
     (f) => `${f.severity} ${f.rule}: ${f.title}. ${f.message}`));
 }
 

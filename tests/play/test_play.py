@@ -215,10 +215,17 @@ class Play(unittest.TestCase):
         self.browser.wait('document.getElementById("error").hidden')
         self.assertEqual(self.browser.run(LABELS).count('Stages'), 2)
 
-    def test_an_error_that_the_advice_cannot_remove_does_not_hide_it(self):
-        self.page('../tests/records/cases/first-use/nightly', '--no-tune')
-        self.assertIn('error STORE-HANG', self.text('findings'))
+    def test_an_error_that_the_advice_cannot_remove_hides_no_options(self):
+        study = 'tests/records/cases/first-use/study'
+        self.page(f'../{study}/sink', '--config', f'{study}/sink-config.yaml', '--no-tune')
+        self.move('min-pause', 0)
+        self.browser.wait('document.getElementById("lines").textContent.includes("min-pause")')
+        self.assertIn('error WORKER-TIMER', self.text('findings'))
         self.assertNotIn('rejects', self.text('verdict'))
+
+    def test_a_suppressed_rule_is_not_reported_against_the_advice(self):
+        self.page('../tests/records/cases/first-use/nightly', '--no-tune')
+        self.assertNotIn('STORE-HANG', self.text('findings') + self.text('verdict'))
         self.assertIn('executor.parallelism-max: "1"', self.text('lines'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         means = re.findall(r'effective delay (\d[^,]*),', self.text('seeds'))
