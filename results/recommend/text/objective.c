@@ -601,6 +601,8 @@ static void tell_exceptions(struct teller *t, bool has_options)
 {
     const struct survey *survey = t->r->survey;
     const struct survey_point *best = t->r->points[t->r->best].source;
+    // YAML would read an indented line right after the options as part of the last value.
+    bool needs_heading = has_options;
 
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
@@ -610,11 +612,17 @@ static void tell_exceptions(struct teller *t, bool has_options)
             strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0) {
             continue;
         }
-        if (axis->key != NULL && setting->flagged != NULL) {
+        bool is_omitted = axis->key != NULL && setting->flagged != NULL;
+        bool is_required = has_options && (axis->is_condition ||
+                                           tradeoff_option_of(axis->path, setting->text) == NULL);
+        if (needs_heading && (is_omitted || is_required)) {
+            heading(t, "Besides these options");
+            needs_heading = false;
+        }
+        if (is_omitted) {
             say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", axis->key, setting->text,
                 setting->flagged->name);
-        } else if (has_options &&
-                   (axis->is_condition || tradeoff_option_of(axis->path, setting->text) == NULL)) {
+        } else if (is_required) {
             say(t, "", RESULTS_PLAIN, "This also requires %s = %s%s.", axis->name, setting->text,
                 scenario_path_is_setting(axis->path) ? "" : ", which is not a Flink option");
         }
