@@ -155,6 +155,8 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
                           struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX]);
 // Appends sentences on the bad outcomes of the current and the balanced setting, if there are any.
 void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text);
+// The same for the current settings alone.
+void tradeoff_describe_current_failures(const struct survey *survey, struct results_text *text);
 // Appends a point's values of the varied settings, as in "min-pause=10 s".
 void tradeoff_describe_values(const struct survey *survey, uint32_t index,
                               struct results_text *text);

@@ -279,6 +279,15 @@ class Studies(Case):
                          r"^For the scenario's failure=crash: .* depends? on failure.* "
                          r"For the scenario's failure=crash: ")
 
+    def test_a_sweep_of_conditions_says_that_its_headline_has_the_fixes(self):
+        screen = self.user.run('sweep', 'sink.yaml', '--config', 'sink-config.yaml', '--runs', '10',
+                               '--set', 'job.stages.d.commits=false',
+                               '--vary', 'failure=crash,shutdown').stdout
+        failed = re.search(r'\ncrash current +(\d+)/(\d+) ', screen)
+        self.assertRegex(prose(screen.split('\n\n')[0]),
+                         f'with the current settings, {failed[1]} of {failed[2]} runs failed .* '
+                         'With the fixes, mean lost work ranges')
+
     def test_held_fixes_are_in_the_headline(self):
         flags = '--config', 'sink-config.yaml', '--runs', '10'
         screen = self.user.run('sweep', 'sink.yaml', *flags).stdout

@@ -62,16 +62,26 @@ static void describe_wrong_output(const struct survey *survey, struct results_te
     }
 }
 
+static bool has_fixes(const struct study *study)
+{
+    const struct survey *shown = study->tradeoffs[study->shown].survey;
+    return shown->fixed != SURVEY_NONE && shown->fixed != shown->current;
+}
+
 void study_describe_failures(const struct study *study, struct results_text *text)
 {
     struct results_text failures = {0};
     // The table of a sweep without settings has one row for each condition, with its failures.
     if (study->has_choice) {
         tradeoff_describe_failures(&study->tradeoffs[study->shown], &failures);
-    } else if (study->survey->n_conditions > 1) {
-        describe_wrong_output(study->survey, text);
+    } else if (has_fixes(study)) {
+        // The rest of the headline is about the rows with the fixes.
+        tradeoff_describe_current_failures(study->tradeoffs[study->shown].survey, &failures);
     }
     add_about_shown(study, &failures, text);
+    if (!study->has_choice && study->survey->n_conditions > 1) {
+        describe_wrong_output(study->survey, text);
+    }
     if (study->survey->has_held_fixes) {
         table_begin_sentence(text);
         results_text_add(
@@ -224,10 +234,12 @@ static void describe_extremes(const struct study *study, struct results_text *te
             means_ns[1] = fmax(means_ns[1], mean_ns);
         }
     }
+    const char *lead = has_fixes(study) ? "With the fixes, mean lost work ranges from "
+                                        : "Mean lost work ranges from ";
     for (int i = 0; ends[0] != ends[1] && i < 2; i++) {
         struct util_unit unit = util_slot_time_unit(means_ns[1]);
         results_text_format(text, "%s%s%s (", i == 0 && text->size > 0 ? " " : "",
-                            i == 0 ? "Mean lost work ranges from " : " to ",
+                            i == 0 ? lead : " to ",
                             util_estimate_in(NULL, unit, means_ns[i], (double)NAN).text);
         results_shown(text, survey->conditions[ends[i]].label);
         results_text_add(text, i == 0 ? ")" : ").");

@@ -96,16 +96,21 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
 
 // --- failures ------------------------------------------------------------------------------------
 
-void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text)
+void tradeoff_describe_current_failures(const struct survey *survey, struct results_text *text)
 {
-    const struct survey *survey = tradeoff->survey;
-    const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     if (survey->current != SURVEY_NONE && survey->points[survey->current].outcomes.bad > 0) {
         table_begin_sentence(text);
         results_text_add(text, "With the current settings, ");
         results_outcomes_explain(&survey->points[survey->current].outcomes, text);
         results_text_char(text, '.');
     }
+}
+
+void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text)
+{
+    const struct survey *survey = tradeoff->survey;
+    const struct survey_point *balanced = &survey->points[tradeoff->balanced];
+    tradeoff_describe_current_failures(survey, text);
     if (balanced->outcomes.bad == 0) {
         return;
     }
