@@ -79,6 +79,10 @@ static const char *consequence(const struct model_config *config,
                    ? "High availability and job recovery need high-availability.storageDir."
                    : "Only the Default scheduler accepts pipelined exchanges.";
     }
+    if (diagnosis->incident == MODEL_INCIDENT_STORAGE_UNAVAILABLE &&
+        diagnosis->at_ns == config->stop_at_ns) {
+        return "Raise stop-at to see how the job ends.";
+    }
     if (diagnosis->root == MODEL_ROOT_NO_HA) {
         return "High availability is disabled, so the job cannot recover.";
     }

@@ -193,12 +193,51 @@ uint32_t results_report_bar_room(const struct results_page *page, uint32_t taken
     return room < REPORT_BAR_MIN ? 0 : room > REPORT_BAR_MAX ? REPORT_BAR_MAX : room;
 }
 
+// The phases of all failovers together. The time of a phase that the time limit interrupted is only
+// the distance to that limit, so it is omitted.
+struct outage {
+    uint64_t phase_ns[MODEL_PHASE_COUNT];
+    uint64_t total_ns;
+    uint32_t open_phase; // MODEL_PHASE_COUNT if every failover ended
+};
+
+static uint32_t find_open_phase(const struct model_result *r)
+{
+    uint32_t open = MODEL_PHASE_COUNT;
+
+    if (r->n_failovers == 0 || r->state != MODEL_JOB_TIMEOUT) {
+        return open;
+    }
+    const struct model_failover *last = &r->failovers[r->n_failovers - 1];
+    if (last->at_ns + last->outage_ns == r->makespan_ns) {
+        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+            open = last->phase_ns[p] > 0 ? p : open;
+        }
+    }
+    return open;
+}
+
+static struct outage sum_outage(const struct model_result *r)
+{
+    struct outage outage = {.open_phase = find_open_phase(r)};
+
+    for (uint32_t i = 0; i < r->n_failovers; i++) {
+        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+            if (i + 1 < r->n_failovers || p != outage.open_phase) {
+                outage.phase_ns[p] += (uint64_t)r->failovers[i].phase_ns[p];
+                outage.total_ns += (uint64_t)r->failovers[i].phase_ns[p];
+            }
+        }
+    }
+    return outage;
+}
+
 // One line for all phases that took no time.
-static void idle_phases(struct results_page *page, const uint64_t sums[MODEL_PHASE_COUNT],
+static void idle_phases(struct results_page *page, const struct outage *outage,
                         struct results_text *words)
 {
-    for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-        if (sums[p] == 0) {
+    for (uint32_t p = 0; p < outage->open_phase; p++) {
+        if (outage->phase_ns[p] == 0) {
             results_text_format(words, "%s%s", words->size > 0 ? ", " : "No time spent on: ",
                                 results_report_phase((enum model_phase)p));
         }
@@ -210,10 +249,11 @@ static void idle_phases(struct results_page *page, const uint64_t sums[MODEL_PHA
 }
 
 // A bar for each phase that took time.
-static void outage_bars(struct results_page *page, const uint64_t sums[MODEL_PHASE_COUNT],
+static void outage_bars(struct results_page *page, const struct outage *outage,
                         struct results_text *words)
 {
     enum { LABEL = 17, VALUE = 13 };
+    const uint64_t *sums = outage->phase_ns;
     uint64_t largest = 0;
     uint32_t room = results_report_bar_room(page, 2 + LABEL + VALUE + 1);
     char time[RESULTS_UNITS_SIZE];
@@ -231,11 +271,23 @@ static void outage_bars(struct results_page *page, const uint64_t sums[MODEL_PHA
         results_page_right(page, results_duration(time, (int64_t)sums[p]), VALUE);
         results_page_line(page);
     }
-    idle_phases(page, sums, words);
+    idle_phases(page, outage, words);
 }
 
-static void failover_line(struct results_page *page, const struct model_failover *f)
+// A master that ends before it has recovered leaves the finished subtasks to its successor.
+static bool is_left_to_next(const struct model_result *r, uint32_t i)
 {
+    const struct model_failover *f = &r->failovers[i];
+
+    return i + 1 < r->n_failovers && f->result == MODEL_FAILOVER_FAILED &&
+           f->finished_recovered == 0 && f->finished_forgotten > 0 &&
+           f->finished_forgotten == f[1].finished_recovered + f[1].finished_forgotten;
+}
+
+static void failover_line(struct results_page *page, const struct model_result *r, uint32_t i,
+                          bool is_open)
+{
+    const struct model_failover *f = &r->failovers[i];
     char at[RESULTS_UNITS_SIZE];
     char time[RESULTS_UNITS_SIZE];
     char kept[RESULTS_UNITS_SIZE];
@@ -243,88 +295,50 @@ static void failover_line(struct results_page *page, const struct model_failover
 
     results_text_add(page->text, "  at ");
     results_page_left(page, results_duration(at, f->at_ns), 14);
-    results_page_right(page, results_duration(time, f->outage_ns), 13);
-    results_text_format(page->text, "  %-10s %s kept, %s lost",
-                        model_failover_result_name(f->result),
-                        results_count(kept, f->finished_recovered),
-                        results_count(forgotten, f->finished_forgotten));
-    results_page_line(page);
-}
-
-// The phase that the time limit interrupted, or MODEL_PHASE_COUNT if every failover ended.
-static uint32_t find_open_phase(const struct model_result *r)
-{
-    uint32_t open = MODEL_PHASE_COUNT;
-
-    if (r->n_failovers == 0 || r->state != MODEL_JOB_TIMEOUT) {
-        return open;
-    }
-    const struct model_failover *last = &r->failovers[r->n_failovers - 1];
-    if (last->at_ns + last->outage_ns == r->makespan_ns) {
-        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-            open = last->phase_ns[p] > 0 ? p : open;
-        }
-    }
-    return open;
-}
-
-// The time of an open phase is only the distance to the time limit, so it is omitted.
-static void describe_outage(const struct results_run *run, const uint64_t sums[MODEL_PHASE_COUNT],
-                            struct results_text *words)
-{
-    const struct model_result *r = run->result;
-    uint32_t open = find_open_phase(r);
-    uint64_t open_ns = 0;
-    const char *separator = ": ";
-    char time[RESULTS_UNITS_SIZE];
-
-    if (open == MODEL_PHASE_COUNT) {
-        results_text_add(words, results_duration(time, r->outage_ns));
-        if (r->n_failovers > 1) {
-            results_text_format(words, " in %" PRIu32 " failovers", r->n_failovers);
-        }
+    results_page_right(page, is_open ? "did not end" : results_duration(time, f->outage_ns), 13);
+    results_text_format(page->text, "  %-10s ", model_failover_result_name(f->result));
+    (void)results_count(forgotten, f->finished_forgotten);
+    if (is_left_to_next(r, i)) {
+        results_text_format(page->text, "%s left to the next failover", forgotten);
     } else {
-        if (r->n_failovers > 1) {
-            results_text_format(words, "the last of %" PRIu32 " ", r->n_failovers);
-        }
-        results_text_add(words, "did not end");
-        open_ns = (uint64_t)r->failovers[r->n_failovers - 1].phase_ns[open];
-        separator = "; completed phases: ";
+        results_text_format(page->text, "%s kept, %s lost",
+                            results_count(kept, f->finished_recovered), forgotten);
     }
-    for (uint32_t p = 0; !run->is_verbose && p < MODEL_PHASE_COUNT; p++) {
-        uint64_t ns = sums[p] - (p == open ? open_ns : 0);
-
-        // Phases below 1% of the outage are left to --verbose.
-        if (ns > ((uint64_t)r->outage_ns - open_ns) / 100) {
-            results_text_format(words, "%s%s %s", separator,
-                                results_report_phase((enum model_phase)p),
-                                results_duration(time, (int64_t)ns));
-            separator = ", ";
-        }
-    }
+    results_page_line(page);
 }
 
 static void report_outage(struct results_page *page, const struct results_run *run,
                           const struct report_limits *limits, struct results_text *words)
 {
     const struct model_result *r = run->result;
-    uint64_t sums[MODEL_PHASE_COUNT] = {0};
+    const struct outage outage = sum_outage(r);
+    bool is_open = outage.open_phase != MODEL_PHASE_COUNT;
+    const char *separator = is_open ? "; completed phases: " : ": ";
+    char time[RESULTS_UNITS_SIZE];
 
+    results_text_add(words, is_open ? "did not end" : results_duration(time, r->outage_ns));
+    if (r->n_failovers > 1) {
+        results_text_format(words, " in %s%" PRIu32 " failovers", is_open ? "the last of " : "",
+                            r->n_failovers);
+    }
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-        for (uint32_t i = 0; i < r->n_failovers; i++) {
-            sums[p] += (uint64_t)r->failovers[i].phase_ns[p];
+        // Phases below 1% of the outage are left to --verbose.
+        if (!run->is_verbose && outage.phase_ns[p] > outage.total_ns / 100) {
+            results_text_format(words, "%s%s %s", separator,
+                                results_report_phase((enum model_phase)p),
+                                results_duration(time, (int64_t)outage.phase_ns[p]));
+            separator = ", ";
         }
     }
-    describe_outage(run, sums, words);
     results_report_paragraph(page, "Failover", RESULTS_PLAIN, words);
     if (!run->is_verbose) {
         return;
     }
-    if (r->outage_ns > 0) {
-        outage_bars(page, sums, words);
+    if (outage.total_ns > 0) {
+        outage_bars(page, &outage, words);
     }
     for (uint32_t i = 0; i < r->n_failovers && i < limits->failovers; i++) {
-        failover_line(page, &r->failovers[i]);
+        failover_line(page, r, i, is_open && i + 1 == r->n_failovers);
     }
     if (r->n_failovers > limits->failovers) {
         results_text_format(page->text, "  and %" PRIu32 " more (--format json lists all)\n",

@@ -91,8 +91,8 @@ static const char *consequence(const struct model_config *config,
     }
     return config->storage.client.block_bytes > 0 && effect->fault->error == RECOUP_ENOSPC
                ? "it leaves an empty file"
-           : effect->outcome == MODEL_INCIDENT_COMPLETION_MISSED ? "the process exits"
-                                                                 : "the job runs again";
+           : effect->outcome == MODEL_INCIDENT_NONE ? "the job runs again"
+                                                    : "the process exits";
 }
 
 void results_storage_effect(const struct model_config *config,

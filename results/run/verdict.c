@@ -101,6 +101,20 @@ static void describe_finished(const struct results_run *run, struct results_text
     }
 }
 
+static void describe_moved_faults(const struct results_run *run, struct results_text *text)
+{
+    const struct model_config *config = &run->scenario->config;
+    bool has_share = false;
+
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        has_share = has_share || config->faults[i].trigger == MODEL_TRIGGER_AT_SHARE;
+    }
+    if (has_share && !run->faultless_known && run->result->state == MODEL_JOB_TIMEOUT) {
+        results_text_add(text, " The job does not finish even without faults, so a fault's time in "
+                               "percent is a share of the time until the limit.");
+    }
+}
+
 void results_run_verdict(const struct results_run *run, struct results_text *text)
 {
     const struct model_result *r = run->result;
@@ -128,6 +142,7 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
         results_text_char(text, '.');
     }
     results_diagnosis_describe(&run->scenario->config, &r->diagnosis, text);
+    describe_moved_faults(run, text);
     results_describe_limits(run->scenario, text);
 }
 

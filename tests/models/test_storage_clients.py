@@ -77,6 +77,29 @@ class Hdfs(Case):
                                   *HDFS).split())
         self.assertIn('Failover did not end; completed phases: detection 7 s', text)
         self.assertNotIn('redeployment', text)
+        text = self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS, '--verbose')
+        self.assertIn('at 3 min 14 s did not end recovered 20 kept, 0 lost', text)
+        self.assertNotIn('redeployment', text)
+
+    def test_a_failover_without_a_recovery_leaves_its_subtasks_to_the_next(self):
+        text = self.text('run', [CRASH, '{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS,
+                         '--verbose')
+        self.assertRegex(text, 'failed 17 left to the next failover .* recovered 14 kept, 3 lost')
+
+    def test_a_job_without_a_successor_does_not_run_again(self):
+        text = self.text('run', ['{at: 13 s, freeze: namenode, for: 20 min}'], *HDFS,
+                         '--set', 'master={restart: never, standby: false}')
+        self.assertIn('so the process exits', text)
+
+    def test_a_short_time_limit_is_named(self):
+        self.assertIn('Raise stop-at', self.text(
+            'run', ['{at: 13 s, freeze: namenode, for: 2 min}'], *HDFS, '--set', 'stop-at=1min'))
+        for limit, is_short in ('10s', True), ('15s', False):
+            options = '--set', f'stop-at={limit}'
+            self.assertEqual('a share of the time until the limit' in self.text(
+                'run', ['{at: 50%, kill: master}'], *options), is_short)
+            self.assertEqual("reaches the limit 'stop-at' even without a failure" in self.text(
+                'advise', [], *options, '--no-tune', '--runs', '2'), is_short)
 
     def test_storage_effects_are_in_the_order_of_their_times(self):
         text = self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS)

@@ -312,6 +312,21 @@ static void describe_held_back(struct headline *h)
     }
 }
 
+// A limit that cuts every run short makes all figures meaningless.
+static void describe_limit(struct headline *h)
+{
+    static const enum model_root_cause limits[] = {MODEL_ROOT_STOP_AT, MODEL_ROOT_EVENTS_MAX};
+    const struct results_causes *causes = &h->advice->effects[NONE].current.outcomes.causes;
+    for (size_t i = 0; i < sizeof(limits) / sizeof(limits[0]); i++) {
+        if (causes->runs[limits[i]] > 0) {
+            results_text_format(&h->text,
+                                " The job reaches the limit '%s' even without a failure, so these "
+                                "figures are not valid. Raise or remove it.",
+                                model_root_cause_name(limits[i]));
+        }
+    }
+}
+
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
@@ -344,6 +359,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else {
         results_text_add(&h.text, "No change is recommended.");
     }
+    describe_limit(&h);
     hazard_print_incomplete(advice->job.scenario.missing, &h.text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &h.text);
 }
