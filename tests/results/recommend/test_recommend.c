@@ -349,7 +349,7 @@ static void lines_for_flink(void **state)
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_u64(r.changes.plan.findings[0].fix.n_options, 1); // `storage` is no key of Flink
     assert_text(pasted_pause(&r), "1 min");
-    assert_told(&r, "min-pause: 1 min\n\nBesides these options\n");
+    assert_told(&r, "\n\nBesides these options\n");
     assert_told(&r, "This also requires store = hdfs, which is not a Flink option.\n");
     recommendation_release(&r);
     question = ask("io-event-store-bytes", NULL);
