@@ -496,9 +496,16 @@ uint32_t judge_lost_latch(const struct story *story, uint32_t start,
 {
     uint32_t process = story->events[start].process;
     uint32_t found = STORY_NONE;
+    uint32_t first = story->n_events;
     bool has_expired = false;
 
-    for (uint32_t i = start; i < story->n_events && story->events[i].process == process; i++) {
+    // Every unfinished job of a session asks, so the search begins at the first expiry.
+    for (uint32_t k = 0; k < story->n_incidents && first == story->n_events; k++) {
+        uint32_t i = story->incidents[k];
+
+        first = i >= start && story->events[i].sign == SIGN_ZOOKEEPER_LOST ? i : first;
+    }
+    for (uint32_t i = first; i < story->n_events && story->events[i].process == process; i++) {
         enum sign sign = story->events[i].sign;
 
         has_expired = sign == SIGN_ZOOKEEPER_LOST || (has_expired && sign != SIGN_LEADS);

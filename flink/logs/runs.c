@@ -317,7 +317,7 @@ static void index_incidents(struct story *story)
         enum sign sign = story->events[i].sign;
 
         if (sign != SIGN_FATAL && sign != SIGN_SIGTERM && sign != SIGN_WORKER_ENDED &&
-            sign != SIGN_RECORDING_ENDS &&
+            sign != SIGN_RECORDING_ENDS && sign != SIGN_ZOOKEEPER_LOST &&
             sign != SIGN_LEADER_MISSED && sign != SIGN_LEADER_LOST &&
             sign != SIGN_CONNECTION_LOST && sign != SIGN_PING_MISSED &&
             sign != SIGN_SHUTDOWN_REQUEST) {
