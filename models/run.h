@@ -85,4 +85,7 @@ uint64_t model_run_memory_floor(const struct model_config *config,
 struct model_run_options model_run_again(const struct model_config *config,
                                          const struct model_run_options *options);
 
+// Whether the time of a fault is a share of the fault-free makespan.
+bool model_needs_makespan(const struct model_config *config);
+
 #endif

@@ -2,6 +2,7 @@
 //
 // The headline of a run: how the job ended, after which fault, and why.
 #include "flink/hazards/print.h"
+#include "models/run.h"
 #include "results/run/diagnosis.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
@@ -103,13 +104,8 @@ static void describe_finished(const struct results_run *run, struct results_text
 
 static void describe_moved_faults(const struct results_run *run, struct results_text *text)
 {
-    const struct model_config *config = &run->scenario->config;
-    bool has_share = false;
-
-    for (uint32_t i = 0; i < config->n_faults; i++) {
-        has_share = has_share || config->faults[i].trigger == MODEL_TRIGGER_AT_SHARE;
-    }
-    if (has_share && !run->faultless_known && run->result->state == MODEL_JOB_TIMEOUT) {
+    if (!run->faultless_known && run->result->state == MODEL_JOB_TIMEOUT &&
+        model_needs_makespan(&run->scenario->config)) {
         results_text_add(text, " The job does not finish even without faults, so a fault's time in "
                                "percent is a share of the time until the limit.");
     }
