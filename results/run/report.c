@@ -316,10 +316,12 @@ static void report_outage(struct results_page *page, const struct results_run *r
     const char *separator = is_open ? "; completed phases: " : ": ";
     char time[RESULTS_UNITS_SIZE];
 
+    if (is_open && r->n_failovers > 1) {
+        results_text_format(words, "the last of %" PRIu32 " ", r->n_failovers);
+    }
     results_text_add(words, is_open ? "did not end" : results_duration(time, r->outage_ns));
-    if (r->n_failovers > 1) {
-        results_text_format(words, " in %s%" PRIu32 " failovers", is_open ? "the last of " : "",
-                            r->n_failovers);
+    if (!is_open && r->n_failovers > 1) {
+        results_text_format(words, " in %" PRIu32 " failovers", r->n_failovers);
     }
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
         // Phases below 1% of the outage are left to --verbose.

@@ -86,6 +86,10 @@ class Hdfs(Case):
                          '--verbose')
         self.assertRegex(text, 'failed 17 left to the next failover .* recovered 14 kept, 3 lost')
 
+    def test_only_the_last_failover_is_said_not_to_end(self):
+        text = self.text('run', [CRASH, '{at: 24 s, kill: master}'], '--set', 'stop-at=26s')
+        self.assertIn('Failover the last of 2 did not end; completed phases: detection 7 s', text)
+
     def test_a_job_without_a_successor_does_not_run_again(self):
         text = self.text('run', ['{at: 13 s, freeze: namenode, for: 20 min}'], *HDFS,
                          '--set', 'master={restart: never, standby: false}')
@@ -98,8 +102,8 @@ class Hdfs(Case):
             options = '--set', f'stop-at={limit}'
             self.assertEqual('a share of the time until the limit' in self.text(
                 'run', ['{at: 50%, kill: master}'], *options), is_short)
-            self.assertEqual("reaches the limit 'stop-at' even without a failure" in self.text(
-                'advise', [], *options, '--no-tune', '--runs', '2'), is_short)
+            advice = self.text('advise', [], *options, '--no-tune', '--runs', '2')
+            self.assertEqual(advice.startswith("The job reaches the limit 'stop-at'"), is_short)
 
     def test_storage_effects_are_in_the_order_of_their_times(self):
         text = self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS)

@@ -312,7 +312,7 @@ static void describe_held_back(struct headline *h)
     }
 }
 
-// A limit that cuts every run short makes all figures meaningless.
+// A limit that cuts every run short makes all figures meaningless, so it comes first.
 static void describe_limit(struct headline *h)
 {
     static const enum model_root_cause limits[] = {MODEL_ROOT_STOP_AT, MODEL_ROOT_EVENTS_MAX};
@@ -320,8 +320,8 @@ static void describe_limit(struct headline *h)
     for (size_t i = 0; i < sizeof(limits) / sizeof(limits[0]); i++) {
         if (causes->runs[limits[i]] > 0) {
             results_text_format(&h->text,
-                                " The job reaches the limit '%s' even without a failure, so these "
-                                "figures are not valid. Raise or remove it.",
+                                "The job reaches the limit '%s' even without a failure, so these "
+                                "figures are not valid. Raise or remove it. ",
                                 model_root_cause_name(limits[i]));
         }
     }
@@ -332,6 +332,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
 {
     struct headline h = {.advice = advice, .style = &page->style};
     uint32_t n = advice_count_options(advice);
+    describe_limit(&h);
     describe_subject(&h, subject);
     bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;
     if (n == 0 || is_interrupted || advice->job.scenario.config.rejection != MODEL_ROOT_UNKNOWN) {
@@ -359,7 +360,6 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else {
         results_text_add(&h.text, "No change is recommended.");
     }
-    describe_limit(&h);
     hazard_print_incomplete(advice->job.scenario.missing, &h.text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &h.text);
 }
