@@ -20,7 +20,8 @@ import unittest
 
 NOBODY = 65534
 # Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
-TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40)}
+TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40),
+         '0.7.0': (10, 9, 10)}
 # Cases for what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.json',
          'test_a_sweep_of_options_keeps_its_recommendation': 'options.json',
@@ -206,7 +207,7 @@ class Stored(unittest.TestCase):
     def test_migration_adds_the_rule_and_the_origins(self):
         self.expect(0, 'merge', 'merged.db', 'finished.db')
         self.assertEqual(self.ask("SELECT DISTINCT selection FROM sweep WHERE kind = 'sweep'",
-                                  'merged.db'), [(3 if self.facts['schema'] >= 8 else 2,)])
+                                  'merged.db'), [({8: 3, 9: 4}.get(self.facts['schema'], 2),)])
         self.assertEqual(self.ask('SELECT count(*) FROM axis WHERE role IS NULL', 'merged.db'),
                          [(0,)])
         if not os.path.exists(self.path('tuned.db')):
@@ -217,7 +218,7 @@ class Stored(unittest.TestCase):
                   " ON sweep.id = sweep_id WHERE name = 'tuned' AND is_%s")
         for start in 'current', 'fixed':
             self.assertEqual(self.ask(origin % (start, start), 'merged.db'),
-                             [(1, 1, {7: 2, 8: 3}.get(self.facts['schema'], 1))])
+                             [(1, 1, {7: 2, 8: 3, 9: 4}.get(self.facts['schema'], 1))])
 
     def assert_same_recommendation(self, name):
         """Checks that NAME.db gives the recommendation in NAME.json, and returns that."""
@@ -238,7 +239,8 @@ class Stored(unittest.TestCase):
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
         # 0.6.0 compared each point with itself.
-        with open(os.path.join(self.samples, '../release-0.5.0/conditions.json'),
+        folder = '../release-0.5.0' if self.facts['recoup'] == '0.6.0' else '.'
+        with open(os.path.join(self.samples, folder, 'conditions.json'),
                   encoding='utf-8') as stream:
             then = json.load(stream)
         now = json.loads(self.expect(0, 'report', 'conditions.db', '--format', 'json'))
@@ -251,7 +253,7 @@ class Stored(unittest.TestCase):
         self.assertEqual([row[0] for row in rows], [0, 1, 0])
         for _, percent, lost in rows:
             self.assertAlmostEqual(percent, 100 * (lost / rows[1][2] - 1), places=3)
-        self.assertIn(b'NOTREAL', self.bytes('conditions.db')[0])
+        self.assertEqual(b'NOTREAL' in self.bytes('conditions.db')[0], self.facts['schema'] < 9)
         self.assertNotIn(b'NOTREAL', self.bytes('merged.db')[0])
         for command in ('report', '-o', '-'), ('recommend', '--minimize', 'delay', '--verbose'):
             self.assertNotIn('NOTREAL', self.expect(0, *command, 'conditions.db'))
@@ -317,7 +319,7 @@ class Stored(unittest.TestCase):
         self.expect(0, 'check', 'tiny.yaml', '--strict')
 
     def test_statistical_baseline(self):
-        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5}[self.facts['schema']]
+        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5, 9: 6}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
         with open(self.path('guarded.yaml'), encoding='utf-8') as stream:

@@ -16,7 +16,8 @@ static const char *const logs[] = {
     "release-0.2.0/logs/flink",    "release-93cd809/logs/hardened", "release-93cd809/logs/flink",
     "release-0.3.0/logs/hardened", "release-0.3.0/logs/flink",      "release-0.4.0/logs/hardened",
     "release-0.4.0/logs/flink",    "release-0.5.0/logs/hardened",   "release-0.5.0/logs/flink",
-    "release-0.6.0/logs/hardened", "release-0.6.0/logs/flink"};
+    "release-0.6.0/logs/hardened", "release-0.6.0/logs/flink",      "release-0.7.0/logs/hardened",
+    "release-0.7.0/logs/flink"};
 
 static void logs_are_whole(void **state)
 {
