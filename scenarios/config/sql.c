@@ -47,6 +47,21 @@ static void reset(struct config_reader *reader, uint32_t cluster, const char *at
     to->config.n_settings = n;
 }
 
+// Hive's STORED AS and NULL DEFINED AS do not begin a query.
+struct sql_token sql_find_query(struct sql_token token)
+{
+    token = sql_find(token, "STORED DEFINED AS");
+    while (sql_is(token, "STORED DEFINED")) {
+        struct sql_token next = sql_token_at(token.end);
+        // A table can have one of these names, too.
+        if (sql_is(next, "AS") && !sql_is(sql_token_at(next.end), "SELECT WITH VALUES TABLE (")) {
+            next = sql_token_at(next.end);
+        }
+        token = sql_find(next, "STORED DEFINED AS");
+    }
+    return token;
+}
+
 static bool submits_job(struct sql_token first)
 {
     if (sql_is(first, "CALL")) { // Paimon's procedures with these prefixes only change metadata
@@ -59,7 +74,7 @@ static bool submits_job(struct sql_token first)
     }
     if (sql_is(first, "CREATE")) {
         return sql_is(sql_skip(first, "CREATE OR REPLACE TEMPORARY"), "TABLE") &&
-               sql_is(sql_find(first, "AS"), "AS");
+               sql_is(sql_find_query(first), "AS");
     }
     return sql_is(sql_skip(first, "COMPILE AND"), "INSERT UPSERT EXECUTE BEGIN SELECT WITH VALUES "
                                                   "TABLE ( UPDATE DELETE MERGE REPLACE ANALYZE");

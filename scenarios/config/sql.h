@@ -23,6 +23,8 @@ bool sql_is_name(struct sql_token token);
 struct sql_token sql_skip(struct sql_token token, const char *words);
 // The first of `words` outside parentheses, or else the end of the statement.
 struct sql_token sql_find(struct sql_token token, const char *words);
+// The AS before the query of a definition, or else the end of the statement.
+struct sql_token sql_find_query(struct sql_token token);
 // The first token of the following statement.
 struct sql_token sql_next_statement(struct sql_token token);
 // The token's text without its quotes.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The sources of SQL scripts. In doubt, a table counts as read: names ignore case, all definitions
-// of a name apply everywhere, and so does any mention in a query, except as a target or a lookup.
+// The sources of SQL scripts. In doubt, a table counts as read: names ignore case, and all
+// definitions of a name apply everywhere.
 #define _POSIX_C_SOURCE 200809L
 #include <ctype.h>
 #include <string.h>
@@ -194,28 +194,37 @@ static void report_unknown(struct scanner *s, const char *name)
     }
 }
 
-// Any name can be a table of the scripts, but only one in a table's place can be in a catalog.
-static void read_mention(struct scanner *s, struct sql_token before, struct sql_token *token,
-                         bool is_table)
+// Takes the name at `token`, which is in a table's place.
+static void read_table(struct scanner *s, struct sql_token before, struct sql_token *token)
 {
     struct name name = take_name(s, token);
     struct symbol *symbol = symbol_of(s, name.table);
     // With a timestamp instead of the other table's column, this is time travel, which scans.
-    struct sql_token time = sql_skip(*token, is_table ? "FOR SYSTEM_TIME AS OF" : "");
+    struct sql_token time = sql_skip(*token, "FOR SYSTEM_TIME AS OF");
     bool is_lookup = sql_is(before, "JOIN") && sql_is(*token, "FOR") &&
                      (sql_is(time, "PROCTIME") || *sql_token_at(time.end).at == '.');
-    if (s->levels[s->depth].clause == CLAUSE_WITH && sql_is(before, "WITH ,")) {
-        s->levels[s->depth].expression = symbol;
-    } else if (!is_lookup && !sql_is(before, "AS INTO OVERWRITE") && *token->at != '(') {
-        bool is_expression = name.parts == 1 && symbol->depth <= s->depth &&
-                             s->levels[symbol->depth].start == symbol->scope;
-        (void)add_named(s, &s->result->sources, is_table ? token->hint : NULL, "connector");
-        if (!resolve(s, &s->result->sources, name, token->hint, is_table && !is_expression) &&
-            !symbol->is_reported) {
-            symbol->is_reported = true;
-            report_unknown(s, name.table);
+    bool is_expression = name.parts == 1 && symbol->depth <= s->depth &&
+                         s->levels[symbol->depth].start == symbol->scope;
+    if (is_lookup || *token->at == '(') {
+        return;
+    }
+    (void)add_named(s, &s->result->sources, token->hint, "connector");
+    if (!resolve(s, &s->result->sources, name, token->hint, !is_expression) &&
+        !symbol->is_reported) {
+        symbol->is_reported = true;
+        report_unknown(s, name.table);
+    }
+}
+
+// In "FROM {% if a %} x {% else %} y", the tokens make y look like an alias of x.
+static bool is_alternative(struct sql_token token, struct sql_token next)
+{
+    for (const char *at = token.end; at + 1 < next.at; at++) {
+        if (at[0] == '{' && at[1] == '%' && util_starts_with(at + strspn(at, "{%+- "), "el")) {
+            return true;
         }
     }
+    return false;
 }
 
 static void enter(struct scanner *s, uint32_t depth, const char *start, enum clause clause)
@@ -245,18 +254,22 @@ static void read_query(struct scanner *s, struct sql_token token)
             level->clause = sql_is(token, "WITH") ? CLAUSE_WITH : CLAUSE_SELECT;
         } else if (sql_is(token, "WHERE GROUP ORDER HAVING WINDOW VALUES")) {
             level->clause = CLAUSE_OTHER;
-        } else if (sql_is(token, "FROM") && level->clause == CLAUSE_SELECT) {
-            level->clause = sql_is(before, "DISTINCT") ? CLAUSE_SELECT : CLAUSE_FROM;
-        } else if (sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
+        } else if (sql_is(token, "FROM") && (level->clause == CLAUSE_SELECT || s->depth == 0)) {
+            // Hive's dialect can put FROM before INSERT.
+            level->clause = sql_is(before, "DISTINCT") ? level->clause : CLAUSE_FROM;
+        } else if (level->clause == CLAUSE_WITH && sql_is(before, "WITH ,")) {
+            level->expression = symbol_of(s, sql_text(s->memory, token));
+        } else if (is_table && sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
             next = token;
-            read_mention(s, before, &next, is_table);
+            read_table(s, before, &next);
         }
         if (sql_is(token, "TABLE") && sql_is(before, "INTO OVERWRITE")) {
             continue;
         }
         is_table = sql_is(token, "JOIN APPLY UPDATE") ||
                    (sql_is(token, "TABLE USING") && *next.at != '(') ||
-                   (s->levels[s->depth].clause == CLAUSE_FROM && sql_is(token, "FROM , (") &&
+                   (s->levels[s->depth].clause == CLAUSE_FROM &&
+                    (sql_is(token, "FROM , (") || is_alternative(token, next)) &&
                     !sql_is(before, "DISTINCT"));
         before = token;
     }
@@ -278,7 +291,7 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET RESET")) {
-        read_query(s, kind.at != first.at ? sql_find(kind, "AS") : first);
+        read_query(s, kind.at != first.at ? sql_find_query(kind) : first);
     }
 }
 

@@ -23,6 +23,7 @@ SOURCES = [
         'INSERT INTO o SELECT * FROM (SELECT id FROM f WHERE id > 0) x, h',
         'INSERT INTO o SELECT * FROM (h JOIN f ON true)',
         'INSERT INTO o TABLE h',
+        'FROM h INSERT INTO o SELECT id',
         'CREATE TABLE a LIKE h; CREATE TABLE b (n INT) LIKE a; SELECT * FROM b',
         'ALTER TABLE h RENAME TO g; SELECT * FROM g',
         "SELECT * FROM f JOIN h FOR SYSTEM_TIME AS OF TIMESTAMP '2026-01-01 00:00:00' ON true",
@@ -32,6 +33,7 @@ SOURCES = [
         f"CREATE TABLE g WITH ({V2}) LIKE h; ALTER TABLE g RESET ('read.source-v2.enabled');"
         'SELECT * FROM g']),
     *((TABLES + text, None) for text in [
+        'INSERT INTO h SELECT id, sum(h) FROM f WHERE h IS DISTINCT FROM id GROUP BY id, h',
         'INSERT INTO h SELECT id AS h FROM f; DESCRIBE h; DROP TABLE h',
         'SELECT h.id FROM f JOIN h FOR SYSTEM_TIME AS OF f.p ON f.id = h.id',
         f'SELECT * FROM h /*+ OPTIONS({V2}) */',
@@ -60,6 +62,9 @@ SOURCES = [
 STATEMENTS = [
     ("CREATE TABLE t (a AS CAST(b AS INT) COMMENT ' select ') WITH ('k' = ' as select ')", False),
     ('CREATE VIEW v AS SELECT * FROM f', False),
+    ("CREATE TABLE t (n INT) ROW FORMAT DELIMITED NULL DEFINED AS '' STORED AS parquet", False),
+    ('CREATE TABLE t STORED AS ORC AS SELECT * FROM f', True),
+    ('CREATE TABLE stored AS SELECT * FROM f', True),
     ('EXPLAIN STATEMENT SET BEGIN INSERT INTO a TABLE f; INSERT INTO b TABLE f; END', False),
     ("CALL sys.create_tag('shop.sales', 'monday')", False),
     ("CALL sys.compact(`table` => 'shop.sales')", True),
@@ -177,6 +182,10 @@ class Scripts(Case):
             "CREATE TABLE ${db}.h_{{ day }} WITH ('connector' = 'hudi'); SELECT 1; {# it's late #}"
             '{% if full %} SELECT * FROM h_{{ day }}; {% endif %}')
         self.assertEqual((found['INPUT-TWICE'], found['ONE-EXECUTE']), ('warning', 'warning'))
+
+    def test_each_branch_of_a_template_can_name_a_table(self):
+        query = 'SELECT * FROM {% if full %} f x {%- else %} h x {% endif %}'
+        self.assertEqual(self.severities(TABLES + query).get('INPUT-TWICE'), 'warning')
 
     def test_a_tag_with_a_plus_is_no_hint(self):
         for query in f'SELECT * FROM h {{#+ {V2} #}}', "{#+ it's late #} SELECT * FROM h":
