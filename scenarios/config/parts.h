@@ -227,6 +227,8 @@ bool config_dynamic_properties(const struct config_text *text);
 bool config_dynamic_is_env(const struct config_text *text);
 // Each reads the whole file and returns whether it has options in that form (sql.c, scripts.c).
 bool config_sql_read(struct config_reader *reader);
+// Whether a file has the name of a SQL script, or begins with a SQL statement.
+bool config_is_sql(const struct config_file *file);
 bool config_dataproc_read(struct config_reader *reader);
 bool config_inner_json_read(struct config_reader *reader);
 // The text of a scalar as a text inside the file.

@@ -136,7 +136,7 @@ static void read_any(struct config_reader *reader)
     uint32_t known = 0;
     uint32_t other = 0;
     // Its comments may look like any other format.
-    if (util_ends_with(reader->file->path, ".sql") && config_sql_read(reader)) {
+    if (config_is_sql(reader->file) && config_sql_read(reader)) {
         return;
     }
     config_lines_known(&text, &known, &other);

@@ -171,13 +171,29 @@ static uint32_t read_submissions(struct config_reader *reader, struct config_blo
     return second_line;
 }
 
+bool config_is_sql(const struct config_file *file)
+{
+    struct sql_token first = sql_token_at(file->text);
+    while (util_starts_with(first.at, "{{")) { // such as the header of a dbt model
+        const char *end = strstr(first.at, "}}");
+        first = sql_token_at(end != NULL ? end + 2 : "");
+    }
+    struct sql_token second = sql_token_at(first.end);
+    // Neither a key of YAML nor the shell's `set -e` has a name or a string as its second token.
+    bool has_operand = sql_is_name(second) || *second.at == '\'' || *second.at == '*';
+    return util_ends_with(file->path, ".sql") ||
+           (has_operand && sql_is(first, "ADD ALTER ANALYZE BEGIN CALL COMPILE CREATE DELETE DESC "
+                                         "DESCRIBE DROP EXECUTE EXPLAIN INSERT LOAD MERGE REPLACE "
+                                         "RESET SELECT SET SHOW TRUNCATE UPDATE USE WITH"));
+}
+
 bool config_sql_read(struct config_reader *reader)
 {
     const struct config_file *file = reader->file;
     const char *first = sql_token_at(file->text).at;
     const char *key = NULL, *value = NULL;
     // Above another file, the jobs and tables of a script count even if it sets no option.
-    bool found = reader->is_layer && util_ends_with(reader->file->path, ".sql");
+    bool found = reader->is_layer && config_is_sql(file);
     struct config_block block = {.wrapper = CONFIG_WRAPPER_DYNAMIC,
                                  .style = CONFIG_STYLE_SQL,
                                  .path = "",
@@ -186,7 +202,7 @@ bool config_sql_read(struct config_reader *reader)
     const char *target = reader->client.target != NULL ? reader->client.target : "";
     // YAML and shell scripts may contain SQL, but do not begin with it.
     size_t word = strcspn(first, BLANKS);
-    bool is_sql = util_ends_with(reader->file->path, ".sql") ||
+    bool is_sql = config_is_sql(file) ||
                   (isalpha((unsigned char)*first) != 0 && strcspn(first, ":=") >= word);
     for (struct sql_token token = sql_token_at(first); is_sql && *token.at != '\0';
          token = sql_next_statement(token)) {

@@ -152,6 +152,14 @@ class Scripts(Case):
                         '/*\n2026-01-01 10:00:00 changed\n*/'):
             self.assertEqual(self.severities(comment + SOURCES[0][0])['INPUT-TWICE'], 'warning')
 
+    def test_the_content_makes_a_file_a_script(self):
+        for name, header in (('load.hql', ''), ('load', 'SET hive.exec.parallel=true;'),
+                             ('load.sql.j2', "{{ config(tags={'a': 1}) }}\n-- Owner: sales\n")):
+            self.user.write(name, header + SOURCES[0][0])
+            self.assertEqual(self.user.lint('on.yaml', name)['INPUT-TWICE']['severity'], 'warning')
+            self.user.run('advise', '--config', 'off.yaml', '--overlay', name, '--write')
+            self.assertNotIn(RECOVERY, self.user.read('off.yaml'))
+
     def test_no_disguise_changes_a_finding(self):
         draw = random.Random(1)
         for script in [*(text for text, _ in SOURCES),
