@@ -269,8 +269,9 @@ int config_parse_layer_into(struct config_file *file, struct scenario_memory *me
 // if it names none. `path` is added to their `overlays`. Returns false if no cluster matches.
 // An overlay with `has_client` is read again for these clusters, so report the problems of
 // `last_overlay` instead of its own.
+// The tables of SQL scripts are found only with the overlay that `is_last`.
 bool config_overlay(struct config_file *file, struct scenario_memory *memory,
-                    const struct config_file *overlay, const char *path);
+                    const struct config_file *overlay, const char *path, bool is_last);
 // The same for a file that owns its memory. CONFIG_INVALID: no cluster matches.
 int config_file_overlay(struct config_file *file, const struct config_file *overlay,
                         const char *path);

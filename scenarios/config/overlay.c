@@ -236,8 +236,17 @@ static struct config merge_jobs(struct scenario_memory *memory, const struct con
     return all;
 }
 
+static void follow_script(struct config_script *script, const struct config_script *previous)
+{
+    if (script->second_job_line == 0) {
+        script->path = previous->path;
+        script->second_job_line = previous->second_job_line;
+    }
+    script->previous = previous;
+}
+
 bool config_overlay(struct config_file *file, struct scenario_memory *memory,
-                    const struct config_file *overlay, const char *path)
+                    const struct config_file *overlay, const char *path, bool is_last)
 {
     struct config *configs =
         joined(memory, file->configs, file->n_configs, NULL, 0, sizeof(*configs));
@@ -250,7 +259,7 @@ bool config_overlay(struct config_file *file, struct scenario_memory *memory,
         jobs = merge_jobs(memory, overlay);
         // Scripts name no cluster, so all clusters have the same ones.
         if (file->n_configs > 0 && file->configs[0].script.text != NULL) {
-            config_sql_find_sources(memory, &jobs.script, &file->configs[0].script);
+            follow_script(&jobs.script, &file->configs[0].script);
         }
         merged.configs = &jobs;
         merged.n_configs = 1;
@@ -268,6 +277,12 @@ bool config_overlay(struct config_file *file, struct scenario_memory *memory,
             joined(memory, config->overlays, config->n_overlays, &copy, 1, sizeof(copy));
         config->n_overlays++;
     }
+    if (is_last && file->n_configs > 0 && configs[0].script.text != NULL) {
+        config_sql_find_tables(memory, &configs[0].script);
+        for (uint32_t i = 1; i < file->n_configs; i++) {
+            configs[i].script = configs[0].script;
+        }
+    }
     file->configs = configs;
     return is_used;
 }
@@ -279,7 +294,7 @@ int config_file_overlay(struct config_file *file, const struct config_file *over
     if (setjmp(memory->out) != 0) {
         return CONFIG_ENOMEM;
     }
-    return config_overlay(file, memory, overlay, path) ? CONFIG_OK : CONFIG_INVALID;
+    return config_overlay(file, memory, overlay, path, true) ? CONFIG_OK : CONFIG_INVALID;
 }
 
 int config_file_join(struct config_file *file, const struct config *session,

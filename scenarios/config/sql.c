@@ -219,7 +219,10 @@ bool config_sql_read(struct config_reader *reader)
     reader->file->has_client = true;
     struct config_script script = {.path = file->path, .text_path = file->path, .text = file->text};
     script.second_job_line = read_submissions(reader, &block);
-    config_sql_find_sources(reader->memory, &script, NULL);
+    // Layers are scanned together, once the last one is known.
+    if (!reader->is_layer) {
+        config_sql_find_tables(reader->memory, &script);
+    }
     struct sql_token last = sql_token_at(first);
     struct config_position end = config_position_start(reader);
     while (*last.end != '\0') {

@@ -33,8 +33,7 @@ char *sql_text(struct scenario_memory *memory, struct sql_token token);
 bool sql_read_set(struct scenario_memory *memory, struct sql_token first, const char **key,
                   const char **value);
 
-// Finds the sources of `script` and of the scripts before it, which may be NULL.
-void config_sql_find_sources(struct scenario_memory *memory, struct config_script *script,
-                             const struct config_script *previous);
+// Finds what `script` and the scripts before it read and overwrite.
+void config_sql_find_tables(struct scenario_memory *memory, struct config_script *script);
 
 #endif

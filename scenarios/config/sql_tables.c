@@ -311,15 +311,9 @@ static void read_scripts(struct scanner *s, const struct config_script *script, 
     }
 }
 
-void config_sql_find_sources(struct scenario_memory *memory, struct config_script *script,
-                             const struct config_script *previous)
+void config_sql_find_tables(struct scenario_memory *memory, struct config_script *script)
 {
     struct scanner s = {.memory = memory, .result = script};
-    if (previous != NULL && script->second_job_line == 0) {
-        script->path = previous->path;
-        script->second_job_line = previous->second_job_line;
-    }
-    script->previous = previous;
     script->sources = NULL;
     script->unknown.count = 0;
     // Definitions come first, so that the order of the overlays hides none.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#define _POSIX_C_SOURCE 200809L
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "scenarios/config/sql.h"
 
@@ -61,12 +63,19 @@ struct sql_token sql_token_at(const char *from)
 
 bool sql_is(struct sql_token token, const char *words)
 {
-    char word[16] = "";
     size_t size = (size_t)(token.end - token.at);
-    for (size_t i = 0; i < size && size < sizeof(word); i++) {
-        word[i] = (char)toupper((unsigned char)token.at[i]);
+    if (size == 0) {
+        return false;
     }
-    return strstr(words, word) != NULL && config_is_one_of(word, words);
+    // Every token is tested many times, and most tests end at its first character.
+    int first = toupper((unsigned char)*token.at);
+    for (const char *at = strchr(words, first); at != NULL; at = strchr(at + 1, first)) {
+        if ((at == words || at[-1] == ' ') && strncasecmp(at, token.at, size) == 0 &&
+            (at[size] == ' ' || at[size] == '\0')) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool sql_is_name(struct sql_token token)

@@ -232,7 +232,8 @@ static struct scenario_node *config_file_read(struct scenario_loader *loader,
         if (!layer_read(loader, item, item->text, true, true, &layers[i])) {
             return NULL;
         }
-        if (!config_overlay(read, &loader->memory, &layers[i].read, layers[i].read.path)) {
+        if (!config_overlay(read, &loader->memory, &layers[i].read, layers[i].read.path,
+                            i + 1 == n)) {
             scenario_error(loader, item->place, CONFIG_OVERLAY_UNUSED);
             return NULL;
         }
