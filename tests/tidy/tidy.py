@@ -184,8 +184,9 @@ def check_licence(tidy, name, text):
 
 
 def check_words(tidy, name, text):
+    present = [word for word in MACHINE_WORDS if re.search(word, text, re.MULTILINE)]
     for number, line in enumerate(text.split('\n'), 1):
-        for word in MACHINE_WORDS:
+        for word in present:
             if re.search(word, line):
                 tidy.report(name, number, 'names one machine or workplace ("%s"); use a path '
                             'relative to the project, or leave it out'
