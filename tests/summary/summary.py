@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Summarizes CTest's JUnit reports for scripts/test, and names everything that was not run.
+"""Summarizes CTest's JUnit reports for scripts/test: what was slow, and what was not run.
 
     summary.py [--failed STEP]... FOLDER [BUILD]...
 
@@ -20,6 +20,7 @@ CMOCKA_SKIP = re.compile(r'^\[  SKIPPED \] (\w+)$', re.MULTILINE)
 CMOCKA_PASSED = re.compile(r'^\[  PASSED  \] (\d+) test', re.MULTILINE)
 UNITTEST_RAN = re.compile(r'^Ran (\d+) tests? in .*\n\n(?:OK|FAILED|NO TESTS RAN)(.*)',
                           re.MULTILINE)
+SLOWEST = 30
 UNNAMED = 'a case without a name; pass verbosity=2 to unittest.main'
 
 
@@ -74,6 +75,7 @@ class Summary:
         self.failed = list(failed_steps)
         self.skipped_tests = []
         self.skipped_cases = []
+        self.durations = []
 
     def add_report(self, build, path):
         try:
@@ -86,6 +88,7 @@ class Summary:
 
     def add_test(self, name, test):
         output, status = test.findtext('system-out', ''), test.get('status')
+        self.durations.append((float(test.get('time', 0)), name))
         cases = skipped_cases(output)
         skip = test.find('skipped')
         message = '' if skip is None else skip.get('message', '')
@@ -107,6 +110,10 @@ class Summary:
                 self.passed += 1
 
     def lines(self):
+        if self.durations:
+            yield 'Slowest tests, by wall time beside other tests:'
+            for seconds, name in sorted(self.durations, reverse=True)[:SLOWEST]:
+                yield f'{seconds:6.0f} s  {name}'
         for title, items in (('Skipped tests', self.skipped_tests),
                              ('Skipped cases', self.skipped_cases), ('Failed', self.failed)):
             if items:

@@ -7,6 +7,7 @@
 A copy of the script runs CTest on small planted tests. Only its installation and build are mocks.
 """
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -65,10 +66,11 @@ class Summary(unittest.TestCase):
         (folder / 'CTestTestfile.cmake').write_text(''.join(lines) + more)
 
     def check(self, code, *lines, options=()):
-        """Expects exactly these lines after the times of the phases."""
+        """Expects exactly these lines after the times of the phases and tests."""
         done = subprocess.run([self.root / 'scripts/test', *options], text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.times, _, summary = done.stdout.rpartition(' s  in total\n')
+        summary = re.sub(r'^Slowest tests.*\n( +\d+ s  .*\n)+', '', summary)
         self.assertEqual((done.returncode, summary.splitlines()), (code, list(lines)))
 
     def test_nothing_is_skipped(self):
@@ -128,17 +130,33 @@ class Summary(unittest.TestCase):
                               capture_output=True)
         self.assertRegex(done.stdout, r'no readable report.*\n0 passed, 1 failed\n$')
 
+    def test_the_slowest_tests_come_first(self):
+        cases = ''.join(f'<testcase name="t{n}" time="{n}.2" status="run"/>' for n in range(40))
+        (self.root / 'quick-tests.xml').write_text(f'<testsuite>{cases}</testsuite>')
+        printed = subprocess.check_output(
+            [sys.executable, ROOT / 'tests/summary/summary.py', self.root, 'quick'], text=True)
+        self.assertEqual(re.findall(r'(\d+) s  quick t\1', printed),
+                         [str(n) for n in range(39, 9, -1)])
+
     def test_labels_select_the_builds(self):
-        labels = 'plain', 'unoptimized', 'long', 'sanitized', 'optimized', 'release'
-        runs = {'quick': ('plain', 'unoptimized'), 'sanitized': labels[:4],
-                'release-clang': ('plain', 'long', 'optimized', 'release')}
-        for build, wanted in runs.items():
-            self.plant(build, ''.join(f'set_tests_properties({label} PROPERTIES LABELS {label})\n'
-                                      for label in labels),
-                       **{label: [str(label in wanted).lower()] for label in labels})
-        (self.root / 'build' / 'release').mkdir()
+        for build in 'quick', 'sanitized', 'release':
+            self.plant(build, f'set_tests_properties(b PROPERTIES LABELS not-{build})\n'
+                       'set_tests_properties(c PROPERTIES LABELS not-other)',
+                       a=PASSES, b=['false'], c=PASSES)
         self.check(0, '2 passed, 0 failed')
-        self.check(0, '8 passed, 0 failed', options=['--all'])
+        self.check(0, '4 passed, 0 failed', options=['--all'])
+        self.check(0, '6 passed, 0 failed', options=['--full', '--schedule-random'])
+
+    def test_a_misspelt_or_misplaced_mode_is_rejected(self):
+        self.plant(a=PASSES)
+        for options in ['--ful'], ['-R', 'a', '--all'], ['--all', '--update'], ['-LE', 'a']:
+            done = subprocess.run([self.root / 'scripts/test', *options], capture_output=True)
+            self.assertEqual((done.returncode, done.stdout), (2, b''), options)
+
+    def test_an_update_runs_only_the_tests_of_wording(self):
+        self.plant('release', 'set_tests_properties(a PROPERTIES LABELS wording)',
+                   a=['printenv', 'RECOUP_UPDATE'], b=['false'])
+        self.check(0, '1 passed, 0 failed', options=['--update'])
 
 
 if __name__ == '__main__':
