@@ -13,6 +13,7 @@ import argparse
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -60,20 +61,31 @@ def lint_shell(root, names, _):
 def commands_for_clang(build, folder):
     """Copies the build's commands into the folder, without what gcc alone knows. Returns them."""
     with open(os.path.join(build, 'compile_commands.json'), encoding='utf-8') as stream:
-        entries = json.load(stream)
+        # clang-tidy would check a file once for each target that has it.
+        entries = list({entry['file']: entry for entry in json.load(stream)}.values())
     for entry in entries:
-        entry['command'] = re.sub(r' -mmemset-strategy=\S+', '', entry['command'])
+        entry['command'] = re.sub(r' (-mmemset-strategy=|-flto=|-ffat-lto-)\S+', '',
+                                  entry['command'])
     with open(os.path.join(folder, 'compile_commands.json'), 'w', encoding='utf-8') as stream:
         json.dump(entries, stream)
     return entries
 
 
 def lint_c(root, names, build):
-    """Sources that this build compiles, and new headers where such a source includes them."""
+    """Sources that this build compiles, and new headers where such a source includes them.
+
+    No test builds everything with clang, so this also finds its warnings in all sources."""
     with tempfile.TemporaryDirectory() as folder:
-        compiled = {os.path.realpath(entry['file'])
+        compiled = {os.path.realpath(entry['file']): entry
                     for entry in commands_for_clang(build, folder)}
-        return lint_compiled(root, names, compiled, folder)
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            warnings = list(pool.map(check_syntax, compiled.values()))
+        return warnings + lint_compiled(root, names, compiled, folder)
+
+
+def check_syntax(entry):
+    options = shlex.split(entry['command'])[1:]
+    return run(['clang', '-fsyntax-only', '-Werror', *options], entry['directory'])
 
 
 def lint_compiled(root, names, compiled, build):

@@ -54,11 +54,25 @@ def check(kind):
         return None if code == 0 else 'in an old file: exit code %d\n%s' % (code, output)
 
 
+def check_clang_warnings():
+    """They count in new and in old files."""
+    with tempfile.TemporaryDirectory() as root:
+        shutil.copy(os.path.join(HERE, '..', '..', '.clang-tidy'), root)
+        plant(root, 'c')
+        name = PLANTED['c'][0]
+        with open(os.path.join(root, name), 'w', encoding='utf-8') as stream:
+            stream.write('char narrow = 1000;\n')
+        results = [lint.lint_c(root, names, root)[0] for names in ([name], [])]
+    found = [code != 0 and 'constant-conversion' in output for code, output in results]
+    return [] if found == [True, True] else ['a warning of clang: %s' % results]
+
+
 def main():
     kinds = [kind for kind in sorted(PLANTED) if shutil.which(lint.KINDS[kind][0])]
     for kind in sorted(set(PLANTED) - set(kinds)):
         print('skipped: %s, because %s is absent' % (kind, lint.KINDS[kind][0]))
     wrong = [kind + ': ' + found for kind, found in ((k, check(k)) for k in kinds) if found]
+    wrong += check_clang_warnings() if 'c' in kinds else []
     print('\n'.join(wrong + ['%d linters tried, %d failed' % (len(kinds), len(wrong))]))
     return 1 if wrong else 0 if kinds else lint.SKIPPED
 
