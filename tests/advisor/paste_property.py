@@ -18,6 +18,7 @@ import sys
 import tempfile
 
 import formats
+import wording
 from user import User, plan_of
 
 TYPES = ('killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none')
@@ -186,7 +187,7 @@ def check(seed, user, tunes):
         # JSON cannot hold a suppression, and a fix for the job gets none. The screen says so.
         is_named = (rule == 'STORE-HANG' and
                     (name.endswith('.json') or user.job_options(screen)) and
-                    'lint still reports' in ' '.join(screen.split()))
+                    'lint' in wording.notes(screen))
         is_named = is_named or re.search(
             rf'Warning {rule}: (?:(?!Warning).)*Its fix is not among', ' '.join(screen.split()))
         assert finding['severity'] != 'error' or is_named, f'lint reports {rule}'

@@ -7,6 +7,7 @@ import tempfile
 import unittest
 
 import formats
+import wording
 from user import User
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
@@ -86,10 +87,8 @@ class Cases(unittest.TestCase):
         self.user.run('lint', '--config', name)
         # The suppression must not hide the hang from a job that it does affect.
         self.assertIn(AUTO, values(self.advice(name, *ADAPTIVE)['lines']))
-        screen = unwrapped(self.screen(name, *ADAPTIVE))
-        self.assertRegex(screen, r'^Line \d+ suppresses the fix for STORE-HANG, but its reason '
-                         'does not hold for this job')
-        self.assertNotIn('No change is recommended', screen)
+        wording.check('A suppression that does not hold for the job comes first',
+                      wording.headline(self.screen(name, *ADAPTIVE)))
 
     def test_the_timer_outlasts_the_job(self):
         for options in (ON, {**ON, TIMER: '1 d'}):
@@ -216,7 +215,7 @@ class Cases(unittest.TestCase):
     def test_options_that_are_not_modelled_are_named(self):
         key = 'execution.batch.speculative.enabled'
         name = self.config({**ON, key: 'true'})
-        self.assertIn('not modelled: ' + key, unwrapped(self.screen(name)))
+        self.assertIn(key, self.screen(name))
         self.assertEqual(self.advice(name)['not_modelled'], [key])
 
     def test_an_imported_adaptive_join(self):

@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 
+import wording
 from user import User
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -19,10 +20,6 @@ from generated_jobs import generate_job  # noqa: E402 - found through the lines 
 from records import CASES, recorded  # noqa: E402
 
 
-def prose(text):
-    return ' '.join(text.split())
-
-
 class Choice(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -31,20 +28,19 @@ class Choice(unittest.TestCase):
 
     def test_all_rows_have_the_same_runs(self):
         self.user.write('job.yaml', generate_job(116))
-        screen = self.user.run('sweep', 'job.yaml').stdout
+        self.user.run('sweep', 'job.yaml')
         result = self.user.json('recommend', 'job.db')
         pause = result['balanced']['values']['min-pause']
         self.assertIn(pause, ('20 s', '30 s'))
         self.assertIn(pause, result['equally_good']['min-pause'])
-        tables = re.split(r'\n(?:min-pause|flush-interval|buffer-size) +Failed.*', screen)[1:4]
-        runs = [set(re.findall(r' \d+/(\d+) ', table.split('\n\n')[0])) for table in tables]
-        self.assertEqual(runs, [{'40'}] * 3)
+        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT runs FROM v_setting'), [(40,)])
         self.assertIn(f'min-pause: "{pause}"', self.user.run('advise', 'job.yaml').stdout)
 
     def test_rankings_of_an_earlier_close_choice_compare_equal_numbers_of_runs(self):
         stored = ROOT / 'tests' / 'compatibility' / 'release-0.6.0' / 'tuned.db.xz'
         (self.user.folder / 'job.db').write_bytes(lzma.decompress(stored.read_bytes()))
-        self.assertIn('Rows differ in', prose(self.user.run('recommend', 'job.db').stdout))
+        wording.check('The rows of this earlier sweep differ in their number of runs',
+                      wording.notes(self.user.run('recommend', 'job.db').stdout))
         page = self.user.run('report', 'job.db', '-o', '-').stdout
         # If the further runs happen to be costly, the points without them only seem better.
         self.user.sql('job.db', 'UPDATE run SET job_lost_work_ns = 9 * job_lost_work_ns'
@@ -58,7 +54,7 @@ class Choice(unittest.TestCase):
         self.assertIn('count(*) &gt; 20)', page, 'the SQL of the front omits the same points')
 
     def test_an_unfinished_step_recommends_nothing(self):
-        self.user.write('job.yaml', generate_job(116))
+        self.user.write('job.yaml', generate_job(116, waves_max=3, slots_max=12))
         self.user.run('sweep', 'job.yaml', '--runs', '10')
         whole = self.user.run('sweep', '--hash', 'job.db').stdout
         for table in 'lost_work', 'failover', 'finding', 'execution':
@@ -66,7 +62,7 @@ class Choice(unittest.TestCase):
                           ' (SELECT id FROM run WHERE replication >= 5)')
         self.user.sql('job.db', 'DELETE FROM run WHERE replication >= 5')
         self.user.sql('job.db', "UPDATE plan SET state = 'planned' WHERE replication >= 5")
-        self.assertIn('incomplete', self.user.run('recommend', 'job.db', codes=(4,)).stdout)
+        self.user.run('recommend', 'job.db', codes=(4,))
         self.user.run('sweep', 'job.yaml', '--runs', '10')
         self.assertEqual(self.user.run('sweep', '--hash', 'job.db').stdout, whole)
 
@@ -89,19 +85,19 @@ class Choice(unittest.TestCase):
 
     def test_the_screen_of_a_long_job_explains_its_figures(self):
         shutil.copytree(CASES / 'first-use/study', self.user.folder, dirs_exist_ok=True)
-        screen = prose(self.user.run('sweep', 'long.yaml', '--runs', '6').stdout)
-        pulls = ('The subtasks of read request splits until none is left, so all finish at the end '
-                 'of the stage (source.assignment: pull).')
-        self.assertIn('Assumed ' + pulls, screen)
-        self.assertRegex(screen, r'70 s also sets lease-duration=95 s')
-        self.assertRegex(screen, r'With 15 s, \d of 6 runs failed \(K8S-RACE\) only after a '
-                         r'mean of \d\d\.\d h with restarts')
+        screen = self.user.run('sweep', 'long.yaml', '--runs', '6').stdout
+        self.assertIn('source.assignment', screen)
+        wording.check('The notes name linked options, and how late the failed runs fail',
+                      wording.notes(screen))
+        # The assumption does not depend on the size of the job.
+        self.user.write('long.yaml', re.sub(r'(parallelism: \d+)0', r'\1',
+                                            self.user.read('long.yaml')))
         advice = self.user.run('advise', 'long.yaml', '--no-tune').stdout
-        self.assertIn(pulls, prose(advice.split('\nAssumed')[1]))
+        self.assertIn('source.assignment', advice)
         self.user.write('long.yaml', self.user.read('long.yaml').replace(
             'splits: 8000', 'splits: 8000, assignment: pull'))
-        self.assertNotIn('request splits', prose(self.user.run(
-            'sweep', 'long.yaml', '--vary', 'min-pause=1min', '--runs', '1').stdout))
+        self.assertNotIn('source.assignment', self.user.run(
+            'sweep', 'long.yaml', '--vary', 'min-pause=1min', '--runs', '1').stdout)
 
 
 if __name__ == '__main__':

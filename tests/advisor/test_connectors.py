@@ -5,6 +5,7 @@ import json
 import re
 import unittest
 
+import wording
 from support import HA, JOB, RECOVERY, SAFE, Case, unwrapped
 
 LAKE_SCAN = '[1]:TableSourceScan(table=[[lake, shop, orders]])'
@@ -142,10 +143,11 @@ class Connectors(Case):
 
     def test_the_headline_says_why_job_recovery_is_disabled(self):
         self.user.write('job.sql', "CREATE TABLE t WITH ('connector' = 'hudi'); SELECT * FROM t;")
-        screen = unwrapped(self.user.run('advise', 'job.yaml', '--config', 'on.yaml', '--no-tune',
-                                         '--overlay=job.sql').stdout)
-        self.assertRegex(screen, rf'^job .* prevents? duplicate rows from.*{RECOVERY}: false')
-        self.assertNotIn('held back', screen)
+        screen = self.user.run('advise', 'job.yaml', '--config', 'on.yaml', '--no-tune',
+                               '--overlay=job.sql').stdout
+        self.assertIn(f'{RECOVERY}: false', screen)
+        wording.check('Disabling job recovery prevents duplicates, and is not held back',
+                      wording.headline(screen))
 
     def test_the_key_sink(self):
         def run(value, codes):

@@ -11,6 +11,7 @@ import unittest
 
 import formats
 import paste_property
+import wording
 from user import User
 
 TYPES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused']
@@ -102,23 +103,20 @@ class Restarts(Case):
         self.assertEqual(values(advice), {RESTART: 'exponential-delay',
                                           BACKOFF + 'attempts-before-reset-backoff': '30',
                                           BACKOFF + 'initial-backoff': '30 s'})
-        screen = prose(self.screen())
-        self.assertRegex(screen, r'^job \(21 min\): the 3 changes below reduce failed runs from'
-                                 r' \d+ to 0 of 120\. No type of failure costs more\. 20 runs each')
-        self.assertRegex(screen, r'Slowest \d+ ± \d min of delay remain after a node loss')
-        self.assertIn('# Lets the job continue after it loses a TaskManager. # Cost: sinks must '
-                      'tolerate retries. (NO-RESTART)', screen)
+        screen = self.screen()
+        wording.check('The changes prevent all failed runs, at no cost', wording.headline(screen))
+        wording.check('A node loss remains the slowest failure', wording.notes(screen))
+        wording.check('A restart strategy has a benefit and a cost', wording.comments(screen))
 
     def test_a_costly_task_manager_loss_is_explained_by_its_runs(self):
-        lead = 'A TaskManager loss costs more than a crash: '
         self.configure({**SAFE, BACKOFF + 'initial-backoff': '30 s'})
         self.user.write('job.yaml', JOB.replace('join, parallelism: 24', 'join, parallelism: 96'))
-        share = re.search(lead + r'a lost partition restarts every later stage \((\d+)% of its',
-                          prose(self.screen()))
-        self.assertGreater(int(share[1]), 50)
+        wording.check('Lost partitions cause most of the cost of a TaskManager loss',
+                      wording.notes(self.screen()))
         # A job of one stage has no partitions to lose.
         self.user.write('job.yaml', re.sub(r'    - {name: join.*\n.*\n', '', JOB))
-        self.assertNotIn(lead, prose(self.screen()))
+        wording.check('A job of one stage gets no note on lost partitions',
+                      wording.notes(self.screen()))
 
     def test_lint_compares_restarts_with_slots(self):
         for slots, attempts in (1, None), (4, '30'), (16, '40'):
@@ -141,11 +139,11 @@ class Restarts(Case):
         self.configure({**CRASH_SAFE, RENEW: '45 s'},
                        '# recoup: allow NO-RESTART until 2999-01-01, our sink\n')
         self.assertEqual(self.advice()['lines'], [])
-        screen = prose(self.screen())
-        self.assertNotIn('No change is recommended', screen)
-        self.assertRegex(screen, r'Caused \d+ .* Line 10 suppresses the fix.* \(NO-RESTART\)')
+        screen = self.screen()
+        wording.check('Runs fail, although no option can be changed', wording.headline(screen))
+        wording.check('Line 10 suppresses the fix for the failed runs', wording.notes(screen))
         self.configure(SAFE)
-        self.assertIn('No change is recommended', self.screen())
+        wording.check('A safe configuration needs no change', wording.headline(self.screen()))
 
     def test_a_restart_that_duplicates_rows_is_withheld(self):
         self.configure(CRASH_SAFE)
@@ -164,7 +162,8 @@ class OtherFaults(Case):
         self.configure({**SAFE, **THREE_RESTARTS})
         advice = self.advice(RECLAIM)
         self.assertGreater(bad(advice['no_failure']['today']), 5)
-        self.assertIn("also has the scenario's 1 fault", prose(self.screen(RECLAIM)))
+        wording.check("Every run also has the scenario's fault",
+                      wording.notes(self.screen(RECLAIM)))
         self.user.run('sweep', 'job.yaml', *FLINK, RECLAIM, '--vary', 'min-pause=3min',
                       '--runs', 20)
         with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
@@ -180,7 +179,8 @@ class OtherFaults(Case):
         self.configure({**SAFE, **THREE_RESTARTS})
         screen = self.text('sweep', 'job.yaml', *FLINK, '--failure', 'worker-lost', '--runs', 8,
                            '--vary', 'min-pause=1min')
-        self.assertRegex(screen, r'runs failed \(NO-RESTART\)')
+        causes = self.user.json('recommend', 'job.db')['current']['causes']
+        self.assertEqual([cause['name'] for cause in causes], ['NO-RESTART'])
         self.assertIn(RESTART + ': exponential-delay', screen)
 
     def test_a_curve_has_the_chosen_type_and_repeats_as_printed(self):
@@ -228,8 +228,8 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         lucky = ('--set=estimates.address-removed=100%', '--set=job.stages.scan.duration=30s',
                  '--set=job.stages.join.duration=30s')
         self.assertTrue(death(self.advice(*lucky), 'killed')['clearly_worse'])
-        self.assertRegex(prose(self.screen(*lucky).split('runs each')[0]),
-                         'cost is .* more delay after a JobManager crash')
+        wording.check('The changes add delay after a JobManager crash',
+                      wording.headline(self.screen(*lucky)))
 
     def test_task_managers_keep_their_time_to_start(self):
         for timeout in '2 min', '20 min':
@@ -253,9 +253,10 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.configure(SAFE)
         self.assertLessEqual({'FIRST-SECOND', 'TWICE', 'WRITE-ERROR'},
                              {risk['rule'] for risk in self.advice()['risks']})
-        self.assertRegex(self.screen(), r'Risks +4 rare risks remain')
-        self.assertRegex(prose(self.screen('--verbose')), r'A second failure [^.]*\. \(TWICE\)')
-        self.assertIn('recoup fuzz', prose(self.screen('--verbose')))
+        wording.check('Rare risks are counted', wording.notes(self.screen()))
+        verbose = prose(self.screen('--verbose'))
+        self.assertIn('(TWICE)', verbose)
+        self.assertIn('recoup fuzz', verbose)
 
 
 class Timeouts(Case):
@@ -269,7 +270,7 @@ class Timeouts(Case):
         self.assertGreater(paused['today']['means']['lost_work_ns'], 0)
         self.assertEqual(paused['with_lines']['means']['lost_work_ns'], 0)
         self.assertFalse(advice['longest_pause_assumed'])
-        self.assertIn('Assumed A JobManager pause of 30 s (--longest-pause)', prose(self.screen()))
+        self.assertIn('--longest-pause', self.screen())
 
     def test_they_are_lowered_only_for_a_stated_pause(self):
         self.configure(self.LONG)
@@ -295,9 +296,9 @@ class Sweeps(Case):
         name = self.user.write(*formats.application(options, '1.20'))
         job = ('job.yaml', '--config', name, '--runs', 12)
         screen = self.user.run('sweep', *job, '--vary', 'min-pause=1min,10min').stdout
-        for text in screen, self.user.run('report', 'job.db', '--format', 'md').stdout:
-            self.assertRegex(prose(text),
-                             r'Enable job recovery with the options below: \d+.?% less')
+        wording.check('The sweep leads with enabling job recovery', wording.headline(screen))
+        report = self.user.run('report', 'job.db', '--format', 'md').stdout
+        self.assertIn(prose(screen).split('. ')[0], prose(report))
         swept, advice = self.user.json('recommend', 'job.db'), self.user.json('advise', *job)
         self.assertEqual(values(swept), values(advice))
         self.assertEqual(swept['suppressions'], advice['suppressions'])
@@ -361,8 +362,8 @@ class Deadlines(Case):
         advice = self.advice('--deadline', '10 h')
         for each in advice['deaths']:
             self.assertEqual(each['today']['deadline_missed'], each['today']['unfinished'])
-        self.assertIn('Remains 20 of 20 runs miss the deadline',
-                      prose(self.screen('--deadline', '1 min')))
+        wording.check('All runs still miss the deadline',
+                      wording.notes(self.screen('--deadline', '1 min')))
         too_early = self.advice('--deadline', '1 min')
         self.assertEqual(too_early['no_failure']['today']['deadline_missed'], 20)
 
@@ -523,8 +524,7 @@ cluster:'''))
         arguments = ('advise', folder / 'primes-1.20.5.yaml', '--config', folder / 'config.yaml',
                      '--no-tune')
         most = max(bad(each['with_lines']) for each in self.user.json(*arguments)['deaths'])
-        self.assertRegex(prose(self.user.run(*arguments).stdout),
-                         rf'Remains {most} of 40 runs')
+        self.assertIn(f' {most} of 40 ', prose(wording.notes(self.user.run(*arguments).stdout)))
 
     def test_the_limit_of_the_zookeeper_servers_is_named(self):
         self.configure(ZOOKEEPER)

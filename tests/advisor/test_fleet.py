@@ -54,7 +54,7 @@ class Piped(unittest.TestCase):
     """Simulations read a configuration again and again, and a pipe has it once."""
 
     def test_a_pipe_is_as_good_as_a_file(self):
-        job = os.path.join(ROOT, 'docs', 'examples', 'my-job.yaml')
+        job = os.path.join(ROOT, 'scenarios', 'bugs', 'stop.yaml')
         with tempfile.TemporaryDirectory() as folder:
             path = os.path.join(folder, 'flink.yaml')
             with open(path, 'w', encoding='utf-8') as stream:

@@ -6,6 +6,7 @@ import re
 import sys
 import unittest
 
+import wording
 from support import HA, RECOVERY, SAFE, Case, unwrapped
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
@@ -104,17 +105,15 @@ class Advising(Case):
 class JobId(Advising):
     def test_high_availability_is_held_back_for_a_sink_that_drops_later_runs(self):
         self.user.write('run.sh', script('kubernetes', '-Dkubernetes.cluster-id=load', V2_SINK))
-        screen = unwrapped(self.advise('run.sh').stdout)
-        self.assertRegex(screen, '^Correct this first.*held back because of JOB-ID.*same job ID.*'
-                                 'Give each run a new cluster ID')
+        wording.check('JOB-ID holds high availability back, and has a remedy',
+                      wording.headline(self.advise('run.sh').stdout))
         self.assertNotIn(HA_TYPE, self.options('run.sh'))
         self.assertEqual(self.user.lint('run.sh')['NO-HA']['held_by'], 'JOB-ID')
 
     def test_the_scenario_can_show_the_sink(self):
         self.user.write('run.sh', script('kubernetes', '-Dkubernetes.cluster-id=load'))
         self.assertIn(HA_TYPE, self.options('run.sh'))
-        self.assertIn('Check that each run of an application gets a new cluster ID (JOB-ID)',
-                      unwrapped(self.advise('run.sh').stdout))
+        self.assertIn('(JOB-ID)', self.advise('run.sh').stdout)
         self.assertNotIn(HA_TYPE, self.options('run.sh', '--set', 'job.stages.sum.sink=iceberg'))
 
     def test_a_new_cluster_id_or_a_suppression_releases_the_fix(self):
@@ -132,12 +131,14 @@ class JobId(Advising):
 
     def test_existing_high_availability_is_reported(self):
         fixed = f'-Dkubernetes.cluster-id=load {KUBERNETES_HA}'
-        for options, severity, label in [
-                (fixed, 'note', 'Check With'), (f'{fixed} {V2_SINK}', 'warning', 'Correct this'),
-                (f'{fixed} -Djob-result-store.delete-on-commit=false', 'warning', 'Correct this')]:
+        for options, severity in [
+                (fixed, 'note'), (f'{fixed} {V2_SINK}', 'warning'),
+                (f'{fixed} -Djob-result-store.delete-on-commit=false', 'warning')]:
             self.user.write('run.sh', script('kubernetes', options))
             self.assertEqual(self.severity('JOB-ID', 'run.sh'), severity)
-            self.assertRegex(unwrapped(self.advise('run.sh').stdout), f'{label}.*same job ID')
+            screen = self.advise('run.sh').stdout
+            self.assertIn('JOB-ID', screen)
+            self.assertEqual('JOB-ID' in wording.headline(screen), severity == 'warning')
 
     def test_an_id_that_the_user_sets_wins(self):
         sink = APPLICATION + 'table.exec.iceberg.use-v2-sink: true\n'
@@ -201,8 +202,9 @@ class SeveralJobs(Advising):
         for text in (DEPLOYMENT, deployment({}, 'v2_3'), deployment({key: 'false'}, 'v2_3'),
                      APPLICATION + lines({JOB_ID: ID})):
             self.user.write('app.yaml', text)
-            self.assertRegex(unwrapped(self.advise('app.yaml', '--overlay', 'steps.sql').stdout),
-                             f'^Correct this first;.*warning ONE-EXECUTE.*{HA_TYPE}:')
+            screen = self.advise('app.yaml', '--overlay', 'steps.sql').stdout
+            self.assertIn('ONE-EXECUTE', wording.headline(screen))
+            self.assertIn(f'{HA_TYPE}:', screen)
 
     def test_flink_2_3_limits_only_scripts(self):
         self.user.write('app.yaml', APPLICATION.replace('1.20.1', '2.3.0'))
@@ -309,10 +311,10 @@ class Commits(Advising):
             self.assertGreater(advice['duplicates'][1]['wrong_output_ppm'], 10000)
 
     def test_compaction_is_recommended_only_if_it_helps(self):
-        self.assertIn('The first remedy is enableCompact', self.advise('config.yaml').stdout)
+        wording.check('Compaction is the first remedy',
+                      wording.notes(self.advise('config.yaml').stdout))
         screen = self.advise('config.yaml', '--set', 'job.stages.b.inputs=[{from: a}]').stdout
-        self.assertIn('enableCompact did not clearly help', unwrapped(screen))
-        self.assertNotIn('first remedy', screen)
+        wording.check('Compaction does not clearly help', wording.notes(screen))
 
 
 class Checked(Advising):
@@ -349,18 +351,18 @@ class Checked(Advising):
     def test_a_remaining_cost_names_bless(self):
         self.user.write('config.yaml', lines(self.CONFIG))
         screen = unwrapped(self.user.run('advise', 'job.yaml', '--no-tune').stdout)
-        self.assertRegex(screen, 'cost is .* accept it with recoup bless')
+        self.assertIn('recoup bless', screen)
 
     def test_the_headline_names_the_most_frequent_problem(self):
         self.user.write('job.yaml', SKEW)
         self.user.write('config.yaml', lines({**HA, RECOVERY: 'true'}))
         bad = [each['today']['runs'] - each['today']['outcomes']['finished']
                for each in self.advice('config.yaml')['deaths']]
-        screen = unwrapped(self.user.run('advise', 'job.yaml', '--config', 'config.yaml',
-                                         '--no-tune', '--write').stdout)
-        self.assertIn(f': {max(bad)} of 40 runs failed after a TaskManager loss. In all, '
-                      f'{sum(bad)} of 240 ended badly.', screen)
-        self.assertIn('Nothing is safe to change yet', screen)
+        screen = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--no-tune',
+                               '--write').stdout
+        self.assertRegex(unwrapped(wording.headline(screen)),
+                         f' {max(bad)} of 40 .* {sum(bad)} of 240 ')
+        wording.check('Nothing is safe to write yet', wording.notes(screen))
 
 
 if __name__ == '__main__':

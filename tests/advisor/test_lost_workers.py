@@ -9,6 +9,7 @@ import statistics
 import sys
 import unittest
 
+import wording
 from support import Case, unwrapped
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
@@ -266,8 +267,8 @@ class Advice(Workers):
         verbose = self.user.run(*words, '--verbose').stdout
         # Eleven options with their costs take 33 of these lines.
         self.assertLessEqual(screen.count('\n'), 50)
-        for part in 'more remedies', 'env.java.opts.jobmanager':
-            self.assertIn(part, screen)
+        self.assertIn('env.java.opts.jobmanager', screen)
+        wording.check('The screen says that it omits remedies', wording.notes(screen))
         for part in '8 runs each', 'Remote shuffle', 'Keep partitions':
             self.assertNotIn(part, screen)
             self.assertIn(part, verbose)
@@ -281,9 +282,10 @@ class Advice(Workers):
 
     def test_the_headline_points_to_the_remedies_if_no_option_needs_a_change(self):
         sets = [f"--set={line['key']}={line['value']}" for line in self.advice()['lines']]
-        screen = unwrapped(self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *sets,
-                                         '--rate', 'taskmanager-loss=30').stdout)
-        self.assertIn('a month. The remedies below make TaskManager losses cheaper.', screen)
+        screen = self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *sets,
+                               '--rate', 'taskmanager-loss=30').stdout
+        wording.check('Without changes, the headline points to the remedies',
+                      wording.headline(screen))
 
     def test_the_headline_skips_totals_that_are_too_small_to_print(self):
         words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8)
@@ -309,7 +311,8 @@ class Advice(Workers):
         self.assertAlmostEqual(halved['failures_milli'],
                                advice['month_today']['failures_milli'] / 2, delta=1)
         screen = self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *rate).stdout
-        self.assertIn('readers wait for the node', unwrapped(screen))
+        wording.check('A node loss is costly because readers wait for the node',
+                      wording.notes(screen))
 
     def test_the_advised_limit_survives_three_losses(self):
         self.user.write('job.yaml', CHAIN.replace('restart-strategy.type: fixed-delay\n  restart-'

@@ -8,8 +8,9 @@ import sys
 import unittest
 
 import formats
+import wording
 from support import SAFE, Case, unwrapped
-from user import RECOUP
+from user import RECOUP, sample
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / 'bench'))
@@ -39,12 +40,12 @@ def values(advice):
 
 class Generated(Case):
     def test_other_seeds_and_durations_give_the_same_fixes(self):
-        for number in 2, 3:
+        for number in sample((2, 3), 1):
             self.assertEqual(bench.Case(RECOUP, self.user.folder, number).stability(),
                              {'seeds': [], 'durations': []}, number)
 
     def test_the_written_advice_is_no_worse_and_final(self):
-        for number in 4, 5:
+        for number in sample((4, 5), 1):
             found = bench.Case(RECOUP, self.user.folder, number).safety(200)
             self.assertEqual({name: each for name, each in found.items() if each}, {}, number)
 
@@ -86,20 +87,22 @@ class Duplicates(Case):
 
     def test_both_sides_are_shown_and_nothing_is_written_until_the_risk_is_accepted(self):
         self.user.run('bless', 'job.yaml', '--runs', 200, '--why', 'Before.')
+        now, held, compacted = self.user.json('advise', 'job.yaml', '--no-tune')['duplicates']
+        self.assertEqual(now['wrong_output_ppm'], 0)
         screen = self.user.run('advise', 'job.yaml', '--no-tune', '--write').stdout
         self.assertIn('\n- restart-strategy.type: exponential-delay\n', screen)
         self.assertNotIn('restart-strategy', self.user.read('config.yaml'))
-        self.assertRegex(screen, r'\nWithout these options +100% +0\.0%\n')
         # The second wave of writers, during which the first has committed, is a seventh of the job.
-        self.assertAlmostEqual(float(re.search(r'\nWith them +0% +(\S+)%', screen)[1]), 14, delta=3)
-        self.assertRegex(screen, r'\nWith them and enableCompact +0% +(rare|0\.\d%)\n')
+        self.assertAlmostEqual(held['wrong_output_ppm'], 140000, delta=30000)
+        self.assertLess(compacted['wrong_output_ppm'], 10000)
+        wording.check('The user must choose between failed runs and duplicates', screen)
         self.assertLessEqual(max(map(len, screen.splitlines())), 80)
 
         comment = re.search(r'(?m)^# recoup: allow SINK-TWICE .*', screen)[0]
         self.user.write('config.yaml', self.user.read('config.yaml') + comment + '\n')
         screen = self.user.run('advise', 'job.yaml', '--no-tune', '--write').stdout
-        self.assertNotIn('your decision', screen)
-        self.assertIn('With enableCompact', screen)
+        wording.check('After the risk is accepted, no decision remains', wording.headline(screen))
+        self.assertIn('enableCompact', screen)
         self.assertIn('restart-strategy.type: exponential-delay', self.user.read('config.yaml'))
         self.user.run('check', 'job.yaml')
 

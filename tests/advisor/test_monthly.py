@@ -6,6 +6,7 @@ import statistics
 import tempfile
 import unittest
 
+import wording
 from user import User
 
 HOURS_PER_MONTH = 720
@@ -115,12 +116,11 @@ class Monthly(unittest.TestCase):
     def test_no_rate_is_invented(self):
         self.assertIsNone(self.user.json(*ADVISE, '--runs', 4)['month_today'])
         rates = (*ADVISE, '--runs', 4, '--crashes', '1 a month')
-        self.assertIn('one run in 24 h (--period)', ' '.join(self.user.run(*rates).stdout.split()))
-        screen = ' '.join(self.user.run(*rates, '--verbose').stdout.split())
-        self.assertEqual('a failed job is resubmitted' in screen, 'failed runs a month' in screen)
-        self.assertRegex(screen, r'The job runs [\d.]+% of the time')
-        self.assertIn('no monthly estimate',
-                      self.user.run(*ADVISE, '--runs', 4, '--crashes', '100 an hour').stdout)
+        self.assertIn('--period', self.user.run(*rates).stdout)
+        wording.check('The details say how often the job runs, and assume no resubmission',
+                      wording.notes(self.user.run(*rates, '--verbose').stdout))
+        screen = self.user.run(*ADVISE, '--runs', 4, '--crashes', '100 an hour').stdout
+        wording.check('Too many failures leave no monthly estimate', wording.headline(screen))
         for wrong in (('--slot-price', '1'), ('--period', '1 day'), ('--rate', '1'),
                       ('--rate', 'none=1'), ('--rate', 'killed=often'),
                       ('--rate', 'killed=1', '--crashes', '2'),

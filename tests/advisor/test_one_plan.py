@@ -6,6 +6,7 @@ import threading
 import unittest
 
 import formats
+import wording
 from support import HA, JOB, RECOVERY, SAFE, Case, unwrapped
 from user import plan_of
 
@@ -44,11 +45,12 @@ class OnePlan(Case):
             {**KUBERNETES, 'heartbeat.rpc-failure-threshold': '-1'}, '1.20'))
         plan = self.plan(name, '--longest-pause', '10min', runs=20)
         self.assertRegex(plan, 'attempts-before-reset-backoff: "?90')
-        self.assertIn('# Cost: each failover takes about 12 min 20 s longer. (K8S-RACE)', plan)
+        self.assertIn('12 min 20 s', wording.comments(plan))
         self.assertEqual(self.stored(), plan)
         report = self.user.run('report', 'a.db', '--format', 'md').stdout
         self.assertIn(plan.rsplit('):\n', 1)[1], report)
-        self.assertIn('% more delay', unwrapped(self.user.run('recommend', 'a.db').stdout))
+        wording.check('The fixes for a long pause add delay',
+                      wording.headline(self.user.run('recommend', 'a.db').stdout))
 
     def test_jvm_options_from_a_url_are_kept_but_not_stored(self):
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -117,8 +119,8 @@ class OnePlan(Case):
                               " '$.origin.rejected_after', 'paused')")
         self.user.sql('a.db', 'DELETE FROM decision')
         self.assertNotIn(PAUSE, self.stored())
-        self.assertIn('after a JobManager pause',
-                      unwrapped(self.user.run('recommend', 'a.db').stdout))
+        wording.check('The best setting does harm after a JobManager pause',
+                      wording.headline(self.user.run('recommend', 'a.db').stdout))
 
     def test_few_runs_give_the_same_fixes(self):
         name = self.user.write('config.yaml', formats.flat(HA))
@@ -126,7 +128,8 @@ class OnePlan(Case):
             screen = self.user.run('sweep', 'job.yaml', '--config', name, '--runs', runs,
                                    '--vary', 'min-pause=30s,3min', '--db', f'{runs}.db').stdout
             self.assertIn(f'\n{RECOVERY}: true\n', screen)
-            self.assertEqual('too few runs' in unwrapped(screen), runs < 20)
+            wording.check(f'Under 20 runs are too few for an interval: {runs} runs',
+                          wording.headline(screen))
 
     def test_a_name_that_yaml_reads_as_another_type(self):
         name = self.user.write('config.yaml', formats.flat(SAFE))
@@ -153,8 +156,8 @@ class Costs(Case):
         arguments = ('advise', 'job.yaml', '--config', name, '--longest-pause', '1h', '--no-tune')
         crash = self.user.json(*arguments)['deaths'][0]
         self.assertGreater(crash['today']['unfinished'], crash['with_lines']['unfinished'])
-        self.assertRegex(unwrapped(self.user.run(*arguments).stdout.split('\n\n')[0]),
-                         r'largest cost is \d\d\S* (± \d+ )?min more delay after')
+        wording.check('The largest cost is a long delay',
+                      wording.headline(self.user.run(*arguments).stdout))
 
 
 if __name__ == '__main__':

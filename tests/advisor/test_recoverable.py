@@ -5,6 +5,7 @@ import json
 import unittest
 
 import formats
+import wording
 from support import HA, JOB, SAFE, Case, unwrapped
 
 TIER = 'taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class'
@@ -50,9 +51,10 @@ class Successor(Case):
             with self.subTest(text):
                 self.assertEqual(self.recovered(name, text), 'SUSPENDED')
                 self.assertEqual(self.errors(name), {'NO-SUCCESSOR'})
-        screen = self.screen(name)
-        self.assertTrue(screen.startswith('Correct this first'), screen)
-        self.assertNotIn('all runs finish', unwrapped(screen))
+        wording.check('A missing successor must be corrected first',
+                      wording.headline(self.screen(name)))
+        advice = self.user.json('advise', 'job.yaml', '--config', name, '--no-tune')
+        self.assertEqual(advice['deaths'][0]['with_lines']['outcomes']['finished'], 0)
 
     def test_platforms_that_provide_a_successor(self):
         for text in (manifest('Job', pod='restartPolicy: Never,'), manifest('Deployment'),

@@ -4,6 +4,7 @@
 import tempfile
 import unittest
 
+import wording
 from user import User
 
 MIB = 1 << 20
@@ -174,18 +175,21 @@ class Heap(Case):
             result = self.user.json('recommend', name)
             self.assertEqual(result['least_lost_work']['values']['min-pause'] == '0 s', fits)
             self.assertEqual(result['least_lost_work']['heap_needed_bytes'] > 1024 * MIB, fits)
-        screen = words(self.user.run('recommend', 'a.db'))
-        self.assertRegex(screen, r'needs [\d.]+ GiB of JobManager heap \(1 GiB assumed\)')
+        wording.check('A snapshot pause of 0 s needs more than the assumed heap',
+                      wording.notes(self.user.run('recommend', 'a.db').stdout))
         self.assertNotIn(PAUSE + ': 0 s', words(self.user.run('recommend', 'a.db', '--minimize',
                                                               'lost-work')))
 
     def test_the_default_sweep_rules_out_a_pause_by_its_size(self):
         self.user.write('job.yaml', JOB.replace('commits: true, ', ''))
-        reason = r'pause of \d+ s or less was ruled out without simulation: it needs about \d'
-        self.assertRegex(words(self.user.run('sweep', 'job.yaml', '--runs', 2)), reason)
-        self.assertRegex(self.user.json('advise', 'job.yaml', '--runs', 2)['ruled_out'], reason)
+        reason = self.user.json('advise', 'job.yaml', '--runs', 2)['ruled_out']
+        wording.check('Short snapshot pauses need too much heap to be simulated', reason)
+        self.assertIn(reason, words(self.user.run('sweep', 'job.yaml', '--runs', 2)))
+        # That profile writes real bytes. Many small snapshots reach its limit only at 0 s.
+        hardened = ['--set=profile=hardened', '--set=job.stages.scan.parallelism=400',
+                    '--set=job.stages.scan.duration=1s', '--set=job.stages.scan.source.splits=900']
         for options, is_tried in (([], False), (sets(MEMORY + 'heap.size=4g'), True),
-                                  (['--set', 'profile=hardened'], False)):
+                                  (hardened, False)):
             printed = self.user.run('sweep', 'job.yaml', '--runs', 2, '--print-sweep', *options)
             self.assertEqual('values: [0 s,' in printed.stdout, is_tried)
             self.assertEqual('ruled out' in printed.stdout, not is_tried)

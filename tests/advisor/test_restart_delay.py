@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The advice on the restart delay, and how the timeout tables explain the advice."""
-import re
 import tempfile
 import unittest
 
@@ -73,15 +72,17 @@ class RestartDelay(unittest.TestCase):
 
     def test_the_tables_show_the_delay_and_why_a_better_row_was_not_chosen(self):
         screen = self.user.run('sweep', 'job.yaml').stdout
-        table = re.search(r'\nrestart-delay +TaskManager loss.*\n((?:\d.*\n){3})', screen)[1]
-        rows = [re.split(r'  +', row) for row in table.splitlines()]
-        self.assertEqual([row[0] for row in rows], ['1 s current', '20 s recommended', '40 s'])
-        delays = [float(row[3].split()[0]) for row in rows]
+        rows = self.user.sql('job.db', 'SELECT restart_delay_s, is_current, is_recommended,'
+                             " delay_min FROM v_setting WHERE failure = 'taskmanager-loss'"
+                             ' AND restart_delay_s ORDER BY 1')
+        self.assertEqual([row[:3] for row in rows], [(1, 1, 0), (20, 0, 1), (40, 0, 0)])
+        delays = [row[3] for row in rows]
         self.assertEqual(min(delays), delays[1])
-        self.assertRegex(' '.join(screen.split()),
-                         r'15 s was not chosen: [^.]*\(LEADER-LATCH\)\.')
-        self.assertLessEqual(len(screen.splitlines()), 90)
-        self.assertIn('was not chosen', self.user.run('report', 'job.db', '-o', '-').stdout)
+        (reason,), = self.user.sql('job.db', 'SELECT DISTINCT reason FROM v_setting'
+                                   ' WHERE session_timeout_s = 15')
+        self.assertIn('LEADER-LATCH', reason)
+        self.assertIn(reason, ' '.join(screen.split()))
+        self.assertIn('LEADER-LATCH', self.user.run('report', 'job.db', '-o', '-').stdout)
 
     def test_a_session_that_can_hang_the_job_is_not_shortened(self):
         key = 'high-availability.zookeeper.client.session-timeout'

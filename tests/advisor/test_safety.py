@@ -4,6 +4,7 @@
 import json
 import unittest
 
+import wording
 from support import HA, JOB, RECOVERY, SAFE, Case, unwrapped
 
 S3 = {**SAFE, 'high-availability.storageDir': 's3://bucket/ha'}
@@ -107,7 +108,7 @@ class Submission(Safety):
         for options, rule in ({**HA, **PIPELINED}, 'SHUFFLE'), ({RECOVERY: 'true'}, 'STORAGE-DIR'):
             screen = self.user.run('advise', 'job.yaml', '--config', self.config(options),
                                    '--runs', 4, '--rate', 'killed=1').stdout
-            self.assertIn(f'Flink rejects the job at its submission ({rule})', unwrapped(screen))
+            self.assertIn(rule, wording.headline(screen))
             self.user.paste(screen, 'config.yaml')
             self.assertEqual(self.run_job('config.yaml')['job']['state'], 'FINISHED')
 
@@ -257,8 +258,8 @@ class Platform(Safety):
     def test_a_standalone_jobmanager_does_not_show_its_taskmanagers(self):
         self.user.write('config.json', response(SAFE))
         self.assertIn('Unknown', self.user.lint('config.json')['WORKERS-OFF']['sentence'])
-        self.assertIn("The TaskManagers have the JobManager's options",
-                      unwrapped(self.screen('config.json')))
+        wording.check("The TaskManagers are assumed to have the JobManager's options",
+                      wording.notes(self.screen('config.json')))
         self.user.write('config.json', response({**SAFE, 'yarn.application.name': 'x'}))
         self.assertNotIn('WORKERS-OFF', self.user.lint('config.json'))
 

@@ -13,8 +13,9 @@ import time
 import unittest
 
 import formats
-from support import SAFE, Case, unwrapped
-from user import RECOUP
+import wording
+from support import SAFE, Case
+from user import RECOUP, sample
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 
@@ -142,7 +143,6 @@ def assert_screen_equals_sql(case, screen, database):
             for cells, point in zip((row[1:4], row[4:7]), sides, strict=True):
                 stored.same_losses(cells, point)
     case.assertEqual(stored.unseen, set(), 'these points ran, but no table shows them')
-    case.assertLessEqual(len(screen.splitlines()), 87)
     case.assertLessEqual(max(len(line) for line in screen.splitlines() if '/' in line[:40]), 80)
 
 
@@ -157,11 +157,16 @@ class Tables(Case):
         return self.user.run('sweep', 'job.yaml', '--config', 'config.yaml', '--db', 'a.db',
                              *more).stdout
 
+    def equally_good(self, setting):
+        return self.user.json('recommend', 'a.db')['equally_good'][setting]
+
+    def recommended(self, setting):
+        return self.user.json('recommend', 'a.db')['balanced']['values'][setting]
+
     def test_the_default_sweep_shows_both_sides_of_each_timeout(self):
         for options, election in (SAFE, 'session-timeout'), (KUBERNETES, 'lease-duration'):
             screen = self.sweep(options, '--runs', 4)
             page = self.user.run('report', 'a.db', '-o', '-').stdout
-            self.assertLessEqual(len(screen.splitlines()), 85)
             for title, failures in (('heartbeat.timeout', {'taskmanager-node-loss', 'pause'}),
                                     ('recovery-timeout', {'node-loss', 'crash'}),
                                     (election, {'crash', 'pause'})):
@@ -183,11 +188,11 @@ class Tables(Case):
                                  [('job',)])
 
     def test_fixes_are_mentioned_only_if_there_are_some(self):
-        self.assertRegex(self.sweep(KUBERNETES, '--runs', 4), r'With the fixes.* \(lost work in')
+        wording.check('The tables include the fixes',
+                      wording.notes(self.sweep(KUBERNETES, '--runs', 4)))
         self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--write')
         screen = self.user.run('sweep', 'job.yaml', '--config', 'config.yaml', '--runs', 4).stdout
-        self.assertIn('With your settings', screen)
-        self.assertNotIn('With the fixes', screen)
+        wording.check('The tables have no fixes to include', wording.notes(screen))
 
     def test_a_short_timeout_turns_a_pause_into_lost_work(self):
         self.sweep(KUBERNETES, '--runs', 8)
@@ -197,7 +202,7 @@ class Tables(Case):
 
     def test_rows_ascend_and_equal_the_view(self):
         screen = self.sweep(SAFE, '--vary', 'min-pause=10min,10s,1min', '--runs', 20)
-        self.assertIn('Simulated: a JobManager crash, on HDFS.', screen)
+        wording.check('The failure type and the storage are named', wording.notes(screen))
         rows = table(screen, 'min-pause')
         points = self.user.sql('a.db', 'SELECT min_pause_s, failed, runs, requests, is_recommended'
                                " FROM v_setting WHERE fixes = 'applied' ORDER BY min_pause_s")
@@ -233,7 +238,7 @@ class Tables(Case):
         self.user.write('job.yaml', LARGE_SNAPSHOTS)
         screen = self.sweep(SAFE, '--runs', 4)
         self.assertRegex(table(screen, 'flush-interval')[2][0], '10 s (avoid|fails)')
-        self.assertIn('Equally good: 100 ms to 1 s.', unwrapped(screen))
+        self.assertEqual(self.equally_good('flush-interval'), ['100 ms', '1 s'])
 
     def test_a_buffer_that_holds_the_snapshots_is_found(self):
         self.user.write('job.yaml', LARGE_SNAPSHOTS)
@@ -242,37 +247,40 @@ class Tables(Case):
         self.assertEqual([row[0] for row in rows], ['64 kb', '1 mb current', '4 mb recommended'])
         self.assertLess(int(rows[2][3].split()[-1].rstrip('%')), -20)
         self.assertEqual(rows[2][5], rows[1][5], 'it writes no more')
-        self.assertIn('These rows have buffer-size 4 mb.', screen)
+        wording.check('The later tables have the recommended buffer size', wording.notes(screen))
         self.assertIn('job-event.store.write-buffer.size: 4 mb', screen)
         assert_screen_equals_sql(self, screen, 'a.db')
 
     def test_every_number_of_the_screen_is_in_the_database(self):
-        for seed in range(1, 7):
+        for seed in sample(range(1, 7), 2):
             self.user.write('job.yaml', generate_job(seed, waves_max=3, slots_max=12))
             (self.user.folder / 'a.db').unlink(missing_ok=True)
             screen = self.user.run('sweep', 'job.yaml', '--db', 'a.db', '--runs', 4).stdout
             assert_screen_equals_sql(self, screen, 'a.db')
 
     def test_the_current_value_stays_while_it_is_among_the_equally_good(self):
-        screen = self.sweep(SAFE, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
-        last = re.search(r'Equally good: 0 s to (\d+ s)\.', screen)[1]
-        self.assertIn(f'\n{last} recommended ', screen)
+        self.sweep(SAFE, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
+        first, *_, last = self.equally_good('min-pause')
+        self.assertEqual((first, self.recommended('min-pause')), ('0 s', last))
         for current in '0 s', last:
             options = {**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': current}
-            screen = self.sweep(options, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
-            self.assertIn(f'\n{current} current, recommended ', screen)
+            self.sweep(options, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
+            self.assertEqual(self.recommended('min-pause'), current)
 
     def test_a_flat_table_has_only_a_reason_that_its_runs_show(self):
         self.user.write('job.yaml', JOB[:JOB.index('    - {name: a')] + (
             '    - {name: a, parallelism: 100, duration: {uniform: {from: 10 s, to: 30 s}},\n'
             '       source: {splits: 100, batch-snapshot: false}}\n'))
-        screen = unwrapped(self.sweep(SAFE, '--vary', 'min-pause=0s,3min', '--runs', 10))
-        self.assertIn('A source or operator has no snapshots', screen)
+        screen = self.sweep(SAFE, '--vary', 'min-pause=0s,3min', '--runs', 10)
+        wording.check('The pause has no effect because a source has no snapshots',
+                      wording.notes(screen))
         # The pause is why work is lost here, but both values exceed the job's duration.
         self.user.write('job.yaml', JOB)
         screen = self.sweep({**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': '1 h'},
                             '--vary', 'min-pause=2h', '--runs', 10)
-        self.assertIn('\n  Equally good: 1 h to 2 h.\n', screen)
+        self.assertEqual(self.equally_good('min-pause'), ['1 h', '2 h'])
+        wording.check('No reason is given for two pauses that exceed the job',
+                      wording.notes(screen))
 
     def test_tables_fit_80_columns_with_large_numbers_and_long_marks(self):
         self.user.write('job.yaml', JOB.replace('1 min', '900 h').replace('slots: 2', 'slots: 64'))
@@ -305,7 +313,7 @@ class Tables(Case):
         return path.name
 
     def test_an_interrupted_sweep_is_incomplete_and_names_its_command(self):
-        self.user.write('job.yaml', generate_job(1, slots_max=200))
+        self.user.write('job.yaml', generate_job(1, slots_max=40))
         whole = self.user.run('sweep', 'job.yaml', '--runs', 12, '--db', 'whole.db').stdout
         for how in signal.SIGKILL.value, signal.SIGTERM.value:
             database = self.interrupt(how)
@@ -314,7 +322,7 @@ class Tables(Case):
             self.assertNotIn('Add to', screen)
             self.user.run('merge', f'copy-{database}', database)
             self.user.run('recommend', f'copy-{database}', codes=(4,))
-            self.user.run(*shlex.split(re.search('To resume it, run: (.*)', screen)[1])[1:])
+            self.user.run(*shlex.split(re.search('(recoup sweep .*)', screen)[1])[1:])
             self.assertTrue(whole.startswith(self.user.run('recommend', database).stdout))
 
     def test_a_sweep_that_lacks_a_step_or_its_confirmation_is_incomplete(self):

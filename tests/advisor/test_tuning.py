@@ -10,6 +10,7 @@ import sqlite3
 import tempfile
 import unittest
 
+import wording
 from user import User
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'examples'
@@ -149,13 +150,11 @@ class Tuning(unittest.TestCase):
         user = self.user
         user.write('flink.yaml', CLUSTER)
         screen = user.run('sweep', 'job.yaml').stdout
-        self.assertRegex(prose(screen),
-                         r'^With the current settings, \d+ of \d+ runs failed.*K8S-RACE')
-        self.assertIn('confirmed with 40 new seeds',
-                      prose(user.run('recommend', 'job.db', '--verbose').stdout))
-        self.assertIn('Little lost work was waiting in the buffer', screen)
+        wording.check('The current settings fail because of K8S-RACE', wording.headline(screen))
+        wording.check('The notes say why the buffer size has no effect', wording.notes(screen))
         self.assertTrue(screen.startswith(user.run('recommend', 'job.db').stdout))
         result = user.json('recommend', 'job.db')
+        self.assertEqual(result['verdict'], 'confirmed')
         self.assertEqual(options(result), options(user.json('advise', 'job.yaml')))
         fixed, least, balanced = (result[name] for name in ('fixed', 'least_lost_work', 'balanced'))
         self.assertLess(balanced['lost_work_ns'], 0.8 * fixed['lost_work_ns'])
@@ -175,7 +174,7 @@ class Tuning(unittest.TestCase):
         # The files have changed, so the places are unknown, but the options remain.
         self.assertEqual(options(user.json('recommend', 'job.db')), options(result))
         again = user.run('sweep', 'job.yaml').stdout
-        self.assertIn('The current values count as equally good', again)
+        self.assertEqual(user.json('recommend', 'job-2.db')['verdict'], 'keep')
         self.assertIn('job-2.db', again)
 
     def test_every_answer_includes_the_fixes(self):
@@ -186,7 +185,7 @@ class Tuning(unittest.TestCase):
         screen, result = self.sweep(*FEW)
         fixes = {key: value for key, value in options(result).items() if key != PAUSE}
         self.assertEqual(fixes['env.java.opts.jobmanager'], '-Xrs')
-        self.assertIn('run `recoup lint` on the job', prose(screen))
+        self.assertIn('recoup lint', prose(screen))
         for goal in ('bytes', 'lost-work'):
             question = ('recommend', 'new.db', '--minimize', goal)
             self.assertLessEqual(fixes.items(), user.json(*question)['configuration'].items())
@@ -204,7 +203,8 @@ class Tuning(unittest.TestCase):
         self.user.write('job.yaml', short)
         screen, result = self.sweep('--vary', 'flush-interval=100ms,1s')
         self.assertEqual(options(result)[FLUSH], '100 ms')
-        self.assertNotRegex(prose(screen), 'No clear effect [^.]*flush-interval')
+        wording.check('The flush interval that a fix changes is not called ineffective',
+                      wording.headline(screen))
 
     def test_shards_workers_and_the_printed_file_give_one_content(self):
         user = self.user
@@ -262,7 +262,8 @@ class Tuning(unittest.TestCase):
     def test_flagged_values_are_never_chosen(self):
         self.user.write('flink.yaml', f'{FIXED}    {FLUSH}: 10 min\n')
         screen, result = self.sweep('--vary', f'{FLUSH}=5s,30s')
-        self.assertIn('hung (FLUSH-LONG)', prose(screen))
+        self.assertGreater(result['current']['outcomes']['hung'], 0)
+        self.assertIn('FLUSH-LONG', wording.headline(screen))
         self.assertEqual(result['current']['values']['flush-interval'], '10 min')
         self.assertEqual(options(result), {FLUSH: '1 s'})
 
@@ -297,8 +298,8 @@ expect: {lost-work: {at-most: 1 s}}
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
                              '--config', EXAMPLES / 'hdfs.yaml', '--runs', 10,
                              '--vary', 'min-pause=2h')
-        self.assertRegex(prose(done.stdout), r'runs failed [^.]*WORKER-TIMER')
-        self.assertRegex(done.stdout, r'\n3 min current, recommended ')
+        self.assertIn('WORKER-TIMER', wording.headline(done.stdout))
+        self.assertNotIn(PAUSE, options(self.user.json('recommend', 'nightly-etl.db')))
         self.assertIn('nightly-etl.json: warning: the given configuration replaces', done.stderr)
         self.assertNotIn('<default sweep>', done.stderr)
 
@@ -307,19 +308,19 @@ expect: {lost-work: {at-most: 1 s}}
         screen = self.user.run('advise', job, '--no-tune').stdout
         self.assertEqual(screen.count("Add to the cluster's config.yaml:"), 1)
         self.assertIn('\nexecution.batch.job-recovery.enabled: true\n', screen)
-        self.assertIn('pass it with --config', prose(screen))
+        self.assertIn('--config', screen)
         self.assertNotIn('revenue.json.gz:', screen)
         done = self.user.run('sweep', job, '--runs', 5, '--vary', 'min-pause=1min')
         self.assertIn("Add to the cluster's config.yaml:", done.stdout)
         self.assertNotRegex(done.stdout + done.stderr, r'revenue.json.gz:\d')
 
     def test_a_misspelt_axis_gets_a_suggestion(self):
-        done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'min-puase=1s', codes=[2])
+        done = self.user.run('sweep', 'job.yaml', '--vary', 'min-puase=1s', codes=[2])
         self.assertEqual(done.stderr,
                          "recoup: unknown path 'min-puase'; did you mean 'min-pause'?\n")
-        self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', f'{PAUSE}=1s', '--print-sweep')
+        self.user.run('sweep', 'job.yaml', '--vary', f'{PAUSE}=1s', '--print-sweep')
         # Many options end in `timeout`, and the word alone is not a key.
-        done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'timeot=1s', codes=[2])
+        done = self.user.run('sweep', 'job.yaml', '--vary', 'timeot=1s', codes=[2])
         self.assertNotIn('did you mean', done.stderr)
 
     def test_recommend_selects_a_version_of_flink(self):
@@ -336,7 +337,6 @@ expect: {lost-work: {at-most: 1 s}}
     def test_a_sweep_file(self):
         user = self.user
         table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout
-        self.assertRegex(table, r'\nmin-\s?pause +recovery-timeout +Failed +Lost +Change')
         self.assertEqual(len(re.findall(r'(?m)^\d+ (s|min) .* 0/20 ', table)), 8)
         result = user.json('recommend', 'sweep.db')
         self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
@@ -353,9 +353,8 @@ expect: {lost-work: {at-most: 1 s}}
         user.write('flink.yaml', CLUSTER)
         user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))
         for objective, codes in (((), (0,)), (('--minimize', 'lost-work'), (1,))):
-            screen = prose(user.run('recommend', 'failing.db', *objective, codes=codes).stdout)
-            self.assertRegex(screen, r'^With the current settings, \d+ of 20 runs failed '
-                             r'\(.*K8S-RACE.* Run `recoup advise` first')
+            screen = user.run('recommend', 'failing.db', *objective, codes=codes).stdout
+            self.assertRegex(prose(wording.headline(screen)), 'K8S-RACE.*recoup advise')
 
     def test_a_recorded_job_and_a_configuration_in_every_command(self):
         user = self.user

@@ -14,6 +14,12 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'validation' /
 from paste import paste, without_comments  # noqa: E402 - found through the line above
 
 RECOUP = os.path.abspath(os.environ['RECOUP'])
+FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
+
+
+def sample(cases, size):
+    """The first cases, or all of them under `scripts/test --full`."""
+    return cases if FULL else cases[:size]
 
 
 class User:

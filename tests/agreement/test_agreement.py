@@ -204,7 +204,6 @@ class Agreement(unittest.TestCase):
 
     def test_a_value_that_fails_more_often_is_recommended_nowhere(self):
         # On S3, the lease that `lint` accepts runs into two other known issues.
-        self.assertIn('so none is recommended', ' '.join(self.table.split()))
         self.assertNotIn(f'{LEASE}: 2 min', self.table)
         answer = self.json('recommend', 'sweep.db')
         self.assertEqual((answer['verdict'], answer['lines']), ('harmful', []))

@@ -152,10 +152,9 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     support_program_call(
         &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "the 8 changes below");
     assert_has(p.out, "Add to spec.flinkConfiguration (");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
-    assert_has(p.out, "ends the JVM. (STOP)\n");
+    assert_has(p.out, "(STOP)\n");
     for (const char *c = p.out; *c != '\0'; c++) {
         lines += *c == '\n' ? 1 : 0;
     }

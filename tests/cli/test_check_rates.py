@@ -2,21 +2,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures how often a statistical `check` fails harmless changes, and finds harmful ones.
 
-    test_check_rates.py RECOUP [--full]
+    test_check_rates.py RECOUP
 
 Every second generated job has a committing sink. A change counts as harmful if 1,000 runs with
-other seeds show a fifth more lost work, or a twentieth of the runs newly ending badly. --full makes
-the published measurement.
+other seeds show a fifth more lost work, or a twentieth of the runs newly ending badly.
+`scripts/test --full` makes the published measurement.
 """
 import collections
 import copy
 import json
 import random
-import sys
 
-from workspace import ADVISED, Workspace, main
+from workspace import ADVISED, FULL, Workspace, main
 
-FULL = '--full' in sys.argv
 JOBS, HARMLESS_CHANGES = (24, 10) if FULL else (2, 4)
 FIRST_SEED = 100  # the jobs below it were used to find faults in `check`
 RUNS, TRUTH_RUNS, TRUTH_SEED = 200, 1000, 987

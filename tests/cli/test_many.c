@@ -309,9 +309,14 @@ static void the_page_of_what_if(void **state)
     assert_has(p.out, "profile: flink-1.20 -> hardened");
     assert_has(p.out, "No effect (");
     assert_has(p.out, "heartbeat.interval (5 s");
-    assert_null(strstr(p.out, "Invalid changes"));
     assert_null(strstr(p.out, " \n"));
     assert_null(strstr(p.out, "failed, so these runs say nothing"));
+    // Only JSON lists a change that is invalid, such as this multiplier below 1.
+    assert_null(strstr(p.out, "0.75"));
+    support_program_release(&p);
+    support_program_call(
+        &p, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "--format", "json"));
+    assert_has(p.out, "backoff-multiplier: 1.5 -> 0.75");
     support_program_release(&p);
     support_program_call(
         &p, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "--set", "faults=[]"));

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every route to a scenario's runs gives the same results, for generated faults and overrides.
 
-    test_routes.py RECOUP [--full]
+    test_routes.py RECOUP
 
 The reference is `run --runs` on a file that has the overrides written into it, so it does not rest
 on the code that applies them. The others are `run --runs` with --set, `sweep JOB`, a sweep file and
@@ -13,11 +13,10 @@ import copy
 import json
 import random
 import re
-import sys
 
-from workspace import ADVISED, Workspace, main
+from workspace import ADVISED, FULL, Workspace, main
 
-SCENARIOS = 60 if '--full' in sys.argv else 8
+SCENARIOS = 60 if FULL else 8
 RUNS = 6
 ANY = (0, 1)
 JOB = {'version': 1, 'name': 'job', 'config-file': 'flink.yaml',

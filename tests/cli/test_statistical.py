@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Statistical baselines, as a team uses them: `bless --runs`, `check` and `import --config`.
 
-    test_statistical.py RECOUP SOURCE [--full]
+    test_statistical.py RECOUP SOURCE
 
---full uses a job of 1,400 subtasks (minutes).
+`scripts/test --full` uses a job of 1,400 subtasks (minutes).
 """
 import json
 import os
@@ -19,7 +19,7 @@ from xml.etree import ElementTree
 
 RECOUP = os.path.abspath(sys.argv[1])
 SOURCE = pathlib.Path(sys.argv[2]).resolve()
-FULL = '--full' in sys.argv
+FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
 
 ENABLED = 'execution.batch.job-recovery.enabled'
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
@@ -444,4 +444,4 @@ class Statistical(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    unittest.main(argv=[sys.argv[0]] + [word for word in sys.argv[3:] if word != '--full'])
+    unittest.main(argv=[sys.argv[0]] + sys.argv[3:])

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 RECOUP = os.path.abspath(sys.argv[1])
+FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
 # A cluster without open known issues, so that a sweep has no fixes to add.
 ADVISED = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
            'execution.batch.job-recovery.enabled': 'true', 'env.java.opts.jobmanager': '-Xrs',
@@ -57,4 +58,4 @@ class Workspace(unittest.TestCase):
 
 
 def main():
-    unittest.main(argv=[sys.argv[0], *(word for word in sys.argv[2:] if word != '--full')])
+    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])

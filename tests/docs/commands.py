@@ -161,7 +161,8 @@ def main():
     parser.add_argument('--recoup', required=True, type=pathlib.Path)
     parser.add_argument('--example', type=pathlib.Path)
     parser.add_argument('--only', action='append', metavar='PAGE')
-    parser.add_argument('--update', action='store_true')
+    parser.add_argument('--update', action='store_true',
+                        default=os.environ.get('RECOUP_UPDATE') == '1')
     arguments = parser.parse_args()
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         results = list(pool.map(lambda name: check(arguments, name), selection(arguments)))

@@ -103,7 +103,7 @@ class Hdfs(Case):
             self.assertEqual('a share of the time until the limit' in self.text(
                 'run', ['{at: 50%, kill: master}'], *options), is_short)
             advice = self.text('advise', [], *options, '--no-tune', '--runs', '2')
-            self.assertEqual(advice.startswith("The job reaches the limit 'stop-at'"), is_short)
+            self.assertEqual('stop-at' in advice.split('. ')[0], is_short)
 
     def test_storage_effects_are_in_the_order_of_their_times(self):
         text = self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS)

@@ -15,6 +15,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / 'tests' / 'advisor'))
 
+import wording  # noqa: E402
 from user import RECOUP, User  # noqa: E402 - found through the line above
 
 STUDY = ROOT / 'tests' / 'records' / 'cases' / 'first-use' / 'study'
@@ -79,8 +80,8 @@ class Conditions(Case):
                         JOB.replace('{lognormal: {median: 1 min, sigma: 0.3}}', '1 min'))
         screen = self.sweep(DURATIONS % '4 h, 1 min', PAUSES)
         # The mean, which the long job dominates, would keep 3 min.
-        self.assertIn('on task. One setting for all of them: min-pause=10 s.', prose(screen))
-        self.assertIn("For the scenario's task=1 min:", prose(screen))
+        wording.check("The choice depends on the task, and the gain is that of the scenario's",
+                      wording.headline(screen))
         self.assertIn(f'\n{PAUSE}: 10 s\n', screen)
         result = self.user.json('recommend', 's.db')
         self.assertEqual(result['balanced']['values'], {'task': '1 min', 'min-pause': '10 s'})
@@ -91,26 +92,27 @@ class Conditions(Case):
                          [({'task': '1 min'}, True, 'unconfirmed'),
                           ({'task': '4 h'}, False, 'keep')])
         self.assertEqual(self.recommended('task_s, min_pause_s'), [(60, 10), (14400, 180)])
-        self.assertIn('One setting for all of them: min-pause=10 s, recovery-timeout=30 s.', prose(
-            self.sweep(DURATIONS % '4 h, 1 min', PAUSES,
-                       '{path: recovery-timeout, values: [30 s, 2 min]}')))
+        screen = self.sweep(DURATIONS % '4 h, 1 min', PAUSES,
+                            '{path: recovery-timeout, values: [30 s, 2 min]}')
+        wording.check('The common setting keeps the recovery timeout of 30 s',
+                      wording.headline(screen))
 
     def test_no_options_unless_all_other_conditions_agree(self):
         screen = self.sweep(DURATIONS % '50 s, 4 h', PAUSES)
         self.assertNotIn(PAUSE, screen)
-        self.assertIn("No options are printed, because the sweep lacks the scenario's own value of "
-                      'task', prose(screen))
+        wording.check("No options, because the sweep lacks the scenario's own task",
+                      f'{wording.headline(screen)} {wording.notes(screen)}')
         result = self.user.json('recommend', 's.db')
         self.assertEqual((result['lines'], result['balanced']['values']['task']), ([], '50 s'))
         screen = self.user.run('recommend', 's.db', '--where', 'task == 50 s').stdout
-        self.assertIn('For task=50 s, which the scenario does not have:', screen)
+        wording.check("The selected task is not the scenario's", wording.headline(screen))
         screen = self.sweep(DURATIONS % '50 s, 70 s', PAUSES)
-        self.assertIn('does not depend on task: min-pause=10 s.', screen)
+        self.assertFalse(self.user.json('recommend', 's.db')['depends_on_condition'])
         self.assertIn(f'\n{PAUSE}: 10 s\n', screen)
 
     def test_only_conditions_recommend_nothing(self):
         screen = self.sweep('{path: cluster.workers, values: [2, 4, 8]}')
-        self.assertIn('varies only conditions, so nothing is recommended', prose(screen))
+        wording.check('A sweep of only conditions recommends nothing', wording.headline(screen))
         self.assertRegex(screen, r'\n2 current .*\n4  .*\n8  ')
         self.assertEqual(self.recommended('workers'), [])
         self.assertEqual(self.user.json('recommend', 's.db')['verdict'], 'no-settings')
@@ -135,7 +137,7 @@ class Conditions(Case):
         self.assertEqual(len(re.findall(r' 0/1 ', screen)), 16)
         self.assertEqual(len(self.recommended('deploy_s')), 16)
         screen = self.sweep(PAUSES, rest=sample % 70)
-        self.assertIn('This is one of 70 conditions. `recoup report`', prose(screen))
+        wording.check('The screen shows one of 70 conditions', wording.notes(screen))
         verbose = self.user.run('recommend', 's.db', '--verbose').stdout
         self.assertEqual(len(re.findall(r' 0/1 ', verbose)), 70 * 4)
 
@@ -160,7 +162,7 @@ class Conditions(Case):
         self.user.write('s3.yaml', CONFIG.replace('hdfs:///', 's3://b/') + f'{PAUSE}: 10 min\n')
         screen = self.sweep('{path: config-file, values: [flink.yaml, s3.yaml]}')
         self.assertRegex(screen, r'\nflink current .*\ns3  ')
-        self.assertRegex(prose(screen), 's3 differs from flink in .*min-pause=10 min.*s3://b/')
+        self.assertRegex(prose(screen), 'min-pause=10 min.*s3://b/')
         self.sweep('{path: config-file, values: [flink.yaml, s3.yaml]}', PAUSES)
         self.assertEqual(self.user.sql('s.db', 'SELECT config_file, min_pause_s FROM v_setting'
                                        ' WHERE is_current ORDER BY 1'),
@@ -177,7 +179,7 @@ class Conditions(Case):
     def test_values_that_move_with_a_setting_are_shown_and_pasted(self):
         screen = self.sweep('{path: min-pause, values: [10 s, 3 min],'
                             ' with: [{path: flush-interval, values: [200 ms, 1 s]}]}')
-        self.assertIn('10 s also sets flush-interval=200 ms.', prose(screen))
+        self.assertIn('flush-interval=200 ms', prose(screen))
         self.assertEqual(options(self.user.json('recommend', 's.db')),
                          {PAUSE: '10 s', 'job-event.store.write-buffer.flush-interval': '200 ms'})
 
@@ -194,11 +196,13 @@ class Conditions(Case):
 
     def test_a_sweep_without_the_current_values_gives_a_reason(self):
         screen = self.sweep('{path: min-pause, values: [10 s, 10 min]}')
-        self.assertIn('# It loses the least work of the swept values. (TUNING)', screen)
+        wording.check('Without the current value, the reason is the least lost work',
+                      wording.comments(screen))
         self.assertEqual(self.recommended('min_pause_s'), [(10,)])
 
     def test_a_gain_from_few_runs_is_called_uncertain(self):
-        self.assertIn('With 1 run, that may be chance', prose(self.sweep(PAUSES, rest='')))
+        wording.check('A gain in one run may be chance',
+                      wording.headline(self.sweep(PAUSES, rest='')))
 
     def test_an_option_that_is_not_modelled_is_pasted(self):
         self.user.write('flink.yaml', CONFIG + 'env.java.opts.jobmanager: -Xss2m\n')
@@ -213,7 +217,7 @@ class Conditions(Case):
             '2999-01-01, the sink cannot retry\nenv.java.opts.jobmanager: -Xss2m'))
         screen = self.user.run('sweep', 'job.yaml', '--failure', 'shutdown', '--vary',
                                'env.java.opts.jobmanager=-Xss2m,-Xrs', '--runs', '20').stdout
-        self.assertIn('it adds failures or delay after a node drain', prose(screen))
+        wording.check('-Xrs does harm after a node drain', wording.headline(screen))
         self.assertNotRegex(screen, '-Xrs.* recommended|not a Flink option')
 
     def test_progress_names_its_step(self):
@@ -246,9 +250,8 @@ class Studies(Case):
 
     def test_job_sizes_are_not_alternatives(self):
         screen = self.user.run('sweep', 'size.yaml').stdout
-        self.assertIn("For the scenario's size=240: compared with the current values, the "
-                      'recommended setting loses 48% less work', prose(screen))
-        self.assertIn('5.6 times as many bytes', prose(screen))
+        wording.check("The gain and the cost are those of the scenario's size",
+                      wording.headline(screen))
         self.assertEqual(self.user.sql('size.db', 'SELECT size, min_pause_s FROM v_setting'
                                        ' WHERE is_recommended ORDER BY 1'),
                          [(60, 10), (240, 10), (960, 60)])
@@ -263,30 +266,28 @@ class Studies(Case):
         self.assertEqual(len(re.findall(r'\n10 s recommended ', screen)), 4)
         self.assertEqual(self.user.sql('latency.db', 'SELECT sum(is_recommended) FROM v_setting'),
                          [(4,)])
-        self.assertIn('# About 48% less lost work.', screen)
+        self.assertIn('48%', wording.comments(screen))
 
     def test_a_small_grid_is_printed_in_full(self):
         screen = self.user.run('sweep', 'timeouts.yaml').stdout
         self.assertEqual(len(re.findall(r' 0/30 ', screen)), 9)
         self.assertLessEqual(max(map(len, screen.splitlines())), 80)
-        self.assertIn('K8S-RACE in 25 of 30 runs', screen)
+        self.assertRegex(screen, 'K8S-RACE.* 25 of 30 ')
 
     def test_a_gain_names_its_condition_after_a_sentence_on_all(self):
         screen = self.user.run('sweep', 'sink.yaml', '--config', 'sink-config.yaml', '--runs', '10',
                                '--vary', 'failure=crash,shutdown', '--vary',
                                'min-pause=10s,3min').stdout
-        self.assertRegex(prose(screen.split('\n\n')[0]),
-                         r"^For the scenario's failure=crash: .* depends? on failure.* "
-                         r"For the scenario's failure=crash: ")
+        wording.check('The gain names its condition after the sentence on all conditions',
+                      wording.headline(screen))
 
     def test_a_sweep_of_conditions_says_that_its_headline_has_the_fixes(self):
         screen = self.user.run('sweep', 'sink.yaml', '--config', 'sink-config.yaml', '--runs', '10',
                                '--set', 'job.stages.d.commits=false',
                                '--vary', 'failure=crash,shutdown').stdout
         failed = re.search(r'\ncrash current +(\d+)/(\d+) ', screen)
-        self.assertRegex(prose(screen.split('\n\n')[0]),
-                         f'with the current settings, {failed[1]} of {failed[2]} runs failed .* '
-                         'With the fixes, mean lost work ranges')
+        self.assertIn(f' {failed[1]} of {failed[2]} ', prose(wording.headline(screen)))
+        wording.check('The range of lost work includes the fixes', wording.headline(screen))
 
     def test_held_fixes_are_in_the_headline(self):
         flags = '--config', 'sink-config.yaml', '--runs', '10'
@@ -294,14 +295,14 @@ class Studies(Case):
         self.assertNotRegex(screen, 'recommended, avoid')
         self.assertRegex(screen, r'\n1 min +\d')
         again = self.user.run('recommend', 'sink.db').stdout
-        for text in screen, again:
-            self.assertIn('Some fixes await your decision', prose(text.split('\n\n')[0]))
+        self.assertEqual(wording.headline(again), wording.headline(screen))
+        wording.check("Some fixes await the user's decision", wording.headline(screen))
         comment = re.search(r'"(# recoup: allow .*?)"', prose(screen))[1]
         self.user.write('sink-config.yaml', self.user.read('sink-config.yaml')
                         + comment.replace('YYYY-MM-DD', '2999-01-01') + '\n')
         screen = self.user.run('sweep', 'sink.yaml', *flags).stdout
-        self.assertNotIn('await', screen)
-        self.assertIn('recommended, with fixes', screen)
+        wording.check('No fix awaits a decision', wording.headline(screen))
+        self.assertIn('fixed', self.user.json('recommend', 'sink-2.db'))
 
 
 if __name__ == '__main__':

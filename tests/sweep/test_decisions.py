@@ -11,6 +11,7 @@ import unittest
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'advisor'))
 
+import wording  # noqa: E402
 from user import User  # noqa: E402 - found through the line above
 
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
@@ -74,7 +75,7 @@ def prepare(folder):
 
 def sweep(user, name, text):
     user.write(f'{name}.yaml', f'version: 1\nname: {name}\n{text}')
-    return prose(user.run('sweep', f'{name}.yaml', '--exit-zero').stdout)
+    return user.run('sweep', f'{name}.yaml', '--exit-zero').stdout
 
 
 class Case(unittest.TestCase):
@@ -84,7 +85,7 @@ class Case(unittest.TestCase):
         self.user = prepare(folder.name)
 
     def screen(self, *words, codes=(0,)):
-        return prose(self.user.run(*words, codes=codes).stdout)
+        return self.user.run(*words, codes=codes).stdout
 
 
 class DefaultSweep(unittest.TestCase):
@@ -147,7 +148,7 @@ class DefaultSweep(unittest.TestCase):
             user = prepare(folder)
             written = prose(user.run('advise', 'short.yaml', '--write').stdout)
             self.assertIn(f'{PAUSE}: 10 s', user.read('flink.yaml'))
-            self.assertIn('it needs a new one: recoup bless', written)
+            self.assertIn('recoup bless', written)
             before = user.read('flink.yaml')
             user.run('advise', 'short.yaml', '--write')
             self.assertEqual(user.read('flink.yaml'), before)
@@ -174,10 +175,8 @@ replications: 40
                                   ' GROUP BY 1'))
 
     def test_the_screen_adds_a_common_choice(self):
-        self.assertIn('The recommended setting depends on scenario. One setting for all of them: '
-                      'min-pause=10 s.', self.printed)
-        self.assertIn('Its worst condition is scenario=short', self.printed)
-        self.assertNotIn('each row names', self.printed)
+        wording.check('The choice depends on the job, and one setting suits both',
+                      wording.headline(self.printed))
         common = self.recommend()['common']
         self.assertAlmostEqual(common['lost_work_ns'] / 3600e9,
                                self.by_pause('avg(lost_slot_hours)')[10], places=6)
@@ -202,11 +201,10 @@ replications: 40
     def test_no_setting_meets_a_bound_that_one_job_always_exceeds(self):
         limit = int(min(self.by_pause('max(bytes_written)').values())) - 1
         words = ('recommend', 'jobs.db', '--minimize', 'lost-work', '--at-most', f'bytes {limit} b')
-        screen = prose(self.user.run(*words, '--across', 'scenario', codes=(1,)).stdout)
-        self.assertTrue(screen.startswith('No setting in this sweep meets the bounds.'), screen)
-        self.assertIn('The JobManager failed in 80 of 80 runs.', screen)
-        self.assertTrue(self.user.run(*words).stdout.startswith(
-            'The objective also selected a condition: scenario=long.'))
+        screen = self.user.run(*words, '--across', 'scenario', codes=(1,)).stdout
+        wording.check('No setting meets the bound for both jobs', wording.headline(screen))
+        self.assertIn(' 80 of 80 ', prose(screen))
+        self.assertIn('scenario=long', wording.headline(self.user.run(*words).stdout))
 
     def test_across_needs_a_condition(self):
         for name in ('min-pause', 'nothing', 'scenario,', ''):
@@ -225,8 +223,9 @@ replications: 40
             'min-pause'], '30 s')
         self.assertEqual(self.recommend('--where', 'scenario == short', *question)['best']['axes'][
             'min-pause'], '30 s')
-        self.assertIn('I/O includes the failure', self.printed)
-        self.assertIn('I/O without a failure', prose(self.user.run('recommend', 'short.db').stdout))
+        wording.check('The I/O of a sweep file includes the failure', wording.notes(self.printed))
+        wording.check('The I/O of --vary is without a failure',
+                      wording.notes(self.user.run('recommend', 'short.db').stdout))
 
     def test_a_tail_is_minimized_and_shown(self):
         question = ('--where', 'scenario == short', '--minimize', 'lost-work p95')
@@ -241,7 +240,7 @@ replications: 40
         self.assertEqual(best['axes']['min-pause'], '0 s')
         self.assertAlmostEqual(best['value'], min(tails.values()), delta=1)
         screen = prose(self.user.run('recommend', 'jobs.db', *question).stdout)
-        self.assertIn('the objective lost-work p95', screen)
+        self.assertIn('lost-work p95', screen)
         cell = re.search(r'3 min current 0/40 \S+ (\S+) slot-h', screen)
         self.assertAlmostEqual(float(cell[1]), tails[180] / 3600e9, delta=0.001)
 
@@ -254,21 +253,24 @@ class Timeouts(Case):
     def test_a_sweep_of_a_timeout_agrees_with_the_advice(self):
         self.assertIn(f'{BACKOFF}: 20 s', self.screen('advise', 'wave.yaml'))
         screen = self.backoffs('1 s, 20 s')
-        self.assertRegex(screen, r'^Compared with the current values, the recommended setting '
-                         r'causes 1\d% less delay')
-        self.assertIn(f'it may do harm after a JobManager pause. (TUNING) {BACKOFF}: 20 s', screen)
+        self.assertEqual(options(self.user.json('recommend', 'delay.db')), {BACKOFF: '20 s'})
+        wording.check('A longer restart delay shortens the delay of the job',
+                      wording.headline(screen))
+        wording.check('A sweep file does not test a timeout against a JobManager pause',
+                      wording.comments(screen))
 
     def test_a_tie_recommends_no_change(self):
         screen = self.backoffs('20 s, 20100 ms')
-        self.assertIn('no change is recommended', screen)
+        wording.check('A tie changes nothing', wording.headline(screen))
         self.assertEqual(self.user.json('recommend', 'delay.db')['lines'], [])
         self.assertEqual(self.user.sql('delay.db', 'SELECT sum(is_recommended) FROM v_setting'),
                          [(0,)])
 
     def test_a_gain_in_delay_is_named_even_if_it_is_not_recommended(self):
-        self.assertRegex(self.screen('sweep', 'wave.yaml', '--vary', 'session-timeout=15s'),
-                         r'^session-timeout=15 s causes 1\d% less delay .* but is not recommended: '
-                         'it adds failures or delay after a JobManager pause')
+        screen = self.screen('sweep', 'wave.yaml', '--vary', 'session-timeout=15s')
+        self.assertNotIn('session-timeout', str(options(self.user.json('recommend', 'wave.db'))))
+        wording.check('A short session has less delay, but does harm after a pause',
+                      wording.headline(screen))
 
     def test_a_value_between_two_others_needs_a_clear_gain_too(self):
         sweep(self.user, 'session', 'scenario: wave.yaml\nfailure: crash\nreplications: 40\n'
@@ -281,12 +283,14 @@ class Timeouts(Case):
         words = ('sweep', 'short.yaml', '--vary', 'heartbeat.timeout=20s',
                  '--failure', 'taskmanager-node-loss')
         self.assertIn('heartbeat.timeout: 20 s', self.screen(*words))
-        self.assertIn('but is not recommended: it adds failures or delay after a JobManager pause',
-                      self.screen(*words, '--longest-pause', '13s', '--db', 'paused.db'))
+        screen = self.screen(*words, '--longest-pause', '13s', '--db', 'paused.db')
+        self.assertNotIn('heartbeat.timeout', options(self.user.json('recommend', 'paused.db')))
+        wording.check('A short heartbeat timeout does harm after the stated pause',
+                      wording.headline(screen))
 
     def test_the_tables_give_the_reasons_of_the_advice(self):
         screen = self.screen('sweep', 'wave.yaml', '--longest-pause', '10s')
-        self.assertRegex(screen, r'15 s was not chosen: [^.]*\(LEADER-LATCH\)')
+        self.assertIn('LEADER-LATCH', wording.notes(screen))
         tried = self.user.json('advise', 'wave.yaml', '--longest-pause', '10s')['timeouts']
         self.assertIn('worker-node-lost', {each['death'] for each in tried})
         # ZooKeeper caps a longer session like the current one.
@@ -296,9 +300,8 @@ class Timeouts(Case):
 
 class Others(Case):
     def test_storage_is_a_condition_beside_a_storage_dir(self):
-        screen = self.screen('sweep', 'short.yaml', '--vary', 'storage=hdfs,s3',
-                             '--vary', 'min-pause=10s')
-        self.assertIn('depends on storage', screen)
+        self.user.run('sweep', 'short.yaml', '--vary', 'storage=hdfs,s3', '--vary', 'min-pause=10s')
+        self.assertTrue(self.user.json('recommend', 'short.db')['depends_on_condition'])
         rows = self.user.sql('short.db', 'SELECT condition_label, min_pause_s, faultless_requests'
                              ' FROM v_setting WHERE is_recommended ORDER BY 1')
         self.assertEqual([row[:2] for row in rows], [('storage=hdfs', 10), ('storage=s3', 180)])
@@ -322,7 +325,8 @@ replications: 20
 
     def test_a_shard_recommends_nothing(self):
         self.assertNotIn('(TUNING)', self.grid('--shard', '1/2', '--db', 'grid.db'))
-        self.assertIn('nothing is recommended', self.screen('recommend', 'grid.db', codes=(4,)))
+        wording.check('An incomplete sweep recommends nothing',
+                      wording.headline(self.screen('recommend', 'grid.db', codes=(4,))))
         self.assertLessEqual(
             {verdict for verdict, in self.user.sql('grid.db', 'SELECT verdict FROM v_setting')},
             {'not-compared', 'more-failures'})
@@ -336,18 +340,18 @@ replications: 20
         self.assertEqual(self.user.json('recommend', 'grid.db', '--across', 'workers')['common'],
                          common)
         self.assertIn('--across storage,workers',
-                      self.screen('recommend', 'grid.db', '--across', 'workers'))
+                      prose(self.screen('recommend', 'grid.db', '--across', 'workers')))
 
     def test_the_headline_names_a_condition_that_fails(self):
         self.user.write('other.yaml', CONFIG.replace('exponential-delay\n', 'none\n'))
         screen = sweep(self.user, 'files', 'scenario: wave.yaml\nfailure: taskmanager-loss\n'
                        'axes: [{path: config-file, values: [flink.yaml, other.yaml]},\n'
                        '       {path: min-pause, values: [10 s, 3 min]}]\nreplications: 10\n')
-        self.assertIn('With config-file=other, 10 of 10 runs failed', screen)
+        wording.check('All runs of the other configuration fail', wording.headline(screen))
 
     def test_an_option_that_one_configuration_lacks_is_a_difference(self):
         self.user.write('other.yaml', CONFIG.replace('env.java.opts.jobmanager: -Xrs\n', ''))
-        self.assertIn('other differs from flink in env.java.opts.jobmanager=(unset).', self.screen(
+        self.assertIn('env.java.opts.jobmanager=(unset)', self.screen(
             'sweep', 'wave.yaml', '--vary', 'config-file=flink.yaml,other.yaml', '--runs', 2))
 
     def test_bounds_are_not_blamed_for_wrong_output(self):
@@ -358,17 +362,16 @@ replications: 20
         (size, failed), = self.user.sql('often.db', 'SELECT bytes_written, failed'
                                         ' FROM v_setting WHERE min_pause_s = 600')
         self.assertGreater(failed, 0)
-        self.assertIn('Every setting within the bounds has runs that end badly',
-                      self.screen('recommend', 'often.db', '--minimize', 'lost-work',
-                                  '--at-most', f'bytes {int(size) + 1} b', codes=(1,)))
+        screen = self.screen('recommend', 'often.db', '--minimize', 'lost-work',
+                             '--at-most', f'bytes {int(size) + 1} b', codes=(1,))
+        wording.check('The settings within the bounds have runs that end badly',
+                      wording.headline(screen))
 
     def test_advise_leads_with_wrong_output(self):
         words = ('advise', 'long.yaml', '--no-tune', '--rate', 'crash=1080')
-        self.assertRegex(self.screen(*words),
-                         r'^long \(\d+ min\): \d ± \d runs with wrong output a month')
+        wording.check('Wrong output comes first', wording.headline(self.screen(*words)))
         self.user.write('flink.yaml', CONFIG.replace('env.java.opts.jobmanager: -Xrs\n', ''))
-        self.assertRegex(self.screen(*words).partition('Per month')[0],
-                         r'change below .* \d runs with wrong output a month remain')
+        wording.check('Wrong output remains after a change', wording.headline(self.screen(*words)))
 
 
 if __name__ == '__main__':

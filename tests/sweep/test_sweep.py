@@ -17,6 +17,7 @@ import tempfile
 import time
 import unittest
 
+NO_FAILOVER = 'No JobManager failed'
 SCENARIO = """version: 1
 name: tiny
 about: Eight subtasks on two slots, with a master that dies in the middle.
@@ -196,12 +197,12 @@ class Runs(SweepCase):
     # A table full of zeros would look like good news.
     def test_a_sweep_in_which_no_master_dies_says_so(self):
         self.write('tiny.yaml', SCENARIO[:SCENARIO.index('faults:')])
-        self.sweep(words=['No JobManager failed'])
+        self.sweep(words=[NO_FAILOVER])
 
     def test_all_runs_stand_in_the_database(self):
         done = self.sweep(words=['100 ms   ', '24 as expected', 'recoup report a.db'])
         self.assertEqual(done.stderr, '')
-        self.assertNotIn('No master died', done.stdout)
+        self.assertNotIn(NO_FAILOVER, done.stdout)
         self.assertEqual(self.states(), {'done': 24})
         self.assertEqual(self.ask('SELECT count(*), count(DISTINCT point_id), count(DISTINCT seed),'
                                   ' count(job_delay_ns) FROM run'), [(24, 3, 8, 24)])
