@@ -14,7 +14,8 @@
     .split_bytes = 244,                                                                            \
     .split_source = "Flink 1.20 FileSourceSplitSerializer: 60 b, the path and the hosts",          \
     .has_file_splits = true
-#define PUBLISHED_AT_THE_END "the JobManager publishes the files when all writers have finished"
+#define PUBLISHED_AT_THE_END                                                                       \
+    "no duplicates, but a crash while INSERT OVERWRITE publishes loses rows"
 
 static const struct scenario_connector connectors[] = {
     {.name = "number-sequence", SEQUENCE_SOURCE},

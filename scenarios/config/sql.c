@@ -173,18 +173,19 @@ static uint32_t read_submissions(struct config_reader *reader, struct config_blo
 
 bool config_is_sql(const struct config_file *file)
 {
-    struct sql_token first = sql_token_at(file->text);
-    while (util_starts_with(first.at, "{{")) { // such as the header of a dbt model
-        const char *end = strstr(first.at, "}}");
-        first = sql_token_at(end != NULL ? end + 2 : "");
+    const char *path = file->path;
+    if (util_ends_with(path, ".yaml") || util_ends_with(path, ".yml") ||
+        util_ends_with(path, ".sh")) {
+        return false;
     }
+    struct sql_token first = sql_token_at(file->text);
     struct sql_token second = sql_token_at(first.end);
     // Neither a key of YAML nor the shell's `set -e` has a name or a string as its second token.
     bool has_operand = sql_is_name(second) || *second.at == '\'' || *second.at == '*';
-    return util_ends_with(file->path, ".sql") ||
+    return util_ends_with(path, ".sql") || util_ends_with(path, ".hql") ||
            (has_operand && sql_is(first, "ADD ALTER ANALYZE BEGIN CALL COMPILE CREATE DELETE DESC "
                                          "DESCRIBE DROP EXECUTE EXPLAIN INSERT LOAD MERGE REPLACE "
-                                         "RESET SELECT SET SHOW TRUNCATE UPDATE USE WITH"));
+                                         "RESET SELECT SET SHOW TABLE TRUNCATE UPDATE USE WITH"));
 }
 
 bool config_sql_read(struct config_reader *reader)

@@ -11,6 +11,7 @@
 #include "util/names.h"
 
 #define UNKNOWN_NAMED_MAX 3u
+#define PLACEHOLDER "< > % = @ - ." // what continues a name such as <db>.orders or @db@.orders
 
 // A node of a hash trie. Its key is "table", "catalog." or "catalog.database.table".
 struct symbol {
@@ -216,6 +217,20 @@ static void read_table(struct scanner *s, struct sql_token before, struct sql_to
     }
 }
 
+// Such a name is almost always a column. But there is no parser, and a missed InputFormat
+// duplicates rows, so it is worth a note.
+static void note_namesake(struct scanner *s, struct sql_token token)
+{
+    struct symbol *symbol = symbol_of(s, sql_text(s->memory, token));
+    for (const struct config_source *at = symbol->definitions; at != NULL; at = at->next) {
+        if (!symbol->is_reported && at->connector != NULL &&
+            at->connector->source == SCENARIO_SOURCE_INPUT_FORMAT) {
+            symbol->is_reported = true;
+            report_unknown(s, symbol->key);
+        }
+    }
+}
+
 // In "FROM {% if a %} x {% else %} y", the tokens make y look like an alias of x.
 static bool is_alternative(struct sql_token token, struct sql_token next)
 {
@@ -252,7 +267,7 @@ static void read_query(struct scanner *s, struct sql_token token)
         } else if (sql_is(token, "SELECT DELETE") ||
                    (sql_is(token, "WITH") && !sql_is(next, "ORDINALITY"))) {
             level->clause = sql_is(token, "WITH") ? CLAUSE_WITH : CLAUSE_SELECT;
-        } else if (sql_is(token, "WHERE GROUP ORDER HAVING WINDOW VALUES")) {
+        } else if (sql_is(token, "WHERE BY HAVING WINDOW VALUES")) {
             level->clause = CLAUSE_OTHER;
         } else if (sql_is(token, "FROM") && (level->clause == CLAUSE_SELECT || s->depth == 0)) {
             // Hive's dialect can put FROM before INSERT.
@@ -262,11 +277,19 @@ static void read_query(struct scanner *s, struct sql_token token)
         } else if (is_table && sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
             next = token;
             read_table(s, before, &next);
+        } else if (sql_is_name(token) && sql_is(before, "INTO OVERWRITE") &&
+                   !sql_is(token, "TABLE")) {
+            next = token;
+            (void)take_name(s, &next);
+        } else if (sql_is_name(token) && !sql_is(before, "AS") && !sql_is(next, "( .")) {
+            note_namesake(s, token);
         }
         if (sql_is(token, "TABLE") && sql_is(before, "INTO OVERWRITE")) {
             continue;
         }
-        is_table = sql_is(token, "JOIN APPLY UPDATE") ||
+        is_table = (is_table && (sql_is(token, PLACEHOLDER) || sql_is(next, PLACEHOLDER))) ||
+                   sql_is(token, "JOIN APPLY UPDATE") ||
+                   (sql_is(token, "INTO") && sql_is(before, "MERGE")) ||
                    (sql_is(token, "TABLE USING") && *next.at != '(') ||
                    (s->levels[s->depth].clause == CLAUSE_FROM &&
                     (sql_is(token, "FROM , (") || is_alternative(token, next)) &&

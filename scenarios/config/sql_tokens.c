@@ -35,6 +35,24 @@ static const char *token_end(const char *at)
     return end > at || *at == '\0' ? end : at + 1 + (*at == ':' ? strspn(at + 1, "/") : 0);
 }
 
+// Returns the end of a dbt model's {{ config(...) }}, which expands to nothing, or NULL.
+static const char *dbt_header_end(const char *at)
+{
+    if (at[0] != '{' || at[1] != '{') {
+        return NULL;
+    }
+    at += 2 + strspn(at + 2, CONFIG_BLANKS);
+    if (strncmp(at, "config(", strlen("config(")) != 0) {
+        return NULL;
+    }
+    // Stopping at the next header keeps the time linear if none is closed.
+    int depth = 2;
+    for (; depth > 0 && *at != '\0' && strncmp(at, "{{", 2) != 0; at++) {
+        depth += (*at == '{') - (*at == '}');
+    }
+    return depth == 0 ? at : NULL;
+}
+
 struct sql_token sql_token_at(const char *from)
 {
     const char *hint = NULL;
@@ -42,6 +60,11 @@ struct sql_token sql_token_at(const char *from)
         at += strspn(at, CONFIG_BLANKS "\f");
         if ((at[0] == '-' || at[0] == '/') && at[1] == at[0]) {
             at += strcspn(at, "\r\n");
+            continue;
+        }
+        const char *header_end = dbt_header_end(at);
+        if (header_end != NULL) {
+            at = header_end;
             continue;
         }
         // The comments and tags of a Jinja template are skipped too.

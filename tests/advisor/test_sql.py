@@ -7,6 +7,7 @@ import random
 import re
 import unittest
 
+import wording
 from support import HA, RECOVERY, SAFE, Case, unwrapped
 
 PLANNED = [json.loads(line) for line in
@@ -23,6 +24,9 @@ SOURCES = [
         'INSERT INTO o SELECT * FROM (SELECT id FROM f WHERE id > 0) x, h',
         'INSERT INTO o SELECT * FROM (h JOIN f ON true)',
         'INSERT INTO o TABLE h',
+        'SELECT * FROM <%= db %>.h',
+        'SELECT * FROM f, @db@.h',
+        'MERGE INTO h USING f ON f.id = h.id WHEN MATCHED THEN DELETE',
         'FROM h INSERT INTO o SELECT id',
         'CREATE TABLE a LIKE h; CREATE TABLE b (n INT) LIKE a; SELECT * FROM b',
         'ALTER TABLE h RENAME TO g; SELECT * FROM g',
@@ -33,7 +37,7 @@ SOURCES = [
         f"CREATE TABLE g WITH ({V2}) LIKE h; ALTER TABLE g RESET ('read.source-v2.enabled');"
         'SELECT * FROM g']),
     *((TABLES + text, None) for text in [
-        'INSERT INTO h SELECT id, sum(h) FROM f WHERE h IS DISTINCT FROM id GROUP BY id, h',
+        'INSERT INTO default_database.h SELECT * FROM f',
         'INSERT INTO h SELECT id AS h FROM f; DESCRIBE h; DROP TABLE h',
         'SELECT h.id FROM f JOIN h FOR SYSTEM_TIME AS OF f.p ON f.id = h.id',
         f'SELECT * FROM h /*+ OPTIONS({V2}) */',
@@ -47,6 +51,8 @@ SOURCES = [
         'SELECT * FROM (WITH t AS (SELECT * FROM f) SELECT * FROM t) x, t',
         'SELECT * FROM other.f',
         'CREATE TABLE t (id INT); SELECT * FROM t']),
+    (TABLES + 'INSERT INTO h SELECT id, sum(h) FROM f GROUP BY id, h', 'note'),
+    (TABLES + 'SELECT * FROM f DISTRIBUTE BY id, h', 'note'),
     (TABLES + 'SELECT * FROM elsewhere.shop.f', 'note'),
     (TABLES + 'USE CATALOG elsewhere; SELECT * FROM f', 'note'),
     (TABLES + 'SELECT * FROM default_catalog.default_database.f, default_database.f', None),
@@ -160,6 +166,10 @@ class Scripts(Case):
             self.user.run('advise', '--config', 'off.yaml', '--overlay', name, '--write')
             self.assertNotIn(RECOVERY, self.user.read('off.yaml'))
 
+    def test_yaml_that_begins_like_sql_keeps_its_options(self):
+        self.user.write('more.yaml', f'use case: a;\n{RECOVERY}: false\n')
+        self.assertIn('RECOVERY-OFF', self.user.lint('on.yaml', 'more.yaml'))
+
     def test_no_disguise_changes_a_finding(self):
         draw = random.Random(1)
         for script in [*(text for text, _ in SOURCES),
@@ -221,8 +231,8 @@ class Scripts(Case):
         self.user.write('bare.yaml', f'{RECOVERY}: true\n' + self.user.read('off.yaml'))
         done = self.user.run('advise', 'job.yaml', '--config', 'bare.yaml', '--overlay', 'job.sql',
                              '--no-tune', '--runs', 4)
-        self.assertRegex(unwrapped(done.stdout), 'prevent duplicate rows from a table of the SQL '
-                         r'script, and reduce failed runs from [1-9]\d* to 0 of')
+        wording.check('The changes prevent both duplicates and failed runs',
+                      wording.headline(done.stdout))
 
     def test_lint_says_that_a_configuration_ignores_the_arguments_of_a_scenario(self):
         for words, warning in ((['--set', f'{RECOVERY}=false'], 'have no effect with --config'),
