@@ -8,31 +8,21 @@ foreach(source ${sources})
     target_link_libraries(${name} PRIVATE recoup_flags recoup_cli)
     recoup_lto(${name})
     if(RECOUP_TESTS)
-        add_test(NAME bench.${name}_quick COMMAND ${name} --quick)
-        set_tests_properties(bench.${name}_quick PROPERTIES RUN_SERIAL ON)
+        recoup_test(bench.${name}_quick IN release COMMAND ${name} --quick)
     endif()
 endforeach()
 if(RECOUP_TESTS)
-    add_test(NAME bench.report_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/report.py --recoup $<TARGET_FILE:recoup> --quick)
-    add_test(NAME bench.check_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/check.py --recoup $<TARGET_FILE:recoup> --quick)
-    add_test(NAME bench.inputs_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/inputs.py --recoup $<TARGET_FILE:recoup> --quick)
-    add_test(NAME bench.lint_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/lint.py --recoup $<TARGET_FILE:recoup> --quick)
-    add_test(NAME bench.fuzz_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/fuzz.py --recoup $<TARGET_FILE:recoup> --quick)
+    recoup_test(bench.report_quick IN release PYTHON report.py --recoup ${recoup} --quick)
+    recoup_test(bench.check_quick IN release PYTHON check.py --recoup ${recoup} --quick)
+    recoup_test(bench.inputs_quick IN release PYTHON inputs.py --recoup ${recoup} --quick)
+    recoup_test(bench.lint_quick IN release PYTHON lint.py --recoup ${recoup} --quick)
+    recoup_test(bench.fuzz_quick IN release PYTHON fuzz.py --recoup ${recoup} --quick)
     if(NOT RECOUP_SANITIZE)
-        add_test(NAME bench.advise_quick COMMAND ${Python3_EXECUTABLE}
-            ${CMAKE_CURRENT_SOURCE_DIR}/advise.py --recoup $<TARGET_FILE:recoup> --quick)
-        add_test(NAME bench.tune_quick COMMAND ${Python3_EXECUTABLE}
-            ${CMAKE_CURRENT_SOURCE_DIR}/tune.py --recoup $<TARGET_FILE:recoup> --quick)
-        add_test(NAME bench.scale_quick COMMAND ${Python3_EXECUTABLE}
-            ${CMAKE_CURRENT_SOURCE_DIR}/scale.py --recoup $<TARGET_FILE:recoup> --quick)
+        recoup_test(bench.advise_quick IN release PYTHON advise.py --recoup ${recoup} --quick)
+        recoup_test(bench.tune_quick IN release PYTHON tune.py --recoup ${recoup} --quick)
+        recoup_test(bench.scale_quick IN release PYTHON scale.py --recoup ${recoup} --quick)
     endif()
-    add_test(NAME bench.fleet_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/fleet.py --recoup $<TARGET_FILE:recoup> --quick)
+    recoup_test(bench.fleet_quick IN release PYTHON fleet.py --recoup ${recoup} --quick)
 endif()
 
 # Beside other simulators, where the builder has them; scripts/bench-cimba gets and builds one.

@@ -87,39 +87,3 @@ function(recoup_ban_floating_point)
         endif()
     endif()
 endfunction()
-
-# recoup_test_folder(FOLDER LIBRARY...): every test_*.c below tests/FOLDER is one executable and one
-# test: tests/results/run/test_many.c is the test results.run.test_many. FOLDER's support*.c are
-# compiled once, as the library FOLDER_support, which other folders may name as a LIBRARY.
-function(recoup_test_folder folder)
-    set(root ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
-    file(GLOB_RECURSE sources RELATIVE ${root} CONFIGURE_DEPENDS ${root}/test_*.c)
-    file(GLOB shared CONFIGURE_DEPENDS ${root}/support*.c)
-    set(support ${folder}_support)
-    if(shared)
-        add_library(${support} OBJECT ${shared})
-        # Objects, unlike an archive, also replace functions that only the product's code calls.
-        target_sources(${support} INTERFACE $<TARGET_OBJECTS:${support}>)
-        set(scope PUBLIC)
-    else()
-        add_library(${support} INTERFACE)
-        set(scope INTERFACE)
-    endif()
-    target_compile_definitions(${support} ${scope}
-        RECOUP_SOURCE_DIR="${PROJECT_SOURCE_DIR}" RECOUP_BINARY_DIR="${CMAKE_BINARY_DIR}")
-    target_include_directories(${support} ${scope} ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tests)
-    target_link_libraries(${support} ${scope} recoup_flags ${ARGN} cmocka)
-    foreach(source ${sources})
-        string(REGEX REPLACE "\\.c$" "" name ${folder}/${source})
-        string(REPLACE "/" "_" target ${name})
-        string(REPLACE "/" "." test ${name})
-        add_executable(${target} ${root}/${source})
-        set_target_properties(${target} PROPERTIES
-            RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-        target_link_libraries(${target} PRIVATE ${support})
-        target_link_options(${target} PRIVATE $<$<BOOL:${RECOUP_HAS_GOLD}>:-fuse-ld=gold>)
-        add_test(NAME ${test} COMMAND ${target})
-        set_tests_properties(${test} PROPERTIES
-            ENVIRONMENT "ASAN_OPTIONS=handle_segv=2;UBSAN_OPTIONS=print_stacktrace=1" TIMEOUT 900)
-    endforeach()
-endfunction()

@@ -8,3 +8,4 @@ target_compile_options(campaigns_test_new_policy PRIVATE
 target_link_options(campaigns_test_policies_off PRIVATE LINKER:--wrap=recoup_create)
 target_compile_options(campaigns_test_policies_off PRIVATE
     $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
+recoup_label_test(campaigns.test_coverage IN release COST 50)

@@ -18,66 +18,50 @@ target_link_options(recoup_crashing PRIVATE LINKER:--wrap=model_run,--wrap=model
 target_link_options(recoup_finding PRIVATE LINKER:--wrap=ledger_finish)
 target_link_options(recoup_small PRIVATE LINKER:--wrap=results_memory_share)
 target_link_options(recoup_asserting PRIVATE LINKER:--wrap=recoup_step)
-add_test(NAME cli.assertions COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_assertions.py $<TARGET_FILE:recoup_asserting>)
+recoup_test(cli.assertions PYTHON test_assertions.py $<TARGET_FILE:recoup_asserting>)
 
 # The project's own scenarios are what their baselines say, whatever the compiler: CONTRIBUTING.md
 # tells how a change is accepted.
-add_test(NAME check.scenarios COMMAND recoup check ${PROJECT_SOURCE_DIR}/scenarios --strict)
+recoup_test(check.scenarios COMMAND recoup check ${PROJECT_SOURCE_DIR}/scenarios --strict)
 
 # A signal in the middle of many runs.
-add_test(NAME cli.interrupt COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_interrupt.py $<TARGET_FILE:recoup>)
+recoup_test(cli.interrupt PYTHON test_interrupt.py ${recoup})
 
 # What `recoup run` prints of each of them is one screen.
-add_test(NAME cli.one_screen COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_one_screen.py $<TARGET_FILE:recoup>
-    ${PROJECT_SOURCE_DIR}/scenarios)
+recoup_test(cli.one_screen IN sanitized
+    PYTHON test_one_screen.py ${recoup} ${PROJECT_SOURCE_DIR}/scenarios)
 
 # The commands of `recoup advise --drill`, pasted into shells with mock tools.
-add_test(NAME cli.drill COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_drill.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+recoup_test(cli.drill IN quick sanitized PYTHON test_drill.py ${recoup} ${PROJECT_SOURCE_DIR})
 
 # The timeline of `recoup explain`, and the file types of `recoup lint`.
-add_test(NAME cli.explain COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_explain.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
-add_test(NAME cli.causes COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_causes.py $<TARGET_FILE:recoup>)
-add_test(NAME cli.first_scenario COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_first_scenario.py $<TARGET_FILE:recoup>
-    ${PROJECT_SOURCE_DIR})
-add_test(NAME cli.lint_files COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_lint_files.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+recoup_test(cli.explain IN quick sanitized PYTHON test_explain.py ${recoup} ${PROJECT_SOURCE_DIR})
+recoup_test(cli.causes IN quick sanitized PYTHON test_causes.py ${recoup})
+recoup_test(cli.first_scenario IN release
+    PYTHON test_first_scenario.py ${recoup} ${PROJECT_SOURCE_DIR})
+recoup_test(cli.lint_files IN quick sanitized
+    PYTHON test_lint_files.py ${recoup} ${PROJECT_SOURCE_DIR})
 # Statistical baselines, from the import of a job to a failed check.
-add_test(NAME cli.statistical COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py ${recoup} ${PROJECT_SOURCE_DIR})
-add_test(NAME cli.omissions COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_omissions.py $<TARGET_FILE:recoup>)
-add_test(NAME cli.expectations COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_expectations.py $<TARGET_FILE:recoup>)
-foreach(name own_faults routes check_rates)
-    add_test(NAME cli.${name} COMMAND Python3::Interpreter
-        ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_${name}.py ${recoup})
-endforeach()
-add_test(NAME cli.changed_code COMMAND ${CMAKE_COMMAND} -E env CMAKE=${CMAKE_COMMAND}
-    ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_changed_code.py $<TARGET_FILE:recoup>)
-add_test(NAME cli.misreports COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_misreports.py $<TARGET_FILE:recoup>)
-add_test(NAME cli.sweep_file COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_sweep_file.py ${recoup})
-add_test(NAME cli.front_door COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_front_door.py ${recoup})
-add_test(NAME cli.config_layers COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_config_layers.py $<TARGET_FILE:recoup>)
-add_test(NAME cli.fuzz_patches_apply COMMAND Python3::Interpreter
-    ${PROJECT_SOURCE_DIR}/scripts/fuzz-planted --check)
-set_tests_properties(cli.fuzz_patches_apply PROPERTIES SKIP_RETURN_CODE 77)
+recoup_test(cli.statistical IN release COST 40
+    PYTHON test_statistical.py ${recoup} ${PROJECT_SOURCE_DIR})
+recoup_test(cli.omissions IN quick sanitized PYTHON test_omissions.py ${recoup})
+recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
+recoup_test(cli.own_faults IN release COST 40 PYTHON test_own_faults.py ${recoup})
+recoup_test(cli.routes IN release COST 30 PYTHON test_routes.py ${recoup})
+recoup_test(cli.check_rates IN release PYTHON test_check_rates.py ${recoup})
+recoup_test(cli.changed_code IN quick
+    COMMAND ${CMAKE_COMMAND} -E env CMAKE=${CMAKE_COMMAND} ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_changed_code.py ${recoup})
+recoup_test(cli.misreports PYTHON test_misreports.py ${recoup})
+recoup_test(cli.sweep_file IN release PYTHON test_sweep_file.py ${recoup})
+recoup_test(cli.front_door IN release PYTHON test_front_door.py ${recoup})
+recoup_test(cli.config_layers IN quick sanitized PYTHON test_config_layers.py ${recoup})
+recoup_test(cli.fuzz_patches_apply IN release
+    PYTHON ${PROJECT_SOURCE_DIR}/scripts/fuzz-planted --check)
 # Seeded campaigns of `recoup fuzz`, and the files that they write.
-add_test(NAME cli.fuzz COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_fuzz.py $<TARGET_FILE:recoup>
-    $<TARGET_FILE:recoup_finding> $<TARGET_FILE:recoup_crashing>)
-add_test(NAME cli.out_of_memory COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_out_of_memory.py $<TARGET_FILE:recoup>)
+recoup_test(cli.fuzz IN release
+    PYTHON test_fuzz.py ${recoup} $<TARGET_FILE:recoup_finding> $<TARGET_FILE:recoup_crashing>)
+recoup_test(cli.out_of_memory IN release PYTHON test_out_of_memory.py ${recoup})
 
 # Builds of recoup in which one file of librecoup has a planted bug. Its object takes the place of
 # the one in the archive.
@@ -99,7 +83,9 @@ if(PATCH_PROGRAM)
         target_link_libraries(recoup_${name} PRIVATE recoup_flags recoup_cli)
     endforeach()
 endif()
-add_test(NAME cli.library_bugs COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_library_bugs.py $<TARGET_FILE:recoup>
-    ${CMAKE_BINARY_DIR}/tests)
-set_tests_properties(cli.library_bugs PROPERTIES SKIP_RETURN_CODE 77)
+recoup_test(cli.library_bugs IN release
+    PYTHON test_library_bugs.py ${recoup} ${CMAKE_BINARY_DIR}/tests)
+recoup_label_test(cli.test_advise IN release)
+recoup_label_test(cli.test_check_command COST 10)
+recoup_label_test(cli.test_many IN release)
+recoup_label_test(cli.test_signals COST 10)

@@ -12,6 +12,10 @@ empty folder, other pages in the release's examples, and a database's commands b
 An exit code that changed on purpose needs an entry in corrections.json: patterns for the section
 and the command, the old and the new code, and the reason. An entry that matches nothing fails too.
 
+Most commands of the old manuals are also in today's, which docs.commands runs. Only
+`scripts/test --full` repeats those. Otherwise a page runs as far as it has a flag or an exit code
+of a command that no other page has.
+
 --record writes commands.txt with a released program, and examples.tar.xz from its checkout.
 """
 import argparse
@@ -19,6 +23,7 @@ import concurrent.futures
 import gzip
 import json
 import lzma
+import os
 import pathlib
 import re
 import subprocess
@@ -33,6 +38,7 @@ from docs.commands import BLOCK, START_EMPTY, Shell, steps  # noqa: E402
 
 RELEASES = ('release-0.1.0', 'release-0.2.0', 'release-93cd809', 'release-0.3.0', 'release-0.4.0',
             'release-0.5.0', 'release-0.6.0', 'release-0.7.0')
+FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
 FIGURES = ('pareto', 'requests', 'price', 'difference', 'axis', 'heat', 'causes', 'outage', 'curve',
            'timeline')
 
@@ -91,6 +97,25 @@ def identity(section):
     return section.name, commands, *named
 
 
+def features(code, command):
+    name = re.search(r'\brecoup (\w+)', command)
+    flags = re.findall(r' (--format \w+|--?[a-z][a-z-]*)', command)
+    return {(name[1], each) for each in (code, *flags)} if name else set()
+
+
+def without_repetitions(sections):
+    seen = {each for section in manual_sections('', HERE.parents[1]) for line in section.lines
+            for each in features(*line)}
+    for section in reversed(sections):
+        needed = 0
+        for number, line in enumerate(section.lines, 1):
+            if section.name.endswith('.db') or not features(*line) <= seen:
+                needed = number
+            seen |= features(*line)
+        if needed:
+            yield section._replace(lines=section.lines[:needed])
+
+
 def run_all(sections, programs):
     """Returns (section, stored code, command, finished process) for each command."""
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
@@ -119,7 +144,7 @@ def compare(results, corrections):
             problems.append(f'{section.release}: {section.name}: {command}\n'
                             f'exits with {done.returncode}, not {code}: {done.stderr[-600:]}')
     return problems + [f'corrections.json: this entry matches no change: {entry}'
-                       for entry in unused]
+                       for entry in unused if FULL]
 
 
 def manual_sections(release, checkout):
@@ -168,8 +193,8 @@ def main():
         record(arguments.record, programs[0], arguments.manual)
         return 0
     assert {path.name for path in HERE.glob('release-*')} == set(RELEASES), 'update RELEASES'
-    results = run_all([section for release in RELEASES for section in read_sections(release)],
-                      programs)
+    sections = [section for release in RELEASES for section in read_sections(release)]
+    results = run_all(sections if FULL else list(without_repetitions(sections)), programs)
     problems = compare(results, json.loads((HERE / 'corrections.json').read_text(encoding='utf-8')))
     print(*problems, f'{len(results)} commands, {len(problems)} problems', sep='\n')
     return 1 if problems else 0

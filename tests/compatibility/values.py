@@ -229,8 +229,8 @@ def compare_views(release, path):
                 yield Difference(case, name + field, text)
 
 
-def compare_release(release, recoup):
-    """Returns the number of cases and their differences."""
+def compare_release(release, recoup, shared):
+    """Returns the number of cases and their differences. `shared` has results by command."""
     with samples_of(release, recoup) as folder:
         subprocess.run(['tar', '-xmf', ARCHIVE], cwd=folder, check=True)
         outputs = json.loads(lzma.decompress((folder / OUTPUTS).read_bytes()))
@@ -239,7 +239,7 @@ def compare_release(release, recoup):
                                       ('simulating', run_in_copy, other_shapes)):
             assert outputs[kind], f'{release} has no record of {kind} commands'
             for command, old in outputs[kind].items():
-                new, case = repeat(command, folder), f'{release}: {command}'
+                new, case = shared.get(command) or repeat(command, folder), f'{release}: {command}'
                 if new['code'] != old['code']:
                     found.append(Difference(case, 'code', f'{old["code"]} became {new["code"]}'))
                 found += [Difference(case, *each) for each in compare(old['json'], new['json'])]
@@ -273,8 +273,12 @@ def main():
     if arguments.record:
         record(arguments.record, arguments.recoup)
         return 0
+    # These commands read only inputs/, so one run serves all releases.
+    with samples_of(releases[0], arguments.recoup) as folder:
+        commands = (f'recoup {each} --format json' for each in SIMULATING)
+        shared = {command: run_in_copy(command, folder) for command in commands}
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(lambda name: compare_release(name, arguments.recoup),
+        results = list(pool.map(lambda name: compare_release(name, arguments.recoup, shared),
                                 arguments.releases))
     corrections = json.loads((HERE / 'value-corrections.json').read_text(encoding='utf-8'))
     problems = unexplained([each for _, found in results for each in found], corrections,

@@ -21,7 +21,7 @@ sys.dont_write_bytecode = True
 import fingerprints  # noqa: E402
 from fingerprints import Way  # noqa: E402
 
-SEEDS = (1, 7)
+SEEDS = (1, 7) if os.environ.get('RECOUP_FULL_SAMPLES') == '1' else (7,)
 STACK_BYTES = 1 << 20
 
 

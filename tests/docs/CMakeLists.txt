@@ -7,21 +7,17 @@ if(TARGET recoup_host)
 endif()
 # They are many, and say nothing else in a sanitized build.
 if(NOT RECOUP_SANITIZE)
-    add_test(NAME docs.commands COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/commands.py --recoup ${recoup} ${example}
-        ${PROJECT_SOURCE_DIR})
+    recoup_test(docs.commands IN release COST 150 WORDING
+        PYTHON commands.py --recoup ${recoup} ${example} ${PROJECT_SOURCE_DIR})
 endif()
 # To update the page: cmake --build BUILD --target update_cli_reference
-add_test(NAME docs.cli_reference COMMAND diff -u ${PROJECT_SOURCE_DIR}/docs/reference/cli.md
+recoup_test(docs.cli_reference IN quick
+    COMMAND diff -u ${PROJECT_SOURCE_DIR}/docs/reference/cli.md
     ${PROJECT_BINARY_DIR}/packaging/manual/pages/cli.md)
-add_test(NAME docs.links COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/links.py
-    ${PROJECT_SOURCE_DIR})
-add_test(NAME docs.queries COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/queries.py
-    ${recoup} ${PROJECT_SOURCE_DIR})
+recoup_test(docs.links IN release PYTHON links.py ${PROJECT_SOURCE_DIR})
+recoup_test(docs.queries IN quick PYTHON queries.py ${recoup} ${PROJECT_SOURCE_DIR})
 # It makes about a thousand runs, which only an optimized build can afford.
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RECOUP_SANITIZE)
-    add_test(NAME docs.sweeps COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sweeps.py
-        --recoup ${recoup} ${PROJECT_SOURCE_DIR})
+    recoup_test(docs.sweeps IN release PYTHON sweeps.py --recoup ${recoup} ${PROJECT_SOURCE_DIR})
 endif()
-add_test(NAME docs.invariants COMMAND ${CMAKE_COMMAND} -E env RECOUP=${recoup}
-    ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_invariants.py)
+recoup_test(docs.invariants IN quick PYTHON test_invariants.py)

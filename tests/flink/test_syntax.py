@@ -25,7 +25,8 @@ from syntax_recoup import (STATES, Recoup, check, differences, listed, reported,
 RECOUP = pathlib.Path(os.environ['RECOUP'])
 TEXT = gzip.decompress(syntax_recoup.OBSERVATIONS.read_bytes()).decode()
 CASES = [json.loads(line) for line in TEXT.splitlines()]
-STEP = int(os.environ.get('STEP', 1))  # the sanitizers get a part of the cases
+# Advice takes far longer than reading, so it gets every so many cases.
+STEP = 2 if os.environ.get('RECOUP_FULL_SAMPLES') == '1' else 11
 
 
 def accepted_syntax(case):
@@ -53,10 +54,10 @@ class Syntax(unittest.TestCase):
                     self.assertEqual(found, [])
 
     def test_each_configuration_is_read_as_flink_did(self):
-        self.assert_none(lambda case: check(RECOUP, case), CASES[::STEP])
+        self.assert_none(lambda case: check(RECOUP, case), CASES)
 
     def test_advice_has_the_syntax_that_flink_accepted(self):
-        self.assert_none(check_advice, [case for case in CASES if not case['invalid']][::2 * STEP])
+        self.assert_none(check_advice, [case for case in CASES if not case['invalid']][::STEP])
 
     def test_the_image_keeps_the_written_options(self):
         cases = json.loads(syntax_image.OBSERVATIONS.read_text(encoding='utf-8'))

@@ -12,15 +12,9 @@ foreach(target format_stores format_answers format_damages)
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
     target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tests)
 endforeach()
-if(RECOUP_SMALL_SAMPLES)
-    set(every 7)
-else()
-    set(every 1)
-endif()
-add_test(NAME format.read_alike COMMAND ${Python3_EXECUTABLE}
-    ${CMAKE_CURRENT_SOURCE_DIR}/test_format.py $<TARGET_FILE:format_stores>
-    $<TARGET_FILE:format_answers> ${every})
-set_tests_properties(format.read_alike PROPERTIES SKIP_RETURN_CODE 77)
+recoup_sample(every 7 3 1)
+recoup_test(format.read_alike IN sanitized release COST 20
+    PYTHON test_format.py $<TARGET_FILE:format_stores> $<TARGET_FILE:format_answers> ${every})
 # 1,000 random damages of logs that two to four masters have written.
-add_test(NAME format.damages COMMAND sh -c
-    "rm -rf damages && mkdir damages && $<TARGET_FILE:format_stores> damages && $<TARGET_FILE:format_damages> damages 1000")
+recoup_test(format.damages
+    COMMAND sh -c "rm -rf damages && mkdir damages && $<TARGET_FILE:format_stores> damages && $<TARGET_FILE:format_damages> damages 1000")

@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Files as users have them, in every command.
-foreach(name files secrets)
-    add_test(NAME inputs.${name} COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
-    set_tests_properties(inputs.${name} PROPERTIES ENVIRONMENT
-        "RECOUP=$<TARGET_FILE:recoup>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/advisor")
-endforeach()
+recoup_test(inputs.files PYTHON test_files.py)
+recoup_test(inputs.secrets IN sanitized COST 80 PYTHON test_secrets.py)
+set_property(TEST inputs.files inputs.secrets APPEND PROPERTY
+    ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/advisor)

@@ -12,6 +12,8 @@ import traceback
 from pathlib import Path
 
 SKIPPED = 77
+# Otherwise only the Debian package runs the whole tutorial.
+FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
 # Any fixed time: nothing in a package may have another one.
 EPOCH = '1700000000'
 

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The commands of the tutorial and the help work with the Debian package."""
-from support import follow_manual, main, run
+from support import FULL, follow_manual, main, run
 
 
 def test(build, folder):
     run(['dpkg-deb', '-x', build.package('recoup_*.deb'), folder])
-    return follow_manual(build, folder / 'usr' / 'bin' / 'recoup', 'docs/tutorial.md', 'help')
+    pages = ['docs/tutorial.md', 'help'] if FULL else ['docs/tutorial.md']
+    return follow_manual(build, folder / 'usr' / 'bin' / 'recoup', *pages)
 
 
 if __name__ == '__main__':

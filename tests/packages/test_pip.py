@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import sys
 
-from support import expect, follow_manual, main, run
+from support import FULL, expect, follow_manual, main, run
 from test_from_git import repository
 
 
@@ -38,9 +38,9 @@ def test(build, folder):
     pip = [programs / 'pip', 'install', '--disable-pip-version-check']
     missing_libraries(pip, source, folder)
     missing_compiler(build, folder)
-    # Other tests cover the optimized build, which takes twice as long.
+    # Other tests cover the optimized build, which takes three times as long.
     run([*pip, f'git+{source.as_uri()}'],
-        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O1 -DNDEBUG;RECOUP_LTO=OFF;'
+        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG;RECOUP_LTO=OFF;'
                                        'RECOUP_UPLOT=OFF'})
     run([programs / 'recoup', 'examples', folder / 'examples'])
     command = ['run', 'my-job.yaml', '--format', 'json']
@@ -49,7 +49,8 @@ def test(build, folder):
     found = run([programs / 'python', '-c', script], cwd=folder / 'examples').strip()
     expect(found == expected['fingerprint'], found)
     run([programs / 'recoup', 'run', 'tpcds/q72-defaults'], cwd=folder)
-    follow_manual(build, programs / 'recoup', 'docs/tutorial.md')
+    if FULL:
+        follow_manual(build, programs / 'recoup', 'docs/tutorial.md')
     return 'installed the program and the module'
 
 

@@ -4,7 +4,7 @@
 import sys
 from pathlib import Path
 
-from support import follow_manual, main, run
+from support import FULL, follow_manual, main, run
 
 # As little of pandas as the module uses: a frame is a list of rows.
 PANDAS = 'def read_sql_query(query, connection):\n    return connection.execute(query).fetchall()\n'
@@ -16,7 +16,9 @@ def test(build, folder):
     run([environment / 'bin' / 'pip', 'install', '--no-index', '--no-deps', '--quiet',
          build.package('*.whl')])
     run([environment / 'bin' / 'recoup', 'run', 'tpcds/q72-defaults'])
-    follow_manual(build, environment / 'bin' / 'recoup', 'docs/tutorial.md')
+    run([environment / 'bin' / 'recoup', 'examples', folder / 'examples'])
+    if FULL:
+        follow_manual(build, environment / 'bin' / 'recoup', 'docs/tutorial.md')
     pandas = folder / 'pandas'
     pandas.mkdir()
     (pandas / 'pandas.py').write_text(PANDAS)

@@ -2,8 +2,8 @@
 #
 # The module is compiled once, whichever build asks first; `recoup play` finds it beside the build.
 if(NOT RECOUP_SANITIZE)
-    add_test(NAME play.page COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_play.py
-        --recoup $<TARGET_FILE:recoup> --source ${PROJECT_SOURCE_DIR}
+    recoup_test(play.page IN release COST 230
+        PYTHON test_play.py --recoup ${recoup} --source ${PROJECT_SOURCE_DIR}
         --module ${PROJECT_SOURCE_DIR}/build/play/recoup-play.js)
-    set_tests_properties(play.page PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
+    set_tests_properties(play.page PROPERTIES TIMEOUT 900)
 endif()

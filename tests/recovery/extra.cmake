@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-add_test(NAME recovery.mutation COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/recovery/test_mutation.py)
+recoup_test(recovery.mutation IN release PYTHON test_mutation.py)
+recoup_label_test(recovery.job.test_random_host COST 20)

@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# How tests are declared. CONTRIBUTING.md says which builds a test should run in.
+
+# Instrumented builds are too slow for the usual samples.
+if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
+    set(RECOUP_SMALL_SAMPLES ON)
+endif()
+set(recoup $<TARGET_FILE:recoup>)
+
+# recoup_sample(VARIABLE SMALL USUAL FULL): sets VARIABLE to the sample size of this build.
+function(recoup_sample variable small usual full)
+    if(RECOUP_SMALL_SAMPLES)
+        set(${variable} ${small} PARENT_SCOPE)
+    elseif(RECOUP_FULL_SAMPLES)
+        set(${variable} ${full} PARENT_SCOPE)
+    else()
+        set(${variable} ${usual} PARENT_SCOPE)
+    endif()
+endfunction()
+
+# recoup_label_test(NAME [IN BUILD...] [COST SECONDS] [WORDING])
+#
+#   IN       The builds in which scripts/test runs it: quick, sanitized, release. By default, all.
+#   COST     Its rough CPU time, if that is long. Such tests start first, so that no core idles.
+#   WORDING  `scripts/test --update` runs it to rewrite stored text.
+function(recoup_label_test name)
+    cmake_parse_arguments(PARSE_ARGV 1 test WORDING COST IN)
+    set(builds quick sanitized release)
+    set(unknown ${test_IN})
+    list(REMOVE_ITEM unknown ${builds})
+    string(REGEX REPLACE "^[0-9]+$" "" wrong_cost "${test_COST}")
+    list(APPEND unknown ${test_UNPARSED_ARGUMENTS} ${test_KEYWORDS_MISSING_VALUES} ${wrong_cost})
+    if(unknown)
+        message(FATAL_ERROR "The test ${name} has unknown builds or options: ${unknown}")
+    endif()
+    string(REGEX MATCH "^[^.]+" labels ${name})
+    # Labels only exclude, so that a test without any still runs.
+    foreach(build ${builds})
+        if(test_IN AND NOT build IN_LIST test_IN)
+            list(APPEND labels not-${build})
+        endif()
+    endforeach()
+    if(test_COST)
+        list(APPEND labels slow)
+        set_tests_properties(${name} PROPERTIES COST ${test_COST})
+    endif()
+    if(test_WORDING AND "not-release" IN_LIST labels)
+        message(FATAL_ERROR "The test ${name} must run in release, where its WORDING is updated")
+    elseif(test_WORDING)
+        list(APPEND labels wording)
+    endif()
+    set_tests_properties(${name} PROPERTIES LABELS "${labels}")
+endfunction()
+
+# recoup_test(NAME [LABEL-OPTION]... COMMAND WORD...)
+# recoup_test(NAME [LABEL-OPTION]... PYTHON SCRIPT [WORD]...)
+#
+# SCRIPT is relative to the calling file. The variable RECOUP names the program, and exit code 77
+# skips the test.
+function(recoup_test name)
+    cmake_parse_arguments(PARSE_ARGV 1 test "" "" "COMMAND;PYTHON")
+    if(";${test_COMMAND};${test_PYTHON};" MATCHES ";(IN|COST|WORDING);"
+       OR (test_COMMAND AND test_PYTHON))
+        message(FATAL_ERROR "The test ${name} must end with one COMMAND or PYTHON")
+    endif()
+    if(test_PYTHON)
+        list(POP_FRONT test_PYTHON script)
+        cmake_path(ABSOLUTE_PATH script BASE_DIRECTORY ${CMAKE_CURRENT_LIST_DIR})
+        set(test_COMMAND ${Python3_EXECUTABLE} ${script} ${test_PYTHON})
+    endif()
+    add_test(NAME ${name} COMMAND ${test_COMMAND})
+    set(environment RECOUP_FULL_SAMPLES=$<BOOL:${RECOUP_FULL_SAMPLES}>)
+    if(TARGET recoup)
+        list(APPEND environment RECOUP=${recoup})
+    endif()
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77)
+    recoup_label_test(${name} ${test_UNPARSED_ARGUMENTS})
+endfunction()
+
+# recoup_test_folder(FOLDER LIBRARY...): every test_*.c below tests/FOLDER is one executable and one
+# test: tests/results/run/test_many.c is the test results.run.test_many. FOLDER's support*.c are
+# compiled once, as the library FOLDER_support, which other folders may name as a LIBRARY.
+function(recoup_test_folder folder)
+    set(root ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
+    file(GLOB_RECURSE sources RELATIVE ${root} CONFIGURE_DEPENDS ${root}/test_*.c)
+    file(GLOB shared CONFIGURE_DEPENDS ${root}/support*.c)
+    set(support ${folder}_support)
+    if(shared)
+        add_library(${support} OBJECT ${shared})
+        # Objects, unlike an archive, also replace functions that only the product's code calls.
+        target_sources(${support} INTERFACE $<TARGET_OBJECTS:${support}>)
+        recoup_optimization(-O1 ${support})
+        set(scope PUBLIC)
+    else()
+        add_library(${support} INTERFACE)
+        set(scope INTERFACE)
+    endif()
+    target_compile_definitions(${support} ${scope}
+        RECOUP_SOURCE_DIR="${PROJECT_SOURCE_DIR}" RECOUP_BINARY_DIR="${CMAKE_BINARY_DIR}")
+    target_include_directories(${support} ${scope} ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tests)
+    target_link_libraries(${support} ${scope} recoup_flags ${ARGN} cmocka)
+    foreach(source ${sources})
+        string(REGEX REPLACE "\\.c$" "" name ${folder}/${source})
+        string(REPLACE "/" "_" target ${name})
+        string(REPLACE "/" "." test ${name})
+        add_executable(${target} ${root}/${source})
+        set_target_properties(${target} PROPERTIES
+            RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+        target_link_libraries(${target} PRIVATE ${support})
+        target_link_options(${target} PRIVATE $<$<BOOL:${RECOUP_HAS_GOLD}>:-fuse-ld=gold>)
+        recoup_optimization(-O1 ${target})
+        add_test(NAME ${test} COMMAND ${target})
+        set_tests_properties(${test} PROPERTIES LABELS "${folder};quick"
+            ENVIRONMENT "ASAN_OPTIONS=handle_segv=2;UBSAN_OPTIONS=print_stacktrace=1" TIMEOUT 900)
+    endforeach()
+endfunction()
