@@ -116,10 +116,19 @@ class Stored(unittest.TestCase):
         for old, new in zip(then, now):
             self.assertEqual({key: new.get(key) for key in old}, old)
 
+    def can_resume(self):
+        """Only a build with the model and the source digest of a sweep adds runs to it."""
+        return self.same_model and self.source_digest() in self.expect(0, '--version')
+
+    def source_digest(self):
+        # Opening killed.db here would apply its log before the program has seen it.
+        (digest,), = self.ask("SELECT source_digest FROM sweep WHERE name = 'flush'", 'finished.db')
+        return digest
+
     def go_on(self, name, sweep, words, digest):
-        """Goes on with a sweep: to the same end under the same model, else not at all."""
+        """Goes on with a sweep: to the same end with the same sources, else not at all."""
         before = self.expect(0, 'sweep', '--hash', name)
-        if self.same_model:
+        if self.can_resume():
             self.expect(0, 'sweep', sweep, '--db', name, words=words)
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
@@ -128,6 +137,9 @@ class Stored(unittest.TestCase):
                                                           self.facts['model']),
                 'results. Run it again' if name == 'finished.db' else
                 'Finish it with Recoup %s%s,' % (self.facts['recoup'], commit)]
+        if self.same_model:
+            told = ['by Recoup %s with source digest %s' % (self.facts['recoup'],
+                                                            self.source_digest())]
         self.expect(2, 'sweep', sweep, '--db', name, words=told)
         self.expect(2, 'sweep', sweep, '--db', name, '--dry-run', words=told)
         self.assertEqual(self.expect(0, 'sweep', '--hash', name), before)
@@ -269,13 +281,14 @@ class Stored(unittest.TestCase):
         self.assertEqual(self.ask("SELECT label FROM v_setting JOIN point ON id = point_id WHERE"
                                   " is_recommended AND sweep = 'tuned'", 'merged.db'),
                          [(then['balanced']['point'],)])
-        # Repeating the command keeps the stored runs, and adds some only under the same model.
+        # Repeating the command keeps the stored runs, and adds some only with the same sources.
         stored = set(self.ask('SELECT run_key, fingerprint FROM run', 'tuned.db'))
-        self.expect(0 if self.same_model else 2, 'sweep', 'tuned.yaml', '--runs', str(runs),
+        resumes = self.can_resume()
+        self.expect(0 if resumes else 2, 'sweep', 'tuned.yaml', '--runs', str(runs),
                     '--db', 'tuned.db')
         self.assertLessEqual(stored, set(self.ask('SELECT run_key, fingerprint FROM run',
                                                   'tuned.db')))
-        if not self.same_model:
+        if not resumes:
             self.assert_same_recommendation('tuned')
             self.assert_old('tuned.db')
 
