@@ -9,6 +9,8 @@ endif()
 if(NOT RECOUP_SANITIZE)
     recoup_test(docs.commands IN release COST 150 WORDING
         PYTHON commands.py --recoup ${recoup} ${example} ${PROJECT_SOURCE_DIR})
+    # An example needs the browser simulator, which that test builds.
+    set_tests_properties(docs.commands PROPERTIES DEPENDS play.page)
 endif()
 # To update the page: cmake --build BUILD --target update_cli_reference
 recoup_test(docs.cli_reference IN quick
