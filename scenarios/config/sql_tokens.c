@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "scenarios/config/sql.h"
+#include "util/names.h"
 
 static bool is_word_character(char c)
 {
@@ -42,12 +43,12 @@ static const char *dbt_header_end(const char *at)
         return NULL;
     }
     at += 2 + strspn(at + 2, CONFIG_BLANKS);
-    if (strncmp(at, "config(", strlen("config(")) != 0) {
+    if (!util_starts_with(at, "config(")) {
         return NULL;
     }
     // Stopping at the next header keeps the time linear if none is closed.
     int depth = 2;
-    for (; depth > 0 && *at != '\0' && strncmp(at, "{{", 2) != 0; at++) {
+    for (; depth > 0 && *at != '\0' && !util_starts_with(at, "{{"); at++) {
         depth += (*at == '{') - (*at == '}');
     }
     return depth == 0 ? at : NULL;
