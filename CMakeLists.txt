@@ -75,7 +75,8 @@ if(NOT RECOUP_LIBRARY_ONLY)
         add_subdirectory(${folder})
     endforeach()
     # The loader, the importers and flink/ are not listed, because -O1 slows them by over 5%.
-    recoup_reduce_optimization(scenarios_sweep scenarios_print inspect results_run results_statistics
+    recoup_reduce_optimization(
+        scenarios_sweep scenarios_print inspect results_run results_statistics
         results_database results_survey results_figures results_recommend results_report
         results_play results_web campaigns advisor recoup_cli)
 endif()
