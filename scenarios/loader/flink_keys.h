@@ -14,6 +14,7 @@
 struct scenario_loader;
 struct scenario_node;
 
+#define SCENARIO_SPECULATION_KEY "execution.batch.speculative.enabled"
 #define SCENARIO_SQL_PARALLELISM_KEY "table.exec.resource.default-parallelism"
 #define SCENARIO_REMOTE_TIER_KEY                                                                   \
     "taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class"

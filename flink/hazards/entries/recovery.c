@@ -277,9 +277,10 @@ static bool shuffle_applies(struct hazard_check *check)
     hazard_describe(check, KEY_SHUFFLE_MODE,
                     "With hybrid exchanges, a recovered job hangs on Flink 1.20, and Flink 2.x "
                     "recovers nothing.");
-    return hazard_version(check) >= 200 ||
-           !hazard_value_is(check, KEY_CONSTRAINT,
-                            "ALL_PRODUCERS_FINISHED|ONLY_FINISHED_PRODUCERS");
+    bool awaits_producers =
+        hazard_value_is(check, KEY_CONSTRAINT, "ALL_PRODUCERS_FINISHED|ONLY_FINISHED_PRODUCERS") ||
+        hazard_value_is(check, SCENARIO_SPECULATION_KEY, "true");
+    return hazard_version(check) >= 200 || !awaits_producers;
 }
 
 static void shuffle_fix(struct hazard_check *check)

@@ -233,7 +233,8 @@ static const struct scenario_flink_key rows[] = {
              "UNFINISHED_PRODUCERS, ONLY_FINISHED_PRODUCERS or ALL_PRODUCERS_FINISHED", 0, 0, NULL,
              NONE,
              "When the consumers of a hybrid shuffle start. With the first value, which is the "
-             "default, a recovered job hangs on Flink 1.20.",
+             "default, a recovered job hangs on Flink 1.20. Speculative execution makes the second "
+             "value the default.",
              "JobManagerOptions"),
      .bind = scenario_flink_bind_hybrid_constraint, .since = FLINK_1_17,
      .words = "UNFINISHED_PRODUCERS|ONLY_FINISHED_PRODUCERS|ALL_PRODUCERS_FINISHED"},
@@ -311,7 +312,7 @@ static const struct scenario_flink_key rows[] = {
     {NOT_MODELLED("high-availability.zookeeper.client.max-retry-attempts", "3",
                   "Number of connection attempts.", "HighAvailabilityOptions"),
      .old = "recovery.zookeeper.client.max-retry-attempts"},
-    {NOT_MODELLED("execution.batch.speculative.enabled", "false", "Speculative execution.",
+    {NOT_MODELLED(SCENARIO_SPECULATION_KEY, "false", "Speculative execution.",
                   "BatchExecutionOptions"),
      .old = "jobmanager.adaptive-batch-scheduler.speculative.enabled", .since = FLINK_1_17},
     {NOT_MODELLED("execution.batch.speculative.max-concurrent-executions", "2",

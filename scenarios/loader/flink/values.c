@@ -289,6 +289,19 @@ void scenario_flink_bind_scheduler(struct scenario_loader *loader,
     }
 }
 
+// Speculative execution makes ONLY_FINISHED_PRODUCERS the default constraint of a hybrid shuffle
+// (AdaptiveBatchSchedulerFactory).
+static bool speculates(const struct scenario_loader *loader)
+{
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct scenario_node *node = scenario_node_find(config, SCENARIO_SPECULATION_KEY);
+    if (node == NULL) {
+        node = scenario_node_find(config, scenario_flink_keys_find(SCENARIO_SPECULATION_KEY)->old);
+    }
+    return node != NULL && node->kind == SCENARIO_NODE_SCALAR &&
+           scenario_choice_index("true", node->text, true) == 0;
+}
+
 void scenario_flink_bind_shuffle_mode(struct scenario_loader *loader,
                                       const struct scenario_option *row,
                                       const struct scenario_node *node)
@@ -306,7 +319,7 @@ void scenario_flink_bind_shuffle_mode(struct scenario_loader *loader,
     } else if (mode > 1 && loader->flink >= FLINK_2_0) {
         no_recovery(loader, node, "Flink 2.x records no events with hybrid shuffle");
     } else if (mode > 1) {
-        loader->draft.config.hybrid_hangs = loader->flink == FLINK_1_20;
+        loader->draft.config.hybrid_hangs = loader->flink == FLINK_1_20 && !speculates(loader);
         scenario_not_modelled(loader, node);
     }
 }
