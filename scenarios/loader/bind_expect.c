@@ -5,26 +5,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/invariants.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/metrics.h"
 
-// Invariants are a letter and a number; this many of each letter are defined.
-static const struct {
-    char letter;
-    uint32_t count;
-} invariants[] = {{'S', 16}, {'N', 6}, {'R', 13}, {'T', 11},
-                  {'W', 8},  {'L', 5}, {'M', 9},  {'A', 4}};
-
+// Scenarios may also list M1 to M9 and A1 to A4, which no run reports.
 static bool is_invariant(const char *id)
 {
-    int64_t number = 0;
-    for (size_t i = 0; i < sizeof(invariants) / sizeof(invariants[0]); i++) {
-        if (id[0] == invariants[i].letter && id[1] != '0'
-            && scenario_units_integer(id + 1, &number) == SCENARIO_UNITS_OK) {
-            return number >= 1 && number <= (int64_t)invariants[i].count;
-        }
-    }
-    return false;
+    bool is_reserved = strlen(id) == 2 && id[1] >= '1' &&
+                       ((id[0] == 'M' && id[1] <= '9') || (id[0] == 'A' && id[1] <= '4'));
+    return is_reserved || model_invariant_find(id) != NULL;
 }
 
 static void bind_state(struct scenario_loader *loader, const struct scenario_node *node)
