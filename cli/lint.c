@@ -30,7 +30,7 @@ static const struct cli_option lint_options[] = {
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
     {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
     {"strict", NULL, CLI_FLAG, false,
-     "also fail on a warning other than REPORT-RACE, or in a scenario"},
+     "also fail in a scenario, and on warnings unless their help exempts them"},
     {"quiet", NULL, CLI_FLAG, false, "print no summary and skip unrelated files"},
 };
 

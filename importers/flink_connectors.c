@@ -135,9 +135,7 @@ static void find_source(const struct import_flink *flink, const json_t *vertex,
     if (is_named || is_legacy || is_suspect) {
         stage->source = scenario_connectors_find(SCENARIO_INPUT_FORMAT);
     } else if (only != NULL && only->source == SCENARIO_SOURCE_SNAPSHOTS) {
-        stage->source = contains(description, "DynamicFiltering")
-                            ? scenario_connectors_find("hive-pruned")
-                            : only;
+        stage->source = stage->is_pruned ? scenario_connectors_find("hive-pruned") : only;
     } else if (only != NULL && only->source == SCENARIO_SOURCE_RESTARTS) {
         stage->source = only;
     } else if (is_external || found.has_any) {

@@ -206,6 +206,10 @@ void import_flink_classify(struct import_job *job, const json_t *document)
         stage->reads_files = contains(name, "[Source: ") || strstr(name, "Source: ") == name ||
                              import_flink_is_dataset_source(name);
         stage->separate_outputs = has_separate_outputs(document, id, name);
+        stage->is_pruned =
+            contains(import_string(node, "description"), "DynamicFilteringTableSourceScan");
+        int64_t max = import_integer(vertex, "maxParallelism", 0);
+        stage->max_parallelism = max > 0 && max <= DEFAULT_MAX_PARALLELISM_MAX ? (uint32_t)max : 0;
         stage->sorts_inputs = sorts_inputs(node);
         stage->is_sql_sort = strstr(name, "Sort[") == name || strstr(name, "Sort(") == name ||
                              strstr(name, "SortMergeJoin") == name;

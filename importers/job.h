@@ -76,6 +76,8 @@ struct import_stage {
     bool is_sql_sort;           // the same, but it polls its last channel again after its work
     uint32_t variation_percent; // the scenario's run-variation
     bool is_auto, is_forward, commits; // as in struct model_stage
+    bool is_pruned;              // its scan has a dynamic filter
+    uint32_t max_parallelism;    // of its vertex; 0: unknown
     bool listed;                 // a table of stages has told of it
     int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
     int64_t created_ns;          // when Flink created its subtasks; 0: unknown

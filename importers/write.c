@@ -190,6 +190,9 @@ static void put_source(struct writer *w, const struct import_stage *stage)
     if (w->job->split_bytes != 0 && connector == scenario_connectors_find(SCENARIO_FILESYSTEM)) {
         results_text_format(w->text, "        split-state: %" PRIu32 " b\n", w->job->split_bytes);
     }
+    if (stage->is_pruned) {
+        results_text_add(w->text, "        pruned: true # add filter-keeps, such as 10%\n");
+    }
     // The recorded times of Flink's subtasks already show which of them pulled the splits.
     if (import_job_is_flink(w->job) || w->job->splits != 0) {
         results_text_add(w->text, "        assignment: fixed\n");
@@ -241,6 +244,10 @@ static void put_stage(struct writer *w, uint32_t index)
     results_text_format(w->text, "\n      %s: %" PRIu32 "\n",
                         stage->is_auto ? "recorded-parallelism" : "parallelism", stage->count);
     results_text_add(w->text, stage->is_forward ? "      forward: true\n" : "");
+    if (stage->is_forward && stage->max_parallelism >= stage->count) {
+        results_text_format(w->text, "      max-parallelism: %" PRIu32 "\n",
+                            stage->max_parallelism);
+    }
     put_sink(w, stage);
     results_text_add(w->text, stage->separate_outputs ? "      separate-outputs: true\n" : "");
     if (stage->adaptive_join) {

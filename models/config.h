@@ -45,6 +45,9 @@ struct model_source {
     bool pools_reruns;    // the durations are recorded from readers that pulled their splits
     bool has_known_connector; // the scenario names it; not simulated
     bool is_input_format; // it has no coordinator, so `present` is false
+    bool is_hybrid;       // its restored enumerator fails the job at the first request
+    bool is_pruned;       // an input sends it a filter, which only the JobManager's memory holds
+    int64_t kept_nano;    // the share of the table that the filter keeps; 0: unknown
 };
 
 struct model_coordinator {
@@ -62,6 +65,12 @@ struct model_stage {
     bool commits_by_job_id; // its sink drops the commit of a later run with this ID; not simulated
     bool separate_outputs; // each consumer stage gets an output of its own
     bool is_forward;      // its parallelism is decided together with that of a producer
+    bool has_known_sink;  // the scenario names its connector
+    bool is_published;    // the JobManager moves its files into the table at the end of the job
+    bool empties_folder;  // every JobManager deletes what the stage has written so far
+    uint32_t max_parallelism; // of its vertex in a recorded run; 0: the configured one
+    // If it writes a forward edge whose parallelism is `auto`, the consumer's maximum; otherwise 0.
+    uint32_t forward_max_parallelism;
     uint32_t recorded_parallelism; // the result of `auto` in a recorded run; 0: none
     struct sim_law duration;
     int64_t variation_nano; // each duration differs by up to this share, in either direction
@@ -382,6 +391,9 @@ struct model_config {
     int64_t variation_nano;  // all durations of a run differ together by up to this share
     struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt
     int64_t preparation_ns;          // of the job by each new master: main() and listing the inputs
+    bool forgets_forward_groups; // Flink 1.20's replay does not restore their parallelism
+    bool overwrites;         // a publication first deletes the table's files
+    bool knows_overwrites;   // the scenario or a script says whether it does; not simulated
     int64_t publish_ns;      // from the end of the last subtask to the end of the job
     struct model_estimates estimates;
     struct model_cluster cluster;

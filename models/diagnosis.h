@@ -44,6 +44,11 @@
     X(LEADER_LATCH, "LEADER-LATCH", true)                                                          \
     X(REPORT_RACE, "REPORT-RACE", true)                                                            \
     X(NEXT_RECOVERY, "NEXT-RECOVERY", true)                                                        \
+    X(FORWARD_EDGE, "FORWARD-EDGE", true)                                                          \
+    X(OVERWRITE, "OVERWRITE", true)                                                                \
+    X(OUTPUT_FORMAT, "OUTPUT-FORMAT", true)                                                        \
+    X(PRUNING_LOST, "PRUNING-LOST", true)                                                          \
+    X(HYBRID_SOURCE, "HYBRID-SOURCE", true)                                                        \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
@@ -84,6 +89,9 @@ enum model_root_cause {
     X(LOG_NOT_OPENED, "event-log-not-opened")                                                      \
     X(STORAGE_UNAVAILABLE, "storage-unavailable")                                                  \
     X(NOT_REELECTED, "jobmanager-not-reelected")                                                   \
+    X(ROWS_NOT_FORWARDED, "rows-not-forwarded")                                                    \
+    X(PUBLISHED_AGAIN, "published-again")                                                          \
+    X(FOLDER_EMPTIED, "output-folder-emptied")                                                     \
     X(RESULT_EMPTY, "job-result-empty")
 
 enum model_incident {

@@ -60,6 +60,7 @@ void duration_init(struct model_world *w)
 
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         w->stages[i].duration_factor_nano = scale_ns(factor_nano, draw_stage_factor_nano(w, i));
+        w->stages[i].drawn_factor_nano = w->stages[i].duration_factor_nano;
     }
     // Delays of single subtasks would average out. The master's load holds for a whole run.
     w->scheduling_delay_ns =

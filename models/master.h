@@ -58,6 +58,7 @@ struct model_master_state {
     int64_t silent_ns;     // when a worker's heartbeat last timed out during a freeze; 0: never
     int64_t frozen_ns; // total length of this incarnation's freezes
     struct model_report_race race;
+    enum model_root_cause report_bug; // that fails the recovery when the wait for reports ends
     enum model_root_cause failure_root; // with `failed`: see failover_failure_root
     struct recoup_job *job;
     struct recoup_stage_spec *stage_specs;
@@ -151,7 +152,7 @@ void failover_global(struct model_world *w); // after RECOVERY_FAILED: the job s
 // Whether the master is scheduling subtasks, so that a global failure can restart them.
 bool failover_can_restart_all(const struct model_world *w);
 // A global failure: restarts all subtasks, or fails the job if the restart strategy forbids that.
-void failover_restart_all(struct model_world *w);
+void failover_restart_all(struct model_world *w, enum model_root_cause root);
 // The bug of Flink for which the present recovery fails with `error`. Unknown if the storage or a
 // damaged log is the cause.
 enum model_root_cause failover_failure_root(const struct model_world *w, int error);

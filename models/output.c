@@ -139,9 +139,66 @@ static void diagnose(struct model_world *w, struct model_diagnosis diagnosis)
     }
 }
 
+// Why the output lacks the rows of a subtask's last attempt; zeroed if it has them.
+static struct model_diagnosis find_loss(const struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+    const struct model_stage *spec = &w->config->stages[attempt->stage];
+
+    if (unrestored_loses_rows(w, index)) {
+        return (struct model_diagnosis){MODEL_INCIDENT_ROWS_NOT_FORWARDED, MODEL_ROOT_FORWARD_EDGE,
+                                        attempt->start_ns};
+    }
+    if (spec->empties_folder && attempt->incarnation < w->master.incarnation) {
+        return (struct model_diagnosis){MODEL_INCIDENT_FOLDER_EMPTIED, MODEL_ROOT_OUTPUT_FORMAT,
+                                        w->master.granted_ns};
+    }
+    // The earlier publication has moved its files out of the staging folder.
+    if (spec->is_published && w->config->overwrites &&
+        attempt->start_ns < w->earlier_publication_ns) {
+        return (struct model_diagnosis){MODEL_INCIDENT_PUBLISHED_AGAIN, MODEL_ROOT_OVERWRITE,
+                                        w->publication_ns};
+    }
+    return (struct model_diagnosis){0};
+}
+
+// Returns the number of a stage's subtasks whose rows are missing, and reports them.
+static uint32_t report_losses(struct model_world *w, uint32_t index)
+{
+    static const char *const hazards[MODEL_ROOT_COUNT] = {[MODEL_ROOT_FORWARD_EDGE] = "H45",
+                                                          [MODEL_ROOT_OVERWRITE] = "H46",
+                                                          [MODEL_ROOT_OUTPUT_FORMAT] = "H47"};
+    const struct model_stage *spec = &w->config->stages[index];
+    const struct model_world_stage *stage = &w->stages[index];
+    struct model_diagnosis first = {0};
+    uint32_t n = 0;
+
+    if (spec->forward_max_parallelism == 0 && !spec->empties_folder && !w->config->overwrites) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < stage->parallelism; i++) {
+        struct model_diagnosis loss = find_loss(w, finished_attempt(w, stage->gid_first + i));
+
+        if (loss.incident != MODEL_INCIDENT_NONE && n++ == 0) {
+            first = loss;
+        }
+    }
+    if (n > 0) {
+        diagnose(w, first);
+        invariants_report(w, "T12", hazards[first.root],
+                          "rows of %u of %u subtasks of %s are missing", n, stage->parallelism,
+                          spec->name);
+    }
+    return n;
+}
+
 void output_finish(struct model_world *w, struct model_result *result)
 {
     result->first_commit_ns = w->first_commit_ns;
+    // Missing rows are worse than duplicates in any stage, so they are diagnosed first.
+    for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {
+        result->splits_missing += report_losses(w, i);
+    }
     for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {
         const struct model_stage *spec = &w->config->stages[i];
         const struct model_world_stage *stage = &w->stages[i];

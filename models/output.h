@@ -20,7 +20,7 @@ struct model_commit {
 int output_init(struct model_world *w);
 // An attempt of a committer stage has started, and makes the files of its writers visible.
 void output_commit(struct model_world *w, uint32_t attempt);
-// At the end of a run: reports the duplicates of a finished job as invariant violations, and sets
+// At the end of a run: reports the wrong rows of a finished job as invariant violations, and sets
 // the result's tasks_duplicated and splits_missing.
 void output_finish(struct model_world *w, struct model_result *result);
 

@@ -17,7 +17,6 @@ struct model_report_race { // of one master
     uint64_t partitions;
     int64_t threshold_nano; // the probability from which the race occurs; 0: not drawn yet
     bool has_occurred;
-    bool fails_recovery;
 };
 
 // The probability, in 1e-9, that the race occurs if `workers` report `partitions` in total to a

@@ -145,7 +145,7 @@ struct model_result {
     uint64_t attempts; // attempts that were sent to a worker
     uint64_t tasks_rerun;
     uint64_t tasks_duplicated; // whose rows are in the output of the finished job twice
-    uint64_t splits_missing;   // whose rows are not in the output of the finished job
+    uint64_t splits_missing;   // splits or subtasks whose rows the finished job's output lacks
     uint64_t finished_forgotten;
     int64_t outage_ns;
     int64_t busy_ns;

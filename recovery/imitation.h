@@ -38,7 +38,7 @@ uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t sta
 
 // What a corrupted map of partition reports does to Flink's wait for workers. With `times_out`, the
 // wait lasts until its timeout even if nothing is missing. With `fails`, the recovery fails with
-// RECOUP_EINTERNAL when the wait ends. Only in the phase WAITING.
+// RECOUP_EINTERNAL when the wait ends. Only in the phase WAITING. Several calls add up.
 void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails);
 
 // Of the resets that are not confirmed yet the last one takes in those that it would have met in

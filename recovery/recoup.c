@@ -198,8 +198,8 @@ uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t sta
 void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails)
 {
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_WAITING);
-    job->wait_times_out = times_out;
-    job->wait_fails = fails;
+    job->wait_times_out = job->wait_times_out || times_out;
+    job->wait_fails = job->wait_fails || fails;
 }
 
 uint64_t recoup__job_overflows(const struct recoup_job *job)

@@ -126,7 +126,10 @@ static void propose(struct chooser *c)
 static void test_fix(struct chooser *c, enum hazard_harm harm, struct advice_withheld *veto)
 {
     const struct hazard *hazard = veto->finding.hazard;
-    const struct advice_choice without = advice_choice_without(c->choice, hazard);
+    // Missing rows are no alternative to a fix, but leaving job recovery disabled is. If it is
+    // already enabled, both choices are the same, and the fix stays.
+    const struct advice_choice without =
+        advice_choice_without(c->choice, hazard->loses_rows ? hazard_find("RECOVERY-OFF") : hazard);
     struct advise_test test = {.harm = ADVISE_HARM_FAILURES, .types = ADVISE_ONLY(hazard->failure)};
     if (harm == HAZARD_HARM_SLOWER) {
         veto->harm = ADVISE_HARM_SLOWER;
@@ -178,7 +181,7 @@ static void veto_fixes(struct chooser *c, enum hazard_harm harm, bool is_held)
 }
 
 // Skips the next fix that names a second commit as its harm, or else all fixes but those without
-// which the job does not start or duplicates rows anyway. Returns whether it skipped any.
+// which the job does not start or has wrong output anyway. Returns whether it skipped any.
 static bool hold_more(struct chooser *c)
 {
     struct hazard_finding finding;
@@ -192,7 +195,7 @@ static bool hold_more(struct chooser *c)
     }
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
-        if (hazard->benefit != NULL && !hazard->prevents_start &&
+        if (hazard->benefit != NULL && !hazard->prevents_start && !hazard->loses_rows &&
             hazard != hazard_find("INPUT-TWICE") && hazard != c->rejection.hazard) {
             has_skipped = has_skipped || find_fix(c, &c->choice, hazard, &finding);
             c->choice = advice_choice_without(c->choice, hazard);
@@ -239,12 +242,18 @@ static void veto_second_commits(struct chooser *c)
         veto_fixes(c, HAZARD_HARM_FAILURES, true);
         is_safe = find_second_commit(c, types) == NO_TYPE;
     }
+    bool has_held = false;
     for (uint32_t i = 0; i < advice->with_held.n_findings; i++) {
         struct hazard_finding kept;
         veto.finding = advice->with_held.findings[i];
         if (!find_fix(c, &c->choice, veto.finding.hazard, &kept)) {
             advice_withhold(advice, &veto);
+            has_held = true;
         }
+    }
+    // A fix for missing rows is never held, so the user may have nothing to decide.
+    if (!has_held) {
+        hazard_report_release(&advice->with_held);
     }
 }
 

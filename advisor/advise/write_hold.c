@@ -139,7 +139,8 @@ void advice_hold_back(struct advice *advice)
         bool has_held = false;
         for (uint32_t i = 0; i < advice->changes.n_findings; i++) {
             struct hazard_finding *finding = &advice->changes.findings[i];
-            if (suspects[s] == NULL || finding->hazard == suspects[s]) {
+            if (suspects[s] == NULL ? !finding->hazard->loses_rows
+                                    : finding->hazard == suspects[s]) {
                 has_held = hold(&finding->fix) || has_held;
             }
         }

@@ -370,7 +370,7 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
                         result->lost_ns > 0 ? results_slot_time(time, result->lost_ns) : "no work");
     if (result->splits_missing > 0) {
         results_text_add(&text, " The output is wrong: it lacks the rows of ");
-        put_count(&text, result->splits_missing, "split");
+        put_count(&text, result->splits_missing, results_missing_unit(&result->diagnosis));
         results_text_char(&text, '.');
     }
     if (result->tasks_duplicated > 0) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #define ALL_VERSIONS "1.20.0 to 2.3.0"
+#define RUN_VERSIONS "1.20.5 and 2.3.0"
 
 static const struct hazard_bug bugs[] = {
     {.rule = "STORE-HANG",
@@ -142,6 +143,36 @@ static const struct hazard_bug bugs[] = {
      .change = "Restart a vertex with an InputSplitSource like one whose coordinator has no "
                "batch snapshot.",
      .scenario = "input-twice"},
+    {.rule = "FORWARD-EDGE",
+     .methods = {"AdaptiveBatchScheduler.DefaultBatchJobRecoveryContext#initializeJobVertex"},
+     .versions = "1.20.5",
+     .change = "Set the parallelism of the vertex's whole forward group before initializing it. "
+               "Reproduce it with `scripts/validate-flink --flink 1.20.5 --rows copy`.",
+     .scenario = "forward-edge"},
+    {.rule = "OVERWRITE",
+     .methods = {"PartitionLoader#overwrite"},
+     .versions = RUN_VERSIONS,
+     .change = "Log the start of a publication, and restart all writers if the replay finds it. "
+               "Reproduce it with `scripts/validate-flink --flink 1.20.5 --rows overwrite`.",
+     .scenario = "overwrite"},
+    {.rule = "OUTPUT-FORMAT",
+     .methods = {"DefaultExecutionGraphBuilder#buildGraph", "FileOutputFormat#initializeGlobal"},
+     .versions = RUN_VERSIONS,
+     .change = "Restart all subtasks of a vertex whose format is initialized on the JobManager. "
+               "Reproduce it with `scripts/validate-flink --flink 1.20.5 --rows output-format`.",
+     .scenario = "output-format"},
+    {.rule = "PRUNING-LOST",
+     .methods = {"DynamicFilteringDataCollectorOperatorCoordinator#handleEventFromOperator"},
+     .versions = "1.20.5",
+     .change = "Keep the filter in a batch snapshot, and send it again after the replay. "
+               "Reproduce it with `scripts/validate-flink --flink 1.20.5 --rows pruning`.",
+     .scenario = "pruning-lost"},
+    {.rule = "HYBRID-SOURCE",
+     .methods = {"HybridSourceSplitEnumerator#handleSplitRequest"},
+     .versions = RUN_VERSIONS,
+     .change = "Restore the earlier sources too, or do not implement SupportsBatchSnapshot. "
+               "Reproduce it with `scripts/validate-flink --flink 1.20.5 --rows hybrid`.",
+     .scenario = "hybrid-source"},
 };
 
 const struct hazard_bug *hazard_bug_next(const struct hazard *hazard,

@@ -8,13 +8,13 @@
 #include "flink/hazards/catalogue.h"
 
 #define HAZARD_BUG_METHODS_MAX 2u
-// The releases in whose source every method was compared.
+// The releases in whose source the methods with a range of versions were compared.
 #define HAZARD_BUG_VERSIONS_READ "1.20.0, 1.20.5, 2.0.0, 2.1.0, 2.2.0 and 2.3.0"
 
 struct hazard_bug {
     const char *rule;       // the known issue that the scenario reports
     const char *other_rule; // another known issue with the same cause; may be NULL
-    const char *methods[HAZARD_BUG_METHODS_MAX]; // "Class#method" in flink-runtime
+    const char *methods[HAZARD_BUG_METHODS_MAX]; // "Class#method"
     const char *versions;
     const char *change;   // what Flink should do instead, in sentences
     const char *scenario; // its name in scenarios/bugs/; NULL: the bug is not simulated

@@ -19,10 +19,11 @@
 const struct hazard *hazard_at(uint32_t index)
 {
     static const struct hazard *const *const subjects[] = {
-        hazards_of_files,     hazards_of_availability, hazards_of_applications,
-        hazards_of_output,    hazards_of_shutdown,     hazards_of_partitions,
-        hazards_of_workers,   hazards_of_event_log,    hazards_of_recovery,
-        hazards_of_resources, hazards_of_restarts,     hazards_of_failed_recovery};
+        hazards_of_files,      hazards_of_availability,   hazards_of_applications,
+        hazards_of_output,     hazards_of_missing_rows,   hazards_of_shutdown,
+        hazards_of_partitions, hazards_of_workers,        hazards_of_event_log,
+        hazards_of_recovery,   hazards_of_sources,        hazards_of_resources,
+        hazards_of_restarts,   hazards_of_failed_recovery};
     for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
         for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
             if (index-- == 0) {
@@ -162,7 +163,7 @@ static bool evaluate_after(const struct hazard_check *fixing, const struct hazar
     struct hazard_check check = begin(&context, hazard, result);
     bool applies = evaluate(&check);
     find_suppression(&context, result);
-    *doubt = result->accepted == NULL ? hazard->doubt(&check) : NULL;
+    *doubt = result->accepted == NULL && hazard->doubt != NULL ? hazard->doubt(&check) : NULL;
     hazard_report_release(&applied);
     return applies;
 }
@@ -171,6 +172,7 @@ static void check_preconditions(struct hazard_check *check)
 {
     struct hazard_finding *finding = check->finding;
     const char *const *names = finding->hazard->preconditions;
+    char doubts[HAZARD_TEXT_SIZE] = "";
     for (size_t i = 0; i < HAZARD_PRECONDITIONS_MAX && names[i] != NULL; i++) {
         struct hazard_finding issue;
         const char *doubt = NULL;
@@ -179,7 +181,7 @@ static void check_preconditions(struct hazard_check *check)
             continue; // holding the fix back would not prevent it
         }
         if (evaluate_after(check, hazard_find(names[i]), &issue, &doubt) &&
-            hazard_finding_is_open(&issue)) {
+            hazard_finding_is_open(&issue) && !issue.hazard->keeps_recovery) {
             finding->fix.n_options = 0;
             finding->fix.cost[0] = '\0';
             finding->warning = NULL;
@@ -190,8 +192,13 @@ static void check_preconditions(struct hazard_check *check)
             return;
         }
         if (doubt != NULL) {
-            hazard_cost(&finding->fix, HAZARD_CHECK_LEAD "%s (%s).", doubt, names[i]);
+            size_t size = strlen(doubts);
+            (void)snprintf(doubts + size, sizeof(doubts) - size, "%s%s (%s)",
+                           size > 0 ? ", and " : "", doubt, names[i]);
         }
+    }
+    if (doubts[0] != '\0') {
+        hazard_cost(&finding->fix, HAZARD_CHECK_LEAD "%s.", doubts);
     }
 }
 
@@ -316,7 +323,8 @@ bool hazard_report_fails_strict(const struct hazard_report *report)
 {
     for (uint32_t i = 0; i < report->n_findings; i++) {
         const struct hazard_finding *finding = &report->findings[i];
-        if (hazard_finding_is_open(finding) && !finding->hazard->passes_strict) {
+        if (hazard_finding_is_open(finding) &&
+            (finding->severity == HAZARD_ERROR || !finding->hazard->passes_strict)) {
             return true;
         }
     }

@@ -20,7 +20,7 @@
 #include "scenarios/loader/failure.h"
 
 #define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
-#define HAZARD_PRECONDITIONS_MAX 2u
+#define HAZARD_PRECONDITIONS_MAX 4u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
 #define HAZARD_VALUE_SIZE 200u
 #define HAZARD_TEXT_SIZE 512u
@@ -65,7 +65,8 @@ struct hazard {
     // a `benefit` has it.
     const char *side_effects;
     // The issues that the fix can bring into a healthy job. It is held back while the files show
-    // one of them. If they leave one open, its `doubt` is added to the cost.
+    // one of them, unless that `keeps_recovery`. If they leave one open, its `doubt` is added to
+    // the cost.
     const char *preconditions[HAZARD_PRECONDITIONS_MAX];
     const char *residual;       // how it can still occur with job recovery and all fixes; or NULL
     const char *example;        // arguments of `recoup run` that provoke it, unless a bug has them
@@ -81,6 +82,8 @@ struct hazard {
     bool is_advice_only;            // it is no misconfiguration, so plans fix it but lint omits it
     bool prevents_start;            // the cluster does not start, or rejects every job
     bool is_silent;                 // it spoils the output unnoticed, so advice shows even a note
+    bool loses_rows;                // so its fix is never traded for anything else
+    bool keeps_recovery;            // a precondition whose own fix lets job recovery stay enabled
     bool is_missing_option;         // it is the lack of an option that every cluster needs
     bool passes_strict;             // its warning must not fail files that earlier releases passed
     bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
@@ -113,7 +116,7 @@ struct hazard_option {
 struct hazard_fix {
     struct hazard_option options[HAZARD_OPTIONS_MAX]; // the main option is the first
     uint32_t n_options;
-    char cost[HAZARD_TEXT_SIZE]; // sentences, of which screens show the first; or ""
+    char cost[2 * HAZARD_TEXT_SIZE]; // sentences, of which screens show the first; or ""
 };
 
 struct hazard_finding {

@@ -101,6 +101,21 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 #define HAZARD_SHORT_TCP_RETRIES_SET "cluster.tcp-retries=8"
 // The cost of the short flush interval, where it is part of another rule's fix.
 #define HAZARD_SHORT_FLUSH_COST "Up to ten flushes per second keep hangs rare."
+// Whether Flink decides the parallelism of stages that have none.
+bool hazard_decides_parallelism(struct hazard_check *check);
+// Adds the options that give those stages a fixed parallelism to the finding's fix, with its cost.
+void hazard_disable_auto_parallelism(struct hazard_check *check);
+#define HAZARD_FIXED_PARALLELISM_COST                                                              \
+    "In every run, stages without their own parallelism use parallelism.default, whatever their "  \
+    "input size."
+#define HAZARD_FIXED_PARALLELISM_EFFECTS                                                           \
+    "Stages without their own parallelism no longer adapt to their input, which changes the "      \
+    "duration and the number of output files. Sources no longer infer their parallelism at run "   \
+    "time."
+// Adds the option that disables job recovery to the finding's fix.
+void hazard_disable_recovery(struct hazard_check *check);
+#define HAZARD_NO_RECOVERY_EFFECTS                                                                 \
+    "No event log is written. On Flink 2.x, adaptive joins become possible again."
 // Adds the short flush interval to the finding's fix if the job needs it for that.
 void hazard_limit_early_hangs(struct hazard_check *check);
 // The time that a timeout must tolerate for a pause of this length: a fifth more, rounded up.
@@ -114,6 +129,8 @@ extern const struct hazard *const hazards_of_files[];
 extern const struct hazard *const hazards_of_availability[];
 extern const struct hazard *const hazards_of_applications[];
 extern const struct hazard *const hazards_of_output[];
+extern const struct hazard *const hazards_of_missing_rows[];
+extern const struct hazard *const hazards_of_sources[];
 extern const struct hazard *const hazards_of_shutdown[];
 extern const struct hazard *const hazards_of_partitions[];
 extern const struct hazard *const hazards_of_workers[];

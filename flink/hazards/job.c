@@ -152,6 +152,24 @@ static bool has_report_race(const struct model_config *config, const uint32_t *p
     return model_race_probability_nano(&config->estimates, config->cluster.workers, partitions) > 0;
 }
 
+// A forward edge counts even at its maximum parallelism, because a smaller input lowers that.
+static void describe_row_losses(const struct model_config *config, struct hazard_job *job)
+{
+    bool is_recorded = false;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        is_recorded = is_recorded || stage->recorded_parallelism != 0;
+        job->has_forward_edge = job->has_forward_edge || stage->forward_max_parallelism != 0;
+        job->overwrites = job->overwrites || (stage->is_published && config->overwrites);
+        job->has_output_format = job->has_output_format || stage->empties_folder;
+        job->has_unknown_sink =
+            job->has_unknown_sink || (stage->is_published && !config->knows_overwrites);
+        job->has_pruned_scan = job->has_pruned_scan || stage->source.is_pruned;
+        job->has_hybrid_source = job->has_hybrid_source || stage->source.is_hybrid;
+    }
+    job->may_hide_forward_edge = !is_recorded && !config->has_fixed_parallelism;
+}
+
 struct hazard_job hazard_job_describe(const struct model_config *config)
 {
     uint32_t parallelism[MODEL_STAGES_MAX] = {0};
@@ -177,6 +195,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         job.has_input_format = job.has_input_format || stage->source.is_input_format;
         job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
+    describe_row_losses(config, &job);
     estimate_durations(config, parallelism, &job);
     job.restart_ns = to_duration(
         (double)high_value(&config->master.restart) + (double)high_value(&config->master.boot) +
@@ -223,6 +242,13 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->commits_by_job_id = all->commits_by_job_id || job->commits_by_job_id;
     all->has_unknown_source = all->has_unknown_source || job->has_unknown_source;
     all->has_input_format = all->has_input_format || job->has_input_format;
+    all->has_forward_edge = all->has_forward_edge || job->has_forward_edge;
+    all->may_hide_forward_edge = all->may_hide_forward_edge || job->may_hide_forward_edge;
+    all->overwrites = all->overwrites || job->overwrites;
+    all->has_output_format = all->has_output_format || job->has_output_format;
+    all->has_unknown_sink = all->has_unknown_sink || job->has_unknown_sink;
+    all->has_pruned_scan = all->has_pruned_scan || job->has_pruned_scan;
+    all->has_hybrid_source = all->has_hybrid_source || job->has_hybrid_source;
     all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;
     all->restart_ns = larger(all->restart_ns, job->restart_ns);
     all->reconnect_ns = larger(all->reconnect_ns, job->reconnect_ns);

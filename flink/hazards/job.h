@@ -28,6 +28,11 @@ struct hazard_job {
     bool commits_by_job_id; // a sink drops the commit of a later run with the same job ID
     bool has_input_format;
     bool has_unknown_source; // which may be an InputFormat
+    bool has_forward_edge;   // between stages whose parallelism is `auto`
+    bool may_hide_forward_edge; // no record shows its edges, and Flink may choose a parallelism
+    bool overwrites, has_output_format;
+    bool has_unknown_sink; // which may do either
+    bool has_pruned_scan, has_hybrid_source;
     bool changes_name;
     bool is_dataset, is_pipelined; // of many jobs: all of them are
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs

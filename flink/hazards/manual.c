@@ -207,10 +207,11 @@ void hazard_print_evidence(struct results_text *text)
         "An **Effects** line says what the fix changes in a run without a failure, and in the "
         "job's next run. Those of JOB-ID and ONE-EXECUTE were run on Flink. The others follow from "
         "how the option works, and were not tested one by one.\n\n"
-        "A **Bug** line marks a defect in Flink's code. It names the methods in "
-        "flink-runtime, the change that they need, the smallest scenario, and the "
+        "A **Bug** line marks a defect in Flink's code. It names the methods at "
+        "fault, the change that they need, the smallest scenario, and the "
         "[policy](../docs/reference/scenario.md#policies) of `hardened` that fixes that "
-        "scenario. The methods were read in Flink " HAZARD_BUG_VERSIONS_READ
-        ". The changes were not tested in Flink.\n");
+        "scenario. For a range of versions, the methods were read in Flink "
+        HAZARD_BUG_VERSIONS_READ ". Single versions are those that were run. "
+        "The changes were not tested in Flink.\n");
     print_groups(print_evidence, text);
 }

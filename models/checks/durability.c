@@ -199,7 +199,8 @@ static void check_interruption(struct model_world *w, int error)
     bool is_justified = writer->has_failure || is_of_snapshot || error == RECOUP_ELIMIT ||
                         (error == RECOUP_EFENCED && w->zombies.newest > 0);
 
-    if (!is_justified || (error == RECOUP_EINTERNAL && !w->master.race.fails_recovery)) {
+    if (!is_justified ||
+        (error == RECOUP_EINTERNAL && w->master.report_bug == MODEL_ROOT_UNKNOWN)) {
         invariants_report(w, "S11", NULL, "JobManager %u stops logging without a cause (%s)",
                           w->master.incarnation, recoup_error_name(error));
     }

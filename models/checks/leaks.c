@@ -99,6 +99,9 @@ static bool is_unreported(const struct model_world *w, const struct model_attemp
 // JobManager learns of their partitions again only if it still asks its TaskManagers.
 static const char *failed_recovery_hazard(const struct model_world *w)
 {
+    if (w->master.failure_root == MODEL_ROOT_FORWARD_EDGE) {
+        return "H45";
+    }
     if (w->master.failure_root != MODEL_ROOT_UNKNOWN) {
         return w->master.failure_root == MODEL_ROOT_REPORT_RACE ? "H43" : "H44";
     }

@@ -156,8 +156,13 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
         action->recovery_failed.error == RECOUP_ELIMIT && recoup__job_overflows(w->master.job) > 0;
     // W8 has reported a race, which says nothing about the log either.
     enum model_root_cause bug = failover_failure_root(w, action->recovery_failed.error);
-    w->invariants.own->begins_new_log = bug == MODEL_ROOT_REPORT_RACE;
-    if (bug == MODEL_ROOT_NEXT_RECOVERY) {
+    w->invariants.own->begins_new_log =
+        bug == MODEL_ROOT_REPORT_RACE || bug == MODEL_ROOT_FORWARD_EDGE;
+    if (bug == MODEL_ROOT_FORWARD_EDGE) {
+        invariants_report(w, "R16", "H45",
+                          "JobManager %u rejects the recovered partitions of a forward edge",
+                          w->master.incarnation);
+    } else if (bug == MODEL_ROOT_NEXT_RECOVERY) {
         invariants_report(w, "S7", "H44",
                           "JobManager %u rejects the log, which has lacked the start of a stage "
                           "since the last failed recovery",

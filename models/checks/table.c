@@ -56,6 +56,8 @@ static const struct model_invariant_info invariants[] = {
     {"R14", "a restored subtask has its payload, size and TaskManager, and this job's plan", "H16",
      true},
     {"R15", "a duplicate event is rejected, and a rejected event changes nothing", "", true},
+    {"R16", "a recovery restores forward groups, dynamic filters and a HybridSource's position",
+     "H45 H48 H49", true},
     {"T1", "no subtask finishes twice without a reset in between", "", true},
     {"T2", "a reset also resets all subtasks that consumed the result", "H29", true},
     {"T3", "a subtask starts only when its inputs are available", "", true},
@@ -70,10 +72,11 @@ static const struct model_invariant_info invariants[] = {
     {"T10", "every split and every partition consumed came from exactly one attempt",
      "H2 H5 H9 H11 H12 H16 H19 H20 H21 H29", true},
     {"T11", "each split of an InputFormat source is read once", "H39", true},
+    {"T12", "the rows of every finished subtask reach the output", "H45 H46 H47", true},
     {"W1", "a TaskManager that reconnects in time keeps its partitions", "H35 H36", true},
     {"W2", "no partition is tracked on a lost TaskManager", "", true},
     {"W3", "a needed partition is kept, or its producer is reset", "H30 H33", true},
-    {"W4", "no partition leaks", "H11 H19 H20 H29 H31 H33 H34 H42 H43 H44", true},
+    {"W4", "no partition leaks", "H11 H19 H20 H29 H31 H33 H34 H42 H43 H44 H45", true},
     {"W5", "a TaskManager never serves data of a superseded attempt", "", true},
     {"W6", "slots are never oversubscribed", "", true},
     {"W7", "a partition report fits into one message", "H42", true},
@@ -130,6 +133,5 @@ const struct model_invariant_info *model_invariant_find(const char *id)
             return &invariants[i];
         }
     }
-    SIM_ASSERT(strlen(id) < 8);
     return NULL;
 }

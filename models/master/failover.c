@@ -293,10 +293,12 @@ bool failover_can_restart_all(const struct model_world *w)
     return m->running && !m->publishing && !m->awaits_result && m->thaws_ns <= w->now_ns;
 }
 
-void failover_restart_all(struct model_world *w)
+void failover_restart_all(struct model_world *w, enum model_root_cause root)
 {
     SIM_ASSERT(failover_can_restart_all(w));
-    w->incidents.failure = incident_now(w, MODEL_INCIDENT_GLOBAL_FAILURE, MODEL_ROOT_NO_RESTART);
+    w->incidents.failure = incident_now(w, MODEL_INCIDENT_GLOBAL_FAILURE, root);
+    for (uint32_t i = 0; i < w->config->n_stages; i++)
+        w->stages[i].restored_by = 0;
     master_step(w, &(struct recoup_event){.type = RECOUP_EVENT_GLOBAL_FAILURE});
     after_failure(w);
 }
@@ -477,8 +479,8 @@ void failover_void(struct model_world *w)
 
 enum model_root_cause failover_failure_root(const struct model_world *w, int error)
 {
-    if (error == RECOUP_EINTERNAL && w->master.race.fails_recovery)
-        return MODEL_ROOT_REPORT_RACE;
+    if (error == RECOUP_EINTERNAL)
+        return w->master.report_bug;
     for (uint32_t i = 0; error == RECOUP_EFOREIGN && i < w->config->n_stages; i++) {
         if (w->stages[i].is_unlogged)
             return MODEL_ROOT_NEXT_RECOVERY;
@@ -492,7 +494,7 @@ static bool may_start_over(struct model_world *w)
 {
     bool is_allowed = restart_allowed(w, MODEL_INCIDENT_RECOVERY_FAILED);
 
-    if (is_allowed && w->master.failure_root == MODEL_ROOT_REPORT_RACE)
+    if (is_allowed && w->master.report_bug != MODEL_ROOT_UNKNOWN)
         is_allowed = restart_allowed(w, MODEL_INCIDENT_RECOVERY_FAILED);
     return is_allowed;
 }
@@ -507,6 +509,7 @@ void failover_global(struct model_world *w)
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         w->stages[i].parallelism = 0;
         w->stages[i].output_bytes = 0;
+        w->stages[i].restored_by = 0;
     }
     m->subtasks_total = 0;
     coordinators_fresh(w);

@@ -438,6 +438,7 @@ void master_start(struct model_world *w)
     }
     m->subtasks_total = 0;
     m->race = (struct model_report_race){0};
+    m->report_bug = MODEL_ROOT_UNKNOWN;
     restart_begin(w);
     heap_master_starts(w);
     coordinators_fresh(w);

@@ -104,7 +104,9 @@ bool report_race_loses(struct model_world *w, const struct recoup_event *report)
     const struct symptom *symptom = draw_symptom(w);
 
     m->race.has_occurred = true;
-    m->race.fails_recovery = symptom->fails_recovery;
+    if (symptom->fails_recovery) {
+        m->report_bug = MODEL_ROOT_REPORT_RACE;
+    }
     recoup__job_corrupt_reports(m->job, symptom->times_out, symptom->fails_recovery);
     invariants_reports_collide(w, symptom->loses_report ? report->worker_report.worker : MODEL_NONE,
                                symptom->effect);

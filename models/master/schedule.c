@@ -366,6 +366,8 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
         return;
     if (w->config->stages[stage].commits)
         output_commit(w, index);
+    if (attempt->incarnation > 1)
+        unrestored_attempt_starts(w, index);
     bool pulls = splits_are_pulled(w, stage);
     // A draw is a long chain of dependent operations: before the checks the processor does both at
     // once.
@@ -382,6 +384,8 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     invariants_attempt_started(w, index);
     if (!pulls)
         world_push(w, attempt->end_ns, MODEL_EVENT_ATTEMPT_END, index, 0);
+    if (attempt->incarnation > 1)
+        unrestored_reader_registers(w, stage);
 }
 
 void schedule_attempt_end(struct model_world *w, uint32_t index)

@@ -270,6 +270,7 @@ void coordinator_restore(struct model_world *w, uint32_t coordinator, const void
     SIM_ASSERT(coordinator < w->coordinators.count);
     struct model_coordinator_state *c = &w->coordinators.list[coordinator];
     const uint8_t *bytes = data;
+    w->stages[c->stage].restored_by = w->master.incarnation;
     if (!coordinator_has_splits(c))
         return;
     SIM_ALWAYS(size >= SOURCE_BYTES);

@@ -192,6 +192,7 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
     bool is_first = self->reported_ns <= w->master.granted_ns;
     if (report_arrives(w, worker, event.worker_report.n_partitions) &&
         !(is_first && report_race_loses(w, &event))) {
+        unrestored_report_arrives(w, &event);
         w->incidents.release = late_release(w, self);
         self->reported_ns = w->now_ns;
         invariants_worker_report(w, worker, w->workers.report, event.worker_report.n_partitions);

@@ -4,8 +4,9 @@ baseline: bug-master-wakes
 scenario: 2f294a2774395104dd19c8e649ab28fb
 scenario-file: '../../scenarios/bugs/master-wakes.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.2.0', why: 'The scenario is smaller, because MASTER-WAKES is now named as the cause of a failed job.'}
@@ -17,6 +18,7 @@ reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FAILED
@@ -62,13 +64,13 @@ metrics:
   io-requests-mkdir: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [0], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [35770288566], better: lower, tolerance: 1%, gate: true}

@@ -4,12 +4,14 @@ baseline: bug-next-recovery
 scenario: 9b5dab8e394e1f86b84a1e316b9f093b
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.6.0', why: 'The job runs until the second crash in every run.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: TIMEOUT
@@ -56,13 +58,13 @@ metrics:
   io-requests-mkdir: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [23], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [23], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [2466020000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [31000000000], better: lower, tolerance: 1%, gate: true}

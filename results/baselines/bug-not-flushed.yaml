@@ -4,8 +4,9 @@ baseline: bug-not-flushed
 scenario: 02c16c396f9d74e9dbd469b5524220de
 scenario-file: '../../scenarios/bugs/not-flushed.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
@@ -15,6 +16,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -61,13 +63,13 @@ metrics:
   io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [5], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [11], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [11], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [20501000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -4,11 +4,13 @@ baseline: bug-report-race
 scenario: d633b3b2c503ed4571b38ffc13eba84f
 scenario-file: '../../scenarios/bugs/report-race.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FAILED
@@ -55,13 +57,13 @@ metrics:
   io-requests-mkdir: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [2], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [2], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [16], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [16], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [65000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [30000000000], better: lower, tolerance: 1%, gate: true}

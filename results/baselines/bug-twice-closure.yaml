@@ -4,8 +4,9 @@ baseline: bug-twice-closure
 scenario: f86daefa822773f13b070a72727763e4
 scenario-file: '../../scenarios/bugs/twice-closure.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
@@ -15,6 +16,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -62,13 +64,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [8], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [8], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [8], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [8], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [27], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [27], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [122479545534], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [11000000], better: lower, tolerance: 1%, gate: true}

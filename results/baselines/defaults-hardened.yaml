@@ -4,8 +4,9 @@ baseline: defaults-hardened
 scenario: 4fe36050e1058d2cd1af41a13b60d218
 scenario-file: '../../scenarios/defaults-hardened.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -28,6 +29,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -78,13 +80,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [25], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [25], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [25], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [25], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [43], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [43], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [75142744863], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [35527164], better: lower, tolerance: 1%, gate: true}

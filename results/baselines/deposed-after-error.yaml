@@ -4,11 +4,12 @@ baseline: deposed-after-error
 scenario: 9c4dbcef7148d1a5cd3e8ded03cc20ec
 scenario-file: '../../scenarios/library/deposed-after-error.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: '833a1c282683621e'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,11 +4,12 @@ baseline: failing-snapshots
 scenario: 0c2d0ea0a64eeadc301743124e9a8a3c
 scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: '833a1c282683621e'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

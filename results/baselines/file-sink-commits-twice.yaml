@@ -5,8 +5,9 @@ scenario: d1cc65d510a36df740828a88d03d4650
 scenario-file: '../../scenarios/file-sink-commits-twice.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
@@ -20,6 +21,7 @@ reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -68,13 +70,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [22], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [22], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [22], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [22], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [38], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [38], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [205302262567], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [23433364], better: lower, tolerance: 1%, gate: true}

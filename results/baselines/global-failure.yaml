@@ -4,11 +4,12 @@ baseline: global-failure
 scenario: 7955bcc70b5b883a6b697a094c946755
 scenario-file: '../../scenarios/library/global-failure.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: '833a1c282683621e'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -5,8 +5,9 @@ scenario: b4ed36988f225f80b5401dcb2821edc9
 scenario-file: '../../scenarios/input-format-source.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Two waves of equal subtasks.'}
@@ -22,6 +23,7 @@ reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -69,13 +71,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [5], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [5], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [39], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [39], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [1123276673038], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [21867880], better: lower, tolerance: 1%, gate: true}

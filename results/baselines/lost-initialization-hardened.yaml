@@ -4,8 +4,9 @@ baseline: lost-initialization-hardened
 scenario: c9c8418a89d7c4f6403207aeeaac9b0f
 scenario-file: '../../scenarios/upstream/lost-initialization-hardened.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -27,6 +28,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -74,13 +76,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [6], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [6], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [6], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [6], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [24], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [24], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [35000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

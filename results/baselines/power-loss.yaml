@@ -4,11 +4,12 @@ baseline: power-loss
 scenario: cab3a9bf38798305f0c562c7b8b4e61b
 scenario-file: '../../scenarios/library/power-loss.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: '833a1c282683621e'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

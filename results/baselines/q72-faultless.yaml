@@ -4,8 +4,9 @@ baseline: q72-faultless
 scenario: 47cfe118511af4b65636458b3f32152f
 scenario-file: '../../scenarios/tpcds/q72-faultless.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -28,6 +29,7 @@ reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -80,13 +82,13 @@ metrics:
   io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [18], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [49], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [49], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [49], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [49], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [86], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [86], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [71234721391], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2923204], better: lower, tolerance: 1%, gate: true}

@@ -4,8 +4,9 @@ baseline: q88-faultless
 scenario: 6e70a911f1343cb76ca3b5a14e11600c
 scenario-file: '../../scenarios/tpcds/q88-faultless.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -28,6 +29,7 @@ reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -78,13 +80,13 @@ metrics:
   io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [26], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [46], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [46], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [46], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [46], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [26], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [99], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [99], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [245390394390], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2923204], better: lower, tolerance: 1%, gate: true}

@@ -4,11 +4,12 @@ baseline: queue-overflow
 scenario: 9427e5fd97314137c6f09d04507650f6
 scenario-file: '../../scenarios/library/queue-overflow.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: '833a1c282683621e'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

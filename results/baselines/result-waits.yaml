@@ -4,12 +4,13 @@ baseline: result-waits
 scenario: f9e4beecee37f72dd63848e7f5e96547
 scenario-file: '../../scenarios/library/result-waits.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: 'bd0a47f369eb92ed'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,11 +4,12 @@ baseline: slow-flushes
 scenario: deb614a9391c74d5762305e7e365be89
 scenario-file: '../../scenarios/library/slow-flushes.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: 'd65f0518deb3825c'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,12 +4,13 @@ baseline: slow-snapshots
 scenario: c8b5c9454efe76e09cff367d56d62010
 scenario-file: '../../scenarios/library/slow-snapshots.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
-source-digest: 'd65f0518deb3825c'
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,8 +4,9 @@ baseline: storage-s3
 scenario: cb569df96a5dca59ebc31c4b531d27ab
 scenario-file: '../../scenarios/storage-s3.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -28,6 +29,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -78,13 +80,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [25], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [25], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [25], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [25], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [36], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [36], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [100600], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [80969992109], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [219344521], better: lower, tolerance: 1%, gate: true}

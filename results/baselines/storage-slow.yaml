@@ -4,13 +4,15 @@ baseline: storage-slow
 scenario: 5d93af511d2d2c6925995bd6ce4589c0
 scenario-file: '../../scenarios/storage-slow.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -61,13 +63,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [24], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [24], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [24], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [24], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [37], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [37], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [83548922343], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [21455545204], better: lower, tolerance: 1%, gate: true}

@@ -4,8 +4,9 @@ baseline: workers-asked-twice
 scenario: 55dfe68c6f80ad0b1d128e03c6f4d7ff
 scenario-file: '../../scenarios/workers-asked-twice.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.2.0', why: 'Recovery as seen on Flink 1.20.5: lost inputs are missed when they are read, workers may be asked twice, new masters start in 0.5 to 2 s'}
   - {recoup: '0.2.0', why: 'Under flink-1.20 the records of the event log are as long as those that Flink 1.20.5 wrote'}
@@ -24,6 +25,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FAILED
@@ -73,13 +75,13 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [6], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [6], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [6], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [6], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [15], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [15], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [66003252132], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [34277157], better: lower, tolerance: 1%, gate: true}

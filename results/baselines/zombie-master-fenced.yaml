@@ -4,8 +4,9 @@ baseline: zombie-master-fenced
 scenario: e37fcd1e7a914dd329b099ee60696993
 scenario-file: '../../scenarios/zombie-master-fenced.yaml'
 not-simulated: []
-recoup: '0.6.0'
-model: 9
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
 reasons:
   - {recoup: '0.1.0', why: 'New: a deposed master goes on writing (fault partition).'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -28,6 +29,7 @@ reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -80,13 +82,13 @@ metrics:
   io-requests-mkdir: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [128], better: lower, tolerance: 1%, gate: false}
-  io-requests-flush: {values: [128], better: lower, tolerance: 1%, gate: false}
-  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [128], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [128], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [154], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [154], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [85920498283], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2334227996], better: lower, tolerance: 1%, gate: true}

@@ -42,6 +42,11 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_SPLITS_READ_TWICE] = "the new JobManager began to assign all splits again",
     [MODEL_INCIDENT_STALE_STATE_RESTORED] =
         "a recovery left a source's splits and its finished subtasks out of step",
+    [MODEL_INCIDENT_ROWS_NOT_FORWARDED] =
+        "a subtask began to write rows that its forward consumer does not read",
+    [MODEL_INCIDENT_PUBLISHED_AGAIN] =
+        "a second publication deleted the files of recovered writers",
+    [MODEL_INCIDENT_FOLDER_EMPTIED] = "the new JobManager emptied the output folder",
     [MODEL_INCIDENT_SUBMISSION_REJECTED] = "Flink rejected the job",
     [MODEL_INCIDENT_LOG_NOT_OPENED] =
         "the JobManager could not create or list the event log's folder",
@@ -83,6 +88,9 @@ static const char *consequence(const struct model_config *config,
         diagnosis->at_ns == config->stop_at_ns) {
         return "Raise stop-at to see how the job ends.";
     }
+    if (diagnosis->incident == MODEL_INCIDENT_ROWS_NOT_FORWARDED) {
+        return "On Flink, a sink's committer may instead fail until the job ends.";
+    }
     if (diagnosis->root == MODEL_ROOT_NO_HA) {
         return "High availability is disabled, so the job cannot recover.";
     }
@@ -93,6 +101,15 @@ static const char *consequence(const struct model_config *config,
                    : "yarn.application-attempts allows no further JobManager.";
     }
     return diagnosis->root == MODEL_ROOT_NO_SUCCESSOR ? "No JobManager takes over the job." : NULL;
+}
+
+const char *results_missing_unit(const struct model_diagnosis *diagnosis)
+{
+    bool is_of_subtasks = diagnosis->incident == MODEL_INCIDENT_ROWS_NOT_FORWARDED ||
+                          diagnosis->incident == MODEL_INCIDENT_PUBLISHED_AGAIN ||
+                          diagnosis->incident == MODEL_INCIDENT_FOLDER_EMPTIED;
+
+    return is_of_subtasks ? "subtask" : "split";
 }
 
 const char *results_incident_phrase(enum model_incident incident)

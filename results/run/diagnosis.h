@@ -11,6 +11,8 @@
 
 // Returns a clause such as "a TaskManager was lost"; NULL for MODEL_INCIDENT_NONE.
 const char *results_incident_phrase(enum model_incident incident);
+// What a run with this diagnosis counts in splits_missing: "split" or "subtask".
+const char *results_missing_unit(const struct model_diagnosis *diagnosis);
 // Appends sentences that name the cause and say what happened when. Appends nothing for a good
 // outcome.
 void results_diagnosis_describe(const struct model_config *config,

@@ -129,7 +129,7 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     results_text_char(text, '.');
     if (r->splits_missing > 0) {
         results_text_add(text, " WRONG OUTPUT: it lacks the rows of ");
-        results_report_plural(text, r->splits_missing, "split");
+        results_report_plural(text, r->splits_missing, results_missing_unit(&r->diagnosis));
         results_text_char(text, '.');
     }
     if (r->tasks_duplicated > 0) {
@@ -180,6 +180,9 @@ void results_describe_limits(const struct scenario *scenario, struct results_tex
     if (scenario->no_recovery != NULL) {
         results_text_format(text, " Flink cannot recover finished work: %s.",
                             scenario->no_recovery);
+    }
+    if (scenario_has_lower_bounds(&scenario->config) && scenario->config.options.recovery_enabled) {
+        results_text_add(text, " " SCENARIO_LOWER_BOUNDS);
     }
     hazard_print_incomplete(scenario->missing, text);
 }

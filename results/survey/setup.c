@@ -86,6 +86,23 @@ static void read_failure(const char *lines, struct survey_setup *setup)
     }
 }
 
+static bool has_lower_bounds(const char *lines)
+{
+    static const char pruned[] = "pruned = true\n";
+    for (const char *at = strstr(lines, pruned); at != NULL; at = strstr(at + 1, pruned)) {
+        char source[MODEL_NAME_MAX + 32], share[32];
+        const char *start = at;
+        while (start[-1] != '\n') {
+            start--;
+        }
+        (void)snprintf(source, sizeof(source), "%.*s", (int)(at - start), start);
+        if (!get(lines, source, "filter-keeps", share, sizeof(share))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int survey_read_setup(const struct survey *survey, const struct survey_point *point,
                       struct survey_setup *setup)
 {
@@ -99,6 +116,7 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
         .restarts = is(lines, "config.", "restart-strategy.type", "exponential-delay") ||
                     is(lines, "config.", "restart-strategy.type", "fixed-delay") ||
                     is(lines, "config.", "restart-strategy.type", "failure-rate")};
+    setup->has_lower_bounds = has_lower_bounds(lines);
     read_failure(lines, setup);
     (void)get(lines, "storage.", "profile", setup->storage, sizeof(setup->storage));
     // All names but this one are acronyms.

@@ -97,6 +97,7 @@ struct survey_setting { // a point's value on an axis, as stored
     const char *text;
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
+    bool can_stop_logging;        // it is a snapshot pause of 0 s, and the job has a source
     const struct survey_with *with;
     uint32_t n_with;
 };
@@ -293,6 +294,7 @@ struct survey_setup {                   // what a point was simulated with
     bool is_durable_at_close;
     bool recovers; // job recovery is enabled
     bool restarts; // there is a restart strategy
+    bool has_lower_bounds; // a pruned scan lacks the share that its filter keeps
 };
 
 enum survey_status {

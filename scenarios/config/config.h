@@ -175,6 +175,9 @@ struct config_script {
         const char *names, *path;  // the first few, and where the first is read
         uint32_t line, count;
     } unknown;
+    bool has_insert;
+    const char *overwrite_path; // of the first INSERT OVERWRITE that the JobManager may publish
+    uint32_t overwrite_line;    // 0: there is none
     const char *text, *text_path;
     const struct config_script *previous; // that runs before it, as with `sql-client -i`
 };

@@ -15,6 +15,9 @@
 // What a recovery does to a source that had not finished.
 enum scenario_source_kind {
     SCENARIO_SOURCE_UNKNOWN,     // simulated as one that restarts
+    SCENARIO_SOURCE_NONE,        // the connector has no source
+    SCENARIO_SOURCE_FAILS_JOB,   // it takes snapshots, but its restored enumerator fails globally
+    SCENARIO_SOURCE_UNPRUNED,    // it restarts without its dynamic filter
     SCENARIO_SOURCE_SNAPSHOTS,   // its enumerator implements SupportsBatchSnapshot
     SCENARIO_SOURCE_RESTARTS,    // all its subtasks run again
     SCENARIO_SOURCE_INPUT_FORMAT // its finished subtasks are kept, and their splits are read again
@@ -27,6 +30,14 @@ enum scenario_commit_kind {
     SCENARIO_COMMIT_SAFE,
     SCENARIO_COMMIT_BY_JOB_ID, // safe, because a second commit of the same job ID is dropped
     SCENARIO_COMMIT_DUPLICATES // as the stage key `commits` simulates it
+};
+
+// What a recovery does to the rows of writers that had finished.
+enum scenario_writer_kind {
+    SCENARIO_WRITER_UNKNOWN,
+    SCENARIO_WRITER_FORWARDS,  // to a committer, so the edge between them decides
+    SCENARIO_WRITER_PUBLISHED, // a second publication deletes them if it overwrites
+    SCENARIO_WRITER_DELETED    // every JobManager empties the folder
 };
 
 // Any text may be NULL, except `name` and `source_evidence`. Lists have the form "a|b".
@@ -48,6 +59,9 @@ struct scenario_connector {
     const char *commit_evidence;
     bool is_commit_run;
     const char *commit_option; // SQL commits in that way only if this option is true
+
+    enum scenario_writer_kind writer;
+    bool is_writer_run;
 
     uint32_t split_bytes; // in a snapshot; 0: not known
     const char *split_source;

@@ -14,7 +14,7 @@
 #define OPTION_SIZE 512u
 #define INDENT_STEP 2u
 #define CHECK_LEAD "# Check that "
-#define CHECK_LINES_MAX 2u
+#define CHECK_LINES_MAX 6u
 #define COST_LINES_MAX 3u
 #define NO_LINE UINT32_MAX
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The sources of SQL scripts. In doubt, a table counts as read: names ignore case, and all
+// The tables of SQL scripts. In doubt, a table counts as read: names ignore case, and all
 // definitions of a name apply everywhere.
 #define _POSIX_C_SOURCE 200809L
 #include <ctype.h>
@@ -231,6 +231,21 @@ static void note_namesake(struct scanner *s, struct sql_token token)
     }
 }
 
+// A table of unknown origin is most likely one of Hive.
+static void read_overwrite(struct scanner *s, struct sql_token target)
+{
+    struct config_source *sinks = NULL;
+    (void)resolve(s, &sinks, take_name(s, &target), NULL, true);
+    bool is_published = sinks == NULL;
+    for (const struct config_source *at = sinks; at != NULL; at = at->next) {
+        is_published |= at->connector == NULL || at->connector->writer == SCENARIO_WRITER_PUBLISHED;
+    }
+    if (is_published && s->result->overwrite_line == 0) {
+        s->result->overwrite_path = s->path;
+        s->result->overwrite_line = s->position.line;
+    }
+}
+
 // In "FROM {% if a %} x {% else %} y", the tokens make y look like an alias of x.
 static bool is_alternative(struct sql_token token, struct sql_token next)
 {
@@ -272,6 +287,11 @@ static void read_query(struct scanner *s, struct sql_token token)
         } else if (sql_is(token, "FROM") && (level->clause == CLAUSE_SELECT || s->depth == 0)) {
             // Hive's dialect can put FROM before INSERT.
             level->clause = sql_is(before, "DISTINCT") ? level->clause : CLAUSE_FROM;
+        } else if (sql_is(before, "INSERT")) {
+            s->result->has_insert = true;
+            if (sql_is(token, "OVERWRITE")) {
+                read_overwrite(s, sql_skip(next, "TABLE"));
+            }
         } else if (level->clause == CLAUSE_WITH && sql_is(before, "WITH ,")) {
             level->expression = symbol_of(s, sql_text(s->memory, token));
         } else if (is_table && sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
@@ -339,6 +359,7 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     struct scanner s = {.memory = memory, .result = script};
     script->sources = NULL;
     script->unknown.count = 0;
+    script->overwrite_line = 0;
     // Definitions come first, so that the order of the overlays hides none.
     read_scripts(&s, script, true);
     read_scripts(&s, script, false);

@@ -211,9 +211,10 @@ static const char *source_option_value(const struct scenario_loader *loader,
 }
 
 // Records what the connector stands for, so that a stored scenario does not depend on the table.
-static void bind_connector(struct scenario_loader *loader, const struct scenario_node *named,
+static void bind_connector(struct scenario_loader *loader, const struct scenario_node *map,
                            const char *path, struct model_stage *stage)
 {
+    const struct scenario_node *named = scenario_node_find(map, "connector");
     const struct scenario_connector *connector = connector_of(
         loader, named, "use 'input-format' for an InputFormat and 'other' for the Source API");
     if (connector == NULL) {
@@ -223,6 +224,21 @@ static void bind_connector(struct scenario_loader *loader, const struct scenario
         scenario_connector_source(connector, source_option_value(loader, connector));
     stage->source.has_known_connector = kind != SCENARIO_SOURCE_UNKNOWN;
     stage->coordinator.batch_snapshot = kind == SCENARIO_SOURCE_SNAPSHOTS;
+    if (kind == SCENARIO_SOURCE_NONE) {
+        scenario_error(loader, named->place, "'%s' is only a sink; see `recoup list connectors`",
+                       connector->name);
+        return;
+    }
+    if (kind == SCENARIO_SOURCE_FAILS_JOB) {
+        stage->source.is_hybrid = stage->coordinator.batch_snapshot = true;
+        scenario_record(loader, scenario_key_path(loader, path, "connector"), connector->name,
+                        named);
+        return;
+    }
+    if (kind == SCENARIO_SOURCE_UNPRUNED && scenario_node_find(map, "pruned") == NULL) {
+        stage->source.is_pruned = true;
+        scenario_record(loader, scenario_key_path(loader, path, "pruned"), "true", named);
+    }
     if (kind == SCENARIO_SOURCE_INPUT_FORMAT) {
         stage->source.is_input_format = true;
         stage->source.present = stage->coordinator.present = false;
@@ -261,6 +277,9 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
                          "a retry of this sink may write rows twice, which is not simulated");
     }
     stage->commits = duplicates;
+    stage->has_known_sink = connector->commit != SCENARIO_COMMIT_UNKNOWN;
+    stage->is_published = connector->writer == SCENARIO_WRITER_PUBLISHED;
+    stage->empties_folder = connector->writer == SCENARIO_WRITER_DELETED;
     stage->commits_by_job_id = connector->commit == SCENARIO_COMMIT_BY_JOB_ID;
     scenario_record(loader, scenario_key_path(loader, path, "sink"), connector->name, named);
 }
@@ -355,13 +374,19 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
         scenario_error(loader, given->key_place,
                        "the connector determines batch-snapshot; remove one of the two");
     } else if (named != NULL) {
-        bind_connector(loader, named, path, stage);
+        bind_connector(loader, map, path, stage);
     } else if (given != NULL) {
         (void)bind_boolean(loader, SCENARIO_SECTION_SOURCE, "batch-snapshot", given, path,
                            &stage->coordinator.batch_snapshot);
     } else {
         scenario_error(loader, map->place, "a source needs 'batch-snapshot' or 'connector'");
     }
+    const struct scenario_node *pruned = scenario_node_find(map, "pruned");
+    if (stage->source.kept_nano != 0 && pruned != NULL && !stage->source.is_pruned) {
+        scenario_error(loader, pruned->key_place,
+                       "filter-keeps describes a pruned scan; remove one of the two");
+    }
+    stage->source.is_pruned = stage->source.is_pruned || stage->source.kept_nano != 0;
     decide_split_requests(named, stage);
 }
 
@@ -493,6 +518,7 @@ static void bind_stages(struct scenario_loader *loader, const struct scenario_no
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next, i++) {
         bind_stage(loader, &names, item, i, list->count, &stages[i]);
     }
+    scenario_describe_outputs(loader, stages);
 }
 
 void scenario_bind_job(struct scenario_loader *loader, const struct scenario_node *map)

@@ -202,6 +202,33 @@ static void warn_unknown_splits(struct scenario_loader *loader)
     }
 }
 
+bool scenario_has_lower_bounds(const struct model_config *config)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (config->stages[i].source.is_pruned && config->stages[i].source.kept_nano == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void warn_unsimulated_losses(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    if (config->overwrites && config->publish_ns == 0 && config->options.recovery_enabled) {
+        scenario_warning(loader, scenario_no_place(),
+                         SCENARIO_OVERWRITE_WARNING "; the runs show that only with job.publish");
+    }
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (config->stages[i].source.kept_nano != 0 && config->stages[i].n_inputs == 0) {
+            scenario_warning(loader, scenario_no_place(),
+                             "filter-keeps has no effect on '%s'; add the stage that computes the "
+                             "filter to its inputs",
+                             config->stages[i].name);
+        }
+    }
+}
+
 static void warn_default_bound(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
@@ -316,6 +343,7 @@ void scenario_check(struct scenario_loader *loader)
     if (loader->errors_total == 0) {
         warn_recovery(loader);
         warn_unknown_splits(loader);
+        warn_unsimulated_losses(loader);
         warn_default_bound(loader);
         warn_storage(loader);
         warn_script_source(loader);

@@ -434,6 +434,9 @@ void scenario_bind_job(struct scenario_loader *loader, const struct scenario_nod
 // Divides the work of a bound stage with recorded-parallelism among its actual subtasks.
 void scenario_apply_recorded(struct scenario_loader *loader, const struct scenario_node *map,
                              struct model_stage *stage);
+// Finds the forward edges and the published stages among the bound `stages`, and whether the job
+// overwrites its table.
+void scenario_describe_outputs(struct scenario_loader *loader, struct model_stage *stages);
 // The index of the stage that `node` names; MODEL_NO_STAGE after an error.
 uint32_t scenario_stage_find(struct scenario_loader *loader, const struct scenario_node *node);
 // Binds `reading`, whose default depends on the producers, so they must be bound (reading.c).

@@ -57,7 +57,8 @@ static const struct row rows[] = {
       "Subtasks whose rows appear twice in the output."},
      R(tasks_duplicated)},
     {{"splits-missing", "job_splits_missing", COUNT, LOW,
-      "Source splits whose rows are missing from the output."},
+      "Source splits whose rows are missing from the output. Rows that are lost after the source "
+      "count as one per subtask."},
      R(splits_missing)},
     {{"failovers", "job_failovers", COUNT, LOW, "JobManager failovers."}, FAILOVERS},
     {{"outage", "job_outage_ns", NS, LOW,

@@ -97,6 +97,12 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_JOB, "publish", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      CONFIG(publish_ns), NONE,
      "Time to publish the output after the last subtask, as for the SQL filesystem sink.", NULL},
+    {SCENARIO_SECTION_JOB, "overwrite", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, CONFIG(overwrites),
+     NONE,
+     "Whether publishing replaces the files of a filesystem or Hive table, as INSERT OVERWRITE "
+     "does (OVERWRITE). The writers are the stages without a consumer or another sink. The default "
+     "comes from the SQL script, if there is one.",
+     NULL},
     {SCENARIO_SECTION_JOB, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(variation_nano), NONE,
      "Largest random share by which all subtasks of a run are faster or slower together.", NULL},
@@ -144,6 +150,12 @@ static const struct scenario_option rows[] = {
      "Whether a stage with parallelism auto has a forward input. It is then decided together with "
      "its producer and can start before the producer has finished. Needs recorded-parallelism.",
      NULL},
+    {SCENARIO_SECTION_STAGE, "max-parallelism", SCENARIO_COUNT32, NULL, 1, RECOUP_PARALLELISM_MAX,
+     NULL, 0, MODEL(stage, max_parallelism), NONE,
+     "Maximum parallelism of a forward stage. It decides only whether a recovery loses rows "
+     "(FORWARD-EDGE). The default is the configured maximum, or 128 if recorded-parallelism "
+     "exceeds that.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "duration", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_REQUIRED,
      MODEL(stage, duration), NONE, "Duration of one attempt, without deployment.", NULL},
     {SCENARIO_SECTION_STAGE, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
@@ -189,8 +201,8 @@ static const struct scenario_option rows[] = {
      "committer has started duplicates its rows.",
      NULL},
     {SCENARIO_SECTION_STAGE, "sink", SCENARIO_SPECIAL, "a name from `recoup list connectors`", 0, 0,
-     NULL, 0, NONE, NONE, "The connector whose committer the stage is, which decides commits.",
-     NULL},
+     NULL, 0, NONE, NONE,
+     "The connector of the sink that ends with this stage, which decides commits.", NULL},
     {SCENARIO_SECTION_STAGE, "rerun", SCENARIO_CHOICE, "same|fresh", 0, 0, "same", 0, NONE, NONE,
      "Whether a rerun keeps the first attempt's duration or draws a new one.", NULL},
     {SCENARIO_SECTION_STAGE, "inputs", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -218,6 +230,16 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_SOURCE, "splits-unknown", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      MODEL(source, splits_unknown), NONE,
      "Whether to report event log bytes as a lower bound as long as splits is not set.", NULL},
+    {SCENARIO_SECTION_SOURCE, "pruned", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(source, is_pruned), NONE,
+     "Whether the scan uses dynamic partition pruning, which a recovery disables (PRUNING-LOST). "
+     "Its filter comes from the first of its inputs with the fewest subtasks.",
+     NULL},
+    {SCENARIO_SECTION_SOURCE, "filter-keeps", SCENARIO_SHARE, NULL, ONE / 10000, ONE, NULL, 0,
+     MODEL(source, kept_nano), NONE,
+     "Share of the table that a pruned scan reads. Without the filter, its duration is divided by "
+     "this share. It implies pruned. Without it, the costs of a pruned scan are lower bounds.",
+     NULL},
     {SCENARIO_SECTION_SOURCE, "assignment", SCENARIO_CHOICE, "pull|fixed", 0, 0, "pull", 0,
      MODEL(source, assignment), NONE,
      "Whether subtasks request splits until none is left, or get a fixed share as with Kafka. "

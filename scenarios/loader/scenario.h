@@ -21,6 +21,7 @@
 // One message about the input. `file` is the path as given ("--set" and "--fault" for overrides).
 // Begins the warning that the runs cannot show the wrong output of a SQL script's source.
 #define SCENARIO_SCRIPT_WARNING "a recovered job can finish with duplicate rows (INPUT-TWICE)"
+#define SCENARIO_OVERWRITE_WARNING "a crash while the job publishes can lose rows (OVERWRITE)"
 
 struct scenario_message {
     const char *file;
@@ -150,6 +151,12 @@ int scenario_load(struct scenario *scenario, const char *path,
 // The same from text in memory (tests, fuzzing); `file` is the name used in messages.
 int scenario_parse(struct scenario *scenario, const char *file, const char *text, size_t size,
                    const struct scenario_overrides *overrides);
+
+// Whether a pruned scan lacks the share that its filter keeps. Screens then add the sentence below.
+bool scenario_has_lower_bounds(const struct model_config *config);
+#define SCENARIO_LOWER_BOUNDS                                                                      \
+    "The costs with job recovery are lower bounds: a pruned scan reads its whole table after a "   \
+    "recovery (PRUNING-LOST). Set source.filter-keeps to simulate that."
 
 // For the tools, which exit when memory runs out. Returns any other status of the loader unchanged.
 static inline int scenario_or_exit(int status)

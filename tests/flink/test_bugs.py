@@ -26,11 +26,13 @@ NOT_BUGS = {
         SILENT-HOST STORAGE-DOWN
         CLUSTER-ID LOCAL-DISK NO-SUCCESSOR RUNS-AGAIN STORAGE-DIR WORKERS-HA YARN-ONCE ZK-QUORUM''',
     'a connector or plugin': 'REMOTE-SHUFFLE SINK-TWICE SOURCE-RESTART',
+    'a trigger of WRITE-ERROR': 'ZERO-PAUSE',
 }
 
 METHOD = r'[A-Z][\w.]+#[a-z]\w+'
+VERSION = r'\d+\.\d+\.\d+'
 BUG = re.compile(
-    rf'Bug {METHOD}(?:, {METHOD})* \(Flink \d+\.\d+\.\d+ to \d+\.\d+\.\d+\)\. [A-Z].+\. '
+    rf'Bug {METHOD}(?:, {METHOD})* \(Flink {VERSION}(?: (?:to|and) {VERSION})?\)\. [A-Z].+\. '
     r'Scenario (?:recoup run (bugs/\S+)|Recoup does not simulate this bug\.) '
     r'Policy (?:--set (recoup\.\S+=\S+)(?: It does not help .+\.)?'
     r'|No policy of hardened fixes it\.)')

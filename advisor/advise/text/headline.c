@@ -126,7 +126,7 @@ static bool describe_fewer_failures(struct headline *h, const char *lead)
             runs += h->advice->effects[type].current.outcomes.runs;
             before += change->bad.before;
             after += change->bad.after;
-            silent += change->hung.before + change->hung.after;
+            silent += change->hung.before + change->hung.after + change->wrong.before;
         }
     }
     if (after < before) {
@@ -327,11 +327,25 @@ static void describe_limit(struct headline *h)
     }
 }
 
+// The runs may not show it: the window can be short, or today's parallelism at its maximum.
+void advice_describe_row_loss(const struct advice *advice, struct results_text *text)
+{
+    for (uint32_t i = 0; i < advice->findings.n_findings; i++) {
+        const struct hazard_finding *finding = &advice->findings.findings[i];
+        if (finding->hazard->loses_rows && hazard_finding_is_open(finding) &&
+            finding->fix.n_options > 0) {
+            results_text_format(text, "With the current settings, a recovery can lose rows (%s). ",
+                                finding->hazard->name);
+        }
+    }
+}
+
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
     struct headline h = {.advice = advice, .style = &page->style};
     uint32_t n = advice_count_options(advice);
+    advice_describe_row_loss(advice, &h.text);
     describe_limit(&h);
     describe_subject(&h, subject);
     bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;
@@ -359,6 +373,9 @@ void advice_print_headline(const struct advice *advice, const char *subject,
         results_text_add(&h.text, "The remedies below make TaskManager losses cheaper.");
     } else {
         results_text_add(&h.text, "No change is recommended.");
+    }
+    if (scenario_has_lower_bounds(&advice->job.scenario.config)) {
+        results_text_add(&h.text, " " SCENARIO_LOWER_BOUNDS);
     }
     hazard_print_incomplete(advice->job.scenario.missing, &h.text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &h.text);

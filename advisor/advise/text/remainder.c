@@ -28,7 +28,8 @@ bool advice_is_blocking(const struct advice *advice, const struct hazard_finding
 {
     // A violated precondition harms every run, although it is only a warning for lint.
     bool is_severe =
-        risk->severity == HAZARD_ERROR || risk->held_by != NULL || risk->hazard->doubt != NULL;
+        risk->severity == HAZARD_ERROR || risk->held_by != NULL ||
+        (risk->hazard->doubt != NULL && !risk->hazard->keeps_recovery);
     return is_severe && hazard_finding_is_open(risk) &&
            advice_find_withheld(advice, risk->hazard) == NULL;
 }

@@ -78,6 +78,7 @@ static void print_month(const struct advice *advice, struct results_page *page)
 static void print_without_job(const struct advice *advice, struct results_page *page)
 {
     struct results_text text = {0};
+    advice_describe_row_loss(advice, &text);
     results_text_add(&text, advice->plan.n_findings > 0
                                 ? "These changes suit a batch job that takes less than a day."
                                 : "No change is recommended.");

@@ -104,20 +104,30 @@ static void default_parallelism_fix(struct hazard_check *check)
     parallelism_cost(check, current, subtasks);
 }
 
+bool hazard_decides_parallelism(struct hazard_check *check)
+{
+    return hazard_value(check, KEY_AUTO_PARALLELISM).number != 0 ||
+           default_parallelism(check).number < 0;
+}
+
+void hazard_disable_auto_parallelism(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_CLIENT, KEY_AUTO_PARALLELISM, "false");
+    default_parallelism_fix(check);
+}
+
 static bool store_hang_applies(struct hazard_check *check)
 {
     hazard_describe(check, KEY_AUTO_PARALLELISM,
                     "On an object store, a crash loses the parallelism that Flink chose for the "
                     "current stage.");
     return hazard_recovers(check) && hazard_is_object_store(check) &&
-           (hazard_value(check, KEY_AUTO_PARALLELISM).number != 0 ||
-            default_parallelism(check).number < 0);
+           hazard_decides_parallelism(check);
 }
 
 static void store_hang_fix(struct hazard_check *check)
 {
-    hazard_set(check, HAZARD_CLIENT, KEY_AUTO_PARALLELISM, "false");
-    default_parallelism_fix(check);
+    hazard_disable_auto_parallelism(check);
     hazard_fix_set(check->context, &check->finding->alternative, HAZARD_CLUSTER, KEY_STORAGE_DIR,
                    "hdfs://YOUR-NAMENODE/flink-ha");
     hazard_cost(&check->finding->alternative, "Needs replicated HDFS, without erasure coding.");
@@ -140,15 +150,12 @@ static const struct hazard store_hang = {
         "Set " KEY_AUTO_PARALLELISM
         " to false and set parallelism.default. The client reads both options, so a session "
         "cluster's file is not enough. Alternatively, move " KEY_STORAGE_DIR " to replicated HDFS.",
-    .cost = "In every run, stages without their own parallelism use parallelism.default, whatever "
-            "their input size.",
+    .cost = HAZARD_FIXED_PARALLELISM_COST,
     .caveat = "For a SQL job, " SCENARIO_SQL_PARALLELISM_KEY " overrides parallelism.default. "
               "A job that sets the parallelism of every stage is not affected. Recoup assumes that "
               "only if a recorded job shows it, or if the scenario has `job.fixed-parallelism: "
               "true`.",
-    .side_effects = "Stages without their own parallelism no longer adapt to their input, which "
-                    "changes the duration and the number of output files. Sources no longer infer "
-                    "their parallelism at run time.",
+    .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
     .is_verified = true,
     .has_policy = true,
     .harms = HAZARD_HARM_SLOWER,

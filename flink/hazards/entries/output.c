@@ -65,7 +65,7 @@ static const char *input_twice_doubt(struct hazard_check *check)
     return !job->is_known || job->has_unknown_source || describe_script(check) ? doubt : NULL;
 }
 
-static void input_twice_fix(struct hazard_check *check)
+void hazard_disable_recovery(struct hazard_check *check)
 {
     hazard_set(check, HAZARD_CLUSTER, KEY_RECOVERY, "false");
 }
@@ -87,12 +87,12 @@ static const struct hazard input_twice = {
     .remedy = "Disable job recovery until the job uses a connector with the Source API (FLIP-27).",
     .cost = "A crash then restarts the job from the beginning. To keep job recovery, replace the "
             "InputFormat source instead.",
-    .side_effects = "No event log is written. On Flink 2.x, adaptive joins become possible again.",
+    .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
     .applies = input_twice_applies,
     .doubt = input_twice_doubt,
-    .fix = input_twice_fix,
+    .fix = hazard_disable_recovery,
 };
 
 // An object store loses the events of the running stage whatever the options are.
@@ -162,7 +162,8 @@ static const struct hazard sink_twice = {
               "short flush interval also narrow the window, if the heap allows it (HEAP).",
     .caveat = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
               "added 0.9 s. A failure during its commit still duplicates rows or fails the job, so "
-              "check the output after a failover.",
+              "check the output after a failover. A snapshot pause of 0 s can stop event logging "
+              "(ZERO-PAUSE).",
     .last_resort = "Use FileSink's enableCompact, or check the output after a failover.",
     .cost = "Every finished subtask then writes a snapshot of all sources.",
     .side_effects =

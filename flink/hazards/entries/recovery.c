@@ -75,14 +75,15 @@ static const struct hazard recovery_off = {
               " to true on the JobManager and the TaskManagers. On Flink 2.x, also set it in every "
               "client.",
     .cost = "Every run writes an event log. " ADAPTIVE_JOIN_COST,
-    .caveat = "Do not enable it for a job with an InputFormat source (INPUT-TWICE). Streaming jobs "
-              "use checkpoints instead.",
+    .caveat = "Do not enable it for a job with an InputFormat source (INPUT-TWICE) or a sink that "
+              "overwrites (OVERWRITE, OUTPUT-FORMAT). On Flink 1.20, see FORWARD-EDGE first. "
+              "Streaming jobs use checkpoints instead.",
     .side_effects = "Every run writes an event log, and deletes it at its end. On Flink 2.x, joins "
                     "are no longer adaptive, and they fail unless the client has the option too "
                     "(CLIENT-OFF). A job that was healthy after a restart from the beginning can "
-                    "now read rows twice (INPUT-TWICE). A storage error at the job's start now "
+                    "now duplicate or lose rows. A storage error at the job's start now "
                     "fails the job, despite a restart strategy.",
-    .preconditions = {"INPUT-TWICE"},
+    .preconditions = {"INPUT-TWICE", "OUTPUT-FORMAT", "OVERWRITE", "FORWARD-EDGE"},
     .example = "scenarios/recovery-off.yaml",
     .example_result = "Recovered 0 of 80 finished subtasks",
     .harms = HAZARD_HARM_DELAY | HAZARD_HARM_EARLY_HANG,

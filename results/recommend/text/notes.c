@@ -149,6 +149,9 @@ void table_describe_conditions(const struct table_builder *b, struct results_tex
     if (b->center->all[SURVEY_DELAY].n == 0) {
         results_text_add(text, " These runs lack the delay.");
     }
+    if (b->setup.has_lower_bounds) {
+        results_text_add(text, " " SCENARIO_LOWER_BOUNDS);
+    }
 }
 
 void table_describe_columns(const struct table_builder *b, enum sweep_table_kind kind,

@@ -8,6 +8,9 @@
 #include "util/table.h"
 
 static const char *const sources[] = {[SCENARIO_SOURCE_UNKNOWN] = "unknown",
+                                      [SCENARIO_SOURCE_NONE] = "no source",
+                                      [SCENARIO_SOURCE_FAILS_JOB] = "restarts the job",
+                                      [SCENARIO_SOURCE_UNPRUNED] = "loses pruning",
                                       [SCENARIO_SOURCE_SNAPSHOTS] = "resumes",
                                       [SCENARIO_SOURCE_RESTARTS] = "restarts",
                                       [SCENARIO_SOURCE_INPUT_FORMAT] = "duplicates rows"};
@@ -16,6 +19,11 @@ static const char *const commits[] = {[SCENARIO_COMMIT_NONE] = NULL,
                                       [SCENARIO_COMMIT_SAFE] = "safe",
                                       [SCENARIO_COMMIT_BY_JOB_ID] = "safe",
                                       [SCENARIO_COMMIT_DUPLICATES] = "duplicates rows"};
+// The known issue by which a recovery loses the sink's rows.
+static const char *const losses[] = {[SCENARIO_WRITER_UNKNOWN] = NULL,
+                                     [SCENARIO_WRITER_FORWARDS] = "FORWARD-EDGE",
+                                     [SCENARIO_WRITER_PUBLISHED] = "OVERWRITE",
+                                     [SCENARIO_WRITER_DELETED] = "OUTPUT-FORMAT"};
 
 static const char *basis(bool is_known, bool is_run)
 {
@@ -24,7 +32,7 @@ static const char *basis(bool is_known, bool is_run)
 
 static const char *source_basis(const struct scenario_connector *connector)
 {
-    return basis(connector->source != SCENARIO_SOURCE_UNKNOWN, connector->is_source_run);
+    return basis(connector->source > SCENARIO_SOURCE_NONE, connector->is_source_run);
 }
 
 static const char *commit_basis(const struct scenario_connector *connector)
@@ -34,21 +42,34 @@ static const char *commit_basis(const struct scenario_connector *connector)
 
 static const char *commit_word(const struct scenario_connector *connector)
 {
+    if (connector->writer != SCENARIO_WRITER_UNKNOWN && connector->commit == SCENARIO_COMMIT_SAFE) {
+        return "no duplicates"; // it can lose rows, so "safe" would mislead
+    }
     return commits[connector->commit] != NULL ? commits[connector->commit] : "no sink";
+}
+
+static const char *loss_word(const struct scenario_connector *connector)
+{
+    if (connector->commit == SCENARIO_COMMIT_NONE) {
+        return "no sink";
+    }
+    return losses[connector->writer] != NULL ? losses[connector->writer] : "unknown";
 }
 
 static void print_text(struct results_text *text)
 {
     struct util_table table;
-    util_table_init(&table, "lll");
+    util_table_init(&table, "llll");
     util_table_add(&table, "Connector");
     util_table_add(&table, "Source after a recovery");
     util_table_add(&table, "Repeated commit");
+    util_table_add(&table, "Missing rows");
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const struct scenario_connector *connector = scenario_connectors_at(i);
         util_table_add(&table, connector->name);
         util_table_format(&table, "%s%s", sources[connector->source], source_basis(connector));
         util_table_format(&table, "%s%s", commit_word(connector), commit_basis(connector));
+        util_table_add(&table, loss_word(connector));
     }
     util_table_finish(&table, 0, text);
     results_text_add(text, "\nrun: seen on Flink. read: taken from the connector's source code.\n"
@@ -65,7 +86,8 @@ static void print_json(struct results_text *text)
         results_json_object(&json);
         results_json_put_string(&json, "name", connector->name);
         results_json_put_bool(&json, "batch_snapshot",
-                              connector->source == SCENARIO_SOURCE_SNAPSHOTS);
+                              connector->source == SCENARIO_SOURCE_SNAPSHOTS ||
+                                  connector->source == SCENARIO_SOURCE_FAILS_JOB);
         results_json_put_string(&json, "source", connector->source_evidence);
         if (connector->split_bytes != 0) {
             results_json_put_u64(&json, "split_state_bytes", connector->split_bytes);
@@ -75,6 +97,8 @@ static void print_json(struct results_text *text)
         results_json_put_string(&json, "commit", commits[connector->commit]);
         results_json_put_bool(&json, "commit_run", connector->is_commit_run);
         results_json_put_string(&json, "commit_evidence", connector->commit_evidence);
+        results_json_put_string(&json, "missing_rows", losses[connector->writer]);
+        results_json_put_bool(&json, "missing_rows_run", connector->is_writer_run);
         results_json_end_object(&json);
     }
     results_json_end_array(&json);
@@ -113,8 +137,8 @@ void scenario_connectors_print_markdown(FILE *out)
     fputs("\n## Connectors\n\n"
           "\"Run\" means seen on Flink, and \"read\" means taken from the connector's code. "
           "[Your job](../jobs.md#connectors) explains how they are recognized.\n\n"
-          "| Name | Recognized by | Source after a recovery | Repeated commit |\n"
-          "|---|---|---|---|\n",
+          "| Name | Recognized by | Source after a recovery | Repeated commit | Missing rows |\n"
+          "|---|---|---|---|---|\n",
           out);
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const struct scenario_connector *connector = scenario_connectors_at(i);
@@ -127,8 +151,10 @@ void scenario_connectors_print_markdown(FILE *out)
         if (connector->input_format_versions != NULL) {
             fprintf(out, "; %s", connector->source_evidence);
         }
-        fprintf(out, " | %s%s%s%s |\n", commit_word(connector), commit_basis(connector),
+        fprintf(out, " | %s%s%s%s", commit_word(connector), commit_basis(connector),
                 connector->commit_evidence != NULL ? ": " : "",
                 connector->commit_evidence != NULL ? connector->commit_evidence : "");
+        fprintf(out, " | %s%s |\n", loss_word(connector),
+                basis(connector->writer != SCENARIO_WRITER_UNKNOWN, connector->is_writer_run));
     }
 }

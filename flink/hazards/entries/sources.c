@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards by which a source makes a recovery slow or useless, although the output is right.
+#include "flink/hazards/check.h"
+
+static bool pruning_lost_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RECOVERY,
+                    "After a recovery, a pruned scan reads its whole table. That can take longer "
+                    "than a restart of the job.");
+    return check->context->job.has_pruned_scan && hazard_recovers(check);
+}
+
+static const struct hazard pruning_lost = {
+    .name = "PRUNING-LOST",
+    .numbers = "H48",
+    .severity = HAZARD_WARNING,
+    .title = "a recovery disables dynamic partition pruning",
+    .description = "The JobManager keeps a dynamic filter only in memory. The subtask that "
+                   "computed it is recovered and does not run again, so the scan reads all "
+                   "partitions. The output is right.",
+    .evidence = "Paimon on Flink 1.20.5: a job of 29 slot-seconds took 204 after a crash with job "
+                "recovery, and 53 without (one run each). Hive was read in the source.",
+    .remedy = "Set source.filter-keeps, and compare the delay with and without job recovery.",
+    .caveat = "The longer scan counts as delay, but not as lost work. This warning does not fail "
+              "`lint --strict`.",
+    .passes_strict = true,
+    .applies = pruning_lost_applies,
+};
+
+static bool hybrid_source_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RECOVERY,
+                    "A crash after the first reader of the HybridSource has finished, and before "
+                    "the last, restarts the whole job.");
+    return check->context->job.has_hybrid_source && hazard_recovers(check);
+}
+
+static const struct hazard hybrid_source = {
+    .name = "HYBRID-SOURCE",
+    .numbers = "H49",
+    .severity = HAZARD_WARNING,
+    .title = "a recovered HybridSource restarts the whole job",
+    .description = "The restored enumerator knows only its current source, and cannot assign the "
+                   "splits of an earlier one. The first reader that runs again therefore causes a "
+                   "global failure. Without a restart strategy, the job fails.",
+    .evidence = "Flink 1.20.5 and 2.3.0: the job restarted once after its recovery, and its rows "
+                "were right.",
+    .remedy = "Set a restart strategy. To keep finished work, read the sources separately and "
+              "combine them with union.",
+    .caveat = "This warning does not fail `lint --strict`.",
+    .passes_strict = true,
+    .applies = hybrid_source_applies,
+};
+
+static const struct hazard zero_pause = {
+    .name = "ZERO-PAUSE",
+    .severity = HAZARD_NOTE,
+    .title = "a snapshot pause of 0 s can stop event logging",
+    .description = "A source's snapshot fails if an event for one of its readers was not "
+                   "delivered, which can happen in a healthy job. Logging then stops for the rest "
+                   "of the job (WRITE-ERROR). Recoup does not simulate this, so tuning never "
+                   "changes the snapshot pause to 0 s for a job with a source.",
+    .evidence = "Logging stopped in 3 of 245 jobs with a snapshot pause of 0 s, and in 0 of 235 "
+                "with 1 s to 3 min.",
+    .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s.",
+    .caveat = "The samples are too small to show that longer snapshot pauses are free of it.",
+};
+
+const struct hazard *const hazards_of_sources[] = {&pruning_lost, &hybrid_source, &zero_pause,
+                                                   NULL};

@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: bug-forward-edge
+scenario: 998cb68b22124e6f7a31e6a02cf5a24d
+scenario-file: '../../scenarios/bugs/forward-edge.yaml'
+not-simulated: []
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
+reasons:
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 29
+    fingerprint: 816a6f4b46622a186dc603bcc6df5c89
+    layers:
+      F1: 988b7e6725c584e6b3210a0d67be18ab
+      F2: d2a334ac67455a76a804a6cae0e75801
+      F3: 329e76c274d0bc75f20f59c2679d518e
+      F4: de8ce3947fd09c90dccdd55963882cf9
+      F5: fd8b2358ee572aba8fb816568ba71ae4
+      F6: 9d23e1bc651fef1895f859df713f7fee
+    spacing: 16
+    points: [
+      8cd2a40ac02ac96a]
+metrics:
+  events: {values: [29], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [21511000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [11501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [10010000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [10010000000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [2], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [3], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [1], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [5010000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [15750000000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [11000000000], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [4750000000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [4000500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [4], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [8274], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [1], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [1600], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [16], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [16511000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25182441], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25182208], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [4750000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

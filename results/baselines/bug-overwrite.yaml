@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 6
+baseline: bug-overwrite
+scenario: cf3ff64645155f4e242248af2210d167
+scenario-file: '../../scenarios/bugs/overwrite.yaml'
+not-simulated: []
+recoup: '0.7.0'
+model: 10
+source-digest: '000b6962047eac01'
+reasons:
+  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 31
+    fingerprint: 5d61bdf696042e0ab095005af8486228
+    layers:
+      F1: e3302b3d03d6fb791c8d2037a4174172
+      F2: d2a334ac67455a76a804a6cae0e75801
+      F3: c8801489ecf09dd127717b5e8b80f86a
+      F4: 5f1f1e67573fca3e1c8f3e58f1424420
+      F5: ed2c78f9cfd5bc850cedb71a2e1e3a5d
+      F6: 61e021f5692e9bc0cd6c1b997fcc876d
+    spacing: 16
+    points: [
+      ccdf74a1720654fd]
+metrics:
+  events: {values: [31], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [50260500000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [30501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [19759500000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [19759500000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [2], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [3], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [1], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [1], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [5010000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [1], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [30000000000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [20000000000], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [3], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [7180], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [1], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [3843], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: true}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [14], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [45260500000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25182208], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25182208], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [10000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The places at which a recovery can lose a job's rows: forward edges and overwriting publications.
+#include "scenarios/config/config.h"
+#include "scenarios/loader/loader.h"
+
+#define DEFAULT_MAX_PARALLELISM 128u
+
+// A FileSink's committer always has a forward input, whether or not the scenario says so.
+static bool is_forward_edge(const struct model_stage *producer, const struct model_stage *consumer,
+                            enum recoup_exchange exchange)
+{
+    return exchange == RECOUP_POINTWISE && producer->is_auto && consumer->is_auto &&
+           (consumer->is_forward || consumer->commits);
+}
+
+static uint32_t max_parallelism_of(const struct model_config *config,
+                                   const struct model_stage *stage)
+{
+    if (stage->max_parallelism != 0) {
+        return stage->max_parallelism;
+    }
+    // A record above the configured maximum shows that the job has another one.
+    return stage->recorded_parallelism > config->auto_parallelism.max
+               ? DEFAULT_MAX_PARALLELISM
+               : config->auto_parallelism.max;
+}
+
+static void check_max_parallelism(struct scenario_loader *loader, const struct scenario_node *map,
+                                  const struct model_stage *stage)
+{
+    const struct scenario_node *given = scenario_node_find(map, "max-parallelism");
+    if (stage->max_parallelism == 0) {
+        return;
+    }
+    if (stage->max_parallelism < stage->recorded_parallelism) {
+        scenario_error(loader, given->place,
+                       "max-parallelism is below recorded-parallelism; set it to at least %u",
+                       (unsigned)stage->recorded_parallelism);
+    } else if (!stage->is_forward && !stage->commits) {
+        scenario_warning(loader, given->key_place,
+                         "max-parallelism has no effect here; set it on the stage with 'forward'");
+    }
+}
+
+static void bind_overwrite(struct scenario_loader *loader, const struct scenario_node *job)
+{
+    struct model_config *config = &loader->draft.config;
+    const struct scenario_node *options = scenario_node_find(loader->root, "config");
+    const struct config *file = options != NULL ? options->cluster : NULL;
+    config->knows_overwrites = scenario_node_find(job, "overwrite") != NULL;
+    if (config->knows_overwrites || file == NULL || file->script.overwrite_line == 0) {
+        return;
+    }
+    // A stored scenario has no script, so it needs the key.
+    struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
+    note->source = "INSERT OVERWRITE in the SQL script";
+    config->overwrites = config->knows_overwrites = true;
+    scenario_record(loader, "job.overwrite", "true",
+                    scenario_node_default(loader, "true", SCENARIO_DEFAULT, note));
+}
+
+void scenario_describe_outputs(struct scenario_loader *loader, struct model_stage *stages)
+{
+    struct model_config *config = &loader->draft.config;
+    const struct scenario_node *job = scenario_node_find(loader->root, "job");
+    const struct scenario_node *item = scenario_node_find(job, "stages")->first;
+    config->forgets_forward_groups =
+        config->profile == RECOUP_PROFILE_FLINK_1_20 && loader->flink <= FLINK_1_20;
+    bind_overwrite(loader, job);
+    for (uint32_t i = 0; i < config->n_stages; i++, item = item->next) {
+        struct model_stage *stage = &stages[i];
+        check_max_parallelism(loader, item, stage);
+        // A stage without a sink writes the table, unless a consumer turns up.
+        stage->is_published = stage->is_published || (!stage->has_known_sink && !stage->commits);
+        for (uint32_t k = 0; k < stage->n_inputs; k++) {
+            struct model_stage *producer = &stages[stage->inputs[k].stage];
+            producer->is_published = producer->is_published && producer->has_known_sink;
+            if (is_forward_edge(producer, stage, stage->inputs[k].exchange)) {
+                producer->forward_max_parallelism = max_parallelism_of(config, stage);
+            }
+        }
+    }
+}
