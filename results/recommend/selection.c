@@ -3,7 +3,8 @@
 // The whole rule by which a sweep chooses its setting. It applies to each condition separately.
 //
 //   1. A candidate has no value that `lint` rejects, fits the JobManager's heap and, with `tune`,
-//      does not slow down a run without a failure.
+//      does not slow down a run without a failure. For a job with a source, it does not change the
+//      snapshot pause to 0 s.
 //   2. Candidates are equally good if they add neither bad outcomes nor wrong output, and lose at
 //      most 10% more work than the best one, or less than what the job does in 10 s more.
 //      Among points that differ only in timeouts, a clearly shorter delay decides first, and lost
@@ -32,6 +33,7 @@
 #define LOST_WORK_MARGIN 0.10
 #define IO_MARGIN 0.05      // bytes or requests within this share of the fewest count as equal
 #define INTERVAL_ERRORS 4.0 // standard errors in the width of a 95% interval
+#define ZERO_PAUSE_MODEL_MIN 10u
 #define CLOSE_ERRORS 2.0
 #define BYTES_FACTOR_MAX 2.0 // that saving a change may cost
 
@@ -93,6 +95,18 @@ static const struct hazard *rule_against_value(const struct survey *survey,
     return is_accepted ? NULL : rule;
 }
 
+// The runs do not show the risk of that value. Sweeps of earlier models keep their choice.
+static bool introduces_zero_pause(const struct survey *survey, const struct survey_point *point)
+{
+    for (uint32_t a = 0; survey->model >= ZERO_PAUSE_MODEL_MIN && a < survey->n_axes; a++) {
+        if (point->settings[a].can_stop_logging && !tradeoff_is_given(&survey->axes[a])) {
+            return survey->fixed == SURVEY_NONE ||
+                   point->values[a] != survey->points[survey->fixed].values[a];
+        }
+    }
+    return false;
+}
+
 const struct hazard *selection_rejecting_rule(const struct survey *survey,
                                               const struct survey_point *point)
 {
@@ -101,7 +115,10 @@ const struct hazard *selection_rejecting_rule(const struct survey *survey,
             return rule_against_value(survey, point, a);
         }
     }
-    return survey_exceeds_heap(point) ? hazard_find("HEAP") : NULL;
+    if (survey_exceeds_heap(point)) {
+        return hazard_find("HEAP");
+    }
+    return introduces_zero_pause(survey, point) ? hazard_find("ZERO-PAUSE") : NULL;
 }
 
 static bool is_flagged(const struct selection *s, uint32_t point)

@@ -122,6 +122,7 @@ void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
                 struct survey_setting *setting = &point->settings[own++];
                 setting->flagged =
                     setting->flagged != NULL ? setting->flagged : member->settings[a].flagged;
+                setting->can_stop_logging |= member->settings[a].can_stop_logging;
             }
         }
     }

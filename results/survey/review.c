@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "flink/hazards/heap.h"
+#include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
 #include "results/database/rerun.h"
 #include "results/database/statement.h"
@@ -132,6 +133,19 @@ int survey_review_value(const struct survey_review *review, const char *path,
     return ok ? SQLITE_OK : SQLITE_NOMEM;
 }
 
+static bool can_stop_logging(const struct model_config *config, const char *path)
+{
+    const struct scenario_option *option = option_of(path);
+    bool has_source = false;
+
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        has_source = has_source || config->stages[i].source.present;
+    }
+    return has_source && config->profile == RECOUP_PROFILE_FLINK_1_20 &&
+           config->options.snapshot_min_pause_ns == 0 && option != NULL &&
+           strcmp(option->key, KEY_MIN_PAUSE) == 0;
+}
+
 static int flag_point(const struct survey *survey, struct survey_point *point)
 {
     struct survey_review review;
@@ -150,6 +164,8 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code =
             survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
+        point->settings[a].can_stop_logging =
+            can_stop_logging(&review.scenario.config, survey->axes[a].path);
         if (point->flagged == NULL) {
             point->flagged = point->settings[a].flagged;
         }

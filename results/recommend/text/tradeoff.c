@@ -350,7 +350,7 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
         results_text_add(text, "No JobManager failed, so these runs say nothing about recovery.");
         break;
     case TRADEOFF_ALL_FLAGGED:
-        results_text_add(text, "Every setting has a value that `recoup lint` rejects, so nothing "
+        results_text_add(text, "Every setting has a value with a known issue, so nothing "
                                "is recommended.");
         break;
     case TRADEOFF_HARMFUL:
