@@ -7,16 +7,20 @@
 #include "cli/output.h"
 
 static int predict(struct cli_advisor *advisor, const struct advise_input *input,
-                   struct results_summary *summary)
+                   struct drill *drill)
 {
     struct advise_job job;
     if (advise_job_open(&job, input) == ADVISE_OK) {
         char at[16];
-        (void)snprintf(at, sizeof(at), "%u%%", (unsigned)DRILL_PERCENT);
         cli_signals_watch(&advisor->shared.signals);
+        struct advise_trials usual =
+            advise_simulate(&job, &(struct advise_variant){0}, ADVISE_ONLY(SCENARIO_FAILURE_NONE));
+        struct results_summary summary = advise_summarize(&job, usual.of[SCENARIO_FAILURE_NONE]);
+        drill_aim(drill, &job.scenario.config, summary.costs[RESULTS_COST_FAULTLESS].p50);
+        (void)snprintf(at, sizeof(at), "%.4f%%", 100 * drill->crash_share);
         struct advise_trials trials = advise_simulate(&job, &(struct advise_variant){.at = at},
                                                       ADVISE_ONLY(SCENARIO_FAILURE_KILLED));
-        *summary = advise_summarize(&job, trials.of[SCENARIO_FAILURE_KILLED]);
+        drill->summary = advise_summarize(&job, trials.of[SCENARIO_FAILURE_KILLED]);
     }
     int code = cli_advisor_check(advisor, &job);
     advise_job_release(&job);
@@ -31,7 +35,7 @@ int cli_drill(struct cli_advisor *advisor, const struct config_file *file,
         cli_complain("--config FILE is missing: the steps depend on where Flink runs");
         return CLI_USAGE;
     }
-    int code = input->path != NULL ? predict(advisor, input, &drill.summary) : CLI_DONE;
+    int code = input->path != NULL ? predict(advisor, input, &drill) : CLI_DONE;
     if (code == CLI_DONE) {
         struct cli_screen screen;
         cli_screen_open(&screen, advisor->shared.arguments);

@@ -5,9 +5,11 @@
 // failed check or a variable left over from another drill cannot reach it.
 #include "advisor/postmortem/drill.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "advisor/postmortem/drill_target.h"
+#include "models/heap.h"
 #include "util/shell.h"
 #include "util/units.h"
 
@@ -28,7 +30,7 @@
     "  @k logs -f \"$POD\"@C > \"${LOGS:?}/${POD#pod/}-" suffix ".log\" &\n"                       \
     "done\n"
 
-enum { STEP_START, STEP_WAIT, STEP_KILL, STEP_WATCH, STEP_COLLECT, STEP_COUNT };
+enum { STEP_START, STEP_WAIT, STEP_KILL, STEP_WATCH, STEP_COLLECT, STEP_COMPARE, STEP_COUNT };
 
 struct step {
     const char *text;     // follows the text that all platforms share; may be NULL
@@ -138,16 +140,41 @@ static const char *median(char buffer[RESULTS_PAGE_WIDTH_MIN],
     return spread->n > 0 ? results_cost_format(buffer, cost, (int64_t)spread->p50) : "unknown";
 }
 
-static void describe_wait(const struct results_summary *summary, struct results_text *text)
+// Most ways of losing rows need a crash while the writers run. Earlier stages can overlap, so the
+// middle of the writers is measured from the end of the job.
+void drill_aim(struct drill *drill, const struct model_config *config, double duration_ns)
 {
-    const struct results_spread *duration = &summary->costs[RESULTS_COST_FAULTLESS];
+    uint32_t parallelism[MODEL_STAGES_MAX] = {0};
+    double slots = (double)config->cluster.workers * config->cluster.slots;
+    double remaining_ns = 0;
+
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        bool is_committer = stage->n_inputs > 0 && !stage->is_published && !stage->empties_folder &&
+                            (stage->commits || stage->has_known_sink);
+
+        parallelism[i] = model_expected_parallelism(config, i, parallelism);
+        double stage_ns =
+            fmax(1, parallelism[i] / slots) * (double)sim_law_mean_approximate(&stage->duration);
+        remaining_ns = is_committer ? remaining_ns + stage_ns : stage_ns / 2;
+        if (!is_committer) {
+            memcpy(drill->sink, stage->name, sizeof(drill->sink));
+        }
+    }
+    remaining_ns += (double)config->publish_ns;
+    drill->crash_share = duration_ns > remaining_ns ? 1 - remaining_ns / duration_ns : 0.5;
+}
+
+static void describe_wait(const struct drill *drill, struct results_text *text)
+{
+    const struct results_spread *duration = &drill->summary.costs[RESULTS_COST_FAULTLESS];
     char buffer[RESULTS_UNITS_SIZE];
 
-    if (duration->n == 0) {
-        results_text_add(text, "Wait until one stage has finished and the next is running.");
-    } else {
-        results_text_format(text, "Wait until the job has run for %s.",
-                            results_duration(buffer, (int64_t)duration->p50 / 100 * DRILL_PERCENT));
+    results_text_add(text, "Wait until the sink's writers are about half done.");
+    if (duration->n > 0) {
+        results_text_format(
+            text, " That is stage %s, after about %s.", drill->sink,
+            results_duration(buffer, (int64_t)(duration->p50 * drill->crash_share)));
     }
     results_text_add(text, " Note the number of FINISHED subtasks in Flink's web UI.");
 }
@@ -172,8 +199,8 @@ static void describe_prediction(const struct results_summary *summary, struct re
 
     results_text_add(text, "Watch the job. ");
     if (summary->outcomes.runs == 0) {
-        results_text_add(text, "Recovery worked if subtasks run again and the FINISHED subtasks "
-                               "stay finished. It did not work if the job fails, starts from the "
+        results_text_add(text, "It has recovered if subtasks run again and the FINISHED subtasks "
+                               "stay finished. It has not if the job fails, starts from the "
                                "beginning, or is RUNNING without a running subtask.");
         return;
     }
@@ -211,10 +238,15 @@ void drill_text(const struct drill *drill, const struct results_style *style,
 
     results_text_add(&texts[STEP_START],
                      "Start the job with this configuration on a staging cluster.");
-    describe_wait(&drill->summary, &texts[STEP_WAIT]);
+    describe_wait(drill, &texts[STEP_WAIT]);
     describe_kill(platform, &texts[STEP_KILL]);
     describe_prediction(&drill->summary, &texts[STEP_WATCH]);
     results_text_add(&texts[STEP_COLLECT], "When the job has ended, analyse the logs.");
+    results_text_add(&texts[STEP_COMPARE],
+                     "Run the job on the same input without a crash, into another folder or table. "
+                     "Compare the sorted rows of both outputs, or their count and a checksum. The "
+                     "drill has passed only if they are equal, because a job that lost rows also "
+                     "ends as FINISHED.");
     for (size_t i = 0; i < STEP_COUNT; i++) {
         if (platform->steps[i].text != NULL) {
             results_text_format(&texts[i], " %s", platform->steps[i].text);

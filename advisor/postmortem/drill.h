@@ -8,15 +8,17 @@
 #include "scenarios/config/config.h"
 #include "util/page.h"
 
-// The time of the crash, as a percentage of the fault-free duration.
-#define DRILL_PERCENT 60
-
 struct drill {                  // everything here is borrowed
     const struct config_file *file;
     const struct config *config;
     const char *job;                // the scenario's path, or NULL
+    char sink[MODEL_NAME_MAX];      // the stage that writes the output; "" without a job
+    double crash_share;             // of the job's duration, at which that stage runs
     struct results_summary summary; // of runs with that crash; has no runs without a job
 };
+
+// Sets the sink and the time of the crash, for a job that takes `duration_ns` without a failure.
+void drill_aim(struct drill *drill, const struct model_config *config, double duration_ns);
 
 // Appends the instructions.
 void drill_text(const struct drill *drill, const struct results_style *style,
