@@ -308,6 +308,8 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
 
     if (ended != STORY_NONE) {
         add(v, "WRITE-ERROR", ended, NULL);
+    } else if (seen(f, SIGN_HYBRID_FAILS)) {
+        add(v, "HYBRID-SOURCE", f->evidence[SIGN_HYBRID_FAILS], NULL);
     } else if (f->missing == 0) {
         add(v, seen(f, SIGN_SOURCE_ANEW) ? "SOURCE-RESTART" : cause_of_lost_events(v),
             f->evidence[seen(f, SIGN_SOURCE_ANEW) ? SIGN_SOURCE_ANEW : SIGN_REPLAYED], NULL);
@@ -369,6 +371,38 @@ static void judge_outputs(struct judge_verdict *v, const struct story *story,
             has_logs ? "likely; an idle TaskManager does not log this race"
                      : "likely; add the TaskManager logs to confirm this");
     }
+}
+
+// The logs do not show a vertex's maximum parallelism, so the cluster's stands for it.
+static bool has_narrow_forward_group(const struct judge_verdict *v, const struct story *story,
+                                     const struct story_failover *f)
+{
+    struct scenario_flink_value maximum = value_of(v, KEY_MAX_PARALLELISM);
+
+    return f->forward_group != 0 &&
+           hazard_version(&(struct hazard_check){.context = &v->logged.context}) < 200 &&
+           !(maximum.is_set && maximum.number == story->events[f->forward_group - 1].count);
+}
+
+static void judge_missing_rows(struct judge_verdict *v, const struct story *story,
+                               const struct story_failover *f)
+{
+    SIM_ASSERT(v->n_causes == 0);
+    if (has_narrow_forward_group(v, story, f)) {
+        add(v, "FORWARD-EDGE", f->forward_group - 1,
+            "likely; this forward group ran after the recovery");
+    }
+    if (f->published_again > 0) {
+        add(v, "OVERWRITE", STORY_NONE,
+            "only if the job overwrites; all subtasks had finished before the crash");
+        v->causes[v->n_causes - 1].remedy =
+            "OVERWRITE: If the job uses INSERT OVERWRITE, run it again, and disable job recovery.";
+    }
+    if (f->revived > 0 && !v->failed) {
+        add(v, "TWICE", f->evidence[SIGN_REPLAYED],
+            "the replay kept source subtasks that an earlier JobManager had discarded");
+    }
+    v->may_lose_rows = v->n_causes > 0;
 }
 
 static void judge_duplicates(struct judge_verdict *v, const struct story_failover *f)
@@ -606,12 +640,15 @@ void judge(struct judge_verdict *verdict, const struct story *story,
     verdict->failed = strcmp(end, "FAILED") == 0 || strcmp(end, "FAILING") == 0;
     judge_hang(verdict, story, failover, end);
     verdict->may_duplicate = !verdict->failed && failover->written_twice + failover->read_twice > 0;
-    // The log may end before a consumer misses them.
+    // The log may end before a consumer misses them. A late report is harmless if the other
+    // TaskManagers had all partitions.
+    bool had_partitions = strcmp(end, "FINISHED") == 0 && !seen(failover, SIGN_OUTPUT_GONE);
     verdict->dropped =
         failover->finished > 0 && !verdict->recovery_failed &&
         (misses_output(story, failover, SIGN_OUTPUT_GONE) || seen(failover, SIGN_NEW_LEADER) ||
-         (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
+         (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0 && !had_partitions));
     verdict->released = failover->missing > 0 && had_finished(story, failover);
+    judge_missing_rows(verdict, story, failover);
     judge_duplicates(verdict, failover);
     find_causes(verdict, story, failover);
     judge_resignation(verdict, story, failover);

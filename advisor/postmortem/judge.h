@@ -6,7 +6,7 @@
 
 #include "advisor/postmortem/logged_config.h"
 
-#define JUDGE_CAUSES_MAX 10u
+#define JUDGE_CAUSES_MAX 13u
 
 struct judge_cause {
     struct hazard_finding finding; // with the remedy for the logged configuration
@@ -25,6 +25,7 @@ struct judge_verdict {
     bool hangs;   // it recovered and then did nothing
     bool may_be_cut; // or its log was cut just after the recovery
     bool may_duplicate; // the output may contain rows twice
+    bool may_lose_rows; // or lack some
     bool released;      // the job had FINISHED, so the recovery missed its partitions
     bool recovery_failed;
     const char *unexplained;     // what the logs do not give a cause for; NULL: nothing

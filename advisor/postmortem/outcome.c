@@ -149,11 +149,15 @@ static void take_failovers(struct inquiry *q)
 
             if (verdict.causes[k].remedy != NULL) {
                 advise(q->outcome, verdict.causes[k].remedy);
-            } else {
+            } else if (!verdict.may_lose_rows || hazard != hazard_find("SNAPSHOT-PAUSE")) {
+                // Recovering more subtasks would only lose more rows.
                 add_remedy(q, hazard, verdict.causes[k].job_ns);
             }
             q->failover_lost_partitions = q->failover_lost_partitions || verdict.dropped ||
                                           hazard == hazard_find("WORKER-TIMER");
+        }
+        if (q->outcome->wrong_output == NULL && (verdict.may_lose_rows || verdict.may_duplicate)) {
+            q->outcome->wrong_output = verdict.causes[0].finding.hazard;
         }
         q->outcome->hangs = verdict.hangs;
         q->outcome->is_at_least = q->outcome->is_at_least || f->how == STORY_DEATH_SILENT;

@@ -32,6 +32,7 @@ struct outcome_cause {
 struct outcome {
     const char *state;  // as Flink names it; NULL: a bare trace does not show it
     const char *reason; // a clause for the headline; NULL: there is nothing to explain
+    const struct hazard *wrong_output; // the first sign that the output is wrong; may be NULL
     bool hangs;
     bool is_open; // the logs do not show the end of the job
 

@@ -122,6 +122,11 @@ void outcome_print_summary(const struct outcome *outcome, const struct story *st
     const char *version = story->processes[story->events[run->last].process].version;
     int64_t start_ms = story->events[run->first].at_ms;
 
+    if (outcome->wrong_output != NULL) {
+        results_text_format(text,
+                            "The output may be wrong (%s). Compare it with that of a normal run.\n",
+                            outcome->wrong_output->name);
+    }
     print_headline(outcome, story, run, text);
     results_text_format(text, "Job ID    %s, %s ", run->job != NULL ? run->job : "unknown",
                         run->begins_late ? "logged from" : "started");

@@ -177,7 +177,10 @@ static void put_outcome(struct results_text *page, const struct judge_verdict *v
                                "recovery\n");
         results_text_add(page, v->may_be_cut ? "          (unless the log was cut there)\n" : "");
     }
-    if (v->may_duplicate) {
+    if (v->may_lose_rows) {
+        results_text_add(page, "Outcome   possible WRONG OUTPUT: check the output for missing and "
+                               "duplicate rows\n");
+    } else if (v->may_duplicate) {
         results_text_add(page, "Outcome   possible WRONG OUTPUT: check the output for duplicate "
                                "rows\n");
     }
@@ -334,7 +337,8 @@ static void json_failover(struct results_json *json, const struct story *story,
     results_json_put_bool(json, "outputs_deleted", verdict.dropped);
     results_json_put_bool(json, "log_begins_late", f->begins_late);
     results_json_put_bool(json, "hangs", verdict.hangs);
-    results_json_put_bool(json, "possible_wrong_output", verdict.may_duplicate);
+    results_json_put_bool(json, "possible_wrong_output",
+                          verdict.may_duplicate || verdict.may_lose_rows);
     results_json_put_string(json, "state",
                             f->end == STORY_NONE ? NULL : story->events[f->end].state);
     json_causes(json, story, &verdict);

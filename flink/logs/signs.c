@@ -57,6 +57,7 @@ static const struct sign_row rows[] = {
     {SIGN_PARALLELISM, "Parallelism of JobVertex: ", " is decided to be ", "1.20"},
     {SIGN_CHECKPOINT, "Completed checkpoint ", " for job ", "1.20"},
     {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure", NULL, "1.20"},
+    {SIGN_HYBRID_FAILS, "HybridSourceSplitEnumerator.handleSplitRequest(", NULL, "1.20"},
     {SIGN_REPORT_TIMEOUT, "Timeout occurred after ", " while fetching partition", "1.20"},
     {SIGN_WORKER_REGISTERS, "Registering TaskManager with ResourceID ", " (", "1.20"},
     {SIGN_WORKER_ENDED, "Worker ", " is terminated. Diagnostics: ", "1.20"},
@@ -94,6 +95,26 @@ static void read_job(struct sign_line *found, const char *text)
     }
 }
 
+static void read_vertex(struct sign_line *found, const char *digits)
+{
+    char half[17] = {0};
+
+    for (size_t i = 0; i < 2; i++) {
+        memcpy(half, digits + 16 * i, 16);
+        found->vertex[i] = strtoull(half, NULL, 16);
+    }
+}
+
+// Reads "NAME (ID) is decided to be 3 according to forward group's parallelism".
+static void read_parallelism(struct sign_line *found, const char *name, const char *decided)
+{
+    if (decided - name > 33 && strspn(decided - 33, "0123456789abcdef") == 32) {
+        read_vertex(found, decided - 33);
+        found->count = (uint32_t)strtoul(decided + strlen(" is decided to be "), NULL, 10);
+        found->roles = strstr(decided, "forward group") != NULL ? SIGN_ROLE_FORWARD : 0U;
+    }
+}
+
 // An attempt is named by the graph, the stage, the subtask and its own number:
 // "<32 digits>_<32 digits>_3_0".
 static void read_attempt(struct sign_line *found, const char *text)
@@ -104,10 +125,7 @@ static void read_attempt(struct sign_line *found, const char *text)
             isdigit((unsigned char)at[34]) != 0) {
             char half[17] = {0};
 
-            for (size_t i = 0; i < 2; i++) {
-                memcpy(half, at + 1 + 16 * i, 16);
-                found->vertex[i] = strtoull(half, NULL, 16);
-            }
+            read_vertex(found, at + 1);
             memcpy(half, at - 32, 16);
             found->graph = strtoull(half, NULL, 16);
             char *end;
@@ -152,8 +170,14 @@ static unsigned read_roles(const char *line)
     // The first test spares most lines the search, and skips Paimon's "Global Committer".
     bool is_pre_commit =
         strstr(line, "commit") != NULL && scenario_connectors_find_committer(line) != NULL;
+    // Hive's sink has no name of its own, so any sink that predates the Sink API counts.
+    const char *sink = strstr(line, "Sink: ");
+    bool is_published = sink != NULL && strstr(sink, ": Writer") == NULL &&
+                        strstr(sink, "Committer") == NULL;
 
-    return (is_pre_commit ? SIGN_ROLE_PRE_COMMIT : 0U) |
+    return (is_published ? SIGN_ROLE_PUBLISHED : 0U) |
+           (strstr(line, "Source: ") != NULL ? SIGN_ROLE_SOURCE : 0U) |
+           (is_pre_commit ? SIGN_ROLE_PRE_COMMIT : 0U) |
            (strstr(line, ": Writer") != NULL ? SIGN_ROLE_WRITER : 0U) |
            (strstr(line, ": Committer") != NULL ? SIGN_ROLE_COMMITTER : 0U) |
            (is_input_format ? SIGN_ROLE_INPUT_FORMAT : 0U);
@@ -256,6 +280,9 @@ static void read_details(struct sign_line *found, const char *line, const char *
         read_attempt(found, line);
         found->roles = read_roles(line);
         found->of_worker = strstr(line, ")#") != NULL; // "join (1/4)#0 (...) switched from"
+    }
+    if (found->sign == SIGN_PARALLELISM) {
+        read_parallelism(found, at, then);
     }
     if (found->sign == SIGN_PARTITIONS) {
         found->count = count_list(then + strlen("missed partitions: ["));

@@ -44,6 +44,7 @@ enum sign {
     SIGN_PARALLELISM,
     SIGN_CHECKPOINT, // so the job is a streaming job
     SIGN_GLOBAL_FAILURE,
+    SIGN_HYBRID_FAILS, // a HybridSource's enumerator rejects a request
     SIGN_REPORT_TIMEOUT,
     SIGN_WORKER_REGISTERS,
     SIGN_WORKER_ENDED,     // as Kubernetes or YARN reports it
@@ -84,7 +85,10 @@ enum sign_role {
     SIGN_ROLE_WRITER = 1,
     SIGN_ROLE_COMMITTER = 2,
     SIGN_ROLE_INPUT_FORMAT = 4,
-    SIGN_ROLE_PRE_COMMIT = 8 // precedes a committer that can repeat its commit
+    SIGN_ROLE_PRE_COMMIT = 8, // precedes a committer that can repeat its commit
+    SIGN_ROLE_SOURCE = 16,
+    SIGN_ROLE_PUBLISHED = 32, // a sink whose files the JobManager may publish
+    SIGN_ROLE_FORWARD = 64    // of PARALLELISM: the vertex is in a forward group
 };
 
 // What one line tells.
@@ -100,7 +104,7 @@ struct sign_line {
     unsigned roles; // of the subtask: enum sign_role
     bool has_subtask;
     bool of_worker;        // it tells of the subtask as the TaskManager that runs it does
-    uint32_t count;        // PARTITIONS: how many are missing
+    uint32_t count;        // PARTITIONS: how many are missing; PARALLELISM: its value
     bool reserves;         // PARTITIONS: others were reported
     char state[16];        // that a job or a subtask switched to
     char job[33];          // where the line names it

@@ -10,6 +10,7 @@
 #include "flink/logs/duplicates.h"
 #include "flink/logs/graphs.h"
 #include "flink/logs/lines.h"
+#include "flink/logs/missing_rows.h"
 #include "flink/logs/rolled.h"
 #include "flink/logs/runs.h"
 #include "flink/logs/subtasks.h"
@@ -577,7 +578,8 @@ static void find_phases(const struct story *story, struct story_failover *f, int
 
 // Follows the subtasks under one JobManager, and counts the finished ones that it did not keep.
 static void follow(struct story *story, struct subtasks *finished, struct duplicates *duplicates,
-                   uint32_t start, int64_t until_ms, struct story_failover *f)
+                   struct missing_rows *missing, uint32_t start, int64_t until_ms,
+                   struct story_failover *f)
 {
     const struct story_event *begin = &story->events[start];
     struct subtasks confirmed = {.slots = NULL}; // recovered or finished under this JobManager
@@ -595,6 +597,7 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
         if (e->sign == SIGN_RECOVERY_FAILED) {
             subtasks_release(finished); // the job starts over
         }
+        missing_rows_observe(missing, story, i, f);
         if (!e->has_subtask) {
             continue;
         }
@@ -633,6 +636,7 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
         subtasks_release(&duplicates->kept_input);
     }
     duplicates_conclude(duplicates, f);
+    missing_rows_conclude(missing, f);
     subtasks_release(&confirmed);
 }
 
@@ -674,6 +678,7 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
 {
     struct subtasks finished = {.slots = NULL};
     struct duplicates duplicates = {0};
+    struct missing_rows missing = {0};
     struct story_failover first = {.evidence[SIGN_RECOVERY_FAILED] = STORY_NONE}; // not reported
     uint32_t first_failover = story->n_failovers;
 
@@ -699,11 +704,12 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
                          (i > 1 && f[-1].stopped && !story_is_settled(&f[-1]));
             story->n_failovers++;
         }
-        follow(story, &finished, &duplicates, starts[i], until_ms, i > 0 ? f : &first);
+        follow(story, &finished, &duplicates, &missing, starts[i], until_ms, i > 0 ? f : &first);
     }
     story_add_run(story, starts[0], first_failover, end_ms);
     story->runs[story->n_runs - 1].begins_late |= is_recovered(story, starts[0]);
     duplicates_release(&duplicates);
+    missing_rows_release(&missing);
     subtasks_release(&finished);
 }
 

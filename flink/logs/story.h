@@ -93,6 +93,9 @@ struct story_failover {
     uint32_t replayed;        // finished subtasks that the replay restored, before any reset
     uint32_t written_twice;   // sink writers that ran again after their committer had started
     uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
+    uint32_t published_again; // recovered writers whose files an earlier JobManager was publishing
+    uint32_t revived;         // recovered source subtasks that an earlier JobManager had discarded
+    uint32_t forward_group;   // event, from 1: the narrowest replayed one that ran again; 0: none
     bool begins_late;         // the start of the job is not in the logs
     int64_t back_ms;          // of one that hung: when it went on
     bool resigned; // it stepped down because it had lost its leadership, without a SIGTERM

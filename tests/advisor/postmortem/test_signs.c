@@ -46,6 +46,7 @@ static const struct example examples[] = {
     {SIGN_LEADER_LOST, "JobManager for job " JOB " with leader id 1 lost leadership."},
     {SIGN_NEW_LEADER, "Caused by: java.lang.Exception: Found new job leader for job id " JOB "."},
     {SIGN_KEEPS_OUTPUTS, "Waiting for 300000 mills for job " JOB " to recover. If the job"},
+    {SIGN_HYBRID_FAILS, "\tat hybrid.HybridSourceSplitEnumerator.handleSplitRequest(Hybrid.java)"},
     {SIGN_CLASS_MISSING, "Caused by: java.lang.ClassNotFoundException: my.Counter"},
     {SIGN_OUTPUT_CLOSED, "java.lang.IllegalStateException: File writer is already closed."},
     {SIGN_CUT_OFF, "Closing TaskExecutor connection tm-3 because: ResourceManager leader changed "
