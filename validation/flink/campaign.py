@@ -22,7 +22,7 @@ import published
 from advice import Recoup, config_name, settings
 from blind import CAMPAIGNS, Record, is_complete, read_records
 from designs import CLUSTERS, DESIGNS, draw_cases
-from job_run import ROLES, JobCluster, JobRun
+from job_run import JobCluster, JobRun
 from jobs import JOBS
 from plan import read_config, read_yaml
 from services import Services
@@ -140,13 +140,8 @@ class Campaign:
         """Installs and compiles, and writes the class data archives that boot_s relies on."""
         flink = self.flinks[job]
         print(f'Flink {flink.version} runs {flink.jar}', flush=True)
-        if not all(flink.class_data(role).exists() and flink.class_data(role).stat().st_mtime
-                   > flink.jar.stat().st_mtime for role in ROLES):
-            with self.cluster(f'class-data-{job}', job, config_name(job, 'unchanged')) as cluster:
-                cluster.dump_classes = True
-                cluster.start()
-                cluster.warm_up()
-                cluster.dump()
+        with self.cluster(f'class-data-{job}', job, config_name(job, 'unchanged')) as cluster:
+            cluster.update_class_data()
 
     def record(self, case: Record) -> None:
         """Runs a job without a fault, and keeps its archive."""

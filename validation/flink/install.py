@@ -14,6 +14,8 @@ BUILD = HERE.parents[1] / 'build' / 'flink'
 HADOOP = '3.4.1'
 # The release whose SQL gateway is used for one that the Maven repository lacks.
 GATEWAYS = {'1.20.5': '1.20.3'}
+# The connector for each major version of Flink.
+PAIMON = {'1': 'paimon-flink-1.20:1.3.1', '2': 'paimon-flink-2.2:2.0.0'}
 DEPENDENCY_PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.6.1'
 
 
@@ -88,6 +90,11 @@ class Flink:
     def s3_plugins(self) -> pathlib.Path:
         return once(self.folder / 'plugins', lambda folder: copy_jars(
             folder / 's3', f'org.apache.flink:flink-s3-fs-hadoop:{self.version}'))
+
+    @functools.cached_property
+    def paimon(self) -> pathlib.Path:
+        artifact = f'org.apache.paimon:{PAIMON[self.version.partition(".")[0]]}'
+        return once(self.folder / 'paimon', lambda folder: copy_jars(folder, artifact))
 
     @functools.cached_property
     def sql_gateway(self) -> pathlib.Path:

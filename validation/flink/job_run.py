@@ -41,6 +41,7 @@ class JobCluster(Processes):
         super().__init__(Plan(work, {}, config, (), values), work, services)
         self.size = size
         self.dump_classes = False
+        self.output_file_system = 'file://'
         self.volume: Volume | None = None
         self.config |= {'high-availability.storageDir': f'file://{work}/ha',
                         'jobmanager.archive.fs.dir': f'file://{work}/archive',
@@ -64,7 +65,7 @@ class JobCluster(Processes):
         self.client = self.java(
             'client', 'org.apache.flink.client.cli.CliFrontend', 'run', '-d', *options, '-c',
             f'recoup.flink.{self.program.main}', str(self.flink.jar), self.program.argument,
-            f'file://{folder}/input', f'file://{self.output}', heap_mb=384)
+            f'file://{folder}/input', f'{self.output_file_system}{self.output}', heap_mb=384)
 
     def submit(self) -> None:
         assert self.client.popen.stdin is not None
@@ -101,8 +102,16 @@ class JobCluster(Processes):
         if self.volume:
             self.volume.close()
 
-    def dump(self) -> None:
-        """Lets one JVM of each kind exit normally, which writes its class data archive."""
+    def update_class_data(self) -> None:
+        """Writes the class data archives if they are out of date. That uses up this cluster."""
+        built = self.flink.jar.stat().st_mtime
+        if all(path.exists() and path.stat().st_mtime > built
+               for path in map(self.flink.class_data, ROLES)):
+            return
+        self.dump_classes = True
+        self.start()
+        self.warm_up()
+        # A JVM writes its archive when it exits normally.
         for process in (self.workers[0], self.masters[0]):
             process.send(signal.SIGTERM)
         for process in (self.client, self.workers[0], self.masters[0]):

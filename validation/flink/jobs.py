@@ -54,6 +54,13 @@ def sensors(size: float) -> Data:
     return {'readings': rows}, sums((sensor % SITES % REGIONS, value) for sensor, value in rows)
 
 
+def numbers(size: float) -> Data:
+    """Distinct rows in two tables, all of which must reach the output."""
+    rows: Rows = [(row, row * 37 % 89) for row in range(max(24, round(400 * size)))]
+    half = len(rows) // 2
+    return {'old': rows[:half], 'recent': rows[half:]}, [f'{key},{value}' for key, value in rows]
+
+
 def from_rows(data: Callable[[float], Data]) -> Writer:
     def write(folder: pathlib.Path, size: float, splits: int) -> list[str]:
         tables, expected = data(size)
@@ -97,6 +104,16 @@ JOBS = {
 # The start of a cluster takes most of a short run's CPU time, so these have fewer TaskManagers.
 JOBS |= {f'small-{name}': dataclasses.replace(JOBS[name], splits=90, workers=2)
          for name in ('sensors', 'tolls')}
+JOBS |= {name: Job('RowsJob', name, from_rows(numbers), 'old', 5, 1, about) for name, about in (
+    ('copy', 'FileSource, a map and FileSink'),
+    ('distinct', 'FileSource, a keyed reduction and FileSink'),
+    ('merge', 'The union of two FileSources, two maps in separate vertices, and FileSink'),
+    ('hybrid', 'HybridSource, a map and FileSink'),
+    ('output-format', 'FileSource, a map and a FileOutputFormat that overwrites on HDFS'))}
+JOBS['overwrite'] = Job('SqlJob', str(HERE / 'overwrite.sql'), from_rows(numbers), 'old', 5, 1,
+                        'SQL: INSERT OVERWRITE into 40 partitions of a filesystem table')
+JOBS['pruning'] = Job('SqlJob', str(HERE / 'pruning.sql'), from_rows(numbers), 'old', 5, 1,
+                      'SQL: a Paimon scan with dynamic partition pruning')
 
 
 def check_output(folder: pathlib.Path, expected: list[str]) -> dict[str, int]:

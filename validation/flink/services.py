@@ -162,6 +162,7 @@ class Services:
         properties = ''.join(f'<property><name>{name}</name><value>{value}</value></property>'
                              for name, value in settings.items())
         self.write('hdfs-site.xml', f'<configuration>{properties}</configuration>')
+        self.write('core-site.xml', '<configuration/>')  # FsShell requires the file
         self.write('log4j.properties', 'log4j.rootLogger=WARN,console\n'
                    'log4j.appender.console=org.apache.log4j.ConsoleAppender\n'
                    'log4j.appender.console.layout=org.apache.log4j.SimpleLayout\n')
