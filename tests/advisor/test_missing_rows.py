@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The advice never leaves a job with a recovery that loses rows."""
+import pathlib
+import re
+import shutil
+import unittest
+
+import wording
+from support import RECOVERY, Case
+
+FEATURES = pathlib.Path(__file__).resolve().parents[1] / 'records' / 'cases' / 'features'
+AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
+QUICK = ('--runs=10', '--no-tune')
+
+
+class Advice(Case):
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(FEATURES, self.user.folder, dirs_exist_ok=True)
+        self.user.write('off.yaml', self.user.read('fixed.yaml').replace(f'{RECOVERY}: true\n', ''))
+
+    def advise(self, job, config, *options):
+        return self.user.run('advise', job, f'--config={config}', *QUICK, *options,
+                             codes=(0, 1)).stdout
+
+    def written(self, job, config, *options):
+        """The options after --write, with which the job's own crash must lose no row."""
+        self.user.write('new.yaml', self.user.read(config))
+        self.advise(job, 'new.yaml', '--write', *options)
+        run = self.user.json('run', job, '--config=new.yaml', *options)
+        self.assertEqual(run['job']['outcome'], 'finished')
+        return dict(line.split(': ', 1) for line in self.user.read('new.yaml').splitlines()
+                    if line[:1].isalpha())
+
+    def test_a_forward_edge_gets_its_fix_with_job_recovery(self):
+        plain = '--set=job.stages.commit.commits=false'
+        for config in ('off.yaml', 'fixed.yaml'):
+            for maximum in (4, 128):
+                options = self.written('forward.yaml', config, plain,
+                                       f'--set=job.stages.commit.max-parallelism={maximum}')
+                self.assertEqual((options[RECOVERY], options[AUTO]), ('true', 'false'))
+
+    def test_a_file_sink_never_gets_job_recovery_alone(self):
+        for config in ('off.yaml', 'fixed.yaml'):
+            options = self.written('forward.yaml', config)
+            self.assertEqual(RECOVERY in options, AUTO in options)
+
+    def test_flink_2_keeps_auto_parallelism(self):
+        self.assertNotIn(AUTO, self.written('forward.yaml', 'off.yaml', '--set=profile=flink-2.3'))
+
+    def test_a_sink_that_overwrites_gets_no_job_recovery(self):
+        for job, option in (('publish.yaml', '--overlay=overwrite.sql'),
+                            ('publish.yaml', '--set=job.overwrite=true'),
+                            ('write.yaml', '--set=job.stages.write.sink=output-format')):
+            for config in ('off.yaml', 'fixed.yaml'):
+                self.assertEqual(self.written(job, config, option).get(RECOVERY, 'false'), 'false')
+
+    def test_the_headline_warns_if_job_recovery_is_enabled(self):
+        screen = self.advise('forward.yaml', 'fixed.yaml')
+        wording.check('It begins with the rows that can be lost', wording.headline(screen))
+        wording.check('The fix names Flink 2.x', wording.comments(screen))
+        self.assertNotIn('your decision', screen)
+
+    def test_an_open_risk_is_a_comment(self):
+        self.assertIn('(OVERWRITE)', wording.comments(self.advise('publish.yaml', 'off.yaml')))
+        known = self.advise('publish.yaml', 'off.yaml', '--set=job.overwrite=false')
+        self.assertIn(f'{RECOVERY}: true', known)
+        self.assertNotIn('OVERWRITE', known)
+
+    def test_only_a_job_without_a_source_is_tuned_to_no_pause(self):
+        for name, source, pause_s in (('a', '', 0),
+                                      ('b', ', source: {connector: filesystem}', 180)):
+            self.user.write(f'{name}.yaml', f"""version: 1
+name: {name}
+cluster: {{workers: 2, slots: 2}}
+job:
+  stages: [{{name: scan, parallelism: 80, duration: {{uniform: {{from: 5 s, to: 25 s}}}}{source}}}]
+""")
+            self.user.run('sweep', f'{name}.yaml', '--config=fixed.yaml',
+                          '--vary=min-pause=0s,3min')
+            self.assertEqual(self.user.sql(f'{name}.db', 'SELECT min_pause_s FROM v_setting '
+                                                         'WHERE is_recommended'), [(pause_s,)])
+
+    def test_the_drill_aims_at_the_sink_and_compares_the_output(self):
+        screen = self.user.run('advise', '--drill', 'forward.yaml', '--config=fixed.yaml').stdout
+        steps = re.split(r'(?m)^\d\. ', screen)
+        wording.check('The crash comes in the middle of the stage write, at 10 min', steps[2])
+        wording.check('The last step compares the output', steps[-1])
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)
