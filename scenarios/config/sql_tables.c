@@ -234,8 +234,11 @@ static void note_namesake(struct scanner *s, struct sql_token token)
 // A table of unknown origin is most likely one of Hive.
 static void read_overwrite(struct scanner *s, struct sql_token target)
 {
-    struct config_source *sinks = NULL;
-    (void)resolve(s, &sinks, take_name(s, &target), NULL, true);
+    struct name name = take_name(s, &target);
+    // A table with the same name in another catalog says nothing about this one.
+    const struct config_source *sinks = qualified(s, name)->is_defined
+                                            ? symbol_of(s, name.table)->definitions
+                                            : catalog_of(s, name.catalog)->definitions;
     bool is_published = sinks == NULL;
     for (const struct config_source *at = sinks; at != NULL; at = at->next) {
         is_published |= at->connector == NULL || at->connector->writer == SCENARIO_WRITER_PUBLISHED;
