@@ -30,7 +30,7 @@ static const struct cli_option lint_options[] = {
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
     {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
     {"strict", NULL, CLI_FLAG, false,
-     "also fail in a scenario, and on warnings unless their help exempts them"},
+     "also fail on most warnings, and in a scenario"},
     {"quiet", NULL, CLI_FLAG, false, "print no summary and skip unrelated files"},
 };
 
@@ -332,7 +332,8 @@ const struct cli_command cli_lint = {
         "job.\n\n"
         "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
         "invalid. With --strict, it is 1 if any rule reports an error or a warning, in a "
-        "configuration or in a scenario. Notes, suppressed rules and REPORT-RACE never fail.\n\n",
+        "configuration or in a scenario. Notes and suppressed rules never fail, nor do the "
+        "warnings of REPORT-RACE, FORWARD-EDGE, OVERWRITE, PRUNING-LOST and HYBRID-SOURCE.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

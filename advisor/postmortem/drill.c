@@ -266,6 +266,13 @@ void drill_text(const struct drill *drill, const struct results_style *style,
     results_page_color(&page, RESULTS_BOLD, "Failover drill on ");
     results_page_color(&page, RESULTS_BOLD, platform->name);
     results_page_line(&page);
+    if (drill->row_loss.size > 0) {
+        struct results_text warning = {0};
+
+        results_text_format(&warning, "%sOne crash can miss that, so apply recoup advise first.",
+                            drill->row_loss.data);
+        results_page_paragraph(&page, "", 0, RESULTS_YELLOW, &warning);
+    }
     for (size_t i = 0; i < STEP_COUNT; i++) {
         print_step(&page, i, results_text_string(&texts[i]), results_text_string(&commands[i]));
         results_text_release(&texts[i]);

@@ -12,6 +12,7 @@
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/record.h"
 #include "campaigns/regression/unsimulated.h"
+#include "flink/hazards/print.h"
 #include "results/run/bounds.h"
 #include "results/run/run.h"
 #include "scenarios/loader/metrics.h"
@@ -397,6 +398,18 @@ static uint32_t check_unsimulated(const struct campaign_check *check,
     return code;
 }
 
+static void warn_of_row_loss(const struct scenario *scenario, struct results_text *details)
+{
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    struct results_text text = {0};
+
+    hazard_print_row_loss(&context, &text);
+    if (text.size > 0) {
+        results_text_format(details, "warning: %sRun recoup advise.\n", text.data);
+    }
+    results_text_release(&text);
+}
+
 static void end_report(const struct campaign_check *check, struct campaign_check_item *item,
                        struct results_json *json)
 {
@@ -413,10 +426,12 @@ static void end_report(const struct campaign_check *check, struct campaign_check
         }
     }
     for (uint32_t i = 0; item->loaded && i < item->scenario.n_warnings; i++) {
-        if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL ||
-            strstr(item->scenario.warnings[i].text, SCENARIO_OVERWRITE_WARNING) != NULL) {
+        if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL) {
             results_text_format(&report->details, "warning: %s\n", item->scenario.warnings[i].text);
         }
+    }
+    if (item->loaded) {
+        warn_of_row_loss(&item->scenario, &report->details);
     }
     report->status =
         report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;

@@ -159,7 +159,9 @@ static void describe_row_losses(const struct model_config *config, struct hazard
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         is_recorded = is_recorded || stage->recorded_parallelism != 0;
-        job->has_forward_edge = job->has_forward_edge || stage->forward_max_parallelism != 0;
+        // A scenario may describe a FileSink's writer and committer as one stage.
+        job->has_forward_edge =
+            job->has_forward_edge || (stage->is_auto && (stage->is_forward || stage->commits));
         job->overwrites = job->overwrites || (stage->is_published && config->overwrites);
         job->has_output_format = job->has_output_format || stage->empties_folder;
         job->has_unknown_sink =
@@ -167,6 +169,7 @@ static void describe_row_losses(const struct model_config *config, struct hazard
         job->has_pruned_scan = job->has_pruned_scan || stage->source.is_pruned;
         job->has_hybrid_source = job->has_hybrid_source || stage->source.is_hybrid;
     }
+    job->may_overwrite = job->has_unknown_sink && config->publish_ns > 0;
     job->may_hide_forward_edge = !is_recorded && !config->has_fixed_parallelism;
 }
 
@@ -245,6 +248,7 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->has_forward_edge = all->has_forward_edge || job->has_forward_edge;
     all->may_hide_forward_edge = all->may_hide_forward_edge || job->may_hide_forward_edge;
     all->overwrites = all->overwrites || job->overwrites;
+    all->may_overwrite = all->may_overwrite || job->may_overwrite;
     all->has_output_format = all->has_output_format || job->has_output_format;
     all->has_unknown_sink = all->has_unknown_sink || job->has_unknown_sink;
     all->has_pruned_scan = all->has_pruned_scan || job->has_pruned_scan;

@@ -122,6 +122,22 @@ void hazard_print_estimate(const struct scenario *scenario, const struct hazard 
     }
 }
 
+// Runs may not show it: the window can be short, or today's parallelism at its maximum.
+void hazard_print_row_loss(const struct hazard_context *context, struct results_text *text)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        struct hazard_finding finding;
+        if (!hazard_at(i)->loses_rows || !hazard_applies(context, hazard_at(i))) {
+            continue;
+        }
+        hazard_remedy(context, hazard_at(i), &finding);
+        if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0) {
+            results_text_format(text, "With the current settings, a recovery can lose rows (%s). ",
+                                finding.hazard->name);
+        }
+    }
+}
+
 void hazard_print_incomplete(const char *missing, struct results_text *text)
 {
     if (missing != NULL) {

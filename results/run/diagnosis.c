@@ -91,6 +91,9 @@ static const char *consequence(const struct model_config *config,
     if (diagnosis->incident == MODEL_INCIDENT_ROWS_NOT_FORWARDED) {
         return "On Flink, a sink's committer may instead fail until the job ends.";
     }
+    if (diagnosis->incident == MODEL_INCIDENT_PUBLISHED_AGAIN) {
+        return "On Flink, only the files that had already been moved are lost.";
+    }
     if (diagnosis->root == MODEL_ROOT_NO_HA) {
         return "High availability is disabled, so the job cannot recover.";
     }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "flink/hazards/print.h"
 #include "results/run/loss_causes.h"
 #include "results/run/many.h"
 #include "results/run/report.h"
@@ -37,6 +38,10 @@ static void verdict(struct results_page *page, const struct results_many *many,
                                       RESULTS_BOUND_MISSED);
     results_text_add(words, misses ? " The runs miss a bound of `expect`." : "");
     results_describe_limits(many->scenario, words);
+    const struct hazard_context context = hazard_context_of_scenario(many->scenario);
+    results_text_char(words, ' ');
+    hazard_print_row_loss(&context, words);
+    words->data[--words->size] = '\0';
     results_page_wrap(page, "", 0, s->bug || s->unmet > 0 || misses ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));
     results_text_clear(words);

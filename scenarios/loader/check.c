@@ -217,7 +217,8 @@ static void warn_unsimulated_losses(struct scenario_loader *loader)
     const struct model_config *config = &loader->draft.config;
     if (config->overwrites && config->publish_ns == 0 && config->options.recovery_enabled) {
         scenario_warning(loader, scenario_no_place(),
-                         SCENARIO_OVERWRITE_WARNING "; the runs show that only with job.publish");
+                         "a crash while the job publishes can lose rows (OVERWRITE); the runs show "
+                         "that only with job.publish");
     }
     for (uint32_t i = 0; i < config->n_stages; i++) {
         if (config->stages[i].source.kept_nano != 0 && config->stages[i].n_inputs == 0) {
@@ -254,8 +255,12 @@ static void warn_recovery(struct scenario_loader *loader)
         master_dies = master_dies || (config->faults[i].process == MODEL_PROCESS_MASTER &&
                                       config->faults[i].kind != MODEL_FAULT_GLOBAL);
     }
+    bool would_lose_rows = config->overwrites;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        would_lose_rows = would_lose_rows || config->stages[i].empties_folder;
+    }
     if (!config->options.recovery_enabled && master_dies && loader->no_recovery == NULL
-        && !loader->starts_over) {
+        && !loader->starts_over && !would_lose_rows) {
         scenario_warning(
             loader, scenario_no_place(),
             "recovery is off, so each JobManager failure loses all finished work; see recoup help "

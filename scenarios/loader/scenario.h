@@ -21,7 +21,6 @@
 // One message about the input. `file` is the path as given ("--set" and "--fault" for overrides).
 // Begins the warning that the runs cannot show the wrong output of a SQL script's source.
 #define SCENARIO_SCRIPT_WARNING "a recovered job can finish with duplicate rows (INPUT-TWICE)"
-#define SCENARIO_OVERWRITE_WARNING "a crash while the job publishes can lose rows (OVERWRITE)"
 
 struct scenario_message {
     const char *file;

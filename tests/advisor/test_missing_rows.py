@@ -6,7 +6,7 @@ import shutil
 import unittest
 
 import wording
-from support import RECOVERY, Case
+from support import RECOVERY, Case, unwrapped
 
 FEATURES = pathlib.Path(__file__).resolve().parents[1] / 'records' / 'cases' / 'features'
 AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
@@ -67,6 +67,19 @@ class Advice(Case):
         self.assertIn(f'{RECOVERY}: true', known)
         self.assertNotIn('OVERWRITE', known)
 
+    def test_an_open_risk_is_named_if_job_recovery_is_enabled(self):
+        self.assertRegex(self.advise('publish.yaml', 'fixed.yaml'), r'\nCheck .*\(OVERWRITE\)')
+
+    def test_commands_warn_even_if_no_run_loses_rows(self):
+        self.user.write('a.yaml', 'config-file: fixed.yaml\n' + self.user.read(
+            'publish.yaml').replace('publish: 1 min', 'publish: 1 ms\n  overwrite: true').replace(
+            '10 min 30 s', '1 min'))
+        self.user.run('bless', 'a.yaml', '--why=First.')
+        for command in ('check', 'run --runs=4', 'sweep --runs=4 --vary=min-pause=1s',
+                        'advise --drill --config=fixed.yaml'):
+            screen = self.user.run(*command.split(), 'a.yaml').stdout
+            self.assertIn('can lose rows (OVERWRITE)', unwrapped(screen), command)
+
     def test_only_a_job_without_a_source_is_tuned_to_no_pause(self):
         for name, source, pause_s in (('a', '', 0),
                                       ('b', ', source: {connector: filesystem}', 180)):
@@ -83,7 +96,7 @@ job:
 
     def test_the_drill_aims_at_the_sink_and_compares_the_output(self):
         screen = self.user.run('advise', '--drill', 'forward.yaml', '--config=fixed.yaml').stdout
-        steps = re.split(r'(?m)^\d\. ', screen)
+        steps = re.split(r'(?m)^\d  ', screen)
         wording.check('The crash comes in the middle of the stage write, at 10 min', steps[2])
         wording.check('The last step compares the output', steps[-1])
 

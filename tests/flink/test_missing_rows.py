@@ -64,7 +64,13 @@ class ForwardEdge(Features):
             self.user.run('import', recorded('shapes') / f'archives/{name}-1.20.json',
                           '-o', f'{name}.yaml')
             done = self.user.run('lint', '--strict', f'{name}.yaml', codes=(1,))
-            self.assertIn('error FORWARD-EDGE', done.stdout)
+            self.assertIn('error FORWARD-EDGE', done.stderr)
+
+    def test_a_file_sink_in_one_stage_is_an_error_too(self):
+        done = self.user.run('lint', 'write.yaml', '--set=config-file=fixed.yaml',
+                             '--set=job.stages.write.parallelism=auto',
+                             '--set=job.stages.write.sink=filesystem')
+        self.assertIn('error FORWARD-EDGE', done.stderr)
 
     def test_a_configuration_alone_changes_no_exit_code(self):
         self.assertEqual(self.user.lint('fixed.yaml')['FORWARD-EDGE']['severity'], 'warning')
@@ -79,6 +85,15 @@ class Sinks(Features):
             for profile in ('flink-1.20', 'flink-2.3'):
                 self.assertEqual(self.ending('publish', way, f'profile={profile}'),
                                  ('wrong-output', 'OVERWRITE'))
+
+    def test_the_target_of_an_overwrite_is_found_in_its_own_catalog(self):
+        for catalog, is_published in (('hive', True), ('paimon', False)):
+            self.user.write('a.sql', f"CREATE CATALOG dw WITH ('type' = '{catalog}');"
+                                     "CREATE TABLE t (a INT) WITH ('connector' = 'kafka');"
+                                     'INSERT OVERWRITE dw.db.t SELECT * FROM t;')
+            self.assertEqual('OVERWRITE' in self.user.lint('fixed.yaml', 'a.sql'), is_published)
+        self.user.write('a.sql', self.user.read('a.sql').partition(';')[2])
+        self.assertIn('OVERWRITE', self.user.lint('fixed.yaml', 'a.sql'))
 
     def test_a_shorter_snapshot_pause_loses_more(self):
         missing = [self.simulate('publish', 'job.overwrite=true',
@@ -165,7 +180,7 @@ class PublishedRuns(Case):
             for config, loses_rows in (('config', True), (f'{job}-advised', False)):
                 done = self.user.run('lint', ROWS / f'{job}.yaml',
                                      f'--set=config-file={ROWS}/{config}.yaml')
-                self.assertEqual('error FORWARD-EDGE' in done.stdout, loses_rows)
+                self.assertEqual('error FORWARD-EDGE' in done.stderr, loses_rows)
 
 
 if __name__ == '__main__':

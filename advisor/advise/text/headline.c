@@ -327,25 +327,12 @@ static void describe_limit(struct headline *h)
     }
 }
 
-// The runs may not show it: the window can be short, or today's parallelism at its maximum.
-void advice_describe_row_loss(const struct advice *advice, struct results_text *text)
-{
-    for (uint32_t i = 0; i < advice->findings.n_findings; i++) {
-        const struct hazard_finding *finding = &advice->findings.findings[i];
-        if (finding->hazard->loses_rows && hazard_finding_is_open(finding) &&
-            finding->fix.n_options > 0) {
-            results_text_format(text, "With the current settings, a recovery can lose rows (%s). ",
-                                finding->hazard->name);
-        }
-    }
-}
-
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
     struct headline h = {.advice = advice, .style = &page->style};
     uint32_t n = advice_count_options(advice);
-    advice_describe_row_loss(advice, &h.text);
+    hazard_print_row_loss(&advice->job.context, &h.text);
     describe_limit(&h);
     describe_subject(&h, subject);
     bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;

@@ -28,10 +28,15 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
     }
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         if (advice_is_blocking(advice, &advice->risks.findings[i])) {
-            results_text_add(page->text,
-                             advice->risks.findings[i].held_by != NULL
-                                 ? "Correct this first, and then repeat the command.\n"
-                                 : "Correct this first; the changes below do not fix it.\n");
+            const struct hazard *held_by = advice->risks.findings[i].held_by;
+            if (held_by == NULL) {
+                results_text_add(page->text,
+                                 "Correct this first; the changes below do not fix it.\n");
+            } else if (held_by->loses_rows) {
+                results_text_add(page->text, "Job recovery stays off, because it can lose rows.\n");
+            } else {
+                results_text_add(page->text, "Correct this first, and then repeat the command.\n");
+            }
             hazard_print_finding(&advice->job.context, &advice->risks.findings[i], page);
         }
     }
@@ -78,7 +83,7 @@ static void print_month(const struct advice *advice, struct results_page *page)
 static void print_without_job(const struct advice *advice, struct results_page *page)
 {
     struct results_text text = {0};
-    advice_describe_row_loss(advice, &text);
+    hazard_print_row_loss(&advice->job.context, &text);
     results_text_add(&text, advice->plan.n_findings > 0
                                 ? "These changes suit a batch job that takes less than a day."
                                 : "No change is recommended.");

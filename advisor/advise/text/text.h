@@ -15,8 +15,6 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
 // Appends its headline. `subject` names the job or the jobs.
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page);
-// Appends a sentence and a space for each way in which the current settings are known to lose rows.
-void advice_describe_row_loss(const struct advice *advice, struct results_text *text);
 // Appends its table of the failure types.
 void advice_print_effects(const struct advice *advice, struct results_page *page);
 // Appends the options that can duplicate rows, and compaction, for a job with a committer.

@@ -192,7 +192,9 @@ static void print_by_hand(const struct advice *advice, enum place place, struct 
     for (uint32_t finding = UINT32_MAX; option != NULL;
          finding = at.finding, option = next_in(advice, place, &at, option)) {
         char line[HAZARD_TEXT_SIZE];
-        if (place == HELD && at.finding != finding) {
+        bool needs_reason =
+            place == HELD || advice->changes.findings[at.finding].hazard->loses_rows;
+        if (needs_reason && at.finding != finding) {
             hazard_print_comment(&advice->changes.findings[at.finding], 4, page->text);
         }
         (void)config_line(place == HELD ? option->block : NULL, option->key, option->value, line,

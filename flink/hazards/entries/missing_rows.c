@@ -51,6 +51,12 @@ static bool overwrite_applies(struct hazard_check *check)
         check->finding->path = file->script.overwrite_path;
         check->finding->line = file->script.overwrite_line;
     }
+    if (!job->overwrites && job->may_overwrite && (file == NULL || !file->script.has_insert)) {
+        hazard_describe(check, KEY_RECOVERY,
+                        "If a sink overwrites files, a recovery can lose rows.");
+        check->finding->severity = HAZARD_NOTE;
+        return hazard_recovers(check);
+    }
     // A job has taken the script into account, and may say that its table is of another kind.
     return (job->is_known ? job->overwrites : is_in_script) && hazard_recovers(check);
 }
@@ -62,6 +68,13 @@ static const char *overwrite_doubt(struct hazard_check *check)
     bool shows_sinks =
         (file != NULL && file->script.has_insert) || (job->is_known && !job->has_unknown_sink);
     return shows_sinks ? NULL : "no sink overwrites files";
+}
+
+static void overwrite_fix(struct hazard_check *check)
+{
+    if (check->finding->severity != HAZARD_NOTE) {
+        hazard_disable_recovery(check);
+    }
 }
 
 static const struct hazard overwrite = {
@@ -86,11 +99,12 @@ static const struct hazard overwrite = {
               "table. This warning does not fail `lint --strict`.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
+    .is_silent = true,
     .loses_rows = true,
     .passes_strict = true,
     .applies = overwrite_applies,
     .doubt = overwrite_doubt,
-    .fix = hazard_disable_recovery,
+    .fix = overwrite_fix,
 };
 
 // --- FORWARD-EDGE --------------------------------------------------------------------------------

@@ -405,6 +405,12 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     if (!sweep_tables_init(&tables, study, &page->style)) {
         util_out_of_memory();
     }
+    if (changes->context.scenario != NULL) {
+        hazard_print_row_loss(&changes->context, &text);
+    }
+    if (text.size > 0) {
+        results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
+    }
     study_describe_failures(study, &text);
     study_describe_headline(study, &text);
     results_text_format(&text, "%s%s", tables.warnings.size > 0 ? " " : "",

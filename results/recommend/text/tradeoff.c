@@ -176,8 +176,8 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     const struct results_comparison *change = &t->change;
     if (change->pairs == 0) {
         results_text_add(text, t->balanced == t->least
-                                   ? "It loses the least work of the swept values."
-                                   : "It is among the best of the swept values.");
+                                   ? "It loses the least work of the permitted values."
+                                   : "It is among the best of the permitted values.");
         results_text_add(text, " The sweep does not include the current values.");
         return;
     }
