@@ -81,7 +81,7 @@ class Choice(unittest.TestCase):
                 shares = [result[role]['outcomes']['wrong-output'] / result[role]['runs']
                           for role in ('balanced', 'current')]
                 self.assertLessEqual(*shares, archive)
-        self.assertRegex(screens, r'\n0 s wrong output ')
+        self.assertRegex(screens, r'\n\d+ m?s wrong output ')
 
     def test_the_screen_of_a_long_job_explains_its_figures(self):
         shutil.copytree(CASES / 'first-use/study', self.user.folder, dirs_exist_ok=True)

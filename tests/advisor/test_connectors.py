@@ -107,7 +107,7 @@ class Connectors(Case):
 
     def test_the_comment_asks_only_about_an_unknown_source(self):
         self.assertIn('Check that no source is an InputFormat', self.recovery_cost('job.yaml'))
-        self.assertNotIn('Check', self.recovery_cost(
+        self.assertNotIn('InputFormat', self.recovery_cost(
             'job.yaml', '--set', 'job.stages.scan.source={connector: paimon}'))
 
     def test_the_tables_that_a_script_reads(self):

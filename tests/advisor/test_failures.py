@@ -247,7 +247,7 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.assertEqual(self.text('lint', '--config', name).count('for the batch job alone'), 2)
         self.user.paste(self.user.run('advise', '--config', name).stdout, name)
         self.assertNotRegex(self.user.read(name), r'restart-strategy|parallelism\b(?!-m)')
-        self.assertEqual(set(self.user.lint(name)), {'STORE-HANG', 'NO-RESTART'})
+        self.assertEqual(set(self.user.lint(name)), {'STORE-HANG', 'NO-RESTART', 'FORWARD-EDGE'})
 
     def test_rare_risks_are_listed(self):
         self.configure(SAFE)

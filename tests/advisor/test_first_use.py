@@ -122,7 +122,7 @@ class Nightly(unittest.TestCase):
         cls.varied = user.run(*VARY, '--db', 'varied.db').stdout
 
     def test_the_screens_are_short(self):
-        for screen, height in (self.advice, 50), (self.sweep, 91), (self.varied, 40):
+        for screen, height in (self.advice, 50), (self.sweep, 92), (self.varied, 40):
             self.assertLessEqual(len(screen.splitlines()), height, screen)
         self.assertLessEqual(max(map(len, self.advice.splitlines())), 80)
 

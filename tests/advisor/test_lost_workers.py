@@ -310,7 +310,9 @@ class Advice(Workers):
         halved = self.advice(*rate, '--set', 'cluster.workers-per-node=2')['month_today']
         self.assertAlmostEqual(halved['failures_milli'],
                                advice['month_today']['failures_milli'] / 2, delta=1)
-        screen = self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *rate).stdout
+        screen = self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *rate,
+                               '--set=job.overwrite=false',
+                               '--set=job.fixed-parallelism=true').stdout
         wording.check('A node loss is costly because readers wait for the node',
                       wording.notes(screen))
 

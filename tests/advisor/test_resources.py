@@ -169,15 +169,15 @@ class Heap(Case):
 
     def test_tuning_recommends_only_what_fits(self):
         self.user.write('job.yaml', JOB.replace('commits: true, ', ''))
-        vary = ('--vary', 'min-pause=0s,1min', '--runs', 12)
+        vary = ('--vary', 'min-pause=1ms,1min', '--runs', 12)
         for name, memory, fits in (('a.db', [], False), ('b.db', [MEMORY + 'heap.size=4g'], True)):
             self.user.run('sweep', 'job.yaml', *vary, '--db', name, *sets(*memory))
             result = self.user.json('recommend', name)
-            self.assertEqual(result['least_lost_work']['values']['min-pause'] == '0 s', fits)
+            self.assertEqual(result['least_lost_work']['values']['min-pause'] == '1 ms', fits)
             self.assertEqual(result['least_lost_work']['heap_needed_bytes'] > 1024 * MIB, fits)
-        wording.check('A snapshot pause of 0 s needs more than the assumed heap',
+        wording.check('A snapshot pause of 1 ms needs more than the assumed heap',
                       wording.notes(self.user.run('recommend', 'a.db').stdout))
-        self.assertNotIn(PAUSE + ': 0 s', words(self.user.run('recommend', 'a.db', '--minimize',
+        self.assertNotIn(PAUSE + ': 1 ms', words(self.user.run('recommend', 'a.db', '--minimize',
                                                               'lost-work')))
 
     def test_the_default_sweep_rules_out_a_pause_by_its_size(self):

@@ -259,19 +259,19 @@ class Tables(Case):
             assert_screen_equals_sql(self, screen, 'a.db')
 
     def test_the_current_value_stays_while_it_is_among_the_equally_good(self):
-        self.sweep(SAFE, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
+        self.sweep(SAFE, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)
         first, *_, last = self.equally_good('min-pause')
-        self.assertEqual((first, self.recommended('min-pause')), ('0 s', last))
-        for current in '0 s', last:
+        self.assertEqual((first, self.recommended('min-pause')), ('1 ms', last))
+        for current in '1 ms', last:
             options = {**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': current}
-            self.sweep(options, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
+            self.sweep(options, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)
             self.assertEqual(self.recommended('min-pause'), current)
 
     def test_a_flat_table_has_only_a_reason_that_its_runs_show(self):
         self.user.write('job.yaml', JOB[:JOB.index('    - {name: a')] + (
             '    - {name: a, parallelism: 100, duration: {uniform: {from: 10 s, to: 30 s}},\n'
             '       source: {splits: 100, batch-snapshot: false}}\n'))
-        screen = self.sweep(SAFE, '--vary', 'min-pause=0s,3min', '--runs', 10)
+        screen = self.sweep(SAFE, '--vary', 'min-pause=1s,3min', '--runs', 10)
         wording.check('The pause has no effect because a source has no snapshots',
                       wording.notes(screen))
         # The pause is why work is lost here, but both values exceed the job's duration.

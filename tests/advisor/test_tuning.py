@@ -281,16 +281,16 @@ expect: {lost-work: {at-most: 1 s}}
 
     def test_a_choice_stands_unless_new_seeds_show_harm(self):
         self.user.write('wave.yaml', ONE_WAVE)
-        self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s')
+        self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=1ms')
         result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '0 s'))
+        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '1 ms'))
         self.user.sql('wave.db', 'DELETE FROM decision')
         self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1 WHERE replication >= 40')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], PAUSE in options(result)), ('unconfirmed', True))
         self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1000000000000 WHERE'
                       ' replication >= 40 AND point_id IN'
-                      ' (SELECT point_id FROM v_setting WHERE min_pause_s = 0)')
+                      ' (SELECT point_id FROM v_setting WHERE min_pause_s < 1)')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], PAUSE in options(result)), ('refuted', False))
 

@@ -67,7 +67,7 @@ class FailureType(Case):
     def test_no_pause_is_chosen_that_has_wrong_output_in_any_run(self):
         self.job(REPEATED)
         for seed in range(1, 7):
-            self.sweep('job.yaml', '--vary', 'min-pause=0s,30s', '--seed', seed)
+            self.sweep('job.yaml', '--vary', 'min-pause=1ms,30s', '--seed', seed)
             wrong = self.sql('out.db', "SELECT is_recommended, sum(job_outcome = 'wrong-output') "
                                        'FROM v_setting JOIN run USING (point_id) GROUP BY point_id')
             self.assertIn((1, 0), wrong)

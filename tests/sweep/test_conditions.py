@@ -184,7 +184,11 @@ class Conditions(Case):
                          {PAUSE: '10 s', 'job-event.store.write-buffer.flush-interval': '200 ms'})
 
     def test_a_second_change_is_preferred_to_many_times_the_bytes(self):
-        self.user.run('sweep', ROOT / 'scenarios/sweeps/min-pause-flush-storage-q72.yaml', '--db',
+        # A snapshot pause of 0 s would not be a candidate.
+        folder = ROOT / 'scenarios/sweeps'
+        self.user.write('s.yaml', (folder / 'min-pause-flush-storage-q72.yaml').read_text().replace(
+            '[0 s,', '[1 ms,').replace(' jobs/', f' {folder}/jobs/'))
+        self.user.run('sweep', 's.yaml', '--db',
                       's.db', '--where', 'store == hdfs and min-pause != 5 s and min-pause != 30 s'
                       ' and flush-interval <= 1 s')
         # No gain of this short job reaches the work of 10 s.

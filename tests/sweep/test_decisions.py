@@ -163,7 +163,7 @@ class SeveralJobs(unittest.TestCase):
         cls.printed = sweep(cls.user, 'jobs', '''failure: crash
 axes:
   - {path: scenario, values: [short.yaml, long.yaml]}
-  - {path: min-pause, values: [0 s, 10 s, 30 s, 3 min, 10 min]}
+  - {path: min-pause, values: [1 ms, 10 s, 30 s, 3 min, 10 min]}
 replications: 40
 ''')
 
@@ -237,7 +237,7 @@ replications: 40
         tails = {pause: statistics.quantiles(runs, n=20, method='inclusive')[-1]
                  for pause, runs in tails.items()}
         best = self.recommend(*question)['best']
-        self.assertEqual(best['axes']['min-pause'], '0 s')
+        self.assertEqual(best['axes']['min-pause'], '1 ms')
         self.assertAlmostEqual(best['value'], min(tails.values()), delta=1)
         screen = prose(self.user.run('recommend', 'jobs.db', *question).stdout)
         self.assertIn('lost-work p95', screen)

@@ -22,34 +22,48 @@ static const struct {
     {"operator-basic.yaml", "NO-HA RUNS-AGAIN NO-RESTART"},
     {"operator-volume.yaml", "LOCAL-DISK RECOVERY-OFF NO-RESTART ONE-EXECUTE"},
     {"streaming.yaml", "STREAMING LEADER-LATCH"},
-    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART REPORT-RACE"},
-    {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART REPORT-RACE"},
+    {"flink-conf-yarn.yaml",
+     "YARN-ONCE WORKER-TIMER FORWARD-EDGE ZOOKEEPER-BREAK NO-RESTART REPORT-RACE"},
+    {"batch-on-s3.yaml",
+     "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG FORWARD-EDGE NO-RESTART REPORT-RACE"},
     {"batch-on-s3-mended.yaml", "STUCK-WORKER REPORT-RACE RESTART-LIMIT"},
-    {"compose.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF REPORT-RACE "
-                     "LEADER-LATCH RESTART-LIMIT"},
+    {"compose.yaml",
+     "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF FORWARD-EDGE REPORT-RACE "
+     "LEADER-LATCH RESTART-LIMIT"},
     {"compose-workers.yaml", // each process goes by its own keys
-     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER STUCK-WORKER NO-RESTART REPORT-RACE LEADER-LATCH"},
-    {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER NO-RESTART REPORT-RACE LEADER-LATCH"},
+     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER FORWARD-EDGE STUCK-WORKER NO-RESTART REPORT-RACE "
+     "LEADER-LATCH"},
+    {"old-scheduler-config.yaml",
+     "WORKER-TIMER SCHEDULER FORWARD-EDGE NO-RESTART REPORT-RACE LEADER-LATCH"},
     {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE REPORT-RACE GC-PAUSE CLIENT-OFF RESTART-LIMIT"},
     {"old-file.yaml", "OLD-FILE CLUSTER-ID RECOVERY-OFF RESTART-LIMIT"},
     {"slips-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF LEADER-LATCH RESTART-LIMIT"},
-    {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
-    {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER NO-RESTART REPORT-RACE JOB-ID ONE-EXECUTE"},
+    {"short-wait-config.yaml",
+     "WORKER-TIMER FORWARD-EDGE WAIT-SHORT REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
+    {"answer.json",
+     "K8S-RACE REG-TWICE WORKER-TIMER FORWARD-EDGE NO-RESTART REPORT-RACE JOB-ID ONE-EXECUTE"},
     {"chart-values.yaml",
-     "REG-TWICE WORKER-TIMER STORE-HANG REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
-    {"submit.sh", "REG-TWICE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART REPORT-RACE ONE-EXECUTE"},
+     "REG-TWICE WORKER-TIMER STORE-HANG FORWARD-EDGE REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
+    {"submit.sh",
+     "REG-TWICE WORKER-TIMER FORWARD-EDGE ZOOKEEPER-BREAK NO-RESTART REPORT-RACE ONE-EXECUTE"},
     {"no-quorum-config.yaml", "ZK-QUORUM RECOVERY-OFF NO-RESTART LEADER-LATCH"},
-    {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER NO-RESTART REPORT-RACE LEADER-LATCH"},
-    {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER REPORT-RACE RESTART-LIMIT"},
-    {"silent-workers.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF "
-                            "REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
+    {"no-directory-config.yaml",
+     "STORAGE-DIR WORKER-TIMER FORWARD-EDGE NO-RESTART REPORT-RACE LEADER-LATCH"},
+    {"pods-own-heartbeat.yaml",
+     "K8S-RACE CLUSTER-ID FORWARD-EDGE STUCK-WORKER REPORT-RACE RESTART-LIMIT"},
+    {"silent-workers.yaml",
+     "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF FORWARD-EDGE REPORT-RACE "
+     "LEADER-LATCH RESTART-LIMIT"},
     {"old-flink.yaml", "UNKNOWN-KEY RECOVERY-OFF NO-RESTART"},
-    {"flink-conf-filled.yaml", "WORKER-TIMER REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
+    {"flink-conf-filled.yaml",
+     "WORKER-TIMER FORWARD-EDGE REPORT-RACE LEADER-LATCH RESTART-LIMIT"},
     {"platform.yaml", "STREAMING"},
     {"savepoints.yaml", "STREAMING ONE-EXECUTE"},
     {"crossed-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF NO-RESTART LEADER-LATCH GC-PAUSE"},
-    {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART REPORT-RACE GC-PAUSE"},
-    {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART REPORT-RACE *REG-TWICE"},
+    {"release.yaml",
+     "REG-TWICE WORKER-TIMER FORWARD-EDGE NO-RESTART REPORT-RACE GC-PAUSE"},
+    {"accepted-config.yaml",
+     "K8S-RACE WORKER-TIMER FORWARD-EDGE NO-RESTART REPORT-RACE *REG-TWICE"},
 };
 
 static struct hazard_report report;
@@ -249,7 +263,7 @@ static void people_read_where_what_and_the_line(void **state)
                            "  Fix, for the JobManager:\n"
                            "    high-availability.kubernetes.leader-election.lease-duration: 75 s\n"
                            "  Each failover takes about 1 min longer.\n"));
-    assert_non_null(strstr(screen, "s3.yaml: 4 errors, 2 warnings, "));
+    assert_non_null(strstr(screen, "s3.yaml: 4 errors, 3 warnings, "));
     results_text_release(&text);
     config_release(&file);
 }
@@ -303,7 +317,7 @@ static void programs_read_the_same(void **state)
     json_t *root = json_loads(results_text_string(&text), 0, NULL);
     json_t *findings =
         json_object_get(json_array_get(json_object_get(root, "configurations"), 0), "findings");
-    assert_int_equal(json_array_size(findings), 5);
+    assert_int_equal(json_array_size(findings), 6);
     json_t *line = json_array_get(json_object_get(json_array_get(findings, 0), "lines"), 0);
     assert_string_equal(json_string_value(json_object_get(line, "value")), "75 s");
     json_decref(root);
@@ -313,11 +327,11 @@ static void programs_read_the_same(void **state)
     root = json_loads(results_text_string(&text), 0, NULL);
     json_t *run = json_array_get(json_object_get(root, "runs"), 0);
     json_t *results = json_object_get(run, "results");
-    assert_int_equal(json_array_size(results), 5);
+    assert_int_equal(json_array_size(results), 6);
     assert_string_equal(json_string_value(json_object_get(json_array_get(results, 0), "ruleId")),
                         "K8S-RACE");
     assert_null(json_object_get(json_array_get(results, 0), "suppressions"));
-    assert_non_null(json_object_get(json_array_get(results, 4), "suppressions"));
+    assert_non_null(json_object_get(json_array_get(results, 5), "suppressions"));
     json_decref(root);
 
     results_text_clear(&text);
