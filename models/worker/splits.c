@@ -68,6 +68,23 @@ static void give(struct model_world *w, struct model_coordinator_state *c,
 
 // --- assignment: fixed ---------------------------------------------------------------------------
 
+// Whether no other subtask of the stage has yet to start. They start in order, so the search begins
+// with the last one.
+static bool starts_last(struct model_world *w, uint32_t stage)
+{
+    for (uint32_t i = w->stages[stage].parallelism; i-- > 0;) {
+        const struct model_subtask *subtask = &w->subtasks[w->stages[stage].gid_first + i];
+        uint8_t state = subtask->state == MODEL_SUBTASK_ACTIVE
+                            ? world_attempt(w, subtask->attempt)->state
+                            : MODEL_ATTEMPT_ENDED;
+
+        if (subtask->state != MODEL_SUBTASK_FINISHED && state != MODEL_ATTEMPT_RUNNING &&
+            state != MODEL_ATTEMPT_REPORTING)
+            return false;
+    }
+    return true;
+}
+
 static void reserve_share(struct model_world *w, struct model_coordinator_state *c, uint32_t index)
 {
     struct model_attempt *attempt = world_attempt(w, index);
@@ -76,7 +93,12 @@ static void reserve_share(struct model_world *w, struct model_coordinator_state 
     uint64_t run_ns = (uint64_t)(attempt->end_ns - w->now_ns);
 
     SIM_ASSERT(attempt->splits == MODEL_NONE && attempt->end_ns >= w->now_ns);
-    share = share < c->pool.count ? share : c->pool.count;
+    // Readers that request splits leave none. More than a share remains only if a recovery has put
+    // back the splits of finished subtasks.
+    if (share >= c->pool.count ||
+        (attempt->incarnation > 1 && !w->config->stages[c->stage].source.pushes_splits &&
+         starts_last(w, c->stage)))
+        share = c->pool.count;
     for (uint32_t given = 0; given < share && w->error == 0;) {
         struct model_assignment_change range = next_range(w, c, index, share - given);
 
