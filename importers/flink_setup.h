@@ -31,6 +31,8 @@ const char *import_flink_profile(const struct import_flink *flink);
 // Marks sources, committers and run-time parallelism from the response of /jobs/ID. Call it after
 // the functions above, once stages and edges exist.
 void import_flink_classify(struct import_job *job, const json_t *document);
+// Numbers the outputs of each vertex on its edges. It needs to know which parallelism is `auto`.
+void import_flink_find_outputs(struct import_job *job, const json_t *document);
 // Whether the name of a vertex is that of a DataSet source, as Beam's batch jobs also have.
 bool import_flink_is_dataset_source(const char *name);
 

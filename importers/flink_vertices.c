@@ -151,29 +151,6 @@ static bool sorts_inputs(const json_t *node)
     return false;
 }
 
-// Consumers share an output only if one operator writes it, with the same partitioning. A vertex
-// whose chain branches has a name such as "Source -> (Calc, Calc)".
-static bool has_separate_outputs(const json_t *document, const char *id, const char *name)
-{
-    const json_t *nodes = json_object_get(json_object_get(document, "plan"), "nodes");
-    const char *first = NULL;
-    for (size_t i = 0; i < json_array_size(nodes); i++) {
-        const json_t *inputs = json_object_get(json_array_get(nodes, i), "inputs");
-        for (size_t k = 0; k < json_array_size(inputs); k++) {
-            const json_t *input = json_array_get(inputs, k);
-            const char *strategy = import_string(input, "ship_strategy");
-            if (strcmp(import_string(input, "id"), id) != 0) {
-                continue;
-            }
-            if (first != NULL && (strcmp(first, strategy) != 0 || contains(name, "-> ("))) {
-                return true;
-            }
-            first = strategy;
-        }
-    }
-    return false;
-}
-
 // A time of day, a long number or the start of a UUID. A date alone is usually an argument.
 static bool is_volatile_name(const char *name)
 {
@@ -205,7 +182,10 @@ void import_flink_classify(struct import_job *job, const json_t *document)
         struct import_stage *stage = &job->stages[import_job_find_stage(job, id)];
         stage->reads_files = contains(name, "[Source: ") || strstr(name, "Source: ") == name ||
                              import_flink_is_dataset_source(name);
-        stage->separate_outputs = has_separate_outputs(document, id, name);
+        if (strspn(id, "0123456789abcdef") == 32) {
+            memcpy(stage->vertex, id, sizeof stage->vertex - 1);
+        }
+        job->flink.caches_result |= strcmp(name, "CacheWrite") == 0;
         stage->is_pruned =
             contains(import_string(node, "description"), "DynamicFilteringTableSourceScan");
         int64_t max = import_integer(vertex, "maxParallelism", 0);
@@ -219,4 +199,5 @@ void import_flink_classify(struct import_job *job, const json_t *document)
                          !has_own_parallelism(vertex, stage->parallelism, auto_max);
         follow_forward_input(job, stage, json_object_get(node, "inputs"));
     }
+    import_flink_find_outputs(job, document);
 }

@@ -107,12 +107,15 @@ void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, boo
 {
     for (uint32_t i = job->n_edges; i > 0 && job->edges[i - 1].to == to; i--) {
         if (job->edges[i - 1].from == from) {
-            return; // a stage reads another one once
+            // A scenario has one input for each producer.
+            job->edges[i - 1].is_also_pointwise |= job->edges[i - 1].pointwise != pointwise;
+            job->edges[i - 1].pointwise &= pointwise;
+            return;
         }
     }
     if (!job->failed) {
         UTIL_ARRAY_RESERVE(job->edges, job->edges_capacity, job->n_edges + 1);
-        job->edges[job->n_edges++] = (struct import_edge){from, to, pointwise};
+        job->edges[job->n_edges++] = (struct import_edge){from, to, pointwise, false, 0};
     }
 }
 

@@ -44,6 +44,7 @@ struct import_flink {
     uint32_t slots;
     uint32_t max_parallelism;
     bool has_fixed_parallelism;
+    bool caches_result;
     bool is_application;    // the JobManager ran main()
     bool has_volatile_name; // the job's name looks as if it contained the time or a random part
 };
@@ -71,7 +72,7 @@ struct import_stage {
     uint32_t readers;            // subtasks that emitted records
     double empty_ns;             // the durations of the other subtasks, summed up
     bool adaptive_join;
-    bool separate_outputs;      // as in struct model_stage
+    char vertex[9];             // the start of Flink's ID; may be empty
     bool sorts_inputs;          // it reads them completely before it works on them
     bool is_sql_sort;           // the same, but it polls its last channel again after its work
     uint32_t variation_percent; // the scenario's run-variation
@@ -88,6 +89,8 @@ struct import_stage {
 struct import_edge {
     uint32_t from, to;
     bool pointwise;
+    bool is_also_pointwise; // as in struct model_input
+    uint32_t output;        // likewise
 };
 
 struct import_job {

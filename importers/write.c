@@ -144,8 +144,12 @@ static void put_inputs(struct writer *w, uint32_t stage)
 
         results_text_add(w->text, "        - {from: ");
         put_name(w->text, w->job->stages[edge->from].name);
-        results_text_format(w->text, ", exchange: %s}",
+        results_text_format(w->text, ", exchange: %s",
                             edge->pointwise ? "pointwise" : "all-to-all");
+        if (edge->output != 0) {
+            results_text_format(w->text, ", output: %" PRIu32, edge->output);
+        }
+        results_text_add(w->text, edge->is_also_pointwise ? ", also-pointwise: true}" : "}");
         if (!w->job->edges_known) {
             assume(w, IMPORT_ASSUMES_EDGES);
         }
@@ -237,6 +241,9 @@ static void put_stage(struct writer *w, uint32_t index)
 
     results_text_add(w->text, "    - name: ");
     put_name(w->text, stage->name);
+    if (stage->vertex[0] != '\0') {
+        results_text_format(w->text, "  # vertex %s", stage->vertex);
+    }
     if (stage->is_auto) {
         results_text_add(w->text, "\n      parallelism: auto");
         assume(w, IMPORT_ASSUMES_AUTO);
@@ -249,7 +256,6 @@ static void put_stage(struct writer *w, uint32_t index)
                             stage->max_parallelism);
     }
     put_sink(w, stage);
-    results_text_add(w->text, stage->separate_outputs ? "      separate-outputs: true\n" : "");
     if (stage->adaptive_join) {
         results_text_add(w->text, "      adaptive-join: true\n");
     }
@@ -352,6 +358,7 @@ static void put_head(struct writer *w)
                             w->shape->publish_ns / NS_PER_MS);
     }
     results_text_add(w->text, shows_fixed_parallelism(w->job) ? "  fixed-parallelism: true\n" : "");
+    results_text_add(w->text, w->job->flink.caches_result ? "  caches-result: true\n" : "");
     results_text_add(w->text, w->job->is_dataset ? "  dataset: true\n" : "");
     results_text_add(w->text, w->job->pipelined ? "  pipelined: true\n" : "");
     results_text_add(w->text, "  stages:\n");

@@ -28,6 +28,8 @@
 struct model_input {
     uint32_t stage; // index of the producer, smaller than the consumer's
     enum recoup_exchange exchange;
+    bool is_also_pointwise; // the stage reads a second output of this producer, pointwise
+    uint32_t output; // consumers with different numbers do not share the producer's output
 };
 
 // Whether the readers of a source ask for the next split when they have none left, or each subtask
@@ -63,6 +65,7 @@ struct model_stage {
     bool adaptive_join;   // Flink 2.x optimises it at run time unless job recovery is enabled
     bool commits;         // it makes the files of its producers visible, as in a FileSink
     bool commits_by_job_id; // its sink drops the commit of a later run with this ID; not simulated
+    bool appends_again;   // with `commits`: also committing the same files again duplicates them
     bool separate_outputs; // each consumer stage gets an output of its own
     bool is_forward;      // its parallelism is decided together with that of a producer
     bool has_known_sink;  // the scenario names its connector
@@ -73,6 +76,8 @@ struct model_stage {
     uint32_t forward_max_parallelism;
     uint32_t recorded_parallelism; // the result of `auto` in a recorded run; 0: none
     struct sim_law duration;
+    struct sim_law rerun_duration;
+    bool has_rerun_duration;
     int64_t variation_nano; // each duration differs by up to this share, in either direction
     int64_t run_variation_nano; // and all of them together, from run to run
     struct sim_law output; // bytes that one subtask produces
@@ -393,6 +398,7 @@ struct model_config {
     int64_t preparation_ns;          // of the job by each new master: main() and listing the inputs
     bool forgets_forward_groups; // Flink 1.20's replay does not restore their parallelism
     bool overwrites;         // a publication first deletes the table's files
+    bool caches_result;      // with DataStream.cache(); not simulated
     bool knows_overwrites;   // the scenario or a script says whether it does; not simulated
     int64_t publish_ns;      // from the end of the last subtask to the end of the job
     struct model_estimates estimates;

@@ -92,6 +92,7 @@ enum model_root_cause {
     X(ROWS_NOT_FORWARDED, "rows-not-forwarded")                                                    \
     X(PUBLISHED_AGAIN, "published-again")                                                          \
     X(FOLDER_EMPTIED, "output-folder-emptied")                                                     \
+    X(APPENDED_AGAIN, "appended-again")                                                            \
     X(RESULT_EMPTY, "job-result-empty")
 
 enum model_incident {

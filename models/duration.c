@@ -86,9 +86,11 @@ int64_t duration_sample_ns(struct model_world *w, const struct model_attempt *at
 {
     const struct model_stage *stage = &w->config->stages[attempt->stage];
     uint64_t draw = stage->rerun_fresh ? attempt->number : 0;
+    const struct sim_law *law = stage->has_rerun_duration && attempt->number > 0
+                                    ? &stage->rerun_duration
+                                    : &stage->duration;
 
-    return vary_ns(w, attempt, stream, entity,
-                   world_sample(w, &stage->duration, stream, entity, draw, row), 1);
+    return vary_ns(w, attempt, stream, entity, world_sample(w, law, stream, entity, draw, row), 1);
 }
 
 // Recorded values are averaged exactly, so that a straggler stays where it is.

@@ -34,14 +34,18 @@ static void note_recommit(struct model_world *w, const struct model_attempt *ear
     }
 }
 
-// Committing the same files again changes nothing, but each attempt of a writer uses new names.
-static void commit_writer(struct model_world *w, uint32_t gid)
+// Committing the same files again usually changes nothing, but each attempt of a writer uses new
+// names.
+static void commit_writer(struct model_world *w, uint32_t gid, bool appends_again)
 {
     struct model_commit *commit = &w->commits[gid];
     uint32_t attempt = w->subtasks[gid].attempt;
 
-    if (attempt != MODEL_NONE && (commit->count == 0 || commit->attempt != attempt)) {
-        if (commit->count > 0) {
+    if (attempt != MODEL_NONE &&
+        (commit->count == 0 || commit->attempt != attempt || appends_again)) {
+        if (commit->count > 0 && appends_again) {
+            w->recommit = incident_now(w, MODEL_INCIDENT_APPENDED_AGAIN, MODEL_ROOT_SINK_TWICE);
+        } else if (commit->count > 0) {
             note_recommit(w, world_attempt(w, commit->attempt));
         }
         commit->attempt = attempt;
@@ -53,12 +57,13 @@ void output_commit(struct model_world *w, uint32_t attempt)
 {
     const struct model_attempt *committer = world_attempt(w, attempt);
     const struct model_world_stage *stage = &w->stages[committer->stage];
+    bool appends_again = w->config->stages[committer->stage].appends_again;
 
     if (w->first_commit_ns == 0) {
         w->first_commit_ns = w->now_ns;
     }
     if (stage->n_in_edges == 0) {
-        commit_writer(w, committer->gid); // the writer is chained to the committer
+        commit_writer(w, committer->gid, appends_again); // the writer is chained to the committer
     }
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
@@ -71,7 +76,7 @@ void output_commit(struct model_world *w, uint32_t attempt)
                                        committer->gid - stage->gid_first, &first, &count);
         }
         for (uint32_t i = first; i < first + count; i++) {
-            commit_writer(w, writers->gid_first + i);
+            commit_writer(w, writers->gid_first + i, appends_again);
         }
     }
 }

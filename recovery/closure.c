@@ -230,13 +230,12 @@ static bool was_read(const struct recoup__state *state, const struct recoup_edge
 }
 
 // True if the output for the stage that `edge` leads to is gone, since all its readers had
-// finished. Stages with the same exchange and planned parallelism share one.
+// finished.
 static bool was_given_up(const struct recoup__closure *closure, const struct recoup_edge_spec *edge,
                          uint32_t producer)
 {
     const struct recoup__state *state = closure->state;
     const struct recoup__graph *graph = state->graph;
-    uint32_t planned = graph->nodes[edge->consumer].parallelism;
     uint32_t wanted = RECOUP__FINISHED | RECOUP__HAS_PARTITION;
     RECOUP_ASSERT(reads_its_own(closure, edge));
     if ((state->stages[edge->producer].subtasks[producer].flags & wanted) != wanted) {
@@ -244,10 +243,9 @@ static bool was_given_up(const struct recoup__closure *closure, const struct rec
     }
     for (uint32_t e = 0; e < graph->nodes[edge->producer].out_count; e++) {
         const struct recoup_edge_spec *other = recoup__graph_out(graph, edge->producer, e);
-        bool shared = graph->nodes[edge->producer].separate_outputs
-                          ? other->consumer == edge->consumer
-                          : other->exchange == edge->exchange &&
-                                graph->nodes[other->consumer].parallelism == planned;
+        bool shared = graph->outputs == NULL ? other == edge
+                                             : graph->outputs[other - graph->edges] ==
+                                                   graph->outputs[edge - graph->edges];
         if (shared && !was_read(state, other, producer)) {
             return false;
         }

@@ -18,7 +18,6 @@ struct recoup__node {     // one stage's place in the graph
     uint32_t coordinator_count;
     uint32_t supporting; // of them, how many can be snapshotted
     uint32_t kept_parallelism; // see imitation.h
-    bool separate_outputs; // imitation.h
 };
 
 struct recoup__graph {
@@ -28,6 +27,7 @@ struct recoup__graph {
     uint32_t n_coordinators;
     struct recoup__node *nodes;
     struct recoup_edge_spec *edges;
+    const uint32_t *outputs; // by edge, or NULL; see imitation.h
     uint32_t *in;  // edge indices by consumer, then in the order given
     uint32_t *out; // edge indices by producer, then in the order given
     struct recoup_coordinator_spec *coordinators;

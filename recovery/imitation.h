@@ -15,10 +15,9 @@ void recoup__job_up_since(struct recoup_job *job, int64_t since_ns);
 // Flink's subtasks write an output for each stage that reads them, unless two read alike, and each
 // goes with its own readers: `released` says that it does so while the job runs, too. If one of
 // them runs again, so does all that it had read, though another stage's output is still there.
-// Between recoup_create() and START.
-void recoup__job_outputs_apart(struct recoup_job *job, bool released);
-// No two stages that read this one share an output, as when they partition by different keys.
-void recoup__job_separate_outputs(struct recoup_job *job, uint32_t stage);
+// `outputs` has a number for each edge, equal for those of a producer that share an output. It must
+// outlive the job; NULL: none is shared. Between recoup_create() and START.
+void recoup__job_outputs_apart(struct recoup_job *job, bool released, const uint32_t *outputs);
 
 // No partition is released because its consumers have finished, as with Flink's
 // jobmanager.partition.release-during-job-execution: false. Between recoup_create() and START.

@@ -161,19 +161,13 @@ void recoup__job_snapshot_heads(struct recoup_job *job, uint32_t head_bytes)
     job->snapshots.head_bytes = head_bytes;
 }
 
-void recoup__job_outputs_apart(struct recoup_job *job, bool released)
+void recoup__job_outputs_apart(struct recoup_job *job, bool released, const uint32_t *outputs)
 {
     RECOUP_ASSERT(job != NULL);
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    job->graph.outputs = outputs;
     job->state.outputs_apart = true;
     job->state.outputs_apart_released = released;
-}
-
-void recoup__job_separate_outputs(struct recoup_job *job, uint32_t stage)
-{
-    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
-    RECOUP_ASSERT(stage < job->graph.n_stages);
-    job->graph.nodes[stage].separate_outputs = true;
 }
 
 void recoup__job_keeps_partitions(struct recoup_job *job)

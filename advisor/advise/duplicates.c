@@ -10,7 +10,8 @@
 static bool can_compact(const struct model_config *config)
 {
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        for (uint32_t k = 0; config->stages[i].commits && k < config->stages[i].n_inputs; k++) {
+        bool is_file_sink = config->stages[i].commits && !config->stages[i].appends_again;
+        for (uint32_t k = 0; is_file_sink && k < config->stages[i].n_inputs; k++) {
             if (config->stages[i].inputs[k].exchange == RECOUP_POINTWISE) {
                 return true;
             }

@@ -410,6 +410,10 @@ static void judge_duplicates(struct judge_verdict *v, const struct story_failove
     if (v->may_duplicate && f->written_twice > 0) {
         add(v, "SINK-TWICE", STORY_NONE,
             "likely; a writer ran again after its committer had started");
+    } else if (v->may_duplicate && f->appended_twice > 0) {
+        add(v, "SINK-TWICE", STORY_NONE, "unless it overwrites; Iceberg's committer ran again");
+        v->causes[v->n_causes - 1].remedy = "SINK-TWICE: " HAZARD_ICEBERG_REMEDY;
+        v->causes[v->n_causes - 1].finding.fix.n_options = 0;
     }
     if (v->may_duplicate && f->read_twice > 0) {
         add(v, "INPUT-TWICE", STORY_NONE,
@@ -639,7 +643,9 @@ void judge(struct judge_verdict *verdict, const struct story *story,
     verdict->recovery_failed = seen(failover, SIGN_RECOVERY_FAILED);
     verdict->failed = strcmp(end, "FAILED") == 0 || strcmp(end, "FAILING") == 0;
     judge_hang(verdict, story, failover, end);
-    verdict->may_duplicate = !verdict->failed && failover->written_twice + failover->read_twice > 0;
+    verdict->may_duplicate =
+        !verdict->failed &&
+        failover->written_twice + failover->appended_twice + failover->read_twice > 0;
     // The log may end before a consumer misses them. A late report is harmless if the other
     // TaskManagers had all partitions.
     bool had_partitions = strcmp(end, "FINISHED") == 0 && !seen(failover, SIGN_OUTPUT_GONE);

@@ -426,7 +426,8 @@ static void end_report(const struct campaign_check *check, struct campaign_check
         }
     }
     for (uint32_t i = 0; item->loaded && i < item->scenario.n_warnings; i++) {
-        if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL) {
+        if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL ||
+            strstr(item->scenario.warnings[i].text, SCENARIO_CACHE_WARNING) != NULL) {
             results_text_format(&report->details, "warning: %s\n", item->scenario.warnings[i].text);
         }
     }

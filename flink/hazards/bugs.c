@@ -173,6 +173,11 @@ static const struct hazard_bug bugs[] = {
      .change = "Restore the earlier sources too, or do not implement SupportsBatchSnapshot. "
                "Reproduce it with `scripts/validate-flink --flink 1.20.5 --rows hybrid`.",
      .scenario = "hybrid-source"},
+    {.rule = "CACHE-HANG",
+     .methods = {"DefaultBatchJobRecoveryHandler#recoverPartitions"},
+     .versions = RUN_VERSIONS,
+     .change = "Restore the descriptors of cluster partitions too. "
+               "Reproduce it with `validation/flink/recoveries/run.py 2.3.0 cache-write`."},
 };
 
 const struct hazard_bug *hazard_bug_next(const struct hazard *hazard,

@@ -20,8 +20,10 @@
 #include "scenarios/loader/failure.h"
 
 #define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
-#define HAZARD_PRECONDITIONS_MAX 4u
+#define HAZARD_PRECONDITIONS_MAX 5u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
+#define HAZARD_ICEBERG_REMEDY                                                                      \
+    "For Iceberg, use IcebergSink (table.exec.iceberg.use-v2-sink), but see JOB-ID."
 #define HAZARD_VALUE_SIZE 200u
 #define HAZARD_TEXT_SIZE 512u
 

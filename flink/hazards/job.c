@@ -193,11 +193,13 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         job.max_parallelism = (uint32_t)larger(job.max_parallelism, parallelism[i]);
         job.adaptive_stages += stage->parallelism == 0 && stage->n_inputs > 0 ? 1 : 0;
         job.has_committer = job.has_committer || stage->commits;
+        job.appends_again = job.appends_again || stage->appends_again;
         job.commits_by_job_id = job.commits_by_job_id || stage->commits_by_job_id;
         job.has_unknown_source = job.has_unknown_source || has_unknown_source(stage);
         job.has_input_format = job.has_input_format || stage->source.is_input_format;
         job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
+    job.caches_result = config->caches_result;
     describe_row_losses(config, &job);
     estimate_durations(config, parallelism, &job);
     job.restart_ns = to_duration(
@@ -248,6 +250,8 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->has_forward_edge = all->has_forward_edge || job->has_forward_edge;
     all->may_hide_forward_edge = all->may_hide_forward_edge || job->may_hide_forward_edge;
     all->overwrites = all->overwrites || job->overwrites;
+    all->appends_again = all->appends_again || job->appends_again;
+    all->caches_result = all->caches_result || job->caches_result;
     all->may_overwrite = all->may_overwrite || job->may_overwrite;
     all->has_output_format = all->has_output_format || job->has_output_format;
     all->has_unknown_sink = all->has_unknown_sink || job->has_unknown_sink;

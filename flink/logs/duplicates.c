@@ -55,6 +55,10 @@ void duplicates_observe(struct duplicates *state, const struct story_event *even
                         struct story_failover *failover)
 {
     observe_sink(state, event, failover);
+    if ((event->roles & SIGN_ROLE_APPENDER) != 0 && event->sign == SIGN_DEPLOYS &&
+        subtasks_set(&state->committed, event->vertex, event->subtask, true)) {
+        failover->appended_twice++;
+    }
     if ((event->roles & SIGN_ROLE_INPUT_FORMAT) != 0) {
         observe_input(state, event);
     }

@@ -177,6 +177,7 @@ static unsigned read_roles(const char *line)
 
     return (is_published ? SIGN_ROLE_PUBLISHED : 0U) |
            (strstr(line, "Source: ") != NULL ? SIGN_ROLE_SOURCE : 0U) |
+           (strstr(line, "IcebergFilesCommitter") != NULL ? SIGN_ROLE_APPENDER : 0U) |
            (is_pre_commit ? SIGN_ROLE_PRE_COMMIT : 0U) |
            (strstr(line, ": Writer") != NULL ? SIGN_ROLE_WRITER : 0U) |
            (strstr(line, ": Committer") != NULL ? SIGN_ROLE_COMMITTER : 0U) |

@@ -88,7 +88,8 @@ enum sign_role {
     SIGN_ROLE_PRE_COMMIT = 8, // precedes a committer that can repeat its commit
     SIGN_ROLE_SOURCE = 16,
     SIGN_ROLE_PUBLISHED = 32, // a sink whose files the JobManager may publish
-    SIGN_ROLE_FORWARD = 64    // of PARALLELISM: the vertex is in a forward group
+    SIGN_ROLE_FORWARD = 64,   // of PARALLELISM: the vertex is in a forward group
+    SIGN_ROLE_APPENDER = 128  // a committer whose every attempt adds the rows
 };
 
 // What one line tells.

@@ -92,6 +92,7 @@ struct story_failover {
     uint32_t taken_back;      // of those by the recovery itself, before any subtask failed
     uint32_t replayed;        // finished subtasks that the replay restored, before any reset
     uint32_t written_twice;   // sink writers that ran again after their committer had started
+    uint32_t appended_twice;  // committers of Iceberg's default sink that ran again
     uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
     uint32_t published_again; // recovered writers whose files an earlier JobManager was publishing
     uint32_t revived;         // recovered source subtasks that an earlier JobManager had discarded

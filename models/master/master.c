@@ -40,12 +40,8 @@ static bool create_job(struct model_world *w)
         w->config->master.uptime_ns > 0)
         recoup__job_up_since(m->job, -w->config->master.uptime_ns);
     if (error == 0 && w->config->profile == RECOUP_PROFILE_FLINK_1_20) {
-        recoup__job_outputs_apart(m->job, w->config->release_partitions);
+        recoup__job_outputs_apart(m->job, w->config->release_partitions, w->shuffle.outputs);
         recoup__job_keeps_stages(m->job);
-        for (uint32_t i = 0; i < w->config->n_stages; i++) {
-            if (w->config->stages[i].separate_outputs)
-                recoup__job_separate_outputs(m->job, i);
-        }
         // Only Flink's stream does so. Another framing would repeat its file header.
         if (w->config->options.policy[RECOUP_POLICY_FRAMING] == 0)
             recoup__job_flushes_again(m->job);
@@ -220,6 +216,7 @@ static void die(struct model_world *w, enum death how)
         recoup_state_hash(m->job, hash);
         sim_fingerprint_bytes(&w->fingerprint, SIM_LAYER_STATE, hash, sizeof(hash));
     }
+    shuffle_master_dies(w);
     m->alive = false;
     invariants_master_died(w, m->incarnation);
     ledger_recovery_ends(w);

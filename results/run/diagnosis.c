@@ -46,6 +46,7 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
         "a subtask began to write rows that its forward consumer does not read",
     [MODEL_INCIDENT_PUBLISHED_AGAIN] =
         "a second publication deleted the files of recovered writers",
+    [MODEL_INCIDENT_APPENDED_AGAIN] = "the committer began to append its files a second time",
     [MODEL_INCIDENT_FOLDER_EMPTIED] = "the new JobManager emptied the output folder",
     [MODEL_INCIDENT_SUBMISSION_REJECTED] = "Flink rejected the job",
     [MODEL_INCIDENT_LOG_NOT_OPENED] =

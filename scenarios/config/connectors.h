@@ -29,12 +29,14 @@ enum scenario_commit_kind {
     SCENARIO_COMMIT_UNKNOWN,
     SCENARIO_COMMIT_SAFE,
     SCENARIO_COMMIT_BY_JOB_ID, // safe, because a second commit of the same job ID is dropped
+    SCENARIO_COMMIT_APPENDS, // each attempt of its committer adds the files, unless it overwrites
     SCENARIO_COMMIT_DUPLICATES // as the stage key `commits` simulates it
 };
 
 // What a recovery does to the rows of writers that had finished.
 enum scenario_writer_kind {
     SCENARIO_WRITER_UNKNOWN,
+    SCENARIO_WRITER_KEPT,
     SCENARIO_WRITER_FORWARDS,  // to a committer, so the edge between them decides
     SCENARIO_WRITER_PUBLISHED, // a second publication deletes them if it overwrites
     SCENARIO_WRITER_DELETED    // every JobManager empties the folder

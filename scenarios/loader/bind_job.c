@@ -265,7 +265,9 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
     if (connector == NULL) {
         return;
     }
-    bool duplicates = connector->commit == SCENARIO_COMMIT_DUPLICATES;
+    stage->appends_again =
+        connector->commit == SCENARIO_COMMIT_APPENDS && !loader->draft.config.overwrites;
+    bool duplicates = connector->commit == SCENARIO_COMMIT_DUPLICATES || stage->appends_again;
     if (connector->commit == SCENARIO_COMMIT_NONE) {
         scenario_error(loader, named->place, "'%s' is only a source; see `recoup list connectors`",
                        connector->name);
@@ -417,6 +419,19 @@ static void bind_coordinator(struct scenario_loader *loader, const struct scenar
 
 // --- stages --------------------------------------------------------------------------------------
 
+static void check_rerun_duration(struct scenario_loader *loader, const struct scenario_node *map,
+                                 struct model_stage *stage)
+{
+    const struct scenario_node *later = scenario_node_find(map, "rerun-duration");
+    stage->has_rerun_duration = later != NULL;
+    if (later != NULL && stage->source.present && stage->source.splits > 0 &&
+        stage->source.assignment == MODEL_ASSIGNMENT_PULL) {
+        scenario_error(loader, later->key_place,
+                       "this source's splits decide how long a rerun takes; remove "
+                       "rerun-duration, or set 'assignment: fixed'");
+    }
+}
+
 static void bind_rerun(struct scenario_loader *loader, const struct scenario_node *map,
                        const char *path, struct model_stage *stage)
 {
@@ -492,6 +507,7 @@ static void bind_stage(struct scenario_loader *loader, const struct names *names
         bind_coordinator(loader, coordinator, scenario_key_path(loader, path, "coordinator"),
                          stage);
     }
+    check_rerun_duration(loader, map, stage);
     scenario_apply_recorded(loader, map, stage);
     scenario_bind_reading(loader, map, path, stage);
 }

@@ -215,7 +215,15 @@ bool scenario_has_lower_bounds(const struct model_config *config)
 static void warn_unsimulated_losses(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
-    if (config->overwrites && config->publish_ns == 0 && config->options.recovery_enabled) {
+    bool publishes = false;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        publishes = publishes || config->stages[i].is_published;
+    }
+    if (config->caches_result && config->options.recovery_enabled) {
+        scenario_warning(loader, scenario_no_place(), SCENARIO_CACHE_WARNING);
+    }
+    if (config->overwrites && publishes && config->publish_ns == 0 &&
+        config->options.recovery_enabled) {
         scenario_warning(loader, scenario_no_place(),
                          "a crash while the job publishes can lose rows (OVERWRITE); the runs show "
                          "that only with job.publish");

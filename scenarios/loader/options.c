@@ -97,11 +97,17 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_JOB, "publish", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      CONFIG(publish_ns), NONE,
      "Time to publish the output after the last subtask, as for the SQL filesystem sink.", NULL},
+    {SCENARIO_SECTION_JOB, "caches-result", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(caches_result), NONE,
+     "Whether the job calls cache(). The runs do not show that its recovery can hang (CACHE-HANG), "
+     "but the advice keeps job recovery off.",
+     NULL},
     {SCENARIO_SECTION_JOB, "overwrite", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, CONFIG(overwrites),
      NONE,
      "Whether publishing replaces the files of a filesystem or Hive table, as INSERT OVERWRITE "
      "does (OVERWRITE). The writers are the stages without a consumer or another sink. The default "
-     "comes from the SQL script, if there is one.",
+     "comes from the SQL script, if there is one. Set it also if the sink iceberg-v1 overwrites, "
+     "which prevents its duplicates.",
      NULL},
     {SCENARIO_SECTION_JOB, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(variation_nano), NONE,
@@ -182,8 +188,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_STAGE, "separate-outputs", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      MODEL(stage, separate_outputs), NONE,
      "Whether each consumer stage reads an output of its own, as with different keys. Flink "
-     "releases it when that stage ends, so restarting that stage reruns this one. Otherwise, "
-     "consumers with the same exchange and parallelism share an output.",
+     "releases an output when its readers have finished, so restarting them reruns its producer. "
+     "If only some consumers share an output, use the key output of their inputs.",
      NULL},
     {SCENARIO_SECTION_STAGE, "records", SCENARIO_COUNT32, NULL, 0, UINT32_MAX, "0", 0,
      MODEL(stage, records), NONE,
@@ -205,6 +211,10 @@ static const struct scenario_option rows[] = {
      "The connector of the sink that ends with this stage, which decides commits.", NULL},
     {SCENARIO_SECTION_STAGE, "rerun", SCENARIO_CHOICE, "same|fresh", 0, 0, "same", 0, NONE, NONE,
      "Whether a rerun keeps the first attempt's duration or draws a new one.", NULL},
+    {SCENARIO_SECTION_STAGE, "rerun-duration", SCENARIO_LAW, NULL, 0, 0, NULL, 0,
+     MODEL(stage, rerun_duration), NONE,
+     "Duration of every later attempt, if that differs. Not for a source that pulls its splits.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "inputs", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The stages whose output this one reads.", NULL},
     {SCENARIO_SECTION_STAGE, "source", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -217,6 +227,17 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_INPUT, "exchange", SCENARIO_CHOICE, "pointwise|all-to-all", 0, 0,
      "all-to-all", 0, MODEL(input, exchange), NONE,
      "Whether a consumer reads only its share of the producers, or all.", NULL},
+    {SCENARIO_SECTION_INPUT, "also-pointwise", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(input, is_also_pointwise), NONE,
+     "Whether an all-to-all consumer also reads this producer pointwise, as in a broadcast "
+     "self-join. That output is released subtask by subtask.",
+     NULL},
+    {SCENARIO_SECTION_INPUT, "output", SCENARIO_COUNT32, NULL, 0, MODEL_STAGES_MAX, NULL, 0,
+     MODEL(input, output), NONE,
+     "Which output of the producer it reads; 0 if omitted. Consumers share an output if this "
+     "number, their exchange and their parallelism are equal. Use different numbers for different "
+     "keys, partitioners or side outputs.",
+     NULL},
 
     {SCENARIO_SECTION_SOURCE, "connector", SCENARIO_SPECIAL, "a name from `recoup list connectors`",
      0, 0, NULL, 0, NONE, NONE, "The connector, which decides batch-snapshot and split-state.",

@@ -108,5 +108,8 @@ void scenario_apply_recorded(struct scenario_loader *loader, const struct scenar
         return;
     }
     divide(loader, map, stage, &stage->duration);
+    if (stage->has_rerun_duration) {
+        divide(loader, map, stage, &stage->rerun_duration);
+    }
     divide(loader, map, stage, &stage->output);
 }

@@ -255,7 +255,7 @@ class Import(Case):
         for second, is_separate in ('HASH[x]', False), ('HASH[y]', True):
             record = archive(vertices, [('Source: files', 'a', 'HASH[x]'),
                                         ('Source: files', 'b', second)])
-            self.assertEqual('separate-outputs: true' in self.imported(record)[0], is_separate)
+            self.assertEqual('output: 1}' in self.imported(record)[0], is_separate)
 
     def test_an_example_path_gives_the_size_of_a_split_and_is_not_stored(self):
         # Flink's serializer wrote 76, 79 and 81 bytes for the URIs, without the hosts of a block.

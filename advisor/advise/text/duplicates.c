@@ -77,6 +77,7 @@ void advice_print_duplicates(const struct advice *advice, struct results_page *p
                                       "longer than simulated. "
                                     : "The FileSink's enableCompact did not clearly help. ");
     }
+    results_text_add(&text, context->job.appends_again ? HAZARD_ICEBERG_REMEDY " " : "");
     if (holds) {
         results_text_add(&text, "To accept the risk, put this in ");
         results_shown(&text, context->config_path);

@@ -172,7 +172,8 @@ static const struct hazard forward_edge = {
               "or use Flink 2.x.",
     .cost = HAZARD_FIXED_PARALLELISM_COST,
     .caveat = "A run at the maximum parallelism loses nothing, but a smaller input lowers the "
-              "parallelism. None of 94 TPC-DS queries had a forward edge. Without a job that shows "
+              "parallelism. SQL has a forward edge with a committing Sink V2, but none of 94 "
+              "TPC-DS queries had one. Without a job that shows "
               "one, this rule is a warning that does not fail `lint --strict`.",
     .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
     .harms = HAZARD_HARM_SLOWER,

@@ -98,6 +98,9 @@ static const struct hazard input_twice = {
 // An object store loses the events of the running stage whatever the options are.
 static bool can_narrow_window(struct hazard_check *check)
 {
+    if (check->context->job.appends_again) {
+        return false;
+    }
     return hazard_recovers(check) && !hazard_is_object_store(check);
 }
 
@@ -108,6 +111,9 @@ static bool sink_twice_applies(struct hazard_check *check)
     const struct hazard_context *context = check->context;
     if (!context->job.has_committer) {
         return false;
+    }
+    if (context->job.appends_again) {
+        check->finding->remedy = HAZARD_ICEBERG_REMEDY;
     }
     if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,
@@ -144,22 +150,26 @@ static const struct hazard sink_twice = {
     .name = "SINK-TWICE",
     .numbers = "H38",
     .severity = HAZARD_WARNING,
-    .title = "a FileSink can commit rows twice",
+    .title = "a sink can commit rows twice",
     .benefit = "Makes duplicate rows after a crash rarer.",
     .description = "A FileSink commits the files of one writer while other writers still run. A "
                    "writer that runs again after that writes the same rows under new file names, "
-                   "and the job ends as FINISHED. This happens with and without job recovery. The "
-                   "sinks of SQL's filesystem connector, Iceberg and Paimon are not affected.",
+                   "and the job ends as FINISHED. This happens with and without job recovery. "
+                   "Iceberg's default sink appends all rows again if its committer runs twice. "
+                   "SQL's filesystem connector, IcebergSink and Paimon are not affected.",
     .evidence =
         "Flink 1.20 and 2.3, for 15,000 rows: about 23,450 in 3 of 3 crashes with the "
         "default snapshot pause or without recovery, 15,892 with a snapshot pause of 0 s, and "
         "15,000 with a flush interval of 10 ms as well (one run each). With enableCompact, "
         "0 of 6 failures before the commit duplicated rows, on both versions. During the "
-        "commit on 2.3.0, 2 of 2 TaskManager losses did, and 3 of 3 crashes failed the job.",
+        "commit on 2.3.0, 2 of 2 TaskManager losses did, and 3 of 3 crashes failed the job. "
+        "Iceberg's FlinkSink doubled all rows after a crash just after its commit, on 1.20.5 and "
+        "2.3.0, with and without job recovery.",
     .remedy = "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "
               "ConcatFileCompactor for row formats. No file is then committed before all writers "
               "have finished. With the event log on replicated HDFS, a snapshot pause of 0 s and a "
-              "short flush interval also narrow the window, if the heap allows it (HEAP).",
+              "short flush interval also narrow the window, if the heap allows it "
+              "(HEAP). " HAZARD_ICEBERG_REMEDY,
     .caveat = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
               "added 0.9 s. A failure during its commit still duplicates rows or fails the job, so "
               "check the output after a failover. A snapshot pause of 0 s can stop event logging "

@@ -83,7 +83,7 @@ static const struct hazard recovery_off = {
                     "(CLIENT-OFF). A job that was healthy after a restart from the beginning can "
                     "now duplicate or lose rows. A storage error at the job's start now "
                     "fails the job, despite a restart strategy.",
-    .preconditions = {"INPUT-TWICE", "OUTPUT-FORMAT", "OVERWRITE", "FORWARD-EDGE"},
+    .preconditions = {"INPUT-TWICE", "OUTPUT-FORMAT", "OVERWRITE", "CACHE-HANG", "FORWARD-EDGE"},
     .example = "scenarios/recovery-off.yaml",
     .example_result = "Recovered 0 of 80 finished subtasks",
     .harms = HAZARD_HARM_DELAY | HAZARD_HARM_EARLY_HANG,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Hazards by which a source makes a recovery slow or useless, although the output is right.
+// Hazards by which a source or a cache makes a recovery slow or useless, without wrong output.
 #include "flink/hazards/check.h"
 
 static bool pruning_lost_applies(struct hazard_check *check)
@@ -53,6 +53,34 @@ static const struct hazard hybrid_source = {
     .applies = hybrid_source_applies,
 };
 
+static bool cache_hang_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RECOVERY,
+                    "The job caches a result. After a recovery, a subtask that reads a recovered "
+                    "part of it waits indefinitely. The simulated runs do not show that.");
+    return check->context->job.caches_result && hazard_recovers(check);
+}
+
+static const struct hazard cache_hang = {
+    .name = "CACHE-HANG",
+    .severity = HAZARD_ERROR,
+    .title = "a recovered job that caches a result can hang",
+    .benefit = "Keeps a job that calls cache() from hanging after a crash.",
+    .description = "DataStream.cache() writes partitions that outlive the job. The new JobManager "
+                   "recovers their producers, but not their locations. A CacheWrite subtask that "
+                   "had not finished then stays RUNNING without input.",
+    .evidence = "Flink 1.20.5 and 2.3.0: the job hung after a crash while CacheWrite ran, and "
+                "finished without job recovery.",
+    .remedy = "Do not use job recovery, or write the result to files instead of caching it.",
+    .cost = "A crash then restarts the job from the beginning.",
+    .caveat = "A later job that reads the cache can fail after a crash, also without job "
+              "recovery. An attached client then runs it again without the cache.",
+    .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
+    .is_verified = true,
+    .applies = cache_hang_applies,
+    .fix = hazard_disable_recovery,
+};
+
 static const struct hazard zero_pause = {
     .name = "ZERO-PAUSE",
     .severity = HAZARD_NOTE,
@@ -67,5 +95,5 @@ static const struct hazard zero_pause = {
     .caveat = "The samples are too small to show that longer snapshot pauses are free of it.",
 };
 
-const struct hazard *const hazards_of_sources[] = {&pruning_lost, &hybrid_source, &zero_pause,
-                                                   NULL};
+const struct hazard *const hazards_of_sources[] = {&pruning_lost, &hybrid_source, &cache_hang,
+                                                   &zero_pause, NULL};

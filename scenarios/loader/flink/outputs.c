@@ -8,10 +8,13 @@
 
 // A FileSink's committer always has a forward input, whether or not the scenario says so.
 static bool is_forward_edge(const struct model_stage *producer, const struct model_stage *consumer,
-                            enum recoup_exchange exchange)
+                            const struct model_input *input)
 {
-    return exchange == RECOUP_POINTWISE && producer->is_auto && consumer->is_auto &&
-           (consumer->is_forward || consumer->commits);
+    // Another pointwise input of that stage is a rescaling one.
+    bool is_rescaled = consumer->n_inputs > 1 && producer->recorded_parallelism != 0 &&
+                       producer->recorded_parallelism != consumer->recorded_parallelism;
+    return (input->exchange == RECOUP_POINTWISE || input->is_also_pointwise) && !is_rescaled &&
+           producer->is_auto && consumer->is_auto && (consumer->is_forward || consumer->commits);
 }
 
 static uint32_t max_parallelism_of(const struct model_config *config,
@@ -76,7 +79,7 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
         for (uint32_t k = 0; k < stage->n_inputs; k++) {
             struct model_stage *producer = &stages[stage->inputs[k].stage];
             producer->is_published = producer->is_published && producer->has_known_sink;
-            if (is_forward_edge(producer, stage, stage->inputs[k].exchange)) {
+            if (is_forward_edge(producer, stage, &stage->inputs[k])) {
                 producer->forward_max_parallelism = max_parallelism_of(config, stage);
             }
         }

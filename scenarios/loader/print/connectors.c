@@ -18,6 +18,7 @@ static const char *const commits[] = {[SCENARIO_COMMIT_NONE] = NULL,
                                       [SCENARIO_COMMIT_UNKNOWN] = "unknown",
                                       [SCENARIO_COMMIT_SAFE] = "safe",
                                       [SCENARIO_COMMIT_BY_JOB_ID] = "safe",
+                                      [SCENARIO_COMMIT_APPENDS] = "duplicates rows",
                                       [SCENARIO_COMMIT_DUPLICATES] = "duplicates rows"};
 // The known issue by which a recovery loses the sink's rows.
 static const char *const losses[] = {[SCENARIO_WRITER_UNKNOWN] = NULL,
@@ -42,7 +43,7 @@ static const char *commit_basis(const struct scenario_connector *connector)
 
 static const char *commit_word(const struct scenario_connector *connector)
 {
-    if (connector->writer != SCENARIO_WRITER_UNKNOWN && connector->commit == SCENARIO_COMMIT_SAFE) {
+    if (losses[connector->writer] != NULL && connector->commit == SCENARIO_COMMIT_SAFE) {
         return "no duplicates"; // it can lose rows, so "safe" would mislead
     }
     return commits[connector->commit] != NULL ? commits[connector->commit] : "no sink";
@@ -52,6 +53,9 @@ static const char *loss_word(const struct scenario_connector *connector)
 {
     if (connector->commit == SCENARIO_COMMIT_NONE) {
         return "no sink";
+    }
+    if (connector->writer == SCENARIO_WRITER_KEPT) {
+        return "none seen";
     }
     return losses[connector->writer] != NULL ? losses[connector->writer] : "unknown";
 }
@@ -72,8 +76,10 @@ static void print_text(struct results_text *text)
         util_table_add(&table, loss_word(connector));
     }
     util_table_finish(&table, 0, text);
-    results_text_add(text, "\nrun: seen on Flink. read: taken from the connector's source code.\n"
-                           "--format json has the evidence and the sizes of splits.\n");
+    results_text_add(
+        text, "\nrun: seen on Flink. read: taken from the connector's source code.\n"
+              "The sink iceberg is Sink V2, and iceberg-v1 is SQL's default.\n"
+              "--format json has the modes that ran, the evidence and the sizes of splits.\n");
 }
 
 static void print_json(struct results_text *text)

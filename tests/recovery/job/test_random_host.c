@@ -381,7 +381,7 @@ static void imitate_flink(struct world *w, struct master *master)
                          0);
     }
     recoup__job_up_since(master->job, w->now_ns - PICK(w, 0, 100, 60000) * MILLISECOND);
-    recoup__job_outputs_apart(master->job, chance(w, 50));
+    recoup__job_outputs_apart(master->job, chance(w, 50), NULL);
     recoup__job_flushes_again(master->job);
 }
 

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "models/shuffle.h"
+
+#include "models/world.h"
+
+#include "sim/banned.h"
+
+static const struct model_input *input_of(const struct model_world *w, uint32_t edge)
+{
+    uint32_t consumer = w->edges[edge].consumer;
+
+    return &w->config->stages[consumer].inputs[edge - w->stages[consumer].in_edges[0]];
+}
+
+// Of two outputs for one consumer, the pointwise one is released first.
+static bool is_released_pointwise(const struct model_world *w, uint32_t edge)
+{
+    return w->edges[edge].exchange == RECOUP_POINTWISE || input_of(w, edge)->is_also_pointwise;
+}
+
+// As in StreamingJobGraphGenerator.createOrReuseOutput. The number stands for the producing
+// operator, the side output and the partitioner.
+static bool share_output(const struct model_world *w, uint32_t a, uint32_t b)
+{
+    const struct recoup_stage_spec *planned = w->master.stage_specs;
+
+    return !w->config->stages[w->edges[a].producer].separate_outputs &&
+           w->edges[a].exchange == w->edges[b].exchange &&
+           planned[w->edges[a].consumer].parallelism == planned[w->edges[b].consumer].parallelism &&
+           is_released_pointwise(w, a) == is_released_pointwise(w, b) &&
+           input_of(w, a)->output == input_of(w, b)->output;
+}
+
+// Returns the number of a stage's outputs.
+static uint32_t group_edges(struct model_world *w, const struct model_world_stage *stage)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < stage->n_out_edges; i++) {
+        uint32_t first = 0;
+
+        while (first < i && !share_output(w, stage->out_edges[first], stage->out_edges[i])) {
+            first++;
+        }
+        w->shuffle.outputs[stage->out_edges[i]] = stage->out_edges[first];
+        n += first == i ? 1 : 0;
+        n += input_of(w, stage->out_edges[i])->is_also_pointwise ? 1 : 0;
+    }
+    return n;
+}
+
+int shuffle_init(struct model_world *w)
+{
+    struct model_shuffle *shuffle = &w->shuffle;
+    bool releases_early = w->config->profile == RECOUP_PROFILE_FLINK_1_20 &&
+                          w->config->release_partitions &&
+                          w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] == 0;
+
+    shuffle->outputs = world_alloc(w, w->n_edges + 1, sizeof(*shuffle->outputs));
+    shuffle->released = world_alloc(w, w->n_edges + 1, sizeof(*shuffle->released));
+    for (uint32_t s = 0; w->error == 0 && s < w->config->n_stages; s++) {
+        const struct model_world_stage *stage = &w->stages[s];
+        bool has_several = group_edges(w, stage) > 1;
+
+        for (uint32_t i = 0; releases_early && has_several && i < stage->n_out_edges; i++) {
+            uint32_t edge = stage->out_edges[i];
+
+            if (shuffle->outputs[edge] == edge) {
+                shuffle->released[edge] = world_alloc(w, stage->capacity, sizeof(uint32_t));
+            }
+        }
+    }
+    return w->error;
+}
+
+// The finished attempt as the master knows it, or MODEL_NONE.
+static uint32_t finished_attempt(const struct model_world *w, uint32_t stage, uint32_t index)
+{
+    struct recoup_subtask subtask = {0};
+
+    recoup_subtask(w->master.job, stage, index, &subtask);
+    return subtask.finished ? (uint32_t)subtask.attempt : MODEL_NONE;
+}
+
+// Whether all readers of a subtask's output have finished, under the master `since` or a later one.
+static bool is_consumed(const struct model_world *w, uint32_t output, uint32_t subtask,
+                        uint32_t since)
+{
+    const struct model_world_stage *producer = &w->stages[w->edges[output].producer];
+
+    for (uint32_t e = 0; e < producer->n_out_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[producer->out_edges[e]];
+        uint32_t first = 0, count = w->stages[edge->consumer].parallelism;
+
+        if (w->shuffle.outputs[producer->out_edges[e]] != output) {
+            continue;
+        }
+        if (count == 0) {
+            return false;
+        }
+        if (is_released_pointwise(w, output)) {
+            recoup_pointwise_consumers(producer->parallelism, count, subtask, &first, &count);
+        }
+        for (uint32_t i = first; i < first + count; i++) {
+            uint32_t reader = finished_attempt(w, edge->consumer, i);
+
+            if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < since) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+typedef void visit_output(struct model_world *w, uint32_t attempt, bool is_consumed,
+                          uint32_t *released);
+
+// Visits each separately released output of each finished subtask.
+static void visit_outputs(struct model_world *w, uint32_t since, visit_output *visit)
+{
+    for (uint32_t e = 0; e < w->n_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[e];
+        uint32_t *released = w->shuffle.released[e];
+        bool consumed = false;
+
+        for (uint32_t i = 0; released != NULL && i < w->stages[edge->producer].parallelism; i++) {
+            uint32_t attempt = finished_attempt(w, edge->producer, i);
+
+            // All subtasks have the same readers otherwise.
+            if (i == 0 || is_released_pointwise(w, e)) {
+                consumed = is_consumed(w, e, i, since);
+            }
+            if (attempt != MODEL_NONE) {
+                visit(w, attempt, consumed, &released[i]);
+            }
+        }
+    }
+}
+
+static void note_release(struct model_world *w, uint32_t attempt, bool consumed, uint32_t *released)
+{
+    (void)w;
+    if (consumed) {
+        *released = attempt + 1;
+    }
+}
+
+void shuffle_master_dies(struct model_world *w)
+{
+    // Flink's release strategy never learns of recovered readers.
+    bool counts_recovered = w->config->options.policy[RECOUP_POLICY_RELEASE_RECOVERED] != 0;
+
+    if (w->master.running && w->master.job != NULL) {
+        visit_outputs(w, counts_recovered ? 0 : w->master.incarnation, note_release);
+    }
+}
+
+// Flink reruns the producer of a missing output, which discards its other outputs too.
+static void drop_if_needed(struct model_world *w, uint32_t attempt, bool consumed,
+                           uint32_t *released)
+{
+    if (!consumed && *released == attempt + 1) {
+        worker_release(w, attempt, (struct model_diagnosis){0});
+        *released = 0;
+    }
+}
+
+void shuffle_replay_ends(struct model_world *w)
+{
+    visit_outputs(w, 0, drop_if_needed);
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Subtasks with several outputs. Flink releases each output when its own readers have finished,
+// while the model and librecoup have one partition for all outputs of a subtask.
+#ifndef RECOUP_MODELS_SHUFFLE_H
+#define RECOUP_MODELS_SHUFFLE_H
+
+#include <stdint.h>
+
+struct model_world;
+
+struct model_shuffle {
+    uint32_t *outputs; // by edge: the first edge that reads the same output
+    // By that edge and the producer's subtask: the attempt whose output is released, plus 1. A row
+    // is NULL if the output is released only together with its partition.
+    uint32_t **released;
+};
+
+// Finds the edges that share an output. Call it after master_init. 0 or SIM_ENOMEM.
+int shuffle_init(struct model_world *w);
+// Notes the outputs that the master has released. Call it while its library still exists.
+void shuffle_master_dies(struct model_world *w);
+// Drops each partition with a released output that the replayed state needs again.
+void shuffle_replay_ends(struct model_world *w);
+
+#endif
