@@ -56,7 +56,7 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
         s->duration =
             (struct sim_law){.kind = SIM_LAW_LOGNORMAL, .a = 10 * NS_PER_S, .b = 400000000};
         sim_law_constant(&s->output, 64 << 20);
-        b->inputs[i] = (struct model_input){i - 1, RECOUP_ALL_TO_ALL};
+        b->inputs[i] = (struct model_input){.stage = i - 1, .exchange = RECOUP_ALL_TO_ALL};
         s->inputs = &b->inputs[i];
         s->n_inputs = i > 0 ? 1 : 0;
     }

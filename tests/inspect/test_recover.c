@@ -156,7 +156,7 @@ static void a_durable_finish_needs_a_snapshot(void **state)
 // With the graph of a scenario, needed output that nobody reports is lost.
 static void partitions_matter(void **state)
 {
-    struct model_input input = {0, RECOUP_ALL_TO_ALL};
+    struct model_input input = {.stage = 0, .exchange = RECOUP_ALL_TO_ALL};
     struct model_stage stages[2];
     struct model_config config;
     char folder[512];

@@ -98,7 +98,7 @@ void reads(struct model_test *t, uint32_t consumer, uint32_t producer,
         s->inputs = &t->inputs[t->n_inputs];
     assert_ptr_equal(&s->inputs[s->n_inputs],
                      &t->inputs[t->n_inputs]); // one consumer's inputs in a row
-    t->inputs[t->n_inputs++] = (struct model_input){producer, exchange};
+    t->inputs[t->n_inputs++] = (struct model_input){.stage = producer, .exchange = exchange};
     s->n_inputs++;
 }
 
