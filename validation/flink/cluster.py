@@ -19,6 +19,7 @@ import shutil
 import signal
 import subprocess
 import time
+import urllib.request
 import zipfile
 from collections.abc import Callable, Iterator
 from typing import IO, Any
@@ -353,6 +354,19 @@ class Processes(Cluster):
             return found
         except (OSError, ValueError):
             return {}
+
+    def await_archive(self, jobs: list[str]) -> pathlib.Path:
+        """Waits until the folder `archive` has the complete archive of one of these jobs."""
+        def written() -> list[pathlib.Path]:
+            return [path for job in jobs for path in (self.work / 'archive').rglob(job)
+                    if path.is_file() and path.read_bytes().endswith(b'}]}')]
+
+        self.services.await_ready('The archiver', lambda: bool(written()))
+        return written()[0]
+
+    def cancel(self, job: str) -> None:
+        fetch(urllib.request.Request(f'http://{LOCAL}:{self.masters[-1].rest_port}/jobs/{job}',
+                                     method='PATCH'))
 
     def submit(self) -> None:
         client = self.java('client', 'org.apache.flink.client.cli.CliFrontend', 'run', '-d', '-c',

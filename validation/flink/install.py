@@ -14,8 +14,9 @@ BUILD = HERE.parents[1] / 'build' / 'flink'
 HADOOP = '3.4.1'
 # The release whose SQL gateway is used for one that the Maven repository lacks.
 GATEWAYS = {'1.20.5': '1.20.3'}
-# The connector for each major version of Flink.
+# The connectors for each major version of Flink.
 PAIMON = {'1': 'paimon-flink-1.20:1.3.1', '2': 'paimon-flink-2.2:2.0.0'}
+ICEBERG = {'1': 'iceberg-flink-runtime-1.20:1.10.1', '2': 'iceberg-flink-runtime-2.1:1.11.0'}
 DEPENDENCY_PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.6.1'
 
 
@@ -59,6 +60,13 @@ def tpch_generator() -> pathlib.Path:
         'tpchgen-cli==4.0.0')) / 'bin' / 'tpchgen-cli'
 
 
+def duckdb() -> pathlib.Path:
+    """The Python packages that generate TPC-DS."""
+    return once(BUILD / 'duckdb', lambda folder: call(
+        sys.executable, '-m', 'pip', 'install', '--no-deps', '--target', folder, 'duckdb==1.5.5',
+        'duckdb-extension-tpcds==1.5.5'))
+
+
 def hdfs_servers() -> pathlib.Path:
     return once(BUILD / 'hdfs-servers', lambda folder: call(
         'mvn', '-q', '-B', '-f', HERE / 'hdfs-pom.xml', f'-Dhadoop.version={HADOOP}',
@@ -95,6 +103,11 @@ class Flink:
     def paimon(self) -> pathlib.Path:
         artifact = f'org.apache.paimon:{PAIMON[self.version.partition(".")[0]]}'
         return once(self.folder / 'paimon', lambda folder: copy_jars(folder, artifact))
+
+    @functools.cached_property
+    def iceberg(self) -> pathlib.Path:
+        artifact = f'org.apache.iceberg:{ICEBERG[self.version.partition(".")[0]]}'
+        return once(self.folder / 'iceberg', lambda folder: copy_jars(folder, artifact))
 
     @functools.cached_property
     def sql_gateway(self) -> pathlib.Path:

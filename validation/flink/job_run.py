@@ -119,14 +119,8 @@ class JobCluster(Processes):
 
     def archive(self) -> pathlib.Path:
         """Waits for the history server archive of a finished job."""
-        jobs = [job['id'] for job in self.rest(self.masters[0], '/jobs')['jobs']]
-
-        def written() -> list[pathlib.Path]:
-            return [path for job in jobs for path in (self.work / 'archive').rglob(job)
-                    if path.is_file() and path.read_bytes().endswith(b'}]}')]
-
-        self.services.await_ready('The archiver', lambda: bool(written()))
-        return written()[0]
+        jobs = self.rest(self.masters[0], '/jobs')['jobs']
+        return self.await_archive([job['id'] for job in jobs])
 
 
 class Platform:

@@ -116,12 +116,15 @@ JOBS['pruning'] = Job('SqlJob', str(HERE / 'pruning.sql'), from_rows(numbers), '
                       'SQL: a Paimon scan with dynamic partition pruning')
 
 
-def check_output(folder: pathlib.Path, expected: list[str]) -> dict[str, int]:
-    """Compares the published rows with the expected ones. Hidden files are not yet published."""
-    found = collections.Counter(
+def read_rows(folder: pathlib.Path) -> collections.Counter[str]:
+    """The published rows. Hidden files are not yet published."""
+    return collections.Counter(
         row for path in folder.rglob('*') if path.is_file()
         and not any(part.startswith(('.', '_')) for part in path.relative_to(folder).parts)
         for row in path.read_text(encoding='utf-8').splitlines())
-    wanted = collections.Counter(expected)
+
+
+def check_output(folder: pathlib.Path, expected: list[str]) -> dict[str, int]:
+    found, wanted = read_rows(folder), collections.Counter(expected)
     return {'expected': len(expected), 'missing': (wanted - found).total(),
             'extra': (found - wanted).total()}

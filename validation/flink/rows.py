@@ -11,7 +11,6 @@ import pathlib
 import random
 import shutil
 import time
-import urllib.request
 from collections.abc import Callable, Iterator, Sequence
 
 import install
@@ -23,7 +22,7 @@ from cluster import now_ms
 from job_run import JobCluster, JobRun
 from jobs import JOBS, check_output
 from plan import read_config
-from services import LOCAL, START_LIMIT_S, Services
+from services import START_LIMIT_S, Services
 
 HOME = install.HERE / 'rows'
 ADVISED = ('copy', 'distinct', 'merge')
@@ -57,7 +56,7 @@ def has_run_for(seconds: float, run: JobRun) -> bool:
 
 
 def has_logged_a_finish(run: JobRun) -> bool:
-    return any(one.finished and now_ms() - one.stop_ms > FLUSH_MS
+    return any(one.finished and one.stop_ms is not None and now_ms() - one.stop_ms > FLUSH_MS
                for one in run.history.attempts.values())
 
 
@@ -83,10 +82,7 @@ def cancel(run: JobRun) -> None:
     master = run.cluster.masters[-1]
     for job in run.cluster.rest(master, '/jobs').get('jobs', []):
         if job['status'] not in ENDS:
-            request = urllib.request.Request(f'http://{LOCAL}:{master.rest_port}/jobs/{job["id"]}',
-                                             method='PATCH')
-            opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-            opener.open(request, timeout=START_LIMIT_S).close()
+            run.cluster.cancel(job['id'])
 
 
 def count_rows(cluster: JobCluster) -> dict[str, int]:
@@ -135,7 +131,7 @@ class Rows:
         self.flink, self.seed = flink, seed
         self.folder = flink.folder / 'rows'
         self.folder.mkdir(exist_ok=True)
-        environment = {**ENVIRONMENT, 'master_restart_s': 0}
+        environment: Record = {**ENVIRONMENT, 'master_restart_s': 0}
         self.recoup = Recoup(recoup.resolve(), self.folder,
                              {'environment': environment, 'set': settings(environment)})
         self.recoup.sets += ['--longest-pause=1s']
