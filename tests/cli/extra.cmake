@@ -63,10 +63,10 @@ recoup_test(cli.fuzz IN release
     PYTHON test_fuzz.py ${recoup} $<TARGET_FILE:recoup_finding> $<TARGET_FILE:recoup_crashing>)
 recoup_test(cli.out_of_memory IN release PYTHON test_out_of_memory.py ${recoup})
 
-# Builds of recoup in which one file of librecoup has a planted bug. Its object takes the place of
+# Builds of recoup in which one file has a planted bug. Its object takes the place of
 # the one in the archive.
 find_program(PATCH_PROGRAM patch)
-file(GLOB tested_patches CONFIGURE_DEPENDS recovery/planted/tested/*.patch)
+file(GLOB tested_patches CONFIGURE_DEPENDS recovery/planted/tested/*.patch flink/planted/*.patch)
 if(PATCH_PROGRAM)
     foreach(patch ${tested_patches})
         get_filename_component(name ${patch} NAME_WE)
