@@ -14,13 +14,14 @@ struct model_shuffle {
     // By that edge and the producer's subtask: the attempt whose output is released, plus 1. A row
     // is NULL if the output is released only together with its partition.
     uint32_t **released;
+    uint32_t reported_to; // the last master that has had a report
 };
 
-// Finds the edges that share an output. Call it after master_init. 0 or SIM_ENOMEM.
+// Finds the edges that share an output. It needs the master's stage_specs. 0 or SIM_ENOMEM.
 int shuffle_init(struct model_world *w);
 // Notes the outputs that the master has released. Call it while its library still exists.
 void shuffle_master_dies(struct model_world *w);
-// Drops each partition with a released output that the replayed state needs again.
-void shuffle_replay_ends(struct model_world *w);
+// Before a master's first report, drops each partition with a released output that it needs again.
+void shuffle_before_report(struct model_world *w);
 
 #endif

@@ -86,6 +86,8 @@ int master_init(struct model_world *w)
     if (w->error != 0 || heap_init(w) != 0)
         return SIM_ENOMEM;
     fill_graph(w, m->stage_specs, m->coordinator_specs);
+    if (shuffle_init(w) != 0)
+        return SIM_ENOMEM;
     m->incarnation = 1;
     m->alive = true;
     m->deadline_ns = RECOUP_NEVER;

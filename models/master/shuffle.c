@@ -165,7 +165,12 @@ static void drop_if_needed(struct model_world *w, uint32_t attempt, bool consume
     }
 }
 
-void shuffle_replay_ends(struct model_world *w)
+void shuffle_before_report(struct model_world *w)
 {
-    visit_outputs(w, 0, drop_if_needed);
+    // Only the wait knows what is needed, because the replay ends with the coordinators' resets.
+    if (w->shuffle.reported_to != w->master.incarnation && w->master.job != NULL &&
+        recoup_phase(w->master.job) == RECOUP_PHASE_WAITING) {
+        visit_outputs(w, 0, drop_if_needed);
+    }
+    w->shuffle.reported_to = w->master.incarnation;
 }

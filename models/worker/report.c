@@ -183,6 +183,7 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
     if (self->reported_ns == w->now_ns && !is_forgotten) {
         return;  // the same answer at the same instant: messages take no time in this world
     }
+    shuffle_before_report(w);
     if (!worker_reserve_report(w, self->listed)) {
         return;
     }
