@@ -212,10 +212,18 @@ static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned
     struct advise_job *job = &c->advice->job;
     const struct advise_trials ordinary =
         advice_try(c->advice, &c->choice, (types & advise_usual_types(job)) | ADVISE_ONLY(NONE));
-    struct advise_test aimed = {.baseline = c->current,
+    // That fix is never held, so the duplicates that it adds must not count against the others.
+    const struct hazard *forward_edge = hazard_find("FORWARD-EDGE");
+    struct advise_variant baseline = c->current;
+    struct hazard_finding required;
+    if (baseline.extra == NULL && hazard_applies(&job->context, forward_edge) &&
+        find_fix(c, &c->choice, forward_edge, &required)) {
+        baseline.extra = &required.fix;
+    }
+    struct advise_test aimed = {.baseline = baseline,
                                 .harm = ADVISE_HARM_SECOND_COMMIT,
                                 .window = advise_commit_window(job, ordinary.of[NONE])};
-    struct advise_test whole = {.baseline = c->current, .harm = ADVISE_HARM_SECOND_COMMIT};
+    struct advise_test whole = {.baseline = baseline, .harm = ADVISE_HARM_SECOND_COMMIT};
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         bool is_missed = type == SCENARIO_FAILURE_SCENARIO || // its faults cannot be aimed
                          advise_window_misses(job, &aimed.window, ordinary.of[type]);
