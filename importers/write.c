@@ -206,7 +206,9 @@ static void put_source(struct writer *w, const struct import_stage *stage)
 static void put_sink(struct writer *w, const struct import_stage *stage)
 {
     if (stage->sink != NULL) {
-        results_text_format(w->text, "      sink: %s\n", stage->sink->name);
+        bool may_overwrite = stage->sink->commit == SCENARIO_COMMIT_APPENDS;
+        results_text_format(w->text, "      sink: %s%s\n", stage->sink->name,
+                            may_overwrite ? "  # assumed: it appends; or iceberg-overwrite" : "");
     } else if (stage->commits) {
         results_text_add(w->text, "      commits: true");
         if (stage->is_sink_unknown) {

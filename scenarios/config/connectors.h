@@ -29,7 +29,7 @@ enum scenario_commit_kind {
     SCENARIO_COMMIT_UNKNOWN,
     SCENARIO_COMMIT_SAFE,
     SCENARIO_COMMIT_BY_JOB_ID, // safe, because a second commit of the same job ID is dropped
-    SCENARIO_COMMIT_APPENDS, // each attempt of its committer adds the files, unless it overwrites
+    SCENARIO_COMMIT_APPENDS, // each attempt of its committer adds the files
     SCENARIO_COMMIT_DUPLICATES // as the stage key `commits` simulates it
 };
 

@@ -265,8 +265,7 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
     if (connector == NULL) {
         return;
     }
-    stage->appends_again =
-        connector->commit == SCENARIO_COMMIT_APPENDS && !loader->draft.config.overwrites;
+    stage->appends_again = connector->commit == SCENARIO_COMMIT_APPENDS;
     bool duplicates = connector->commit == SCENARIO_COMMIT_DUPLICATES || stage->appends_again;
     if (connector->commit == SCENARIO_COMMIT_NONE) {
         scenario_error(loader, named->place, "'%s' is only a source; see `recoup list connectors`",

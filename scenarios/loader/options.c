@@ -106,8 +106,7 @@ static const struct scenario_option rows[] = {
      NONE,
      "Whether publishing replaces the files of a filesystem or Hive table, as INSERT OVERWRITE "
      "does (OVERWRITE). The writers are the stages without a consumer or another sink. The default "
-     "comes from the SQL script, if there is one. Set it also if the sink iceberg-v1 overwrites, "
-     "which prevents its duplicates.",
+     "comes from the SQL script, if there is one.",
      NULL},
     {SCENARIO_SECTION_JOB, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(variation_nano), NONE,

@@ -91,6 +91,10 @@ class Rules(Case):
         for changes, reruns in (((), 1), ((separate,), 2), ((separate, keeps), 1),
                                 (('job.stages.scan.separate-outputs=true',), 2)):
             self.assertEqual(self.job(*job, *changes)['tasks_rerun'], reruns, changes)
+        # The recovery finds the loss itself, also if it has to reset that reader first.
+        restarted = self.job(*job, separate, 'min-pause=0s', 'config.restart-strategy.type=none',
+                             'job.stages.fast.coordinator={batch-snapshot: false}')
+        self.assertEqual((restarted['outcome'], restarted['tasks_rerun']), ('finished', 2))
 
     def test_import_finds_outputs_that_only_some_consumers_share(self):
         scenario = self.imported('shapes', 'q23-1.20')
@@ -110,11 +114,13 @@ class Rules(Case):
                       '--set=job.stages.scan.source={connector: filesystem, splits: 9}', codes=(2,))
 
     def test_only_the_default_sink_of_iceberg_appends_twice(self):
-        for sink, more, outcome in (('iceberg-v1', (), 'wrong-output'), ('iceberg', (), 'finished'),
-                                    ('iceberg-v1', (f'config.{RECOVERY}=false',), 'wrong-output'),
-                                    ('iceberg-v1', ('job.overwrite=true',), 'finished')):
+        for sink, more, outcome in (
+                ('iceberg-append', (), 'wrong-output'),
+                ('iceberg-append', (f'config.{RECOVERY}=false',), 'wrong-output'),
+                ('iceberg-append', ('job.overwrite=true',), 'wrong-output'),  # of another sink
+                ('iceberg-overwrite', (), 'finished'), ('iceberg', (), 'finished')):
             self.assertEqual(self.job(f'job.stages.sum.sink={sink}', *more)['outcome'], outcome)
-        self.assertIn('sink: iceberg-v1', self.imported('features', 'iceberg-append'))
+        self.assertIn('sink: iceberg-append', self.imported('features', 'iceberg-append'))
 
     def test_postmortem_reports_a_second_append(self):
         for name, is_wrong in (('iceberg-commit', True), ('iceberg-write', False)):

@@ -114,8 +114,11 @@ static bool sink_twice_applies(struct hazard_check *check)
     }
     if (context->job.appends_again) {
         check->finding->remedy = HAZARD_ICEBERG_REMEDY;
-    }
-    if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
+        hazard_describe(check, KEY_MIN_PAUSE,
+                        "A failure during Iceberg's commit can append all rows again. "
+                        "With Iceberg's Sink V2 (sink: iceberg) or INSERT OVERWRITE (sink: "
+                        "iceberg-overwrite), it does not.");
+    } else if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,
                         "%s A snapshot pause of 0 s would make it rarer, but needs %s.", risk,
                         hazard_heap_words_for(context, 0).text);

@@ -79,6 +79,11 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
         for (uint32_t k = 0; k < stage->n_inputs; k++) {
             struct model_stage *producer = &stages[stage->inputs[k].stage];
             producer->is_published = producer->is_published && producer->has_known_sink;
+            if (producer->separate_outputs && stage->inputs[k].output != 0) {
+                scenario_warning(loader, scenario_node_find(item, "inputs")->key_place,
+                                 "output has no effect, because '%s' has separate-outputs",
+                                 producer->name);
+            }
             if (is_forward_edge(producer, stage, &stage->inputs[k])) {
                 producer->forward_max_parallelism = max_parallelism_of(config, stage);
             }

@@ -78,7 +78,7 @@ static void print_text(struct results_text *text)
     util_table_finish(&table, 0, text);
     results_text_add(
         text, "\nrun: seen on Flink. read: taken from the connector's source code.\n"
-              "The sink iceberg is Sink V2, and iceberg-v1 is SQL's default.\n"
+              "The sink iceberg is Sink V2. The other two are SQL's default.\n"
               "--format json has the modes that ran, the evidence and the sizes of splits.\n");
 }
 

@@ -8,7 +8,7 @@ import pathlib
 import re
 import tempfile
 
-import yaml
+import yaml  # type: ignore[import]
 
 import install
 from blind import Record
@@ -79,6 +79,7 @@ def record_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Pat
     if not set(run['parallelisms']) <= set(names):
         raise RuntimeError(f'{folder} has other vertices than {reference}')
     scenario, prefixes = import_job(recoup, reference / 'archive.json')
+    overwrites = 'INSERT OVERWRITE' in (folder / 'program').read_text()
     stages = []
     for imported, prefix in zip(scenario['job']['stages'], prefixes, strict=True):
         (vertex,) = (one for one in names if one.startswith(prefix))
@@ -87,10 +88,11 @@ def record_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Pat
             stage['recorded-parallelism'] = run['parallelisms'][vertex]
         if 'source' in imported:  # an archive does not show this
             stage['source'] = {'batch-snapshot': 'Source: restarting' not in names[vertex]}
+        if stage.get('sink') == 'iceberg-append' and overwrites:  # nor this
+            stage['sink'] = 'iceberg-overwrite'
         stages.append(stage | history_of(vertex, run['phases']))
     config = {key: value for key, value in scenario['config'].items() if 'memory' not in key}
-    job = {'overwrite': 'INSERT OVERWRITE' in (folder / 'program').read_text(),
-           'caches-result': scenario['job'].get('caches-result', False)}
+    job = {'caches-result': scenario['job'].get('caches-result', False)}
     note = {'note': 'a failed snapshot stopped event logging'} if run['logging_stopped'] else {}
     return {**result_of(folder, reference), **note, 'profile': scenario['profile'],
             'config': config, 'job': job, 'stages': stages}

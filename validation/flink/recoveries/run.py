@@ -111,7 +111,8 @@ class Search:
         self.execute('Without job recovery', controls, {f'{RECOVERY}.enabled': 'false'})
 
     def records(self, recoup: pathlib.Path, program: Program) -> list[Record]:
-        records, reference = [], self.folder / program.name
+        records: list[Record] = []
+        reference = self.folder / program.name
         for run in self.crashes(program):
             if len(recording.read_run(run.folder)['phases']) < 2:
                 print(f'{run.folder.name}: not scored, because it ended before its crash')

@@ -43,8 +43,10 @@ def verdict(score: Score) -> str:
     """`right`, or the issue that explains what Flink did."""
     if score.real_outcome == 'finished':
         return 'right'
-    named = (entry.get('issue') for entry in accepted_differences() if score.name in entry['runs'])
-    return next(named, None) or score.cause or 'unexplained'
+    for entry in accepted_differences():
+        if score.name in entry['runs'] and 'issue' in entry:
+            return str(entry['issue'])
+    return score.cause or 'unexplained'
 
 
 def features(scores: Sequence[Score]) -> str:
