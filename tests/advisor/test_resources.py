@@ -178,7 +178,7 @@ class Heap(Case):
         wording.check('A snapshot pause of 1 ms needs more than the assumed heap',
                       wording.notes(self.user.run('recommend', 'a.db').stdout))
         self.assertNotIn(PAUSE + ': 1 ms', words(self.user.run('recommend', 'a.db', '--minimize',
-                                                              'lost-work')))
+                                                               'lost-work')))
 
     def test_the_default_sweep_rules_out_a_pause_by_its_size(self):
         self.user.write('job.yaml', JOB.replace('commits: true, ', ''))

@@ -181,6 +181,7 @@ static struct tally simulate(const struct simulated *row, struct scenario *scena
         assert_int_equal(
             model_run_pair(&scenario->config, &options, &arena, &result, &faultless_ns), 0);
         tally.harmed += result.state != MODEL_JOB_FINISHED || result.tasks_duplicated > 0 ||
+                        result.splits_missing > 0 ||
                         (row->harm == WORK_NOT_RECOVERED && result.finished_forgotten > 0) ||
                         (row->harm == FAILOVER && result.n_failovers > 0);
         for (uint32_t i = 0; i < result.n_findings; i++) {
