@@ -18,6 +18,7 @@ config:
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 1000000
   job-event.store.write-buffer.size: 4 kb
+  jobmanager.partition.release-during-job-execution: false
   heartbeat.timeout: 5 s
   heartbeat.interval: 1 s
   taskmanager.slot.timeout: 1 ms

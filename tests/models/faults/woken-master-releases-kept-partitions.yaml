@@ -11,7 +11,7 @@ config:
   recoup.partitions.release-recovered: true
   recoup.worker.retention: by-job
   execution.batch.job-recovery.enabled: true
-  execution.batch.job-recovery.snapshot.min-pause: 1 min
+  execution.batch.job-recovery.snapshot.min-pause: 0 s
   execution.batch.adaptive.auto-parallelism.max-parallelism: 12
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 1000000

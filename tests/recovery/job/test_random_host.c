@@ -42,6 +42,7 @@ struct world {
     uint64_t recordings; // their fingerprint
     struct recoup_stage_spec stages[STAGES_MAX];
     struct recoup_edge_spec edges[STAGES_MAX * STAGES_MAX];
+    uint32_t outputs[STAGES_MAX * STAGES_MAX];
     struct recoup_coordinator_spec coordinators[STAGES_MAX * 2];
     struct recoup_graph graph;
     struct recoup_options options;
@@ -381,7 +382,12 @@ static void imitate_flink(struct world *w, struct master *master)
                          0);
     }
     recoup__job_up_since(master->job, w->now_ns - PICK(w, 0, 100, 60000) * MILLISECOND);
-    recoup__job_outputs_apart(master->job, chance(w, 50), NULL);
+    // Consumers with the same exchange and planned parallelism share an output.
+    for (uint32_t e = 0; e < w->graph.n_edges; e++) {
+        w->outputs[e] = 2 * w->stages[w->edges[e].consumer].parallelism +
+                        (w->edges[e].exchange == RECOUP_POINTWISE ? 1 : 0);
+    }
+    recoup__job_outputs_apart(master->job, chance(w, 50), w->outputs);
     recoup__job_flushes_again(master->job);
 }
 
