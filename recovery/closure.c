@@ -243,9 +243,7 @@ static bool was_given_up(const struct recoup__closure *closure, const struct rec
     }
     for (uint32_t e = 0; e < graph->nodes[edge->producer].out_count; e++) {
         const struct recoup_edge_spec *other = recoup__graph_out(graph, edge->producer, e);
-        bool shared = graph->outputs == NULL ? other == edge
-                                             : graph->outputs[other - graph->edges] ==
-                                                   graph->outputs[edge - graph->edges];
+        bool shared = graph->outputs[other - graph->edges] == graph->outputs[edge - graph->edges];
         if (shared && !was_read(state, other, producer)) {
             return false;
         }

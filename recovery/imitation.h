@@ -16,7 +16,7 @@ void recoup__job_up_since(struct recoup_job *job, int64_t since_ns);
 // goes with its own readers: `released` says that it does so while the job runs, too. If one of
 // them runs again, so does all that it had read, though another stage's output is still there.
 // `outputs` has a number for each edge, equal for those of a producer that share an output. It must
-// outlive the job; NULL: none is shared. Between recoup_create() and START.
+// outlive the job. Between recoup_create() and START.
 void recoup__job_outputs_apart(struct recoup_job *job, bool released, const uint32_t *outputs);
 
 // No partition is released because its consumers have finished, as with Flink's

@@ -163,7 +163,7 @@ void recoup__job_snapshot_heads(struct recoup_job *job, uint32_t head_bytes)
 
 void recoup__job_outputs_apart(struct recoup_job *job, bool released, const uint32_t *outputs)
 {
-    RECOUP_ASSERT(job != NULL);
+    RECOUP_ASSERT(job != NULL && outputs != NULL);
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
     job->graph.outputs = outputs;
     job->state.outputs_apart = true;
