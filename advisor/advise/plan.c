@@ -181,7 +181,7 @@ static void veto_fixes(struct chooser *c, enum hazard_harm harm, bool is_held)
 }
 
 // Skips the next fix that names a second commit as its harm, or else all fixes but those without
-// which the job does not start or has wrong output anyway. Returns whether it skipped any.
+// which the job does not start or its recovery does harm. Returns whether it skipped any.
 static bool hold_more(struct chooser *c)
 {
     struct hazard_finding finding;
@@ -196,7 +196,7 @@ static bool hold_more(struct chooser *c)
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         if (hazard->benefit != NULL && !hazard->prevents_start && !hazard->loses_rows &&
-            hazard != hazard_find("INPUT-TWICE") && hazard != c->rejection.hazard) {
+            hazard->fix != hazard_disable_recovery && hazard != c->rejection.hazard) {
             has_skipped = has_skipped || find_fix(c, &c->choice, hazard, &finding);
             c->choice = advice_choice_without(c->choice, hazard);
         }

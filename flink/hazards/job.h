@@ -32,9 +32,9 @@ struct hazard_job {
     bool may_hide_forward_edge; // no record shows its edges, and Flink may choose a parallelism
     bool overwrites, has_output_format;
     bool has_unknown_sink; // which may do either
+    bool may_overwrite;    // it has such a sink, and a publication
     bool appends_again;    // as in struct model_stage
     bool caches_result;
-    bool may_overwrite;    // it has such a sink, and a publication
     bool has_pruned_scan, has_hybrid_source;
     bool changes_name;
     bool is_dataset, is_pipelined; // of many jobs: all of them are
