@@ -219,6 +219,11 @@ static void warn_unsimulated_losses(struct scenario_loader *loader)
     for (uint32_t i = 0; i < config->n_stages; i++) {
         publishes = publishes || config->stages[i].is_published;
     }
+    if (config->overwrites && !publishes) {
+        scenario_warning(loader, scenario_no_place(),
+                         "the job overwrites, but no stage writes a filesystem or Hive table, so "
+                         "OVERWRITE is not checked; give that stage 'sink: sql-filesystem'");
+    }
     if (config->caches_result && config->options.recovery_enabled) {
         scenario_warning(loader, scenario_no_place(), SCENARIO_CACHE_WARNING);
     }

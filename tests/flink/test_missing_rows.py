@@ -95,6 +95,11 @@ class Sinks(Features):
         self.user.write('a.sql', self.user.read('a.sql').partition(';')[2])
         self.assertIn('OVERWRITE', self.user.lint('fixed.yaml', 'a.sql'))
 
+    def test_an_overwrite_without_such_a_sink_is_not_ignored_silently(self):
+        for job, warns in (('forward.yaml', True), ('publish.yaml', False)):
+            done = self.user.run('run', job, '--config=fixed.yaml', '--overlay=overwrite.sql')
+            self.assertEqual('OVERWRITE is not checked' in done.stderr, warns)
+
     def test_a_shorter_snapshot_pause_loses_more(self):
         missing = [self.simulate('publish', 'job.overwrite=true',
                                  f'min-pause={pause}')['job']['splits_missing']
