@@ -156,6 +156,8 @@ struct model_master {
 struct model_engine {
     struct sim_law snapshot_time;
     int64_t snapshot_failures_nano;
+    int64_t unanswered_snapshots_nano;
+    int64_t timer_delay_ns;
     int64_t allocation_failures_nano;
     int64_t duplicates_nano;
     int64_t clean_up_failures_nano;
@@ -165,6 +167,7 @@ struct model_engine {
     int64_t opening_ns;
     int64_t accept_ns;
     bool cleans_up;
+    bool is_audited;
     bool obeys_throttle;
     bool takes_early_reports;
     bool batches_failures;
@@ -331,7 +334,14 @@ enum model_fault_trigger {
     MODEL_TRIGGER_AT_SHARE, // `at`: a share of the fault-free makespan, or a law of it in 1e-9
     MODEL_TRIGGER_EVERY,
     MODEL_TRIGGER_WHEN, // a stage's finished subtasks first reach ceil(share n)
+    MODEL_TRIGGER_DURING, // the n-th step of librecoup that leaves it in an activity
     MODEL_TRIGGER_ON    // the n-th store operation of a kind
+};
+enum model_activity {
+    MODEL_ACTIVITY_CHECKPOINT,
+    MODEL_ACTIVITY_REPLAY,
+    MODEL_ACTIVITY_WAIT_WORKERS,
+    MODEL_ACTIVITY_RECONCILE
 };
 enum model_fault_moment { MODEL_MOMENT_BEFORE, MODEL_MOMENT_MID, MODEL_MOMENT_AFTER };
 
@@ -356,7 +366,8 @@ struct model_fault {
     bool selects_op;          // a storage fault affects only that operation of the event log
     // Unless NONE, only the metadata server has the fault, for this access and any stronger one.
     enum model_metadata_access metadata;
-    uint64_t nth;             // ON: from 1, over the whole run
+    enum model_activity activity; // DURING
+    uint64_t nth;             // ON, DURING: from 1, over the whole run
     enum model_fault_moment moment;
     int error;      // STORE_ERROR: the RECOUP_E... code that the operation reports
     uint64_t count; // ON: operations that fail from the nth on; EVERY: strikes; 0: all
@@ -366,6 +377,13 @@ struct model_fault {
     uint32_t node_workers; // that end with the node
     bool stays_on_node;    // if that node has fewer, no other worker makes up the number
 };
+
+// Whether the fault waits for something that happens in the run, instead of for a time.
+static inline bool model_fault_follows_event(const struct model_fault *fault)
+{
+    return fault->trigger == MODEL_TRIGGER_WHEN || fault->trigger == MODEL_TRIGGER_DURING ||
+           fault->trigger == MODEL_TRIGGER_ON;
+}
 
 // Whether the fault fails single operations from the nth on, instead of having a duration.
 static inline bool model_fault_fails_nth(const struct model_fault *fault)
@@ -415,6 +433,16 @@ struct model_config {
     int64_t stop_at_ns;  // 0: 20 times the fault-free makespan plus all timeouts
     uint64_t events_max; // 0: without a limit; else the run ends as TIMEOUT, `limited` set
 };
+
+// Whether the policies promise what engine.audit checks. They must be those of `hardened`, with
+// any snapshot timeout but 0.
+static inline bool model_can_audit(const struct model_config *config)
+{
+    for (enum recoup_policy i = 0; i < RECOUP_POLICY_COUNT; i++)
+        if ((config->options.policy[i] == 0) != (recoup_policy_info(i)->hardened == 0))
+            return false;
+    return config->profile == RECOUP_PROFILE_HARDENED && config->options.recovery_enabled;
+}
 
 // The attempts that YARN grants; 0 on other platforms.
 static inline uint32_t model_granted_attempts(const struct model_master *master)

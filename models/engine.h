@@ -17,6 +17,8 @@ enum model_engine_draw {
     ENGINE_DRAW_ALLOCATION,
     ENGINE_DRAW_DUPLICATE,
     ENGINE_DRAW_CLEAN_UP,
+    ENGINE_DRAW_NO_ANSWER,
+    ENGINE_DRAW_LATE_TIMER,
     ENGINE_DRAWS
 };
 
@@ -35,6 +37,13 @@ void engine_init(struct model_world *w);
 bool engine_happens(struct model_world *w, enum model_engine_draw draw, int64_t probability_nano);
 // Draws how long the next snapshot takes.
 int64_t engine_snapshot_ns(struct model_world *w);
+
+// Draws when the timer for a deadline fires.
+int64_t engine_timer_ns(struct model_world *w, int64_t deadline_ns);
+
+// Returns the configuration of a master's job, which points to *graph.
+struct recoup_config engine_config(struct model_world *w, uint32_t incarnation,
+                                   struct recoup_graph *graph);
 
 // Calls recoup_create() for a master, and returns its code.
 int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job **job);

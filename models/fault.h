@@ -24,6 +24,7 @@ struct model_fault_state {
     bool spent;          // progress: it has been triggered, whether or not it found its target
     int64_t at_ns;       // when it first struck; until then when it first missed
     uint64_t times;
+    uint64_t steps;      // of librecoup, in the activity that it waits for
     uint32_t worker;     // that it first struck; RECOUP_NONE: the master
     uint64_t draws;      // n of the next draw of its law (random target)
     uint64_t targets;    // n of the next draw of a random target
@@ -40,6 +41,7 @@ struct model_faults {
     uint64_t op_count[MODEL_STORAGE_OPS];    // store operations issued so far in the run
     bool op_armed[MODEL_STORAGE_OPS];        // some fault waits for an operation of the kind
     bool progress_armed;                     // some fault waits for progress
+    bool steps_armed;                        // some fault waits for an activity of librecoup
     // The run without faults goes through the same steps, with faults that sleep: they are armed,
     // draw, and take their numbers, but never strike. So both runs are one up to the first fault,
     // and the run with faults can go on from there (models/prefix.h).
@@ -83,6 +85,9 @@ void faults_worker_dead(struct model_world *w, uint32_t worker);
 // stepped, while progress_armed).
 void faults_progress(struct model_world *w, uint32_t stage, uint32_t finished,
                      uint32_t parallelism);
+
+// The leading master has stepped librecoup (called while steps_armed).
+void faults_library_step(struct model_world *w);
 
 // A store operation is about to be issued: counts it, and says what its faults do to it. Those that
 // strike before or in its midst strike as the next event of this instant, after everything that the

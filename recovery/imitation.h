@@ -53,6 +53,9 @@ bool recoup__job_awaits_reset(const struct recoup_job *job, uint32_t id);
 // Between recoup_create() and START.
 void recoup__job_snapshot_heads(struct recoup_job *job, uint32_t head_bytes);
 
+// Whether a checkpoint is being written, so that a simulation can aim faults at it.
+bool recoup__job_in_checkpoint(const struct recoup_job *job);
+
 // How many records and snapshots the job gave up because of limits.waiting_bytes or
 // RECOUP_EVENT_SIZE_MAX, so that a simulation can tell these limits from failures.
 uint64_t recoup__job_overflows(const struct recoup_job *job);

@@ -196,6 +196,11 @@ void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fa
     job->wait_fails = job->wait_fails || fails;
 }
 
+bool recoup__job_in_checkpoint(const struct recoup_job *job)
+{
+    return recoup__job_records(job) && recoup__store_in_checkpoint(job->store);
+}
+
 uint64_t recoup__job_overflows(const struct recoup_job *job)
 {
     return job->store != NULL ? recoup__store_overflows(job->store) : 0;

@@ -27,6 +27,9 @@ void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     if (fuzz->profile != NULL) {
         hazard_overrides_add(sets, "profile=%s", fuzz->profile);
     }
+    if (model_can_audit(&fuzz->given->config)) {
+        hazard_overrides_add(sets, "engine.audit=true");
+    }
     results_text_release(&faults);
 }
 

@@ -66,7 +66,8 @@ static const struct {
     {45, "snapshot-time: <50 ms|3 s|10 s|15 s|{uniform: {from: 0 s, to: 30 s}}|"
          "{exponential: {mean: 8 s}}|{mixture: [[0.8, 0 s], [0.2, 2 min]]}>"},
     {25, "snapshot-failures: <2|10|30|100>%"},
-    {40, "payload: <1 b|40 b|3 kb|3 kb|30 kb>"},
+    {15, "unanswered-snapshots: <3|30|50|100>%"},
+    {40, "timer-delay: <1 ms|300 ms|2 s|15 s>"},
     {25, "queue-limit: <200 b|2 kb|20 kb|400 kb>\n  obeys-throttle: <true|true|false>"},
     {20, "read-size: <1000 b|4 kb|64 kb>"},
     {15, "open-timeout: <1 s|3 min>"},
@@ -80,7 +81,17 @@ static const struct {
     {20, "allocation-failures: <2|10|40>%"},
 };
 
+// Most jobs are small, because those find most bugs per second.
+enum shape {
+    SHAPE_SMALL,
+    SHAPE_WIDE,  // many short subtasks in concurrent stages, which finish inside checkpoints
+    SHAPE_LARGE, // few subtasks, with snapshots and payloads around the limits of a record
+};
+
 struct generator {
+    enum shape shape;
+    bool is_hardened;
+    bool has_failover; // an earlier fault ends the master
     uint64_t seed, run, draws;
     struct results_text *text;
     const struct model_stage *stages; // NULL: they are named s0, s1, ...
@@ -134,6 +145,10 @@ static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint6
         add(g, "on: store.<mkdir|list|create|append|append|flush|sync|close|read|remove>, "
                "nth: <1|1|2|3|6|11|22>");
         add(g, is_error ? "" : ", moment: <before|mid|after>");
+    } else if (g->has_failover && chance(g, 30)) {
+        add(g, "during: <replay|wait-workers|wait-workers|reconcile>, nth: <1|1|2|3|5>");
+    } else if (g->is_hardened && chance(g, g->shape == SHAPE_WIDE ? 40 : 8)) {
+        add(g, "during: checkpoint, nth: <1|2|3|5|8|13|21|34>");
     } else if (chance(g, 10)) {
         add(g, "every: <20 s|90 s|{exponential: {mean: 1 min}}>, count: <2|3|5>");
     } else if (chance(g, 5)) {
@@ -196,6 +211,8 @@ static void add_faults(struct generator *g, struct fuzz_draw *draw)
         add(g, ", ");
         add(g, draw_effect(g, &kinds[k]));
         add(g, "}");
+        g->has_failover = g->has_failover ||
+                          (kinds[k].can_follow_store && strstr(kinds[k].effect, "master") != NULL);
     }
     add(g, "]");
     draw->seed = below(g, 1000000);
@@ -214,7 +231,34 @@ static void add_inputs(struct generator *g, uint32_t stage)
     add(g, "]");
 }
 
-static void add_stage(struct generator *g, uint32_t stage)
+static void add_wide_stage(struct generator *g, uint32_t stage)
+{
+    results_text_format(g->text, "    - {name: s%" PRIu32, stage);
+    add(g, ", duration: {uniform: {from: 0 s, to: <1|4|15> s}}, output: 1 mb, "
+           "parallelism: <3|20|33|65|130>");
+    if (stage > 0 && chance(g, 60)) {
+        add_inputs(g, stage);
+        add(g, "<||, coordinator: {batch-snapshot: true, state: 100 b}>}\n");
+    } else {
+        add(g, "<|, coordinator: {batch-snapshot: true, state: 100 b}|"
+               ", source: {batch-snapshot: true, splits: 200, assignment: fixed}>}\n");
+    }
+}
+
+// A record of a checkpoint has room for 67108836 bytes of one snapshot.
+static void add_large_stage(struct generator *g, uint32_t stage)
+{
+    results_text_format(g->text, "    - {name: s%" PRIu32, stage);
+    add(g,
+        ", duration: <10|40> s, output: 1 mb, parallelism: <1|2>, coordinator: "
+        "{batch-snapshot: true, state: <255 kb|257 kb|31 mb|33 mb|34 mb|67108836 b|67108837 b>}");
+    if (stage > 0 && chance(g, 60)) {
+        add_inputs(g, stage);
+    }
+    add(g, "}\n");
+}
+
+static void add_small_stage(struct generator *g, uint32_t stage)
 {
     static const char *const durations[] = {"<1|3|10|30|90|400> s", "<0|1|3|10|30|90> s",
                                             "{uniform: {from: 0 s, to: <3|30|90|400> s}}",
@@ -266,8 +310,12 @@ static void add_storage(struct generator *g)
     for (uint32_t i = 0; latency != NULL && i < COUNT(operations); i++) {
         results_text_format(g->text, ", %s: %s", operations[i], latency);
     }
-    add_sometimes(g, 10, ", bandwidth: <10 kb/s|1 mb/s>");
-    add_sometimes(g, 10, ", capacity: <300 b|5 kb|50 kb|1 mb>");
+    if (g->shape == SHAPE_SMALL) {
+        add_sometimes(g, 10, ", bandwidth: <10 kb/s|1 mb/s>");
+        add_sometimes(g, 10, ", capacity: <300 b|5 kb|50 kb|1 mb>");
+    } else if (g->shape == SHAPE_WIDE) {
+        add_sometimes(g, 60, ", bandwidth: <100 kb/s|1 mb/s>");
+    }
     add(g, "}\n");
 }
 
@@ -279,8 +327,9 @@ static void add_cluster(struct generator *g)
                             : "preset: kubernetes<|-standby>\n");
     add_sometimes(g, g->has_zookeeper ? 0 : 25,
                   "ha: <{detect: 0 s}|{detect: 2 s}|{detect: 2 s}|{detect: 1 min}|none>\n");
-    add(g, "cluster: {workers: <1|2|3|6>, slots: <1|2|4>, restart: <10|10|10|0|60> s"
-           "<||||, asked: once|, asked: twice>");
+    add(g,
+        g->shape == SHAPE_WIDE ? "cluster: {workers: <6|16|70>" : "cluster: {workers: <1|2|3|6>");
+    add(g, ", slots: <1|2|4>, restart: <10|10|10|0|60> s<||||, asked: once|, asked: twice>");
     add_sometimes(g, 20, ", deploy: <0 s|3 s|{uniform: {from: 0 s, to: 1 s}}>");
     add_sometimes(g, 20, ", reconnect: <100 ms|3 s|35 s|{uniform: {from: 0 s, to: 1 min}}>");
     add(g, "}\nmaster: {restart: <5|5|0|30> s, replace: <30|350> s<||||, start: 0 s|, start: 8 s>"
@@ -311,7 +360,19 @@ static void add_environment(struct generator *g)
 
 static void add_engine(struct generator *g)
 {
-    add(g, "engine:\n  clean-up-failures: <0|5|20>%\n");
+    static const char *const payloads[] = {
+        [SHAPE_SMALL] = "  payload: <1 b|40 b|3 kb|3 kb|30 kb>\n",
+        [SHAPE_WIDE] = "  payload: <1|3|10> kb\n",
+        [SHAPE_LARGE] = "  payload: <1 b|1048575 b|1 mb>\n",
+    };
+    bool differs = g->shape != SHAPE_SMALL || chance(g, 67);
+    add(g, differs || g->is_hardened ? "engine:\n" : "");
+    add(g, g->is_hardened ? "  audit: true\n" : "");
+    if (!differs) {
+        return;
+    }
+    add(g, "  clean-up-failures: <0|5|20>%\n");
+    add_sometimes(g, g->shape == SHAPE_SMALL ? 40 : 100, payloads[g->shape]);
     for (uint32_t i = 0; i < COUNT(engine_keys); i++) {
         if (chance(g, engine_keys[i].percent)) {
             add(g, "  ");
@@ -321,26 +382,45 @@ static void add_engine(struct generator *g)
     }
 }
 
+// Flink has neither checkpoints nor librecoup's limits. A large job takes as long as 1,000 small
+// ones.
+static enum shape draw_shape(struct generator *g)
+{
+    if (!g->is_hardened) {
+        return chance(g, 3) ? SHAPE_WIDE : SHAPE_SMALL;
+    }
+    if (below(g, 2000) == 0) {
+        return SHAPE_LARGE;
+    }
+    return chance(g, 15) ? SHAPE_WIDE : SHAPE_SMALL;
+}
+
 void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct fuzz_draw *draw,
                         struct results_text *text)
 {
     struct generator g = {.seed = seed, .run = run, .text = text};
     results_text_format(text, "version: 1\nname: fuzz\nprofile: %s\n", profile);
+    g.is_hardened = strcmp(profile, "hardened") == 0;
+    g.shape = draw_shape(&g);
     add_environment(&g);
-    g.n_stages = 1 + (uint32_t)below(&g, STAGES_MAX);
-    g.duration_ms = UINT64_C(40000) * g.n_stages;
+    g.n_stages = g.shape == SHAPE_SMALL ? 1 + (uint32_t)below(&g, STAGES_MAX) : 3;
+    g.duration_ms = (g.shape == SHAPE_WIDE ? UINT64_C(10000) : UINT64_C(40000)) * g.n_stages;
     add(&g, "job:\n<|||  jar: 200 mb\n>  stages:\n");
     for (uint32_t i = 0; i < g.n_stages; i++) {
-        add_stage(&g, i);
+        if (g.shape == SHAPE_SMALL) {
+            add_small_stage(&g, i);
+        } else if (g.shape == SHAPE_WIDE) {
+            add_wide_stage(&g, i);
+        } else {
+            add_large_stage(&g, i);
+        }
     }
     add(&g, "faults: ");
     add_faults(&g, draw);
     results_text_format(text, "\nseed: %" PRIu64 "\nstop-at: 2 d\n", draw->seed);
     // These jobs are too small to have the race by themselves.
     add_sometimes(&g, 10, "estimates: {report-race: <50|100>%}\n");
-    if (chance(&g, 67)) {
-        add_engine(&g);
-    }
+    add_engine(&g);
 }
 
 void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *config,
@@ -349,6 +429,7 @@ void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *co
     struct generator g = {.seed = seed,
                           .run = run,
                           .text = text,
+                          .is_hardened = config->profile == RECOUP_PROFILE_HARDENED,
                           .stages = config->stages,
                           .n_stages = config->n_stages,
                           .has_zookeeper = config->ha.kind == MODEL_HA_ZOOKEEPER,

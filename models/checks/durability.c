@@ -76,6 +76,10 @@ void watch_check_deadlines(struct model_world *w)
 
         writer->blocked_ns = is_late ? points->requested_ns + timeout_ns : w->now_ns;
     }
+    if (w->config->engine.timer_delay_ns > 0 && writer->deadline_ns < w->now_ns) {
+        writer->blocked_ns = w->now_ns; // the library asked for a timer in time
+        writer->late_ns += w->now_ns - writer->deadline_ns;
+    }
     if (writer->is_busy || writer->is_overdue || !w->master.running || w->ended ||
         w->now_ns <= writer->step_ns || w->now_ns <= writer->blocked_ns ||
         w->now_ns <= w->master.thaws_ns) {
@@ -84,7 +88,13 @@ void watch_check_deadlines(struct model_world *w)
     const struct invariant_incarnation *master = invariant_incarnation_of(w, w->master.incarnation);
     const char *what = omission(w, master);
 
-    if (what != NULL) {
+    // Only late snapshots can keep it on, and those expire after another timeout.
+    if (writer->is_throttled && w->now_ns - latest(writer->blocked_ns, w->master.thaws_ns) >
+                                    w->config->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT]) {
+        writer->is_overdue = true;
+        invariants_report(w, "L6", NULL, "JobManager %u keeps THROTTLE on with an idle storage",
+                          w->master.incarnation);
+    } else if (what != NULL) {
         writer->is_overdue = true;
         invariants_report(w, "S17", NULL,
                           "JobManager %u does not %s, although the storage is idle; the last "
@@ -153,6 +163,9 @@ void watch_writer_event(struct model_world *w, const struct recoup_event *event,
     const int64_t *policy = w->config->options.policy;
 
     writer->step_ns = w->now_ns;
+    if (w->config->engine.timer_delay_ns > 0) {
+        writer->deadline_ns = recoup_deadline(w->master.job);
+    }
     if (update->event != 0) {
         writer->newest = (struct watch_event){update->event, w->now_ns};
         writer->oldest = writer->oldest.number == 0 ? writer->newest : writer->oldest;
@@ -205,6 +218,7 @@ static void check_interruption(struct model_world *w, int error)
                           w->master.incarnation, recoup_error_name(error));
     }
     writer->is_fenced = error == RECOUP_EFENCED;
+    writer->interrupted_event = writer->newest.number;
     writer->counted.protection_since_ns = w->now_ns;
     writer->counted.interruptions++;
 }
@@ -239,6 +253,8 @@ void watch_writer_action(struct model_world *w, const struct recoup_action *acti
                action->recovered.kind == RECOUP_RECOVERED_LOG && !writer->has_lost_worker &&
                w->config->options.policy[RECOUP_POLICY_LOG_RESETS] != 0) {
         check_drained(w, "ends its recovery");
+    } else if (action->type == RECOUP_ACTION_THROTTLE) {
+        writer->is_throttled = action->throttle.on;
     } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
         writer->has_failure = true;
     } else if (action->type == RECOUP_ACTION_PROTECTION_LOST) {

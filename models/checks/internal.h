@@ -228,9 +228,9 @@ bool invariant_is_on_worker(const struct model_world *w, uint32_t attempt);
 void invariants_check_fencing(struct model_world *w, const struct recoup_action *action,
                               uint32_t incarnation, const struct recoup_job *job);
 
-// clean_up.c
-// S14: removes the log of the finished job. Call it last, because it changes the storage.
-void invariants_check_clean_up(struct model_world *w);
+// shutdown.c
+// L6 and S14. Changes the storage, so it must be the last check.
+void invariants_check_shutdown(struct model_world *w);
 
 // leaks.c
 void invariants_check_leaks(struct model_world *w); // W4

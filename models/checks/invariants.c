@@ -530,9 +530,7 @@ void invariants_finish(struct model_world *w, struct model_result *result)
     invariants_check_store(w);
     if (w->master.job != NULL) {
         watch_check_counters(w);
-    }
-    if (w->state == MODEL_JOB_FINISHED && w->config->engine.cleans_up) {
-        invariants_check_clean_up(w);
+        invariants_check_shutdown(w);
     }
     hand_over(w, result);
     SIM_ASSERT(result->n_findings <= result->findings_total);

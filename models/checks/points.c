@@ -14,7 +14,7 @@ void watch_points_start(struct model_world *w)
     struct watch_points *points = &w->invariants.own->watch.points;
 
     sim_chunks_truncate(&points->list, 0);
-    points->settled = points->count = points->incomplete = points->durable = 0;
+    points->settled = points->count = points->incomplete = points->durable = points->promised = 0;
     if (points->needed != NULL) {
         memset(points->needed, 0, w->n_subtasks * sizeof(*points->needed));
         memset(points->stages, 0, w->config->n_stages * sizeof(*points->stages));
@@ -100,6 +100,10 @@ void watch_point_answered(struct model_world *w, const struct recoup_event *even
     } else if (policy[closes ? RECOUP_POLICY_ROLL : RECOUP_POLICY_SYNC] != 0 &&
                point->carrier > watch->writer.urgent && recoup__job_overflows(w->master.job) == 0) {
         watch->writer.urgent = point->carrier;
+        if (point->event > watch->writer.interrupted_event) {
+            watch->points.promised = point->id;
+            watch->points.promised_event = point->event;
+        }
     }
 }
 

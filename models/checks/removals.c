@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which files a master may remove (S14). Before the final clean-up (clean_up.c), every removal
+// Which files a master may remove (S14). Before the final clean-up (shutdown.c), every removal
 // must belong to a compaction or to a log that the master could not read.
 #include <string.h>
 
@@ -21,6 +21,10 @@ static const char *objection(const struct model_world *w, const char *name)
     if (recoup_phase(w->master.job) == RECOUP_PHASE_OPENING &&
         policy[RECOUP_POLICY_ON_DAMAGE] == 0) {
         return NULL;
+    }
+    if (recoup_phase(w->master.job) != RECOUP_PHASE_RUNNING && epoch == w->master.incarnation &&
+        own->watch.writer.counted.appends == 0) {
+        return NULL; // a rejected master withdraws its claim
     }
     if (name[0] == '\0' || policy[RECOUP_POLICY_COMPACTION] == 0) {
         return "the job has not ended";

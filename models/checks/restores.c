@@ -89,6 +89,26 @@ void watch_snapshot_restored(struct model_world *w, const struct recoup_action *
     }
 }
 
+struct watch_origin watch_snapshot_origin(struct model_world *w, const struct recoup_action *action)
+{
+    const struct sim_chunks *snapshots = &w->invariants.own->watch.restores.snapshots;
+    uint64_t digest = digest_of(action->restore_coordinator.data, action->restore_coordinator.size);
+    struct watch_origin origin = {0};
+
+    for (uint64_t i = sim_chunks_count(snapshots); i-- > 0;) {
+        const struct watch_snapshot *snapshot = sim_chunks_at(snapshots, i);
+
+        if (snapshot->coordinator == action->restore_coordinator.coordinator &&
+            snapshot->digest == digest) {
+            origin.first = snapshot->incarnation == w->master.incarnation ? snapshot->id : 0;
+            origin.last = origin.first > origin.last ? origin.first : origin.last;
+        }
+    }
+    // A short snapshot has no time in it, so it may also be one that a deposed master took.
+    origin.first = action->restore_coordinator.size < HEADER_BYTES ? 0 : origin.first;
+    return origin;
+}
+
 // --- N5 ------------------------------------------------------------------------------------------
 
 void watch_check_failed_snapshot(struct model_world *w)

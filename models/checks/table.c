@@ -32,6 +32,7 @@ static const struct model_invariant_info invariants[] = {
     {"S16", "all bytes written are stored, lost with their writer, or removed", "", true},
     {"S17", "events become durable, and logging resumes, as soon as the policies promise", "",
      true},
+    {"S18", "a successor recovers what protected_now and the result of STOP promise", "", true},
     {"N1", "two snapshots of one component are a min-pause apart, except the forced ones", "",
      true},
     {"N2", "a snapshot becomes usable only with the event that refers to it", "", true},
@@ -55,7 +56,8 @@ static const struct model_invariant_info invariants[] = {
     {"R13", "the JobManager does not run out of heap", "H41", true},
     {"R14", "a restored subtask has its payload, size and TaskManager, and this job's plan", "H16",
      true},
-    {"R15", "a duplicate event is rejected, and a rejected event changes nothing", "", true},
+    {"R15", "a duplicate event is rejected, and a rejected event or JobManager changes nothing", "",
+     true},
     {"R16", "a recovery restores forward groups, dynamic filters and a HybridSource's position",
      "H45 H48 H49", true},
     {"T1", "no subtask finishes twice without a reset in between", "", true},
@@ -87,6 +89,7 @@ static const struct model_invariant_info invariants[] = {
     {"L3", "no crash loop", "", false},
     {"L4", "the event queue is never empty while work remains", "H7 H18 H24 H40 H44", true},
     {"L5", "no busy loop occurs at one instant of simulated time", "", true},
+    {"L6", "when faults stop, THROTTLE ends, the log catches up, and STOP completes", "", true},
 };
 
 static const struct model_invariant_coverage coverages[] = {

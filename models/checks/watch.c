@@ -20,6 +20,7 @@ void watch_init(struct model_world *w)
     watch->closure.edge_seen = world_alloc(w, w->n_edges + 1, sizeof(uint64_t));
     sim_chunks_init(&watch->points.list, w->arena, sizeof(struct watch_point),
                     SNAPSHOTS_CHUNK_SHIFT);
+    watch_audit_init(w);
     if (w->config->options.recovery_enabled &&
         w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0) {
         watch->points.needed = world_alloc(w, w->n_subtasks, sizeof(*watch->points.needed));
@@ -117,6 +118,9 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
     }
     if (watch->restores.failed_event != 0) {
         watch_check_failed_snapshot(w);
+    }
+    if (watch->audit.is_on) {
+        watch_audit_step(w, event, update);
     }
 }
 

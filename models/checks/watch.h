@@ -55,6 +55,9 @@ struct watch_points {
     uint32_t count;         // that this master has asked for
     uint32_t incomplete;
     uint32_t durable;     // the last durable one
+    // The last one that was complete in time while logging was on, and the event of its finish.
+    uint32_t promised;
+    uint64_t promised_event;
     int64_t requested_ns; // of the last one
     int64_t timer_ns;     // the last TIMER event
     // NULL unless releases wait for recovery points.
@@ -77,17 +80,47 @@ struct watch_writer {
     bool has_lost_worker; // so a reset may follow RECOVERED in the same step
     bool has_global_failure;
     bool is_fenced;
+    bool is_throttled;
     uint64_t appended; // the last event that an append has completed
     uint64_t stored;   // the last of those that the storage has made durable
     uint64_t urgent;   // the last event that may not wait for a timer
+    uint64_t interrupted_event; // the last one before logging last stopped
     struct watch_event oldest, newest; // of the events that are not durable yet
     int64_t step_ns;
+    int64_t deadline_ns; // after the last step; only kept if timers can be late
+    int64_t late_ns;     // for how long a timer has been overdue in total
     int64_t idle_ns;    // when the last operation ended
     int64_t created_ns; // when the last file was created
-    int64_t blocked_ns; // until when a snapshot was entitled to hold up the log
+    int64_t blocked_ns; // until when a snapshot or late timer was entitled to hold up the log
     int64_t started_ns, waiting_ns; // START, and the beginning of the wait for workers
     bool has_waited;
     struct recoup_stats counted; // the counters that follow from the steps
+};
+
+// The points of this master that a snapshot can be from, judged by its content. 0: an earlier master.
+struct watch_origin {
+    uint32_t first, last;
+};
+
+struct audit_subtask {
+    uint64_t changed; // its state is durable with this event
+    bool is_restored; // by the last probe
+    bool is_same;     // with the finish that the master has
+};
+
+struct audit_stage {
+    uint64_t changed;
+    uint32_t parallelism;       // in the last probe
+    struct watch_origin origin; // of the snapshot that it restored
+};
+
+struct watch_audit {
+    bool is_on;
+    struct audit_subtask *subtasks; // by gid
+    struct audit_stage *stages;
+    // Of this master:
+    uint64_t durable, acknowledgements;
+    bool has_state, is_due, has_violation, has_tried_rejections;
 };
 
 struct invariant_watch {
@@ -98,6 +131,7 @@ struct invariant_watch {
     struct watch_closure closure;
     struct watch_points points;
     struct watch_writer writer;
+    struct watch_audit audit;
 };
 
 // --- watch.c: the hooks --------------------------------------------------------------------------
@@ -124,6 +158,9 @@ void watch_snapshot_requested(struct model_world *w, const struct recoup_event *
 void watch_snapshot_delivered(struct model_world *w, const struct recoup_event *event);
 // Records a RESTORE_COORDINATOR action.
 void watch_snapshot_restored(struct model_world *w, const struct recoup_action *action);
+// Identifies the snapshot of a RESTORE_COORDINATOR action.
+struct watch_origin watch_snapshot_origin(struct model_world *w,
+                                          const struct recoup_action *action);
 // N5, after each step.
 void watch_check_failed_snapshot(struct model_world *w);
 // N2, at RECOVERED.
@@ -152,7 +189,7 @@ void watch_check_release_covered(struct model_world *w, const struct recoup_part
 
 // --- durability.c --------------------------------------------------------------------------------
 
-// S17, for the time since the last step.
+// S17 and L6, for the time since the last step.
 void watch_check_deadlines(struct model_world *w);
 // Records an event and its number in the log (S10).
 void watch_writer_event(struct model_world *w, const struct recoup_event *event,
@@ -161,6 +198,14 @@ void watch_writer_event(struct model_world *w, const struct recoup_event *event,
 void watch_writer_action(struct model_world *w, const struct recoup_action *action);
 // S10: compares recoup_stats() with the steps, when a master or the run ends.
 void watch_check_counters(struct model_world *w);
+
+// --- audit.c -------------------------------------------------------------------------------------
+
+// Allocates the state if engine.audit applies. Out of memory sets w->error.
+void watch_audit_init(struct model_world *w);
+// S18 and R15, after each step of an audited master.
+void watch_audit_step(struct model_world *w, const struct recoup_event *event,
+                      const struct recoup_update *update);
 
 // --- restored.c ----------------------------------------------------------------------------------
 

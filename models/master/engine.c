@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/world.h"
+#include "recovery/view.h"
 
 #include "sim/banned.h"
 
@@ -32,6 +33,14 @@ int64_t engine_snapshot_ns(struct model_world *w)
 
     return world_sample(w, &w->config->engine.snapshot_time, MODEL_STREAM_ENGINE,
                         ENGINE_DRAW_SNAPSHOT_TIME, n, n);
+}
+
+int64_t engine_timer_ns(struct model_world *w, int64_t deadline_ns)
+{
+    int64_t delay_ns = w->config->engine.timer_delay_ns;
+    bool is_late = engine_happens(w, ENGINE_DRAW_LATE_TIMER, SIM_LAW_NANO / 2);
+
+    return is_late && deadline_ns < SIM_LAW_MAX - delay_ns ? deadline_ns + delay_ns : deadline_ns;
 }
 
 // --- creation ------------------------------------------------------------------------------------
@@ -74,23 +83,30 @@ static struct recoup_limits limits_of(const struct model_config *config)
         .accept_ns = engine->accept_ns};
 }
 
+struct recoup_config engine_config(struct model_world *w, uint32_t incarnation,
+                                   struct recoup_graph *graph)
+{
+    *graph = (struct recoup_graph){.n_stages = w->config->n_stages,
+                                   .n_edges = w->n_edges,
+                                   .edges = w->edges,
+                                   .n_coordinators = w->coordinators.count,
+                                   .stages = w->master.stage_specs,
+                                   .coordinators = w->master.coordinator_specs};
+    memcpy(graph->digest, "recoup-simulated", sizeof(graph->digest));
+    if (w->config->engine.changes_plan)
+        sim_fingerprint_put(graph->digest + 8, incarnation, 8);
+    return (struct recoup_config){.graph = graph,
+                                  .options = &w->config->options,
+                                  .storage = capabilities_of(w),
+                                  .allocator = {allocate, release, w},
+                                  .limits = limits_of(w->config)};
+}
+
 int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job **job)
 {
-    struct recoup_graph graph = {.n_stages = w->config->n_stages,
-                                 .n_edges = w->n_edges,
-                                 .edges = w->edges,
-                                 .n_coordinators = w->coordinators.count,
-                                 .stages = w->master.stage_specs,
-                                 .coordinators = w->master.coordinator_specs};
-    struct recoup_config config = {.graph = &graph,
-                                   .options = &w->config->options,
-                                   .storage = capabilities_of(w),
-                                   .allocator = {allocate, release, w},
-                                   .limits = limits_of(w->config)};
+    struct recoup_graph graph;
+    struct recoup_config config = engine_config(w, incarnation, &graph);
 
-    memcpy(graph.digest, "recoup-simulated", sizeof(graph.digest));
-    if (w->config->engine.changes_plan)
-        sim_fingerprint_put(graph.digest + 8, incarnation, 8);
     w->engine.may_fail_allocation = true;
     int error = recoup_create(&config, job);
     w->engine.may_fail_allocation = false;
@@ -103,14 +119,18 @@ int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job
 static int try_step(struct model_world *w, struct recoup_job *job, const struct recoup_event *event,
                     struct recoup_update *update)
 {
-    uint8_t before[16], after[16];
+    struct recoup__view before;
 
-    recoup_state_hash(job, before);
+    recoup__view_take(&before, job);
     int error = observe_library_step(w, job, event, update);
-    recoup_state_hash(job, after);
-    if (error != 0 && (update->n_actions != 0 || memcmp(before, after, sizeof(before)) != 0))
-        invariants_report(w, "R15", NULL, "a step fails with %s, but changes the job's state",
-                          recoup_error_name(error));
+    if (error == 0)
+        return 0;
+
+    const char *change =
+        update->n_actions != 0 ? "update" : recoup__view_change(&before, job, event, w->now_ns);
+    if (change != NULL)
+        invariants_report(w, "R15", NULL, "a step fails with %s, but changes the job's %s",
+                          recoup_error_name(error), change);
     return error;
 }
 

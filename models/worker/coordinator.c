@@ -151,6 +151,9 @@ struct model_snapshot coordinator_state(const struct model_world *w, uint32_t co
 
 void coordinator_snapshot(struct model_world *w, uint32_t id, uint32_t coordinator)
 {
+    if (engine_happens(w, ENGINE_DRAW_NO_ANSWER, w->config->engine.unanswered_snapshots_nano))
+        return;
+
     struct model_coordinators *all = &w->coordinators;
     uint64_t slot = sim_chunks_count(&all->snapshots);
     struct model_snapshot *snapshot = slot < MODEL_NONE ? sim_chunks_push(&all->snapshots) : NULL;

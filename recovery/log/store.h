@@ -245,6 +245,7 @@ int recoup__store_end_error(const struct recoup__store *store);
 
 uint64_t recoup__store_durable(const struct recoup__store *store);  // the watermark, 0: none
 uint64_t recoup__store_overflows(const struct recoup__store *store); // see imitation.h
+bool recoup__store_in_checkpoint(const struct recoup__store *store); // likewise
 // Why recording is off; RECOUP_ETIMEDOUT while it is on.
 int recoup__store_lost_error(const struct recoup__store *store);
 bool recoup__store_protected(const struct recoup__store *store);    // recording works

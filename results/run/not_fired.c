@@ -40,6 +40,9 @@ void results_why_not_fired(const struct model_config *config, const struct model
     (void)results_duration(time, result->makespan_ns);
     if (fired->missed) {
         say_missed(config, fault, fired->at_ns, text);
+    } else if (fault->trigger == MODEL_TRIGGER_DURING) {
+        results_text_format(text, "because the run ended before step %" PRIu64 " of that activity",
+                            fault->nth);
     } else if (too_few && requests == 0) {
         results_text_format(text, "because the job event store received no %s request",
                             model_storage_op_name(fault->op));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// faults: exactly one trigger (at, every, when, on) and one effect (kill, terminate, drain,
+// faults: exactly one trigger (at, every, when, during, on) and one effect (kill, terminate, drain,
 // node-loss, power-loss, partition, freeze, slow, restart, fail) each. Beside another trigger, `on`
 // limits a storage fault to one operation.
 #include <inttypes.h>
@@ -168,13 +168,14 @@ static void bind_on(const struct fault_binding *b, const struct scenario_node *n
 
 static void bind_trigger(const struct fault_binding *b)
 {
-    static const char *const keys[] = {"at", "every", "when", "on", NULL};
-    static const char *const timed_keys[] = {"at", "every", "when", NULL};
-    bool is_timed = field(b, "at") != NULL || field(b, "every") != NULL || field(b, "when") != NULL;
+    static const char *const keys[] = {"at", "every", "when", "during", "on", NULL};
+    static const char *const timed_keys[] = {"at", "every", "when", "during", NULL};
+    bool is_timed = field(b, "at") != NULL || field(b, "every") != NULL ||
+                    field(b, "when") != NULL || field(b, "during") != NULL;
     bool has_duration = is_of_storage(b) && (is_timed || field(b, "fail") == NULL);
     const struct scenario_node *node =
-        has_duration ? exactly_one(b, timed_keys, "trigger", "at, every or when")
-                     : exactly_one(b, keys, "trigger", "at, every, when or on");
+        has_duration ? exactly_one(b, timed_keys, "trigger", "at, every, when or during")
+                     : exactly_one(b, keys, "trigger", "at, every, when, during or on");
     if (node == NULL) {
         return;
     }
@@ -188,6 +189,8 @@ static void bind_trigger(const struct fault_binding *b)
         bind_every(b, node);
     } else if (strcmp(node->key, "when") == 0) {
         bind_when(b, node);
+    } else if (strcmp(node->key, "during") == 0) {
+        b->fault->trigger = MODEL_TRIGGER_DURING;
     } else {
         b->fault->trigger = MODEL_TRIGGER_ON;
         bind_on(b, node);
@@ -405,8 +408,8 @@ static void check_combination(const struct fault_binding *b)
     bool fail = field(b, "fail") != NULL;
     bool worker = b->fault->process == MODEL_PROCESS_WORKER;
     bool is_timed_storage = is_of_storage(b) && !(fail && on);
-    refuse(b, "nth", on,
-           is_timed_storage ? "this fault already starts at a time" : "it requires 'on'");
+    refuse(b, "nth", on || field(b, "during") != NULL,
+           is_timed_storage ? "this fault already starts at a time" : "it requires 'on' or 'during'");
     refuse(b, "moment", on && !fail, "it requires 'on' with kill, terminate or partition");
     refuse(b, "count", (fail && on) || field(b, "every") != NULL,
            is_timed_storage ? "use 'for' to limit this fault, or 'every' to repeat it"
@@ -527,6 +530,7 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     set_name(&b, faults, index);
     bind_trigger(&b);
     bind_effect(&b);
+    bind_given(&b, "during");
     bind_given(&b, "nth");
     bind_given(&b, "moment");
     bind_given(&b, "workers");

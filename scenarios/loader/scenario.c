@@ -72,6 +72,17 @@ static void record_path(struct scenario_loader *loader, const char *key)
     }
 }
 
+static void warn_without_audit(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    if (config->engine.is_audited && !model_can_audit(config)) {
+        const struct scenario_node *engine = scenario_node_find(loader->root, "engine");
+        scenario_warning(loader, scenario_node_find(engine, "audit")->key_place,
+                         "engine.audit checks nothing here; enable job recovery, and use the "
+                         "profile hardened with all its policies");
+    }
+}
+
 void scenario_bind_root(struct scenario_loader *loader)
 {
     struct scenario_node *root = loader->root;
@@ -95,6 +106,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     scenario_bind_expect(loader, scenario_node_find(root, "expect"));
     if (loader->errors_total == 0) {
         scenario_check(loader);
+        warn_without_audit(loader);
     }
 }
 

@@ -167,7 +167,7 @@ static bool prefers_own_faults(const struct advise_job *job)
     }
     // A fault that waits for an event has no time to vary, so a crash takes its place.
     if (varies_failure(job) && has_axis(job, "faults.0.at") &&
-        (first->trigger == MODEL_TRIGGER_WHEN || first->trigger == MODEL_TRIGGER_ON)) {
+        model_fault_follows_event(first)) {
         return false;
     }
     return varies_own_failure(job) ||

@@ -157,6 +157,11 @@ int64_t recoup__checkpoint_deadline(const struct recoup__store *store)
     return deadline;
 }
 
+bool recoup__store_in_checkpoint(const struct recoup__store *store)
+{
+    return store->writer.checkpoint != RECOUP__CHECKPOINT_NONE;
+}
+
 bool recoup__store_holds_points(const struct recoup__store *store)
 {
     const struct recoup__writer *writer = &store->writer;
