@@ -117,6 +117,8 @@ struct recoup_job {
     bool silent; // RECORDS_LOST is not told; see recoup__job_as_before()
     bool may_miss_partitions; // a worker can hold some that the state does not know
     bool asks_only_in_replay; // see recoup__job_as_before()
+    bool replays_version_5;   // likewise, or an earlier one
+    bool owes_follow_up;      // the last step lacked the memory for it
 };
 
 // job.c

@@ -130,6 +130,7 @@ void recoup__job_as_before(struct recoup_job *job, uint32_t version)
     job->releases.ignores_other_consumers = version <= 4;
     job->snapshots.awaits_completion = job->snapshots.awaits_completion && version > 4;
     job->asks_only_in_replay = version <= 3;
+    job->replays_version_5 = version <= 5;
     job->silent = version <= 2;
     if (job->store != NULL) {
         recoup__store_as_before(job->store, version);
@@ -555,6 +556,7 @@ int recoup_step(struct recoup_job *job, int64_t now_ns, const struct recoup_even
     if (rc == 0) {
         rc = follow_up(job);
     }
+    job->owes_follow_up = rc != 0;
     if (job->memory.broken != 0) {
         report_broken(job);
     }
@@ -585,6 +587,7 @@ int64_t recoup_deadline(const struct recoup_job *job)
         deadline = job->accept_end_ns;
     }
     bool unfinished =
+        job->owes_follow_up ||
         (recovering(job) && recoup__store_state(job->store) == RECOUP__STORE_ENDED) ||
         (job->work != RECOUP__WORK_NONE && !blocked) ||
         (job->phase == RECOUP_PHASE_RUNNING && recoup__releases_ready(&job->releases)) ||

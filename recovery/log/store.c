@@ -115,6 +115,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->awaits_any_operation = recording_version <= 4;
     store->keeps_throttle = recording_version <= 4;
     store->keeps_later_points = recording_version <= 4;
+    store->replays_version_5 = recording_version <= 5;
     store->minds_every_gap = recording_version <= 3;
 }
 
@@ -245,6 +246,31 @@ static void leave(struct recoup__store *store, int64_t now_ns)
     RECOUP_ASSERT(RECOUP_ERGO(store->state == RECOUP__STORE_STOPPED, !store->io.busy));
 }
 
+// What entering a call changes. The flush timer must be advanced before a record is queued, and
+// only queueing it shows whether there is memory.
+struct ticks {
+    int64_t now_ns, tick_ns, tick_done_ns;
+    bool tail_tick;
+};
+
+static struct ticks ticks_of(const struct recoup__store *store)
+{
+    return (struct ticks){store->now_ns, store->writer.tick_ns, store->writer.tick_done_ns,
+                          store->writer.tail_tick};
+}
+
+// Ends a call that is rejected. The writer must not run: the host never sees the actions of such
+// a call, so it would wait forever for the operation that it had issued.
+static int reject(struct recoup__store *store, struct ticks before, int error)
+{
+    store->now_ns = before.now_ns;
+    store->writer.tick_ns = before.tick_ns;
+    store->writer.tick_done_ns = before.tick_done_ns;
+    store->writer.tail_tick = before.tail_tick;
+    store->actions = NULL;
+    return error;
+}
+
 int recoup__store_open(struct recoup__store *store, struct recoup__actions *actions, int64_t now_ns,
                        uint64_t epoch, bool first)
 {
@@ -323,6 +349,7 @@ int recoup__store_io(struct recoup__store *store, struct recoup__actions *action
 {
     bool reading = store->state == RECOUP__STORE_OPENING || store->state == RECOUP__STORE_READING
                    || store->reopening;
+    struct ticks before = ticks_of(store);
     int error;
 
     RECOUP_ASSERT(event->type == RECOUP_EVENT_IO);
@@ -340,7 +367,7 @@ int recoup__store_io(struct recoup__store *store, struct recoup__actions *action
         error = recoup__fence_reserve(store, event->io.n_names);
     }
     if (error != 0) {
-        return error;
+        return reject(store, before, error);
     }
     if (!reading) {
         ended_operation(store, now_ns, event);
@@ -412,6 +439,7 @@ int recoup__store_write(struct recoup__store *store, struct recoup__actions *act
                         int64_t now_ns, const struct recoup__record *record, uint32_t flags,
                         uint64_t *sequence)
 {
+    struct ticks before = ticks_of(store);
     int error;
 
     *sequence = 0;
@@ -426,11 +454,14 @@ int recoup__store_write(struct recoup__store *store, struct recoup__actions *act
     }
     recoup__writer_enter(store, now_ns);
     error = recoup__writer_write(store, now_ns, record, flags, sequence);
-    if (error == 0 && (flags & RECOUP__WRITE_CUT) != 0) {
+    if (error != 0) {
+        return reject(store, before, error);
+    }
+    if ((flags & RECOUP__WRITE_CUT) != 0) {
         recoup__checkpoint_consider(store, now_ns);
     }
     leave(store, now_ns);
-    return error;
+    return 0;
 }
 
 // The extents of the files of earlier masters, as they were read.
@@ -490,6 +521,7 @@ int recoup__store_write_waiting(struct recoup__store *store, struct recoup__acti
 {
     int64_t timeout_ns = recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT);
     struct recoup__wait wait = {.snapshot = snapshot, .n = n, .missing = n};
+    struct ticks before = ticks_of(store);
     int error;
 
     *sequence = 0;
@@ -505,14 +537,17 @@ int recoup__store_write_waiting(struct recoup__store *store, struct recoup__acti
         error = recoup__waits_reserve(store, n, &wait.items);
     }
     if (error != 0) {
-        return error;
+        return reject(store, before, error);
     }
     recoup__writer_enter(store, now_ns);
     error = recoup__writer_write(store, now_ns, record, flags | RECOUP__TASK_WAITING, sequence);
     if (*sequence == 0) {
         recoup__release(store->memory, wait.items, n * sizeof wait.items[0]);
+        if (error != 0) {
+            return reject(store, before, error);
+        }
         leave(store, now_ns);
-        return error;
+        return 0;
     }
     for (uint32_t i = 0; i < n; i++) {
         wait.items[i].snapshot.coordinator = coordinators[i];
@@ -538,6 +573,7 @@ int recoup__store_snapshot(struct recoup__store *store, struct recoup__actions *
                            int64_t now_ns, uint32_t snapshot, uint32_t coordinator, bool failed,
                            const void *data, size_t size)
 {
+    struct ticks before = ticks_of(store);
     int error;
 
     RECOUP_ASSERT(data != NULL || size == 0);
@@ -550,8 +586,11 @@ int recoup__store_snapshot(struct recoup__store *store, struct recoup__actions *
     }
     recoup__writer_enter(store, now_ns);
     error = recoup__waits_arrive(store, now_ns, snapshot, coordinator, failed, data, size);
+    if (error != 0) {
+        return reject(store, before, error);
+    }
     leave(store, now_ns);
-    return error;
+    return 0;
 }
 
 // ---------------------------------------------------------------------------------------------

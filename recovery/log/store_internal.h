@@ -260,6 +260,7 @@ struct recoup__store {
     bool skips_failed_claim; // see recoup__store_as_before()
     bool awaits_any_operation, keeps_throttle, keeps_later_points; // likewise
     bool minds_every_gap;    // likewise
+    bool replays_version_5;  // likewise, or an earlier one
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call
     struct recoup__io io;
