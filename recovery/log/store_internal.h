@@ -193,6 +193,7 @@ struct recoup__writer {
     uint32_t waits_settled; // so many from waits_begin on are known not to be pending
     uint64_t waits_bytes;
     int64_t waits_deadline_ns;
+    int64_t waits_expiry_ns; // no late wait expires earlier
 
     int64_t lost_ns;  // when recording stopped
     int64_t unprotected_ns;  // before the last time that it stopped

@@ -84,6 +84,7 @@ static void trim(struct recoup__store *store)
     if (writer->waits_begin == writer->waits_end) {
         writer->waits_begin = 0;
         writer->waits_end = 0;
+        writer->waits_expiry_ns = RECOUP_NEVER;
     }
     find_deadline(writer);
 }
@@ -260,6 +261,28 @@ static void limit_late(struct recoup__store *store)
     }
 }
 
+// A late wait holds the snapshots that have arrived, which can keep THROTTLE on. It therefore ends
+// after a second timeout.
+static void expire_late(struct recoup__store *store, int64_t now_ns)
+{
+    struct recoup__writer *writer = &store->writer;
+    int64_t timeout_ns = recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT);
+
+    writer->waits_expiry_ns = RECOUP_NEVER;
+    for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
+        struct recoup__wait *wait = &writer->waits[i];
+
+        if (wait->state != RECOUP__WAIT_LATE) {
+            continue;
+        }
+        if (recoup__later(wait->deadline_ns, timeout_ns) > now_ns) {
+            writer->waits_expiry_ns = recoup__later(wait->deadline_ns, timeout_ns);
+            return;
+        }
+        done(store, wait, 0);
+    }
+}
+
 void recoup__waits_timer(struct recoup__store *store, int64_t now_ns)
 {
     struct recoup__writer *writer = &store->writer;
@@ -270,6 +293,9 @@ void recoup__waits_timer(struct recoup__store *store, int64_t now_ns)
             move(store, &writer->waits[i], RECOUP__WAIT_LATE);
             limit_late(store);
         }
+    }
+    if (!store->replays_version_5) {
+        expire_late(store, now_ns);
     }
     trim(store);
     RECOUP_ASSERT(writer->waits_deadline_ns > now_ns);

@@ -35,6 +35,7 @@ int recoup__writer_init(struct recoup__store *store)
     recoup__format_init(&writer->format, store->options);
     note_format(writer);
     writer->waits_deadline_ns = RECOUP_NEVER;
+    writer->waits_expiry_ns = RECOUP_NEVER;
     writer->retry_ns = RECOUP_NEVER;
     writer->checkpoint_retry_ns = RECOUP_NEVER;
     writer->oldest_ns = RECOUP_NEVER;
