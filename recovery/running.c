@@ -219,8 +219,10 @@ int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *even
         (!event->snapshot.failed && size > 0 && data == NULL)) {
         return RECOUP_EINVAL;
     }
-    bool failed = event->snapshot.failed || size > RECOUP_EVENT_SIZE_MAX;
-    int rc = failed ? 0 : recoup__snapshots_reserve(&job->snapshots, coordinator, size);
+    bool fits = size <= (job->replays_version_5 ? RECOUP_EVENT_SIZE_MAX : RECOUP_SNAPSHOT_MAX);
+    // The store reports one that is too large, and a retry before the next pause would not help.
+    bool failed = event->snapshot.failed || (!fits && job->replays_version_5);
+    int rc = failed || !fits ? 0 : recoup__snapshots_reserve(&job->snapshots, coordinator, size);
     if (rc == 0) {
         rc = recoup__actions_reserve(&job->actions, RECOUP__STORE_ACTIONS);
     }
@@ -231,9 +233,9 @@ int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *even
     if (rc != 0) {
         return rc;
     }
-    if (!failed) {
+    if (!failed && fits) {
         recoup__snapshots_keep(&job->snapshots, coordinator, take, data, size);
-    } else if (recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0) {
+    } else if (failed && recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0) {
         recoup__snapshots_failed(&job->snapshots, coordinator);
     }
     return 0;

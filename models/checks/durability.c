@@ -260,6 +260,7 @@ void watch_writer_action(struct model_world *w, const struct recoup_action *acti
     } else if (action->type == RECOUP_ACTION_PROTECTION_LOST) {
         check_interruption(w, action->protection_lost.error);
     } else if (action->type == RECOUP_ACTION_PROTECTION_RESTORED) {
+        watch_points_restored(w);
         writer->has_failure = false;
         writer->counted.unprotected_ns += w->now_ns - writer->counted.protection_since_ns;
     }

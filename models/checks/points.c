@@ -154,6 +154,25 @@ void watch_points_stored(struct model_world *w)
     }
 }
 
+void watch_points_restored(struct model_world *w)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+    const struct sim_chunks *requests = &watch->restores.snapshots;
+
+    for (uint64_t i = sim_chunks_count(requests); watch->points.needed != NULL && i-- > 0;) {
+        const struct watch_snapshot *request = sim_chunks_at(requests, i);
+        struct watch_stage_cover *cover =
+            &watch->points.stages[w->coordinators.list[request->coordinator].stage];
+
+        if (request->incarnation != w->master.incarnation) {
+            return;
+        }
+        if (request->digest != 0 && request->id > cover->durable) {
+            cover->durable = request->id;
+        }
+    }
+}
+
 // The first point that covers all consumers of a partition on one edge.
 static uint32_t needed_on(const struct model_world *w, const struct recoup_edge_spec *edge,
                           uint32_t subtask)

@@ -306,6 +306,17 @@ static void check_action(struct model_world *w, const struct recoup_action *acti
 
 // --- S8, S9: what waits --------------------------------------------------------------------------
 
+// A checkpoint queues the snapshots of all coordinators at once.
+static uint64_t checkpoint_bytes(const struct model_world *w)
+{
+    uint64_t bytes = 0;
+
+    for (uint32_t i = 0; i < w->coordinators.count; i++) {
+        bytes += w->coordinators.list[i].snapshot_bytes;
+    }
+    return bytes;
+}
+
 // S9: an event waits at most until the next tick of the flush timer, if the store is idle then.
 static void check_age(struct model_world *w)
 {
@@ -318,7 +329,8 @@ static void check_age(struct model_world *w)
     recoup_stats(w->master.job, &stats);
     SIM_ASSERT(stats.oldest_not_durable_ns >= 0);
     if (w->config->profile != RECOUP_PROFILE_FLINK_1_20 &&
-        stats.bytes_waiting > WAITING_BYTES_MAX + RECOUP_EVENT_SIZE_MAX) {
+        stats.bytes_waiting > WAITING_BYTES_MAX &&
+        stats.bytes_waiting > WAITING_BYTES_MAX + RECOUP_EVENT_SIZE_MAX + checkpoint_bytes(w)) {
         invariants_report(w, "S8", NULL, "JobManager %u has %llu bytes waiting to be written",
                           w->master.incarnation, (unsigned long long)stats.bytes_waiting);
     }

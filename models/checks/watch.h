@@ -184,6 +184,8 @@ void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event);
 void watch_point_answered(struct model_world *w, const struct recoup_event *event);
 // Follows the storage, which has made more events durable.
 void watch_points_stored(struct model_world *w);
+// Follows PROTECTION_RESTORED, whose checkpoint has the last snapshots that were delivered.
+void watch_points_restored(struct model_world *w);
 // W9, for the release of a partition whose consumers have all finished.
 void watch_check_release_covered(struct model_world *w, const struct recoup_partition *partition);
 

@@ -206,8 +206,8 @@ int recoup__store_write_waiting(struct recoup__store *store, struct recoup__acti
                                 uint64_t *sequence);
 
 // A snapshot has arrived (data is copied) or has failed (`failed`). One that nobody waits for any
-// more is ignored. RECOUP_ELIMIT if it makes the record too large: it is then treated as failed,
-// and 0 returned.
+// more is ignored. One that finds no room is treated as failed. If its recovery point is too large
+// by itself, logging stops too. Both return 0.
 int recoup__store_snapshot(struct recoup__store *store, struct recoup__actions *actions,
                            int64_t now_ns, uint32_t snapshot, uint32_t coordinator, bool failed,
                            const void *data, size_t size);

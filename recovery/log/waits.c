@@ -447,6 +447,33 @@ static void fail(struct recoup__store *store, struct recoup__wait *wait)
     find_deadline(&store->writer);
 }
 
+// A recovery point that is too large by itself would be skipped every time, so the host must hear
+// of it. The checkpoint that resumes logging has no such limit, and saves the snapshots. It is not
+// interrupted for the same reason again.
+static void report_too_large(struct recoup__store *store, int64_t now_ns)
+{
+    if (store->writer.protecting && !store->replays_version_5
+        && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0) {
+        recoup__writer_fail(store, now_ns, RECOUP_ELIMIT, false);
+    }
+}
+
+// A snapshot of `size` bytes finds no room.
+static void overflow(struct recoup__store *store, struct recoup__wait *wait, int64_t now_ns,
+                     size_t size)
+{
+    uint64_t total = size;
+
+    for (uint32_t i = 0; i < wait->n; i++) {
+        total += wait->items[i].snapshot.size;
+    }
+    store->writer.overflows++;
+    fail(store, wait);
+    if (total > store->limits.waiting_bytes || total > RECOUP_EVENT_SIZE_MAX) {
+        report_too_large(store, now_ns);
+    }
+}
+
 int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t snapshot,
                          uint32_t coordinator, bool failed, const void *data, size_t size)
 {
@@ -463,10 +490,13 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
     if (item == NULL) {
         return 0;
     }
-    if (failed || size > RECOUP_EVENT_SIZE_MAX
-        || store->writer.waits_bytes + size > store->limits.waiting_bytes) {
-        store->writer.overflows += failed ? 0 : 1;
+    if (failed) {
         fail(store, wait);
+        return 0;
+    }
+    if (size > RECOUP_EVENT_SIZE_MAX
+        || store->writer.waits_bytes + size > store->limits.waiting_bytes) {
+        overflow(store, wait, now_ns, size);
         return 0;
     }
     if (size > 0) {
@@ -493,8 +523,10 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
         wait->missing++;
         recoup__release(store->memory, copy, size);
     } else if (error != 0) {
-        store->writer.overflows += error == RECOUP_ELIMIT ? 1 : 0;
+        (void)RECOUP_CHECK(store->memory, error == RECOUP_ELIMIT);
+        store->writer.overflows++;
         fail(store, wait);
+        report_too_large(store, now_ns);
         error = 0;
     } else if (store->callbacks.on_complete != NULL) {
         store->callbacks.on_complete(store->callbacks.context, snapshot);

@@ -171,41 +171,98 @@ bool recoup__store_holds_points(const struct recoup__store *store)
            && writer->checkpoint_points >= RECOUP__CHECKPOINT_POINTS;
 }
 
-int recoup__store_checkpoint_write(struct recoup__store *store, int64_t now_ns,
-                                   const struct recoup__record *record)
+// Makes room for `n` records of the state, whose bodies have `bytes` in total.
+static int admit(struct recoup__store *store, uint32_t n, size_t bytes)
 {
     struct recoup__writer *writer = &store->writer;
-    struct recoup__task *task;
-    size_t body;
-    int error = recoup__record_size(record, &body);
 
-    RECOUP_ASSERT(store->writer.checkpoint == RECOUP__CHECKPOINT_STREAM);
-    RECOUP_ASSERT(store->writer.checkpoint_filling);
-    if (error != 0) {
-        return RECOUP_EINVAL;
-    }
-    // A record that is itself larger than a part or the share goes alone.
-    if (writer->checkpoint_waiting > 0 && writer->checkpoint_waiting + body > share(writer)) {
-        writer->checkpoint_need = body;
+    RECOUP_ASSERT(writer->checkpoint == RECOUP__CHECKPOINT_STREAM);
+    RECOUP_ASSERT(writer->checkpoint_filling);
+    // What is itself larger than a part or the share goes alone.
+    if (writer->checkpoint_waiting > 0 && writer->checkpoint_waiting + bytes > share(writer)) {
+        writer->checkpoint_need = bytes;
         return RECOUP_ELIMIT;
     }
-    if (writer->checkpoint_step > 0 && writer->checkpoint_step + body > RECOUP__CHECKPOINT_PART) {
+    if (writer->checkpoint_step > 0 && writer->checkpoint_step + bytes > RECOUP__CHECKPOINT_PART) {
         return RECOUP_ELIMIT;
     }
-    error = recoup__writer_reserve(store, 1, body);
-    if (error != 0) {
-        return error;
-    }
-    task = recoup__writer_enqueue(store, now_ns, record, body, RECOUP__TASK_STATE);
+    return recoup__writer_reserve(store, n, bytes) != 0 ? RECOUP_ENOMEM : 0;
+}
+
+static int enqueue_state(struct recoup__store *store, int64_t now_ns,
+                         const struct recoup__record *record, size_t body)
+{
+    const struct recoup__task *task =
+        recoup__writer_enqueue(store, now_ns, record, body, RECOUP__TASK_STATE);
+
     if (task == NULL) {
         return RECOUP_EINTERNAL;
     }
-    writer->checkpoint_waiting += task->size;
-    writer->checkpoint_step += task->size;
-    writer->checkpoint_bounded =
-        writer->checkpoint_bounded
-        || (record->type == RECOUP__RECORD_SNAPSHOT && record->finished.stage == RECOUP_NONE);
+    store->writer.checkpoint_waiting += task->size;
+    store->writer.checkpoint_step += task->size;
     return 0;
+}
+
+// Fills `piece` with snapshots of the boundary from `first` on: all, or else one. Returns the size
+// of its body, or 0 if there is no such record.
+static size_t cut_boundary(const struct recoup__record *boundary, uint32_t first,
+                           struct recoup__record *piece)
+{
+    size_t body;
+
+    *piece = *boundary;
+    if (first == 0 && recoup__record_size(piece, &body) == 0) {
+        return body;
+    }
+    piece->finished.snapshots += first;
+    piece->finished.n_snapshots = 1;
+    return recoup__record_size(piece, &body) == 0 ? body : 0;
+}
+
+// A boundary that is too large for one record becomes one for each snapshot. They are queued
+// together, because the later ones would claim to cover a finish in between.
+static int write_boundary(struct recoup__store *store, int64_t now_ns,
+                          const struct recoup__record *boundary)
+{
+    uint32_t n_snapshots = boundary->finished.n_snapshots;
+    uint32_t n_records = 0;
+    size_t bytes = 0;
+    struct recoup__record piece;
+
+    for (uint32_t i = 0; i < n_snapshots; i += piece.finished.n_snapshots) {
+        size_t body = cut_boundary(boundary, i, &piece);
+
+        if (body == 0 || (i > 0 && store->replays_version_5)) {
+            return RECOUP_EINVAL;
+        }
+        bytes += body;
+        n_records++;
+    }
+
+    int error = admit(store, n_records, bytes);
+    for (uint32_t i = 0; error == 0 && i < n_snapshots; i += piece.finished.n_snapshots) {
+        size_t body = cut_boundary(boundary, i, &piece);
+
+        error = enqueue_state(store, now_ns, &piece, body);
+    }
+    store->writer.checkpoint_bounded = error == 0;
+    return error;
+}
+
+int recoup__store_checkpoint_write(struct recoup__store *store, int64_t now_ns,
+                                   const struct recoup__record *record)
+{
+    size_t body;
+
+    if (record->type == RECOUP__RECORD_SNAPSHOT && record->finished.stage == RECOUP_NONE) {
+        return write_boundary(store, now_ns, record);
+    }
+    if (recoup__record_size(record, &body) != 0) {
+        return RECOUP_EINVAL;
+    }
+
+    int error = admit(store, 1, body);
+    return error != 0 ? error : enqueue_state(store, now_ns, record, body);
 }
 
 void recoup__checkpoint_taken(struct recoup__store *store, uint64_t bytes)
