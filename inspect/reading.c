@@ -195,7 +195,8 @@ static bool reading(const struct reader *r)
 {
     enum recoup__store_state state = recoup__store_state(r->store);
 
-    return state == RECOUP__STORE_OPENING || state == RECOUP__STORE_READING;
+    return state == RECOUP__STORE_OPENING || state == RECOUP__STORE_READING ||
+           state == RECOUP__STORE_REJECTING;
 }
 
 // One operation, or the time until the next attempt. Returns an error of the library.

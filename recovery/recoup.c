@@ -307,9 +307,11 @@ static int step_stop(struct recoup_job *job, bool clear)
     recoup__job_forget_recovery(job);
     recoup__job_move(job, RECOUP_PHASE_STOPPING);
     if (state == RECOUP__STORE_LOST) {
+        bool has_events = job->state.subtasks > 0 && !job->replays_version_5;
+
         recoup__job_move(job, RECOUP_PHASE_STOPPED);
         recoup__actions_push(&job->actions, RECOUP_ACTION_STOPPED)->stopped.error =
-            clear ? job->store_error : 0;
+            clear || has_events ? job->store_error : 0;
     }
     return 0;
 }
@@ -521,6 +523,11 @@ static void report_broken(struct recoup_job *job)
     }
     if (job->phase == RECOUP_PHASE_RUNNING) {
         recoup__actions_push(&job->actions, RECOUP_ACTION_PROTECTION_LOST)->protection_lost.error =
+            job->memory.broken;
+    }
+    if (job->phase == RECOUP_PHASE_STOPPING) {
+        job->phase = RECOUP_PHASE_STOPPED;
+        recoup__actions_push(&job->actions, RECOUP_ACTION_STOPPED)->stopped.error =
             job->memory.broken;
     }
 }

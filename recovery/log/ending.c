@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// How a store ends: states STOPPING and WIPING. One step follows on the other, whenever no
+// How a store ends: STOPPING, WIPING and REJECTING. One step follows on the other, whenever no
 // operation is under way and the writer has nothing left:
 //
 //   keep           write - close - done
 //   clear, wipe    write - close - remove everything - directory - done
+//   withdraw       write - close - remove the claim - done
 //
 // Under policy event-store.fencing nothing is removed before a look at who leads, and nothing of an
 // ended job before its end is durable:
@@ -22,7 +23,8 @@
 static bool records_end(const struct recoup__store *store)
 {
     RECOUP_ASSERT(store->ending <= RECOUP__ENDING_DONE);
-    return store->state == RECOUP__STORE_STOPPING && store->clear && recoup__fences(store);
+    return store->state == RECOUP__STORE_STOPPING && store->clear && recoup__fences(store)
+           && !store->withdraws;
 }
 
 void recoup__ending_begin(struct recoup__store *store, bool clear)
@@ -38,16 +40,31 @@ void recoup__ending_begin(struct recoup__store *store, bool clear)
     store->end_durable = false;
 }
 
+void recoup__ending_reject(struct recoup__store *store, int error)
+{
+    recoup__ending_begin(store, false);
+    store->withdraws = true;
+    store->rejection = error;
+    store->reader.opened.result = RECOUP__OPENED_PENDING;
+    recoup__store_move(store, RECOUP__STORE_REJECTING);
+}
+
+// STOP may come before the opening has listed the directory.
+static bool lacks_listing(const struct recoup__store *store)
+{
+    return !store->has_listed && !store->replays_version_5;
+}
+
 static enum recoup__ending after_write(struct recoup__store *store)
 {
     const struct recoup__writer *writer = &store->writer;
 
     RECOUP_ASSERT(store->ending == RECOUP__ENDING_WRITE);
-    if (store->state == RECOUP__STORE_STOPPING && !store->clear) {
+    if (store->withdraws || (store->state == RECOUP__STORE_STOPPING && !store->clear)) {
         return RECOUP__ENDING_CLOSE;
     }
     if (!recoup__fences(store)) {
-        return RECOUP__ENDING_CLOSE;
+        return lacks_listing(store) ? RECOUP__ENDING_LOOK : RECOUP__ENDING_CLOSE;
     }
     if (writer->refused && writer->lost_error == RECOUP_EFENCED) {
         store->end_error = RECOUP_EFENCED;
@@ -118,6 +135,20 @@ static enum recoup__ending remove_next(struct recoup__store *store)
     return records_end(store) ? RECOUP__ENDING_BARRIER : RECOUP__ENDING_DIRECTORY;
 }
 
+// A name whose creation did not succeed may be that of another master with the same epoch.
+static enum recoup__ending withdraw_next(struct recoup__store *store)
+{
+    while (store->remove_next < store->n_files) {
+        const struct recoup__file *file = &store->files[store->remove_next++];
+
+        if (file->own && file->visible) {
+            issue_removal(store, RECOUP_ACTION_REMOVE, file);
+            return RECOUP__ENDING_REMOVE;
+        }
+    }
+    return RECOUP__ENDING_DONE;
+}
+
 // What follows on a step that has been done.
 static enum recoup__ending next_step(struct recoup__store *store)
 {
@@ -134,9 +165,9 @@ static enum recoup__ending next_step(struct recoup__store *store)
         return store->end_error == 0 && records_end(store) ? RECOUP__ENDING_REMOVE
                                                            : RECOUP__ENDING_CLOSE;
     case RECOUP__ENDING_CLOSE:
-        return removes && safe ? RECOUP__ENDING_REMOVE : RECOUP__ENDING_DONE;
+        return (removes && safe) || store->withdraws ? RECOUP__ENDING_REMOVE : RECOUP__ENDING_DONE;
     case RECOUP__ENDING_REMOVE:
-        return remove_next(store);
+        return store->withdraws ? withdraw_next(store) : remove_next(store);
     case RECOUP__ENDING_BARRIER:
         return store->end_error == 0 ? RECOUP__ENDING_LAST_CLOSE : RECOUP__ENDING_CLOSE;
     case RECOUP__ENDING_LAST_CLOSE:
@@ -185,19 +216,33 @@ static void enter(struct recoup__store *store)
     }
 }
 
+static int stop_error(const struct recoup__store *store)
+{
+    if (store->withdraws) {
+        return store->clear ? store->rejection : 0; // this master has no events
+    }
+    // Events from before STOP are missing too, unless a checkpoint has made up for them.
+    if (store->end_error == 0 && !store->clear && !store->writer.protecting
+        && !store->replays_version_5) {
+        return store->writer.lost_error;
+    }
+    return store->end_error;
+}
+
 // Everything is done: opens anew, or has stopped.
 static void finish(struct recoup__store *store)
 {
-    int error = store->end_error;
+    int error = store->rejection != 0 ? store->rejection : store->end_error;
 
     RECOUP_ASSERT(store->ending == RECOUP__ENDING_DONE);
     store->writer.accepting = false;
     if (store->state == RECOUP__STORE_STOPPING) {
+        store->end_error = stop_error(store);
         recoup__store_move(store, RECOUP__STORE_STOPPED);
         return;
     }
     if (error != 0) {
-        // What could not be removed would be taken for a log again.
+        // After a wipe, what could not be removed would be taken for a log again.
         store->reader.opened.result = RECOUP__OPENED_FAILED;
         store->reader.opened.error = error;
         recoup__store_move(store, RECOUP__STORE_FAILED);
@@ -211,7 +256,8 @@ static void finish(struct recoup__store *store)
 
 void recoup__ending_go_on(struct recoup__store *store)
 {
-    RECOUP_ASSERT(store->state == RECOUP__STORE_WIPING || store->state == RECOUP__STORE_STOPPING);
+    RECOUP_ASSERT(store->state == RECOUP__STORE_WIPING || store->state == RECOUP__STORE_STOPPING
+                  || store->state == RECOUP__STORE_REJECTING);
     // Each turn goes on to a later step or issues an operation, so there are few.
     while (recoup__writer_idle(store) && store->ending != RECOUP__ENDING_DONE) {
         enum recoup__ending before = store->ending;
@@ -241,9 +287,12 @@ void recoup__ending_removed(struct recoup__store *store, int error)
     RECOUP_ASSERT(!store->io.busy);
 }
 
-void recoup__ending_looked(struct recoup__store *store, int error)
+void recoup__ending_looked(struct recoup__store *store, const struct recoup_event *event)
 {
     RECOUP_ASSERT(store->ending == RECOUP__ENDING_LOOK);
     RECOUP_ASSERT(!store->io.busy);
-    store->end_error = error;
+    store->end_error = recoup__fences(store) ? recoup__fence_listed(store, event) : event->io.error;
+    if (store->end_error == 0 && lacks_listing(store)) {
+        recoup__listing_take(store, event);
+    }
 }

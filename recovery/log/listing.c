@@ -124,6 +124,7 @@ void recoup__listing_take(struct recoup__store *store, const struct recoup_event
         files[n + i].ignored = true;  // until the store is open
     }
     store->n_files = n + own;
+    store->has_listed = true;
     store->writer.file = store->n_files > 0 ? store->n_files - 1 : 0;
     RECOUP_ASSERT(n <= store->reader.entries);
 }

@@ -53,6 +53,15 @@ static bool policy(const struct recoup__store *store, enum recoup_policy which)
 // ---------------------------------------------------------------------------------------------
 // Results
 
+// The claim of a master that cannot use the log would lock out the rightful one. A master that
+// wipes the log needs its claim for that.
+static bool withdraws_claim(const struct recoup__store *store)
+{
+    bool wipes = store->state == RECOUP__STORE_READING && !policy(store, RECOUP_POLICY_ON_DAMAGE);
+
+    return recoup__fence_has_visible_file(store) && !wipes && !store->replays_version_5;
+}
+
 static void finish(struct recoup__store *store, int64_t now_ns, enum recoup__opened_result result,
                    int error)
 {
@@ -66,6 +75,10 @@ static void finish(struct recoup__store *store, int64_t now_ns, enum recoup__ope
     reader->opened.error = error;
     if (result != RECOUP__OPENED_ENDED) {
         recoup__damage_judge(store);
+    }
+    if (result == RECOUP__OPENED_FAILED && withdraws_claim(store)) {
+        recoup__ending_reject(store, error);
+        return;
     }
     if (result == RECOUP__OPENED_FAILED) {
         recoup__store_move(store, RECOUP__STORE_FAILED);
@@ -902,8 +915,14 @@ static void vanished(struct recoup__store *store, int64_t now_ns)
 
     RECOUP_ASSERT(reader->phase >= RECOUP__READER_HEADS);
     if (reader->phase == RECOUP__READER_FILES) {
-        reader->has_content = true;
-        missing(store);
+        // A lone file without a byte was the claim of a master that has withdrawn it.
+        bool was_claim = file->fenced && reader->file == 0 && store->n_files > 1 && file[1].own
+                         && reader->opened.bytes == 0 && !store->replays_version_5;
+
+        if (!was_claim) {
+            reader->has_content = true;
+            missing(store);
+        }
         next_file(store, now_ns, reader->file + 1);
         return;
     }

@@ -21,11 +21,14 @@ static const unsigned successors[] = {
         BIT(RECOUP__STORE_OPENING) | BIT(RECOUP__STORE_STOPPING) | BIT(RECOUP__STORE_LOST),
     [RECOUP__STORE_OPENING] = BIT(RECOUP__STORE_READING) | BIT(RECOUP__STORE_OPEN)
                               | BIT(RECOUP__STORE_FAILED) | BIT(RECOUP__STORE_WIPING)
-                              | BIT(RECOUP__STORE_STOPPING) | BIT(RECOUP__STORE_LOST),
+                              | BIT(RECOUP__STORE_STOPPING) | BIT(RECOUP__STORE_LOST)
+                              | BIT(RECOUP__STORE_REJECTING),
     [RECOUP__STORE_READING] = BIT(RECOUP__STORE_OPENING) | BIT(RECOUP__STORE_OPEN)
                               | BIT(RECOUP__STORE_FAILED) | BIT(RECOUP__STORE_WIPING)
                               | BIT(RECOUP__STORE_ENDED) | BIT(RECOUP__STORE_STOPPING)
-                              | BIT(RECOUP__STORE_LOST),
+                              | BIT(RECOUP__STORE_LOST) | BIT(RECOUP__STORE_REJECTING),
+    [RECOUP__STORE_REJECTING] =
+        BIT(RECOUP__STORE_FAILED) | BIT(RECOUP__STORE_STOPPING) | BIT(RECOUP__STORE_LOST),
     [RECOUP__STORE_OPEN] =
         BIT(RECOUP__STORE_WIPING) | BIT(RECOUP__STORE_STOPPING) | BIT(RECOUP__STORE_LOST),
     [RECOUP__STORE_FAILED] =
@@ -232,7 +235,7 @@ static void leave(struct recoup__store *store, int64_t now_ns)
 {
     RECOUP_ASSERT(store->actions != NULL);
     if (store->state == RECOUP__STORE_OPEN || store->state == RECOUP__STORE_WIPING
-        || store->state == RECOUP__STORE_STOPPING) {
+        || store->state == RECOUP__STORE_STOPPING || store->state == RECOUP__STORE_REJECTING) {
         if (!recoup__writer_rests(store)) {
             recoup__writer_pump(store, now_ns);
         }
@@ -337,7 +340,9 @@ static void ended_operation(struct recoup__store *store, int64_t now_ns,
     } else if (store->io.type == RECOUP_ACTION_LIST && store->state == RECOUP__STORE_OPEN) {
         recoup__writer_looked(store, now_ns, event);
     } else if (store->io.type == RECOUP_ACTION_LIST && store->ending == RECOUP__ENDING_LOOK) {
-        recoup__ending_looked(store, recoup__fence_listed(store, event));
+        recoup__ending_looked(store, event);
+    } else if (store->io.type == RECOUP_ACTION_MKDIR && store->state == RECOUP__STORE_OPEN) {
+        recoup__checkpoint_start(store, now_ns, true); // which fails in turn if this has
     } else if (store->io.type >= RECOUP_ACTION_CREATE && store->io.type != RECOUP_ACTION_READ) {
         recoup__writer_io(store, now_ns, event->io.error);
     }
@@ -640,7 +645,14 @@ int recoup__store_stop(struct recoup__store *store, struct recoup__actions *acti
     }
     store->writer.remove_end = 0;
     store->reopening = false;
-    recoup__ending_begin(store, clear);
+    if (store->rejection != 0) {
+        store->clear = clear; // the log is not this master's, so only the withdrawal continues
+    } else {
+        recoup__ending_begin(store, clear);
+        store->withdraws =
+            !clear && recoup__fences(store) && !store->replays_version_5
+            && (store->state == RECOUP__STORE_OPENING || store->state == RECOUP__STORE_READING);
+    }
     recoup__store_move(store, RECOUP__STORE_STOPPING);
     leave(store, now_ns);
     return 0;

@@ -26,6 +26,7 @@ enum recoup__store_state {
     RECOUP__STORE_OPENING,   // directory and listing
     RECOUP__STORE_READING,   // the log of earlier masters
     RECOUP__STORE_OPEN,      // opened well (see recoup__store_opened); records may be written
+    RECOUP__STORE_REJECTING, // the opening has failed, and the claim is being withdrawn
     RECOUP__STORE_FAILED,    // the opening failed; only wipe, stop and leadership_lost are possible
     RECOUP__STORE_ENDED,     // the log is that of an ended job; only stop and leadership_lost
     RECOUP__STORE_WIPING,    // removes everything, then opens again; writes are dropped until OPEN

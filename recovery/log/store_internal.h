@@ -278,6 +278,9 @@ struct recoup__store {
     // STOPPING, WIPING; see ending.c.
     enum recoup__ending ending;
     bool clear;            // STOPPING: remove everything
+    bool withdraws;        // remove only the claim, because this master never took over the log
+    int rejection;         // why it does so; 0: because of STOP
+    bool has_listed;       // `files` has those of earlier masters
     bool removing;         // the operation under way is one of the removal
     uint64_t end_sequence;  // of the record ENDED, 0: not written
     bool end_durable;
@@ -311,7 +314,9 @@ void recoup__store_move(struct recoup__store *store, enum recoup__store_state to
 void recoup__ending_begin(struct recoup__store *store, bool clear);
 void recoup__ending_go_on(struct recoup__store *store);
 void recoup__ending_removed(struct recoup__store *store, int error);  // of the removal's operation
-void recoup__ending_looked(struct recoup__store *store, int error);
+void recoup__ending_looked(struct recoup__store *store, const struct recoup_event *event);
+// The opening fails with `error` once the claim is withdrawn.
+void recoup__ending_reject(struct recoup__store *store, int error);
 
 // rearm.c
 void recoup__writer_say_lost(struct recoup__store *store, int error);
