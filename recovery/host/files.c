@@ -52,11 +52,24 @@ static int open_directory(struct recoup__files *files, struct recoup__file_opera
     return files->directory_fd == -1 ? failed(operation, "open of the directory") : 0;
 }
 
+static void close_directory(struct recoup__files *files)
+{
+    if (files->directory_fd != -1) {
+        (void)close(files->directory_fd); // opened for reading: it has nothing to lose
+        files->directory_fd = -1;
+    }
+}
+
+// Some file systems cannot sync a directory, and make names durable by themselves.
+static int sync_directory(int fd)
+{
+    return fsync(fd) == 0 || errno == EINVAL ? 0 : -1;
+}
+
 static int sync_names(struct recoup__files *files, struct recoup__file_operation *operation)
 {
     RECOUP_ASSERT(files->directory_fd != -1);
-    // Some file systems have no such thing, and make names durable by themselves.
-    if (syncs(files) && fsync(files->directory_fd) != 0 && errno != EINVAL) {
+    if (syncs(files) && sync_directory(files->directory_fd) != 0) {
         return failed(operation, "fsync of the directory");
     }
     RECOUP_ASSERT(operation->os_error == 0);
@@ -100,7 +113,7 @@ static int sync_parent(struct recoup__files *files, struct recoup__file_operatio
     if (fd == -1) {
         return !made && errno == EACCES ? 0 : failed(operation, "open of the parent directory");
     }
-    result = fsync(fd) == 0 ? 0 : failed(operation, "fsync of the parent directory");
+    result = sync_directory(fd) == 0 ? 0 : failed(operation, "fsync of the parent directory");
     (void)close(fd); // opened for reading: it has nothing to lose
     RECOUP_ASSERT(result == 0 || operation->os_error != 0);
     return result;
@@ -239,8 +252,7 @@ static int list(struct recoup__files *files, struct recoup__file_operation *oper
     result = read_names(stream, &operation->names) == 0 ? 0 : failed(operation, "readdir");
     (void)closedir(stream);
     // A writer may have been killed between a creation and its sync.
-    if (result == 0 && syncs(files) && fsync(files->directory_fd) != 0 && errno != EROFS
-        && errno != EINVAL) {
+    if (result == 0 && syncs(files) && sync_directory(files->directory_fd) != 0 && errno != EROFS) {
         result = failed(operation, "fsync of the directory");
     }
     RECOUP_ASSERT(result == 0 || operation->os_error != 0);
@@ -275,6 +287,8 @@ static int create(struct recoup__files *files, struct recoup__file_operation *op
     }
     if (sync_names(files, operation) != 0) {
         (void)close(files->fd); // empty
+        // The library cannot tell whose file this is, so it would never withdraw it.
+        (void)unlinkat(files->directory_fd, operation->file, 0);
         files->fd = -1;
         return -1;
     }
@@ -426,10 +440,7 @@ static int read_file(struct recoup__files *files, struct recoup__file_operation 
 static int remove_directory(struct recoup__files *files, struct recoup__file_operation *operation)
 {
     RECOUP_ASSERT(operation->file[0] == '\0');
-    if (files->directory_fd != -1) {
-        (void)close(files->directory_fd);
-        files->directory_fd = -1;
-    }
+    close_directory(files);
     if (rmdir(files->directory) != 0) {
         struct stat state;
         int error = errno;
@@ -496,9 +507,7 @@ void recoup__files_release(struct recoup__files *files)
     if (files->fd != -1) {
         (void)close(files->fd); // whose bytes nobody waits for any more
     }
-    if (files->directory_fd != -1) {
-        (void)close(files->directory_fd);
-    }
+    close_directory(files);
     free(files->directory);
     memset(files, 0, sizeof *files);
     files->fd = -1;
@@ -531,4 +540,8 @@ void recoup__files_perform(struct recoup__files *files, struct recoup__file_oper
     result = perform[operation->type](files, operation);
     RECOUP_ASSERT((result == 0) == (operation->os_error == 0));
     (void)result;
+    // The descriptor may be that of a removed directory, and the path that of a new one.
+    if (operation->os_error == ENOENT) {
+        close_directory(files);
+    }
 }

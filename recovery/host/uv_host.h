@@ -35,6 +35,7 @@ struct recoup__request {
 struct recoup_host {
     uv_loop_t *loop;
     uv_timer_t timer;
+    uv_idle_t idle; // instead of a timer of 0 ms
     struct recoup_host_engine *engine;
     struct recoup_allocator allocator;
     struct recoup_job *job;
@@ -51,7 +52,8 @@ struct recoup_host {
     bool turning; // a step, or a command, is under way
     bool ended;   // leadership is lost: the job is only destroyed (D12)
     bool closing; // recoup_host_destroy() was called
-    bool timer_closed;
+    unsigned closed_handles;
+    bool timer_closed; // both handles
     void (*destroyed)(void *context);
     void *destroyed_context;
     recoup_host_records_lost *records_lost; // NULL: nobody wants to know
