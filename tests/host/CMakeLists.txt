@@ -27,12 +27,22 @@ target_include_directories(host_calls PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(host_calls PRIVATE recoup_flags recoup_host)
 # The names are the linker's, not ours.
 target_compile_options(host_calls PUBLIC $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
-foreach(target host_test_calls host_test_call_order host_test_two_processes)
+foreach(target host_test_calls host_test_call_order host_test_two_processes
+        host_test_injection host_test_promises)
     target_link_libraries(${target} PRIVATE host_calls)
     foreach(call open openat fdopendir readdir mkdir rmdir unlinkat write pread fsync fdatasync
             close)
         target_link_options(${target} PRIVATE LINKER:--wrap=${call})
     endforeach()
 endforeach()
+# Masters on real files whose clock is virtual, so that no test waits for a retry.
+foreach(target host_test_injection host_test_promises)
+    target_sources(${target} PRIVATE master.c)
+    foreach(call malloc calloc realloc uv_hrtime uv_timer_start uv_timer_stop recoup_step)
+        target_link_options(${target} PRIVATE LINKER:--wrap=${call})
+    endforeach()
+endforeach()
+recoup_sample(stride 3 1 1)
+target_compile_definitions(host_test_injection PRIVATE STRIDE=${stride}u)
 # This test replaces the library's steps by a script.
 target_link_options(host_test_commands PRIVATE LINKER:--wrap=recoup_step)

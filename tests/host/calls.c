@@ -28,6 +28,8 @@ static struct {
     unsigned count;
     const char *name; // of the call that met it
     bool over;
+    bool is_lasting, skips_syncs;
+    const char *directory;
     char trace[256];
 } calls = {.mutex = PTHREAD_MUTEX_INITIALIZER, .let_go = PTHREAD_COND_INITIALIZER};
 
@@ -42,7 +44,7 @@ static void arm(enum calls_fault fault, unsigned nth, const char *only, int os_e
     calls.stall_ns = stall_ns;
     calls.count = 0;
     calls.name = NULL;
-    calls.over = false;
+    calls.over = calls.is_lasting = calls.skips_syncs = false;
     calls.trace[0] = '\0';
     pthread_mutex_unlock(&calls.mutex);
 }
@@ -50,6 +52,21 @@ static void arm(enum calls_fault fault, unsigned nth, const char *only, int os_e
 void calls_fail(unsigned nth, int os_error)
 {
     arm(CALLS_FAIL, nth, NULL, os_error, 0);
+}
+
+void calls_plan(const struct calls_plan *plan, unsigned nth)
+{
+    arm(plan->fault, nth, plan->only, plan->os_error, 0);
+    calls.is_lasting = plan->is_lasting;
+    calls.directory = plan->directory;
+    calls.skips_syncs = true;
+}
+
+void calls_repair(void)
+{
+    pthread_mutex_lock(&calls.mutex);
+    calls.is_lasting = calls.is_lasting && calls.name == NULL;
+    pthread_mutex_unlock(&calls.mutex);
 }
 
 void calls_stall(unsigned nth, const char *only, int64_t stall_ns)
@@ -130,13 +147,15 @@ static bool meets(const char *name)
     }
     if (calls.fault != CALLS_NONE && (calls.only == NULL || strcmp(calls.only, name) == 0)) {
         calls.count++;
-        if (calls.count == calls.nth) {
+        if (calls.count == calls.nth || (calls.is_lasting && calls.count > calls.nth)) {
             calls.name = name;
             fails = calls.fault == CALLS_FAIL;
             if (calls.fault == CALLS_STALL) {
                 stall();
             } else if (calls.fault == CALLS_STOP) {
                 (void)raise(SIGSTOP);
+            } else if (calls.fault == CALLS_RMDIR) {
+                (void)remove(calls.directory);
             }
         }
     }
@@ -146,6 +165,17 @@ static bool meets(const char *name)
         errno = os_error;
     }
     return fails;
+}
+
+bool calls_allocation_fails(void)
+{
+    return calls.only != NULL && strcmp(calls.only, "malloc") == 0 && meets("malloc");
+}
+
+// How many bytes the call that meets() has just counted may transfer.
+static size_t transferred(size_t size)
+{
+    return calls.fault == CALLS_SHORT && calls.count == calls.nth ? (size + 1) / 2 : size;
 }
 
 // --- the calls ----------------------------------------------------------------------------------
@@ -229,27 +259,28 @@ ssize_t __wrap_write(int fd, const void *bytes, size_t size)
 {
     if (meets("write")) {
         int os_error = errno;
-        ssize_t n = __real_write(fd, bytes, size / 2);
+        // An interrupted write that had made progress would have been a short one.
+        ssize_t n = os_error == EINTR ? 0 : __real_write(fd, bytes, size / 2);
 
         errno = n >= 0 ? os_error : errno;
         return -1;
     }
-    return __real_write(fd, bytes, size);
+    return __real_write(fd, bytes, transferred(size));
 }
 
 ssize_t __wrap_pread(int fd, void *bytes, size_t size, off_t offset)
 {
-    return meets("pread") ? -1 : __real_pread(fd, bytes, size, offset);
+    return meets("pread") ? -1 : __real_pread(fd, bytes, transferred(size), offset);
 }
 
 int __wrap_fsync(int fd)
 {
-    return meets("fsync") ? -1 : __real_fsync(fd);
+    return meets("fsync") ? -1 : calls.skips_syncs ? 0 : __real_fsync(fd);
 }
 
 int __wrap_fdatasync(int fd)
 {
-    return meets("fdatasync") ? -1 : __real_fdatasync(fd);
+    return meets("fdatasync") ? -1 : calls.skips_syncs ? 0 : __real_fdatasync(fd);
 }
 
 int __wrap_close(int fd)

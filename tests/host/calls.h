@@ -13,7 +13,24 @@ enum calls_fault {
     CALLS_FAIL, // with errno; a write leaves half of its bytes, a close has closed all the same
     CALLS_STALL,
     CALLS_STOP, // the process stops before it (SIGSTOP), until somebody continues it
+    CALLS_SHORT, // a read or write transfers half of its bytes
+    CALLS_RMDIR, // somebody removes a directory before it, if that is empty
 };
+
+struct calls_plan {
+    enum calls_fault fault;
+    const char *only; // NULL: every system call; "malloc": the allocations instead
+    int os_error;
+    bool is_lasting;       // all later calls meet the fault too
+    const char *directory; // CALLS_RMDIR
+};
+
+// Sets any fault for call number `nth`. Syncs then succeed without waiting for the disk.
+void calls_plan(const struct calls_plan *plan, unsigned nth);
+// Ends a lasting fault that has begun.
+void calls_repair(void);
+// Whether the next allocation is to fail. For wrappers of malloc().
+bool calls_allocation_fails(void);
 
 // From now on: call number `nth` (from 1), of those named `only` (NULL: of all), meets the fault.
 // Before anything runs in another thread, or when nothing does.

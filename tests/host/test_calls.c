@@ -200,13 +200,6 @@ static void run_all(const struct sweep *sweep)
 
 // --- tests --------------------------------------------------------------------------------------
 
-static void a_call_fails_and_the_job_goes_on(void **state)
-{
-    (void)state;
-    run_all(&(struct sweep){CALLS_FAIL, EIO, RECOUP_HOST_MACHINE_AT_FLUSH, ENDS_LATER});
-    run_all(&(struct sweep){CALLS_FAIL, ENOSPC, RECOUP_HOST_MACHINE_AT_SYNC, ENDS_LATER});
-}
-
 static void a_call_fails_and_the_master_dies_of_it(void **state)
 {
     (void)state;
@@ -345,8 +338,6 @@ static int end_child(void **state)
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_call_fails_and_the_job_goes_on,
-                                        engine_note_process, end_child),
         cmocka_unit_test_setup_teardown(a_call_fails_and_the_master_dies_of_it,
                                         engine_note_process, end_child),
         cmocka_unit_test_setup_teardown(a_call_stalls, engine_note_process, end_child),
