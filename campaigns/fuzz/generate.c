@@ -17,11 +17,14 @@
     ", on: store.read|, on: store.remove>"
 #define TARGET "<|||||, target: 0|, target: 0|, target: each>"
 
+enum { KIND_KILL_MASTER = 0, KIND_TERMINATE_WORKER = 3 };
+
 static const struct fuzz_kind kinds[] = {
-    {"kill master", MODEL_FAULT_KILL, 6, true, "kill: master"},
+    [KIND_KILL_MASTER] = {"kill master", MODEL_FAULT_KILL, 6, true, "kill: master"},
     {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
     {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <0|1|30> s"},
-    {"terminate worker", MODEL_FAULT_TERMINATE, 1, false, "terminate: worker" TARGET},
+    [KIND_TERMINATE_WORKER] = {"terminate worker", MODEL_FAULT_TERMINATE, 1, false,
+                               "terminate: worker" TARGET},
     {"drain", MODEL_FAULT_TERMINATE, 1, false,
      "drain: master, grace: <0|1|30> s, workers: <0|1|1>"},
     {"node loss", MODEL_FAULT_KILL, 1, false,
@@ -46,7 +49,6 @@ _Static_assert(COUNT(kinds) == FUZZ_KINDS, "FUZZ_KINDS is the number of rows");
 // Each is drawn for a quarter of the scenarios.
 static const char *const options[] = {
     "execution.batch.job-recovery.previous-worker.recovery.timeout: <0 s|1 s|2 min>",
-    "job-event.store.write-buffer.size: <1 b|64 b|300 b|4 kb>",
     "job-event.store.write-buffer.flush-interval: <7 ms|100 ms|20 s>",
     "taskmanager.registration.timeout: <5 s|1 min|1 h>",
     "cluster.registration.initial-timeout: 10 s",
@@ -66,10 +68,8 @@ static const struct {
     {45, "snapshot-time: <50 ms|3 s|10 s|15 s|{uniform: {from: 0 s, to: 30 s}}|"
          "{exponential: {mean: 8 s}}|{mixture: [[0.8, 0 s], [0.2, 2 min]]}>"},
     {25, "snapshot-failures: <2|10|30|100>%"},
-    {15, "unanswered-snapshots: <3|30|50|100>%"},
     {40, "timer-delay: <1 ms|300 ms|2 s|15 s>"},
     {25, "queue-limit: <200 b|2 kb|20 kb|400 kb>\n  obeys-throttle: <true|true|false>"},
-    {20, "read-size: <1000 b|4 kb|64 kb>"},
     {15, "open-timeout: <1 s|3 min>"},
     {15, "accept-timeout: <1|20> s"},
     {40, "early-reports: true"},
@@ -78,7 +78,7 @@ static const struct {
     {3, "changes-plan: true"},
     {15, "distrusts-storage: true"},
     {15, "duplicates: 20%"},
-    {20, "allocation-failures: <2|10|40>%"},
+    {30, "allocation-failures: <2|10|40>%"},
 };
 
 // Most jobs are small, because those find most bugs per second.
@@ -88,10 +88,24 @@ enum shape {
     SHAPE_LARGE, // few subtasks, with snapshots and payloads around the limits of a record
 };
 
+// Tiny buffers would make the larger shapes slow.
+static const struct {
+    const char *buffer, *read, *payload;
+} sizes[] = {
+    [SHAPE_SMALL] = {"  job-event.store.write-buffer.size: <1 b|64 b|300 b|4 kb>\n",
+                     "  read-size: <1000 b|4 kb|64 kb>\n",
+                     "  payload: <1 b|40 b|3 kb|3 kb|30 kb|65 kb>\n"},
+    [SHAPE_WIDE] = {"  job-event.store.write-buffer.size: <4|32> kb\n", "  read-size: <16|64> kb\n",
+                    "  payload: <1|2|4> kb\n"},
+    [SHAPE_LARGE] = {"  job-event.store.write-buffer.size: 256 kb\n", "  read-size: 256 kb\n",
+                     "  payload: <1 b|1048575 b|1 mb>\n"},
+};
+
 struct generator {
     enum shape shape;
     bool is_hardened;
-    bool has_failover; // an earlier fault ends the master
+    bool aims_at_recovery; // a crash comes first, and workers fail while they report
+    bool has_failover;     // an earlier fault ends the master
     uint64_t seed, run, draws;
     struct results_text *text;
     const struct model_stage *stages; // NULL: they are named s0, s1, ...
@@ -145,8 +159,8 @@ static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint6
         add(g, "on: store.<mkdir|list|create|append|append|flush|sync|close|read|remove>, "
                "nth: <1|1|2|3|6|11|22>");
         add(g, is_error ? "" : ", moment: <before|mid|after>");
-    } else if (g->has_failover && chance(g, 30)) {
-        add(g, "during: <replay|wait-workers|wait-workers|reconcile>, nth: <1|1|2|3|5>");
+    } else if (g->has_failover && chance(g, g->aims_at_recovery ? 70 : 20)) {
+        add(g, "during: <replay|wait-workers|wait-workers|reconcile>, nth: <1|2|3|4|5|7>");
     } else if (g->is_hardened && chance(g, g->shape == SHAPE_WIDE ? 40 : 8)) {
         add(g, "during: checkpoint, nth: <1|2|3|5|8|13|21|34>");
     } else if (chance(g, 10)) {
@@ -198,6 +212,10 @@ static void add_faults(struct generator *g, struct fuzz_draw *draw)
             total += weights[k];
         }
     }
+    if (g->aims_at_recovery) {
+        weights[KIND_TERMINATE_WORKER] += total; // the only loss that a master notices at once
+        total *= 2;
+    }
     uint64_t last_ms = 0;
     draw->n_faults = 1 + (uint32_t)below(g, FUZZ_FAULTS_MAX);
     for (uint32_t i = 0; i < draw->n_faults; i++) {
@@ -205,6 +223,7 @@ static void add_faults(struct generator *g, struct fuzz_draw *draw)
         for (uint64_t rest = below(g, total); k + 1u < FUZZ_KINDS && rest >= weights[k]; k++) {
             rest -= weights[k];
         }
+        k = g->aims_at_recovery && i == 0 ? KIND_KILL_MASTER : k;
         draw->kinds[i] = k;
         add(g, i == 0 ? "[{" : ", {");
         add_trigger(g, &kinds[k], &last_ms);
@@ -245,13 +264,13 @@ static void add_wide_stage(struct generator *g, uint32_t stage)
     }
 }
 
-// A record of a checkpoint has room for 67108836 bytes of one snapshot.
+// A record has room for 64 MiB, which two snapshots, or one and a payload, can exceed.
 static void add_large_stage(struct generator *g, uint32_t stage)
 {
     results_text_format(g->text, "    - {name: s%" PRIu32, stage);
     add(g,
         ", duration: <10|40> s, output: 1 mb, parallelism: <1|2>, coordinator: "
-        "{batch-snapshot: true, state: <255 kb|257 kb|31 mb|33 mb|34 mb|67108836 b|67108837 b>}");
+        "{batch-snapshot: true, state: <255 kb|257 kb|31 mb|33 mb|34 mb|63 mb>}");
     if (stage > 0 && chance(g, 60)) {
         add_inputs(g, stage);
     }
@@ -331,7 +350,11 @@ static void add_cluster(struct generator *g)
         g->shape == SHAPE_WIDE ? "cluster: {workers: <6|16|70>" : "cluster: {workers: <1|2|3|6>");
     add(g, ", slots: <1|2|4>, restart: <10|10|10|0|60> s<||||, asked: once|, asked: twice>");
     add_sometimes(g, 20, ", deploy: <0 s|3 s|{uniform: {from: 0 s, to: 1 s}}>");
-    add_sometimes(g, 20, ", reconnect: <100 ms|3 s|35 s|{uniform: {from: 0 s, to: 1 min}}>");
+    if (g->aims_at_recovery) {
+        add(g, ", reconnect: {uniform: {from: 0 s, to: <1|20|70> s}}");
+    } else {
+        add_sometimes(g, 20, ", reconnect: <100 ms|3 s|35 s|{uniform: {from: 0 s, to: 1 min}}>");
+    }
     add(g, "}\nmaster: {restart: <5|5|0|30> s, replace: <30|350> s<||||, start: 0 s|, start: 8 s>"
            ", max-attempts: 100}\n");
     add_sometimes(g, 20, "network: {latency: <0 s|1 s|{uniform: {from: 0 s, to: 20 ms}}>}\n");
@@ -349,6 +372,7 @@ static void add_environment(struct generator *g)
            "  restart-strategy.type: ");
     add(g, chance(g, 80) ? "fixed-delay\n  restart-strategy.fixed-delay.attempts: 1000000\n"
                          : "<none|fixed-delay|failure-rate|exponential-delay>\n");
+    add_sometimes(g, 25, sizes[g->shape].buffer);
     for (uint32_t i = 0; i < COUNT(options); i++) {
         if (chance(g, 25)) {
             add(g, "  ");
@@ -360,11 +384,6 @@ static void add_environment(struct generator *g)
 
 static void add_engine(struct generator *g)
 {
-    static const char *const payloads[] = {
-        [SHAPE_SMALL] = "  payload: <1 b|40 b|3 kb|3 kb|30 kb>\n",
-        [SHAPE_WIDE] = "  payload: <1|3|10> kb\n",
-        [SHAPE_LARGE] = "  payload: <1 b|1048575 b|1 mb>\n",
-    };
     bool differs = g->shape != SHAPE_SMALL || chance(g, 67);
     add(g, differs || g->is_hardened ? "engine:\n" : "");
     add(g, g->is_hardened ? "  audit: true\n" : "");
@@ -372,7 +391,10 @@ static void add_engine(struct generator *g)
         return;
     }
     add(g, "  clean-up-failures: <0|5|20>%\n");
-    add_sometimes(g, g->shape == SHAPE_SMALL ? 40 : 100, payloads[g->shape]);
+    add_sometimes(g, g->shape == SHAPE_SMALL ? 40 : 100, sizes[g->shape].payload);
+    add_sometimes(g, 20, sizes[g->shape].read);
+    // Flink has no timeout for snapshots, so it would log nothing more.
+    add_sometimes(g, g->is_hardened ? 15 : 0, "  unanswered-snapshots: <3|30|50|100>%\n");
     for (uint32_t i = 0; i < COUNT(engine_keys); i++) {
         if (chance(g, engine_keys[i].percent)) {
             add(g, "  ");
@@ -402,6 +424,7 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
     results_text_format(text, "version: 1\nname: fuzz\nprofile: %s\n", profile);
     g.is_hardened = strcmp(profile, "hardened") == 0;
     g.shape = draw_shape(&g);
+    g.aims_at_recovery = chance(&g, g.is_hardened ? 25 : 5);
     add_environment(&g);
     g.n_stages = g.shape == SHAPE_SMALL ? 1 + (uint32_t)below(&g, STAGES_MAX) : 3;
     g.duration_ms = (g.shape == SHAPE_WIDE ? UINT64_C(10000) : UINT64_C(40000)) * g.n_stages;

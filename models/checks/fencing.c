@@ -22,6 +22,18 @@ void invariants_io_ended(struct model_world *w, const struct model_storage_opera
     }
 }
 
+bool invariant_withdraws_claim(const struct model_world *w, const struct recoup_action *action,
+                               uint32_t incarnation, const struct recoup_job *job)
+{
+    uint64_t epoch = 0, index = 0;
+    struct recoup_stats stats;
+
+    recoup_stats(job, &stats);
+    return action->type == RECOUP_ACTION_REMOVE && stats.bytes_appended == 0 &&
+           recoup_phase(job) != RECOUP_PHASE_RUNNING &&
+           reference_file_name(w, action->io.file, &epoch, &index) && epoch == incarnation;
+}
+
 void invariants_check_fencing(struct model_world *w, const struct recoup_action *action,
                               uint32_t incarnation, const struct recoup_job *job)
 {
@@ -30,7 +42,8 @@ void invariants_check_fencing(struct model_world *w, const struct recoup_action 
 
     if ((!creates && action->type != RECOUP_ACTION_REMOVE) ||
         w->config->options.policy[RECOUP_POLICY_FENCING] == 0 ||
-        !reference_file_name(w, action->io.file, &epoch, &index)) {
+        !reference_file_name(w, action->io.file, &epoch, &index) ||
+        invariant_withdraws_claim(w, action, incarnation, job)) {
         return;
     }
     struct invariant_incarnation *master = invariant_incarnation_of(w, incarnation);

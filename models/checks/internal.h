@@ -31,6 +31,7 @@ struct invariant_shadow { // of an attempt whose finish or output has a history
     uint32_t adopted;       // incarnation that holds it as finished again, 0: none
     uint32_t adopted_event; // the event of that in its log, 0: not recorded
     uint32_t zombie_reset;  // last incarnation that reset it while cut off, 0: none
+    uint32_t announced;     // audit: the master that has a report of it and has not lost its worker
     bool is_tracked_late;   // by a master that was running already
     bool is_optional;       // when it was reported, its consumers counted as finished (H33)
 };
@@ -75,6 +76,7 @@ struct invariant_incarnation {
 struct invariant_worker {
     uint32_t lost_by;            // the master that lost it after its last report, 0: none
     uint32_t heard_by;           // the last master that got its report or lost it
+    uint32_t excused_by;         // audit: the last master that knew not to wait for it
     uint32_t report_lost_to;     // the last master that missed a report, 0: none
     const char *report_lost_by;  // the known issue that lost it
     uint32_t asked_registration; // the last of its registrations in which it was asked, 0: none
@@ -224,6 +226,9 @@ void invariants_check_retention(struct model_world *w); // W1
 bool invariant_is_on_worker(const struct model_world *w, uint32_t attempt);
 
 // fencing.c
+// Whether the action removes the empty claim of a master that has not taken over the log.
+bool invariant_withdraws_claim(const struct model_world *w, const struct recoup_action *action,
+                               uint32_t incarnation, const struct recoup_job *job);
 // R10, before an operation of the master of `incarnation`, deposed or not.
 void invariants_check_fencing(struct model_world *w, const struct recoup_action *action,
                               uint32_t incarnation, const struct recoup_job *job);

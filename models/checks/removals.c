@@ -22,10 +22,6 @@ static const char *objection(const struct model_world *w, const char *name)
         policy[RECOUP_POLICY_ON_DAMAGE] == 0) {
         return NULL;
     }
-    if (recoup_phase(w->master.job) != RECOUP_PHASE_RUNNING && epoch == w->master.incarnation &&
-        own->watch.writer.counted.appends == 0) {
-        return NULL; // a rejected master withdraws its claim
-    }
     if (name[0] == '\0' || policy[RECOUP_POLICY_COMPACTION] == 0) {
         return "the job has not ended";
     }
@@ -39,7 +35,8 @@ void watch_check_removal(struct model_world *w, const struct recoup_action *acti
     const char *reason = objection(w, name);
 
     SIM_ASSERT(action->type == RECOUP_ACTION_REMOVE);
-    if (reason != NULL) {
+    if (reason != NULL &&
+        !invariant_withdraws_claim(w, action, w->master.incarnation, w->master.job)) {
         invariants_report(w, "S14", NULL, "JobManager %u removes %s although %s",
                           w->master.incarnation, name[0] != '\0' ? name : "the log's directory",
                           reason);

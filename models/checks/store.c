@@ -571,6 +571,7 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
                           zombie->incarnation, action->io.file);
     }
     if (fencing && zombie->saw_successor &&
+        !invariant_withdraws_claim(w, action, zombie->incarnation, zombie->job) &&
         (action->type == RECOUP_ACTION_CREATE || action->type == RECOUP_ACTION_REMOVE)) {
         invariants_report(w, "R10", NULL,
                           "JobManager %u creates or removes file %s after listing a successor's "

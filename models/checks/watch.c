@@ -121,6 +121,7 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
     }
     if (watch->audit.is_on) {
         watch_audit_step(w, event, update);
+        watch_audit_wait(w, event);
     }
 }
 

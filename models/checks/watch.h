@@ -104,6 +104,7 @@ struct watch_origin {
 
 struct audit_subtask {
     uint64_t changed; // its state is durable with this event
+    uint32_t awaited; // the attempt whose partition the recovery needs, or MODEL_NONE
     bool is_restored; // by the last probe
     bool is_same;     // with the finish that the master has
 };
@@ -121,6 +122,7 @@ struct watch_audit {
     // Of this master:
     uint64_t durable, acknowledgements;
     bool has_state, is_due, has_violation, has_tried_rejections;
+    bool is_waiting, has_concluded; // the wait for workers
 };
 
 struct invariant_watch {
@@ -201,13 +203,15 @@ void watch_writer_action(struct model_world *w, const struct recoup_action *acti
 // S10: compares recoup_stats() with the steps, when a master or the run ends.
 void watch_check_counters(struct model_world *w);
 
-// --- audit.c -------------------------------------------------------------------------------------
+// --- audit.c, wait.c -----------------------------------------------------------------------------
 
 // Allocates the state if engine.audit applies. Out of memory sets w->error.
 void watch_audit_init(struct model_world *w);
 // S18 and R15, after each step of an audited master.
 void watch_audit_step(struct model_world *w, const struct recoup_event *event,
                       const struct recoup_update *update);
+// R5, W2 and W3, after that.
+void watch_audit_wait(struct model_world *w, const struct recoup_event *event);
 
 // --- restored.c ----------------------------------------------------------------------------------
 

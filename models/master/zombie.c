@@ -39,7 +39,8 @@ static void rearm(struct model_world *w, struct model_zombie *z)
     if (deadline_ns == z->deadline_ns || w->now_ns < z->wakes_ns)
         return;
     int64_t earliest_ns = z->thaws_ns > w->now_ns ? z->thaws_ns : w->now_ns;
-    SIM_ASSERT(deadline_ns >= w->now_ns || z->wakes_ns > 0 || z->thaws_ns > 0);
+    SIM_ASSERT(deadline_ns >= w->now_ns || z->wakes_ns > 0 || z->thaws_ns > 0 ||
+               w->config->engine.timer_delay_ns > 0);
     (void)sim_queue_cancel(&w->queue, z->timer);
     z->timer = SIM_NO_HANDLE;
     z->deadline_ns = deadline_ns;
@@ -337,7 +338,8 @@ void zombie_timer(struct model_world *w, uint32_t incarnation)
 
     if (z == NULL)
         return;
-    SIM_ASSERT(z->deadline_ns == w->now_ns || z->wakes_ns > 0 || z->thaws_ns > 0);
+    SIM_ASSERT(z->deadline_ns == w->now_ns || z->wakes_ns > 0 || z->thaws_ns > 0 ||
+               w->config->engine.timer_delay_ns > 0);
     z->timer = SIM_NO_HANDLE;
     z->deadline_ns = RECOUP_NEVER;
     step(w, z, &event);

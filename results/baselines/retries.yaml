@@ -6,61 +6,62 @@ scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
 recoup: '0.7.0'
 model: 10
-source-digest: '000b6962047eac01'
+source-digest: '2eadbc09dc95773a'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 2005
-    fingerprint: 314e30332fc9a39978ab442b144a4449
+    events: 1997
+    fingerprint: 60aa3f8c66159e68c82aaaf4dc3cdcbf
     layers:
-      F1: fb04a51041b246322a6f63ee467c1573
-      F2: b7c6a48f9bf498707fa877c62b134210
-      F3: 3958f5e83c9c26fbc3b7cc9a046087b6
+      F1: dd62a9d5105230de533a6699b70c7bea
+      F2: 4ba260f18434fed32975ae1e1f7795a4
+      F3: 2a67066694b32ddafb1ce06f9f552350
       F4: 5a507fe9d698a5ed5c5d1fdcb85190ae
-      F5: f1d6edbd806348b7f9f0a76544a4e358
-      F6: ab075e57defd92762c3b11b8028e8f39
+      F5: 438b14891b08ca8ae6b991e00b5fc2bf
+      F6: 01661f8a8b0455908f841d7013040d86
     spacing: 64
     points: [
       5faf79ca888e7a3b, ca3089a59d2aedcf, c1dd250dc7b5ae8b, 376e4cf0e2c6a525,
       47ff94dd30db68eb, bf47d2feb1f080db, 60ba6c80fae7eead, fe84e80b06b4769f,
       b2c83087dc15e214, 57d289ee9fc666b7, 7bfd4767865f612f, 4049140b4b74b628,
       43cf600ec431ec43, df23d07db2a431ff, 9ab100caf0d43351, 76f2cb148d53f0f9,
-      c6105f2c120df4df, 606b1945b53e04c0, 45edf8a418874bcc, 16e1425439d32784,
-      5f199c85e01d3450, 357097b993fca1cc, 752c7e94df85e69c, b1deae4e6dd48c0e,
-      e665c79d88c8922c, 2685e612df10395c, 2dbac8acfa405c9c, 10af0c7fd69d81b4,
-      215c36333c02cd8e, a7615019c4b6d340, 3abb49447ec088e7]
+      c6105f2c120df4df, 9ac88c79c8345452, 02f33a30461a05fb, ccaa70d5fc027e19,
+      9bba9f8a6b5ebdb2, d1875e3fc09b51a7, 20aea9ddf120ab38, 0d3e0b10cace1fd1,
+      5fcbd1f26a453567, 577585b3b04db166, 2e2f8f8d8cd2f14c, 928ea3c8baf821cb,
+      bfe5943deabccf39, 0f592c99d5fb7f9b, 0f37aae378c93394]
 metrics:
-  events: {values: [2005], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [399486764893], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1997], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [399242553319], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325665916514], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [73820848379], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [73820848379], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [73576636805], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [73576636805], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [428], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [50], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [22843793291], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [22599581717], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [50], better: lower, tolerance: 1%, gate: true}
   busy: {values: [8249139139021], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1205239216904], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [242394095175], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [636], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [511194], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [391186], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [203], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [203], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [16], better: lower, tolerance: 1%, gate: false}
-  io-event-store-snapshots: {values: [10], better: neither, tolerance: 1%, gate: false}
-  io-event-store-snapshot-bytes: {values: [364096], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [314085], better: lower, tolerance: 1%, gate: false}
-  io-replay-reads: {values: [25], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [9], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [244096], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [194077], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [16], better: lower, tolerance: 1%, gate: false}
@@ -68,12 +69,12 @@ metrics:
   io-requests-flush: {values: [203], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [14], better: lower, tolerance: 1%, gate: false}
-  io-requests-read: {values: [30], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [23], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-server-requests: {values: [108], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [292800], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [313148758717], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [67812576392], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [67568364818], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

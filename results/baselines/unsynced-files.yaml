@@ -6,43 +6,44 @@ scenario-file: '../../scenarios/library/unsynced-files.yaml'
 not-simulated: []
 recoup: '0.7.0'
 model: 10
-source-digest: '000b6962047eac01'
+source-digest: '2eadbc09dc95773a'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
 runs:
   - seed: 3
     state: FINISHED
-    events: 2698
-    fingerprint: 751b7fe8d1793e3bb552adf070d00dd5
+    events: 2700
+    fingerprint: 5267457e6a09be20d5ccecebda1c489b
     layers:
-      F1: 217bf32b6d09c0edb2556e94e774dd7a
+      F1: 2cb1b68a70f2d0fa670b46341704d0fa
       F2: 98f7499f1237baaed51d0e798013611a
-      F3: 8f0ca0375047d4053aed01d05593eaf0
+      F3: a3ee58c1eeff094bb1262b4226687c4b
       F4: f7b11e8858acde949f71cfc5d467c6ae
-      F5: c44a63b5ced696947ff5439ed7fa66f8
-      F6: 935affa959b10d7455daad9094e64828
+      F5: 68d0fd37882eabc6e9fa9fb13b95c38d
+      F6: f79a7b10164fb8687b3ec7b646701007
     spacing: 128
     points: [
       ff010d78fe6c99c3, 8b33075202acebb7, fe42dfee96550c74, f33150abb86c8143,
       8e35fbb201cf3aff, f7bcc833fc821bde, f18cbfe99ce04f01, e01f6be8f05124cd,
-      cd7d8e8dd9584e10, 3286cb1bebb3d49f, 8a79b4a1af9c3e25, 7516371d5f722a09,
-      60dfd7ca5f722a09, f3fa392d5f722a09, 60416ad85f722a09, 9efe8b005f722a09,
-      17c296ea5f722a09, 0e1dc02b5f722a09, e3ee325a5f722a09, 3ec659155f722a09,
-      421971c25f722a09]
+      cd7d8e8dd9584e10, 3286cb1bebb3d49f, 8a79b4a1af9c3e25, 7a28e56ccd280fb1,
+      05d03b3ccd280fb1, 4471d627cd280fb1, 923832d6cd280fb1, fabd9354cd280fb1,
+      f0384ffdcd280fb1, 859474fdcd280fb1, 7006d5fbcd280fb1, 873ce3becd280fb1,
+      9088c563cd280fb1]
 metrics:
-  events: {values: [2698], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [649124978131], better: lower, tolerance: 1%, gate: true}
+  events: {values: [2700], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [649125048131], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [334985522377], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [314139455754], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [314139455754], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [314139525754], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [314139525754], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [683], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [305], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [27764882527], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [27764952527], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [305], better: lower, tolerance: 1%, gate: true}
   busy: {values: [13432257334169], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7121774084817], better: neither, tolerance: 1%, gate: false}
@@ -64,13 +65,13 @@ metrics:
   io-requests-append: {values: [175], better: lower, tolerance: 1%, gate: true}
   io-requests-flush: {values: [175], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [1], better: lower, tolerance: 1%, gate: true}
-  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [367], better: lower, tolerance: 1%, gate: true}
+  io-requests-remove: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [369], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [286374573227], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [335986820870], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [335986890870], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

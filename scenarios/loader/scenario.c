@@ -72,14 +72,20 @@ static void record_path(struct scenario_loader *loader, const char *key)
     }
 }
 
-static void warn_without_audit(struct scenario_loader *loader)
+static void check_engine(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
+    const struct scenario_node *engine = scenario_node_find(loader->root, "engine");
     if (config->engine.is_audited && !model_can_audit(config)) {
-        const struct scenario_node *engine = scenario_node_find(loader->root, "engine");
         scenario_warning(loader, scenario_node_find(engine, "audit")->key_place,
                          "engine.audit checks nothing here; enable job recovery, and use the "
                          "profile hardened with all its policies");
+    }
+    if (config->engine.unanswered_snapshots_nano > 0 && config->engine.obeys_throttle &&
+        config->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT] == 0) {
+        scenario_error(loader, scenario_node_find(engine, "unanswered-snapshots")->key_place,
+                       "an unanswered snapshot would throttle the job indefinitely; set "
+                       "recoup.snapshot.timeout, or remove obeys-throttle");
     }
 }
 
@@ -106,7 +112,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     scenario_bind_expect(loader, scenario_node_find(root, "expect"));
     if (loader->errors_total == 0) {
         scenario_check(loader);
-        warn_without_audit(loader);
+        check_engine(loader);
     }
 }
 
