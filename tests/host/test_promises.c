@@ -130,6 +130,24 @@ static void a_snapshot_above_the_limit_is_reported(void **state)
     }
 }
 
+static void a_checkpoint_ends_despite_a_large_uncovered_finish(void **state)
+{
+    struct job job;
+    struct master master;
+
+    (void)state;
+    job_init(&job, 2, 3);
+    job.options.snapshot_min_pause_ns = 3600 * SECOND_NS;
+    master_open(&master, &job, 1);
+    finish_range(&master, 0, 0, 1);
+    calls_plan(&(struct calls_plan){.fault = CALLS_FAIL, .only = "write", .os_error = EIO}, 1);
+    master_finish(&master, 0, 1, MIB);
+    master_run(&master, MASTER_CATCH_UP_NS);
+    assert_int_equal(master.lost_error, RECOUP_EIO);
+    assert_int_equal(master_stop(&master, false), 0);
+    assert_recovers(&job, 2, 1, job.snapshot_bytes);
+}
+
 static void unanswered_snapshots_expire(void **state)
 {
     struct job job;
@@ -303,6 +321,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(snapshots_of_200_mib_are_compacted_and_recovered),
         cmocka_unit_test(a_recovery_point_above_the_limit_is_reported_and_saved),
         cmocka_unit_test(a_snapshot_above_the_limit_is_reported),
+        cmocka_unit_test(a_checkpoint_ends_despite_a_large_uncovered_finish),
         cmocka_unit_test(unanswered_snapshots_expire),
         cmocka_unit_test(a_rejected_master_leaves_no_file),
         cmocka_unit_test(a_master_that_stops_during_its_replay_leaves_no_file),

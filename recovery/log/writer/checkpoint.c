@@ -172,6 +172,12 @@ bool recoup__store_holds_points(const struct recoup__store *store)
 }
 
 // Makes room for `n` records of the state, whose bodies have `bytes` in total.
+static int reserve_state(struct recoup__store *store, uint32_t n, size_t bytes)
+{
+    return recoup__writer_reserve(store, n, bytes) != 0 ? RECOUP_ENOMEM : 0;
+}
+
+// The same, but returns RECOUP_ELIMIT if they must wait for the next part.
 static int admit(struct recoup__store *store, uint32_t n, size_t bytes)
 {
     struct recoup__writer *writer = &store->writer;
@@ -186,7 +192,7 @@ static int admit(struct recoup__store *store, uint32_t n, size_t bytes)
     if (writer->checkpoint_step > 0 && writer->checkpoint_step + bytes > RECOUP__CHECKPOINT_PART) {
         return RECOUP_ELIMIT;
     }
-    return recoup__writer_reserve(store, n, bytes) != 0 ? RECOUP_ENOMEM : 0;
+    return reserve_state(store, n, bytes);
 }
 
 static int enqueue_state(struct recoup__store *store, int64_t now_ns,
@@ -261,7 +267,10 @@ int recoup__store_checkpoint_write(struct recoup__store *store, int64_t now_ns,
         return RECOUP_EINVAL;
     }
 
-    int error = admit(store, 1, body);
+    // A mark joins its finish even in a full part. Otherwise a finish that fills a part by itself
+    // would be repeated without end.
+    bool is_mark = record->type == RECOUP__RECORD_SNAPSHOT && !store->replays_version_5;
+    int error = is_mark ? reserve_state(store, 1, body) : admit(store, 1, body);
     return error != 0 ? error : enqueue_state(store, now_ns, record, body);
 }
 
