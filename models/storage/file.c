@@ -206,6 +206,10 @@ static size_t find_zeros(const unsigned char *data, size_t from, size_t size, si
             while (first > from && data[first - 1] == 0) {
                 first--;
             }
+            // The byte before `last` is zero, so a block that equals itself shifted by one is too.
+            while (last + 1024 <= size && memcmp(data + last - 1, data + last, 1024) == 0) {
+                last += 1024;
+            }
             while (word == 0 && last + 8 <= size) {
                 memcpy(&word, data + last, sizeof(word));
                 last += word == 0 ? 8 : 0;
