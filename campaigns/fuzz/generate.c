@@ -88,15 +88,16 @@ enum shape {
     SHAPE_LARGE, // few subtasks, with snapshots and payloads around the limits of a record
 };
 
-// Tiny buffers would make the larger shapes slow.
+// Tiny buffers would make the larger shapes slow. A checkpoint is written in parts of 256 KiB,
+// which one payload of a small job, or all of a wide one, can exceed.
 static const struct {
     const char *buffer, *read, *payload;
 } sizes[] = {
     [SHAPE_SMALL] = {"  job-event.store.write-buffer.size: <1 b|64 b|300 b|4 kb>\n",
                      "  read-size: <1000 b|4 kb|64 kb>\n",
-                     "  payload: <1 b|40 b|3 kb|3 kb|30 kb|65 kb>\n"},
+                     "  payload: <1 b|40 b|40 b|3 kb|3 kb|3 kb|30 kb|30 kb|65 kb|257 kb>\n"},
     [SHAPE_WIDE] = {"  job-event.store.write-buffer.size: <4|32> kb\n", "  read-size: <16|64> kb\n",
-                    "  payload: <1|2|4> kb\n"},
+                    "  payload: <1|2|4|12> kb\n"},
     [SHAPE_LARGE] = {"  job-event.store.write-buffer.size: 256 kb\n", "  read-size: 256 kb\n",
                      "  payload: <1 b|1048575 b|1 mb>\n"},
 };
@@ -268,9 +269,8 @@ static void add_wide_stage(struct generator *g, uint32_t stage)
 static void add_large_stage(struct generator *g, uint32_t stage)
 {
     results_text_format(g->text, "    - {name: s%" PRIu32, stage);
-    add(g,
-        ", duration: <10|40> s, output: 1 mb, parallelism: <1|2>, coordinator: "
-        "{batch-snapshot: true, state: <255 kb|257 kb|31 mb|33 mb|34 mb|63 mb>}");
+    add(g, ", duration: <10|40> s, output: 1 mb, parallelism: <1|2>, coordinator: "
+           "{batch-snapshot: true, state: <255 kb|257 kb|31 mb|33 mb|34 mb|63 mb>}");
     if (stage > 0 && chance(g, 60)) {
         add_inputs(g, stage);
     }
