@@ -42,6 +42,9 @@ class PlantedBugs(unittest.TestCase):
     def test_late_snapshot_covers_too_much(self):
         self.check('late-snapshot-covers-too-much', 'slow-snapshots', 3, 'S3')
 
+    def test_checkpoint_omits_marks(self):
+        self.check('checkpoint-omits-marks', 'busy-checkpoint', 3, 'S18')
+
     def test_flush_tick_lost_when_busy(self):
         self.check('flush-tick-lost-when-busy', 'slow-flushes', 3, 'S17')
 
