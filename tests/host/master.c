@@ -322,6 +322,8 @@ void master_run(struct master *master, int64_t duration_ns)
     for (unsigned turns = 0; turns < TURNS_MAX; turns++) {
         uv_timer_t *timer = master->timer;
 
+        // A checkpoint without end must not fill the disk.
+        assert_true(master->host == NULL || master_stats(master).bytes_appended < 2048 * MIB);
         if (uv_loop_alive(&master->loop)) {
             (void)uv_run(&master->loop, UV_RUN_ONCE);
         } else if (timer != NULL && master->due_ns <= end_ns) {

@@ -146,8 +146,8 @@ static bool is_tolerated(const struct step *step, const char *call, int os_error
         return os_error == EINTR;
     }
     if (strstr(call, "sync") != NULL) {
-        bool of_names = step->type == RECOUP_ACTION_CREATE ||
-                        (step->type == RECOUP_ACTION_REMOVE && step->file[0] != '\0');
+        bool of_names = step->type == RECOUP_ACTION_MKDIR || step->type == RECOUP_ACTION_CREATE ||
+                        step->type == RECOUP_ACTION_REMOVE;
 
         return (os_error == EINVAL && (reads || of_names)) || (os_error == EROFS && reads);
     }

@@ -60,7 +60,7 @@ class Engine(unittest.TestCase):
         settings = ('profile=flink-1.20', 'engine.snapshot-time=5 s', CRASH,
                     'job.stages.a.coordinator={batch-snapshot: true, state: 1 mb}')
         late, in_time = (self.result(*settings, f'config.recoup.snapshot.timeout={timeout}')
-                         ['io']['event_store']['bytes'] for timeout in ('1 s', '1 min'))
+                         ['io']['event_store']['bytes'] for timeout in ('3 s', '1 min'))
         self.assertGreater(in_time, 3 << 20)
         self.assertAlmostEqual(late, in_time, delta=2000)
 
@@ -81,6 +81,29 @@ class Engine(unittest.TestCase):
         other = self.result(CRASH, 'engine={duplicates: 100%, clean-up-failures: 30%}')
         self.assertEqual((plain['job'], plain['io']), (other['job'], other['io']))
         self.assertEqual(self.lost_s(CRASH, 'engine.allocation-failures=50%'), 5)
+
+    def test_an_audit_changes_nothing(self):
+        self.assertEqual(self.result(CRASH)['fingerprint'],
+                         self.result(CRASH, 'engine.audit=true')['fingerprint'])
+        self.assertIn('checks nothing', run('engine.audit=true', 'profile=flink-1.20').stderr)
+
+    def test_a_late_timer_delays_the_flush(self):
+        """The finish at 50 s is flushed at once, or else after the crash."""
+        losses = {self.lost_s(CRASH, 'engine.timer-delay=6 s', f'seed={seed}') for seed in range(8)}
+        self.assertEqual(losses, {5, 15})
+
+    def test_a_stage_without_answers_is_not_recovered(self):
+        coordinator = 'job.stages.a.coordinator={batch-snapshot: true, state: 1 kb}'
+        self.assertEqual(self.lost_s(CRASH, coordinator), 45)
+        self.assertEqual(self.lost_s(CRASH, coordinator, 'engine.unanswered-snapshots=100%'), 55)
+
+    def test_a_fault_during_an_activity(self):
+        """Logging stops at 10 s, and a checkpoint resumes it 0.1 s later."""
+        faults = self.result('faults=[{at: 9 s, fail: EIO, for: 1050 ms}, {during: checkpoint, '
+                             'kill: master}, {during: replay, nth: 2, kill: master}, '
+                             '{during: wait-workers, kill: master}]')['faults']
+        self.assertEqual([one['at_ns'] / SECOND for one in faults[1:3]], [10.1, 11.1])
+        self.assertFalse(faults[3]['fired'])
 
     def test_the_job_waits_for_its_result(self):
         job = self.result('faults=[{at: 99 s, fail: ENOSPC, for: 1 h}]')['job']

@@ -225,7 +225,7 @@ class Commands(Case):
                 ('{at: 1 s, fail: EIO, count: 2}', 26, "use 'for'"),
                 ('{at: 1 s, fail: EIO, on: store.read, nth: 2}', 42, 'already starts at a time'),
                 ('{on: store.read, fail: EIO, for: 1 s}', 33, "start the fault with 'at'"),
-                ('{on: store.read, freeze: storage}', 5, 'at, every or when'),
+                ('{on: store.read, freeze: storage}', 5, 'at, every, when or during'),
                 ('{every: 1 ms, fail: EIO}', 13, 'at least 1 s'),
                 ('{at: 1 s, freeze: storage, target: 0}', 32, 'TaskManager fault'),
                 ('{on: store.write, fail: EIO}', 10, "did you mean 'store.append'")]:

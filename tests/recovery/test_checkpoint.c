@@ -24,18 +24,18 @@ static void a_checkpoint_waits_for_late_snapshots(void **state)
         host_write(host, &record, 0);
     }
     host_finish_waiting(host, 1, 0, 5);
-    host_advance(host, 20 * SECOND);
+    host_advance(host, 15 * SECOND);
     host_finish(host, 2, RECOUP__WRITE_CUT);
-    host_advance(host, 20 * SECOND);
+    host_advance(host, 19 * SECOND);
     for (uint32_t i = 0; i < 4; i++) {
         assert_false(recoup__store_holds_points(host->store));
         host_finish_waiting(host, 3 + i, 0, 6 + i);
     }
     assert_true(recoup__store_holds_points(host->store));
-    host_advance(host, 40 * SECOND - 1);
+    host_advance(host, 35 * SECOND - 1);
     assert_u64(host->checkpoints, 0);
-    assert_u64(host->n_settled, 0);
-    host_advance(host, 40 * SECOND);
+    assert_u64(host->n_settled, 1); // the first has expired
+    host_advance(host, 35 * SECOND);
     assert_u64(host->checkpoints, 1);
     assert_u64(host->n_settled, 5);
     assert_u64(host->carriers[4], 0);

@@ -19,7 +19,8 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0xc588f429a0c83a5)
+#define FINGERPRINT UINT64_C(0xfe3b23109e13581f)
+#define FINGERPRINT_VERSION_5 UINT64_C(0xc161529026e5a245) // from the library of that version
 #define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
 #define MILLISECOND (SECOND / 1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
@@ -879,23 +880,28 @@ static void recordings_replay_and_behaviour_is_unchanged(void **state)
     assert_u64(fingerprint, FINGERPRINT);
 }
 
-// Otherwise stored recordings would diverge.
-static void version_4_behaves_as_it_did(void **state)
+static uint64_t fingerprint_of_version(struct life *lives, uint32_t version)
 {
-    struct life *lives = *state;
     uint64_t fingerprint = 0;
 
     for (uint64_t seed = 1; seed <= RUNS / 4; seed++) {
         struct world w = {.seed = seed,
                           .leader = &lives[0],
                           .former = &lives[1],
-                          .version = 4,
+                          .version = version,
                           .failing_allocation = UINT32_MAX};
 
         run(&w);
         fingerprint = MIX(fingerprint, w.fingerprint);
     }
-    assert_u64(fingerprint, FINGERPRINT_VERSION_4);
+    return fingerprint;
+}
+
+// Otherwise stored recordings would diverge.
+static void earlier_versions_are_unchanged(void **state)
+{
+    assert_u64(fingerprint_of_version(*state, 4), FINGERPRINT_VERSION_4);
+    assert_u64(fingerprint_of_version(*state, 5), FINGERPRINT_VERSION_5);
 }
 
 // A step that succeeds despite the failure defers some work, which changes the rest of its run.
@@ -933,7 +939,7 @@ int main(int argc, char **argv)
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(recordings_replay_and_behaviour_is_unchanged,
                                         allocate_lives, release_lives),
-        cmocka_unit_test_setup_teardown(version_4_behaves_as_it_did,
+        cmocka_unit_test_setup_teardown(earlier_versions_are_unchanged,
                                         allocate_lives, release_lives),
         cmocka_unit_test_setup_teardown(a_step_without_memory_changes_nothing, allocate_lives,
                                         release_lives),

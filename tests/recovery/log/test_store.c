@@ -393,15 +393,16 @@ static void late_snapshots_are_limited(void **state)
     for (uint32_t i = 0; i < 70; i++) {
         host_finish_waiting(host, i, 0, i + 1);
     }
-    host_advance(host, 20 * SECOND);
+    host_advance(host, 20 * SECOND - 1);
     assert_u64(host->n_settled, 6);
     for (uint32_t i = 0; i < 6; i++) {
         assert_u64(host->settled[i], i + 1);
         assert_u64(host->carriers[i], 0);
     }
     assert_u64(host->durable, 71);
-    host_stop(host, false);
+    host_advance(host, 20 * SECOND);
     assert_u64(host->n_settled, 70);
+    host_stop(host, false);
     host_destroy(host);
 }
 
