@@ -343,7 +343,9 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_MASTER, "restart", SCENARIO_LAW_OR_NEVER, NULL, 0, 0, NULL,
      SCENARIO_PRESET_ROW | SCENARIO_FLAG, CONFIG(master.restart), CONFIG(master.restart_never),
-     "Time from a JobManager's crash to the start of its replacement.", NULL},
+     "Time from a JobManager's crash to the start of its replacement. Kubernetes adds its back-off "
+     "after repeated crashes.",
+     NULL},
     {SCENARIO_SECTION_MASTER, "replace", SCENARIO_LAW_OR_NEVER, NULL, 0, 0, NULL,
      SCENARIO_PRESET_ROW | SCENARIO_FLAG, CONFIG(master.replace), CONFIG(master.replace_never),
      "The same time after a node loss.", NULL},
@@ -579,7 +581,8 @@ static const struct scenario_option rows[] = {
      "Trigger: the progress of a stage.", NULL},
     {SCENARIO_SECTION_FAULT, "during", SCENARIO_CHOICE, "checkpoint|replay|wait-workers|reconcile",
      0, 0, NULL, 0, MODEL(fault, activity), NONE,
-     "Trigger: a step of librecoup inside a checkpoint of the event log or a phase of a recovery.",
+     "Trigger: a step of librecoup inside a checkpoint of the event log or a phase of a recovery. "
+     "A recovery has the phase reconcile only if it must log resets.",
      NULL},
     {SCENARIO_SECTION_FAULT, "on", SCENARIO_SPECIAL, "store.mkdir ... store.remove", 0, 0, NULL, 0,
      NONE, NONE,
