@@ -13,6 +13,7 @@
 #include "results/database/parts.h"
 #include "results/database/source_digest.h"
 #include "results/database/statement.h"
+#include "util/stored.h"
 
 // What the database holds under the sweep's name.
 struct held {
@@ -69,41 +70,14 @@ static int match_keys(struct results_plan *plan, struct results_database *databa
 
 // --- scenarios of another release ----------------------------------------------------------------
 
-static const char *line_end(const char *line)
+static bool is_default(const struct scenario *scenario, const struct stored_line *line)
 {
-    size_t size = strcspn(line, "\n");
-
-    return line + size + (line[size] == '\n' ? 1 : 0);
-}
-
-static size_t path_size(const char *line)
-{
-    const char *equals = strstr(line, " = ");
-
-    return equals != NULL ? (size_t)(equals - line) : strcspn(line, "\n");
-}
-
-// The line of `text` that sets the same path; NULL without one.
-static const char *line_of_path(const char *text, const char *line)
-{
-    size_t size = path_size(line);
-
-    for (; *text != '\0'; text = line_end(text)) {
-        if (path_size(text) == size && memcmp(text, line, size) == 0) {
-            return text;
-        }
-    }
-    return NULL;
-}
-
-static bool is_default(const struct scenario *scenario, const char *line)
-{
-    size_t size = path_size(line);
+    size_t size = (size_t)line->path_size;
 
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];
 
-        if (strlen(value->path) == size && memcmp(value->path, line, size) == 0) {
+        if (strlen(value->path) == size && memcmp(value->path, line->path, size) == 0) {
             return value->origin == SCENARIO_DEFAULT || value->origin == SCENARIO_PRESET;
         }
     }
@@ -115,21 +89,22 @@ static bool is_default(const struct scenario *scenario, const char *line)
 static void compare_scenarios(const struct scenario *scenario, const char *then, const char *now,
                               struct results_text *difference)
 {
-    for (const char *line = then; *line != '\0'; line = line_end(line)) {
-        const char *other = line_of_path(now, line);
-        size_t size = (size_t)(line_end(line) - line);
+    struct stored_line line, other;
 
-        if (other == NULL || (size_t)(line_end(other) - other) != size ||
-            memcmp(line, other, size) != 0) {
-            results_text_format(difference, "'%.*s' before, ", (int)strcspn(line, "\n"), line);
-            results_text_format(difference, other != NULL ? "'%.*s' now" : "removed now",
-                                other != NULL ? (int)strcspn(other, "\n") : 0, other);
+    for (const char *at = then; stored_next(&at, "", &line);) {
+        if (!stored_find_same_path(now, &line, &other)) {
+            results_text_format(difference, "'%.*s' before, removed now", line.size, line.path);
+            return;
+        }
+        if (!stored_values_equal(&line, &other)) {
+            results_text_format(difference, "'%.*s' before, '%.*s' now", line.size, line.path,
+                                other.size, other.path);
             return;
         }
     }
-    for (const char *line = now; *line != '\0'; line = line_end(line)) {
-        if (line_of_path(then, line) == NULL && !is_default(scenario, line)) {
-            results_text_format(difference, "'%.*s' is new", (int)strcspn(line, "\n"), line);
+    for (const char *at = now; stored_next(&at, "", &line);) {
+        if (!stored_find_same_path(then, &line, &other) && !is_default(scenario, &line)) {
+            results_text_format(difference, "'%.*s' is new", line.size, line.path);
             return;
         }
     }

@@ -13,6 +13,7 @@
 #include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/names.h"
+#include "util/stored.h"
 
 #define DEPTH_MAX 12u // of a path
 
@@ -110,37 +111,27 @@ static bool contradicts_storage(const char *line, const char *canonical)
     const struct scenario_storage_scheme *scheme =
         util_starts_with(line, directory) ? scenario_storage_scheme_of(line + strlen(directory))
                                           : NULL;
-    char profile[64];
 
     if (scheme == NULL || scheme->kind == MODEL_STORAGE_POSIX) {
-        return scheme != NULL && strstr(canonical, "\nstorage.profile = posix\n") == NULL &&
-               strstr(canonical, "\nstorage.profile = nfs\n") == NULL;
+        return scheme != NULL && !stored_is(canonical, "storage.profile", "posix") &&
+               !stored_is(canonical, "storage.profile", "nfs");
     }
-    (void)snprintf(profile, sizeof(profile), "\nstorage.profile = %s\n",
-                   scenario_storage_profile(scheme->kind)->name);
-    return strstr(canonical, profile) == NULL;
+    return !stored_is(canonical, "storage.profile", scenario_storage_profile(scheme->kind)->name);
 }
 
 static bool read_lines(struct sim_arena *arena, struct node *root, const char *canonical)
 {
-    const char *whole = canonical;
+    struct stored_line line;
 
-    while (*canonical != '\0') {
-        size_t size = strcspn(canonical, "\n");
-        const char *equals = strstr(canonical, " = ");
-
-        if (size > 0 && !is_left_out(canonical, size) && !contradicts_storage(canonical, whole)) {
-            size_t path;
-
-            if (equals == NULL || equals > canonical + size) {
-                return false;
-            }
-            path = (size_t)(equals - canonical);
-            if (!insert(arena, root, canonical, path, equals + 3, size - path - 3)) {
-                return false;
-            }
+    for (const char *at = canonical; stored_next(&at, "", &line);) {
+        if (is_left_out(line.path, (size_t)line.size) ||
+            contradicts_storage(line.path, canonical)) {
+            continue;
         }
-        canonical += size + (canonical[size] == '\n' ? 1 : 0);
+        if (line.path_size == line.size || !insert(arena, root, line.path, (size_t)line.path_size,
+                                                   line.value, (size_t)line.value_size)) {
+            return false;
+        }
     }
     return root->first != NULL;
 }

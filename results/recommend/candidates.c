@@ -10,6 +10,7 @@
 #include "util/allocate.h"
 #include "util/label.h"
 #include "util/sort.h"
+#include "util/stored.h"
 
 void *recommend_alloc(struct recommendation *r, size_t count, size_t size)
 {
@@ -59,17 +60,14 @@ static bool has_profile(const struct survey *survey, const struct survey_point *
                         const char *profile, bool *failed)
 {
     struct results_text lines = {0};
-    struct results_text wanted = {0};
+    struct stored_line line;
 
-    results_text_char(&lines, '\n');
-    results_text_format(&wanted, "\nprofile = %s\n", profile);
     *failed = survey_read_scenario(survey, point, &lines) != 0;
-    bool matches = strstr(results_text_string(&lines), "\nprofile = ") != NULL
-                       ? strstr(results_text_string(&lines), results_text_string(&wanted)) != NULL
+    bool matches = stored_find(results_text_string(&lines), "profile", &line)
+                       ? stored_value_is(&line, profile)
                        : strcmp(point->profile, profile) == 0;
 
     results_text_release(&lines);
-    results_text_release(&wanted);
     return matches;
 }
 

@@ -8,6 +8,7 @@
 #include "results/statistics/bounds.h"
 #include "results/survey/parts.h"
 #include "util/allocate.h"
+#include "util/stored.h"
 
 // Gives a trivial job the lines "expect.PATH = VALUE" of a stored scenario, so that the loader
 // reads them. Returns the loader's status.
@@ -15,14 +16,10 @@ static int load_expectations(const char *canonical, struct scenario *scenario)
 {
     static const char job[] = "version: 1\nname: bounds\ncluster: {workers: 1, slots: 1}\n"
                               "job: {stages: [{name: work, parallelism: 1, duration: 1 s}]}\n";
-    static const char start[] = "\nexpect.";
     struct hazard_overrides sets = {0};
-    for (const char *at = strstr(canonical, start); at != NULL; at = strstr(at + 1, start)) {
-        int path_size = (int)strcspn(at + 1, " \n");
-        const char *value = at + 1 + path_size;
-        value += strspn(value, " =");
-        hazard_overrides_add(&sets, "%.*s=%.*s", path_size, at + 1, (int)strcspn(value, "\n"),
-                             value);
+    for (struct stored_line line; stored_next(&canonical, "expect.", &line);) {
+        hazard_overrides_add(&sets, "%.*s=%.*s", line.path_size, line.path, line.value_size,
+                             line.value);
     }
     const struct scenario_overrides overrides = {.sets = sets.sets, .n_sets = sets.n_sets};
     int status = scenario_parse(scenario, "the scenario", job, strlen(job), &overrides);

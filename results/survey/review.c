@@ -12,27 +12,26 @@
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "util/allocate.h"
+#include "util/stored.h"
 
 #define EAGER_POINTS_MAX 256u
 
 // Of recorded durations and sizes, the database has only a digest. Replaces each by a constant.
-static void replace_digests(const char *canonical, struct results_text *text)
+// Returns whether there was one.
+static bool replace_digests(const char *canonical, struct results_text *text)
 {
-    while (*canonical != '\0') {
-        size_t size = strcspn(canonical, "\n");
-        const char *equals = strstr(canonical, " = ");
-        const char *digest = equals != NULL ? strstr(equals, ", digest: ") : NULL;
+    bool has_digests = false;
 
-        if (digest != NULL && digest < canonical + size) {
-            bool is_size = equals - canonical >= 7 && strncmp(equals - 7, ".output", 7) == 0;
-
-            results_text_format(text, "%.*s = %s\n", (int)(equals - canonical), canonical,
-                                is_size ? "1 mb" : "1 s");
+    for (struct stored_line line; stored_next(&canonical, "", &line);) {
+        if (stored_value_contains(&line, ", digest: ")) {
+            results_text_format(text, "%.*s = %s\n", line.path_size, line.path,
+                                stored_path_ends_with(&line, ".output") ? "1 mb" : "1 s");
+            has_digests = true;
         } else {
-            results_text_format(text, "%.*s\n", (int)size, canonical);
+            results_text_format(text, "%.*s\n", line.size, line.path);
         }
-        canonical += size + (canonical[size] == '\n' ? 1 : 0);
     }
+    return has_digests;
 }
 
 int survey_review_init(struct survey_review *review, const struct survey *survey,
@@ -44,10 +43,9 @@ int survey_review_init(struct survey_review *review, const struct survey *survey
     struct results_text yaml = {0};
     int status = SCENARIO_INVALID;
     int code = survey_read_scenario(survey, point, &canonical);
-    bool has_digests = strstr(results_text_string(&canonical), ", digest: ") != NULL;
+    bool has_digests = replace_digests(results_text_string(&canonical), &replaced);
 
     memset(review, 0, sizeof(*review));
-    replace_digests(results_text_string(&canonical), &replaced);
     if (code == SQLITE_OK && results_rerun_scenario(results_text_string(&replaced), &yaml)) {
         status = scenario_parse(&review->scenario, "the scenario", yaml.data, yaml.size, &none);
     }

@@ -4,14 +4,17 @@
 // configuration files differ.
 #include <inttypes.h>
 #include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "results/database/definition.h"
 #include "results/recommend/text/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/vocabulary.h"
+#include "util/allocate.h"
 #include "util/names.h"
 #include "util/shown.h"
+#include "util/stored.h"
 
 #define DIFFERENCES_MAX 8u // of one configuration file, unless the style is verbose
 
@@ -49,24 +52,21 @@ static void list_with(const struct survey_setting *setting, const struct survey_
 }
 
 // Lists the options of a scenario that the other lacks or, with `compares_values`, has with another
-// value. Both texts begin with a line break. `n` counts them, and at most `n_max` are listed.
+// value. `n` counts them, and at most `n_max` are listed.
 static void list_options(const char *own, const char *other, bool compares_values, uint32_t *n,
                          uint32_t n_max, struct results_text *list)
 {
-    struct results_text line = {0};
-    for (const char *at = own; (at = strstr(at, "\nconfig.")) != NULL; at++) {
-        results_text_clear(&line);
-        results_text_format(&line, "%.*s\n", (int)strcspn(at + 1, "\n") + 1, at);
-        char *equals = strstr(line.data, " = ");
-        if (equals != NULL && !compares_values) {
-            equals[strlen(" = ")] = '\0';
-        }
-        if (equals != NULL && strstr(other, line.data) == NULL && ++*n <= n_max) {
-            *equals = line.data[line.size - 1] = '\0';
-            add_change(line.data + 1, compares_values ? equals + strlen(" = ") : "(unset)", list);
+    for (struct stored_line line, same; stored_next(&own, "config.", &line);) {
+        bool differs = !stored_find_same_path(other, &line, &same) ||
+                       (compares_values && !stored_values_equal(&line, &same));
+        if (differs && ++*n <= n_max) {
+            char *path = util_format("%.*s", line.path_size, line.path);
+            char *value = util_format("%.*s", line.value_size, line.value);
+            add_change(path, compares_values ? value : "(unset)", list);
+            free(path);
+            free(value);
         }
     }
-    results_text_release(&line);
 }
 
 static int list_differences(const struct table_builder *b, const struct survey *survey,
@@ -76,12 +76,12 @@ static int list_differences(const struct table_builder *b, const struct survey *
     struct results_text lines[2] = {{0}};
     uint32_t n_max = b->style->verbose ? UINT32_MAX : DIFFERENCES_MAX;
     uint32_t n = 0;
-    results_text_char(&lines[0], '\n');
-    results_text_char(&lines[1], '\n');
     int code = survey_read_scenario(survey, point, &lines[0]);
     code = code == SQLITE_OK ? survey_read_scenario(survey, base, &lines[1]) : code;
-    list_options(lines[0].data, lines[1].data, true, &n, n_max, list);
-    list_options(lines[1].data, lines[0].data, false, &n, n_max, list);
+    const char *own = results_text_string(&lines[0]);
+    const char *other = results_text_string(&lines[1]);
+    list_options(own, other, true, &n, n_max, list);
+    list_options(other, own, false, &n, n_max, list);
     if (n > n_max) {
         results_text_format(list, " and %" PRIu32 " more (--verbose)", n - DIFFERENCES_MAX);
     }

@@ -7,6 +7,7 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "util/names.h"
+#include "util/stored.h"
 
 #define KUBERNETES "high-availability.kubernetes."
 #define ZOOKEEPER "high-availability.zookeeper."
@@ -21,20 +22,13 @@ static const struct {
 
 #define STRATEGIES (sizeof(strategies) / sizeof(strategies[0]))
 
-static bool has_line(const char *canonical, const char *path, const char *value)
-{
-    char line[96];
-    (void)snprintf(line, sizeof(line), "\n%s = %s\n", path, value);
-    return strstr(canonical, line) != NULL;
-}
-
 static bool find_unused_ha(const char *canonical, const char *key, struct scenario_unused *out)
 {
     bool is_kubernetes = util_starts_with(key, KUBERNETES);
     if (!is_kubernetes && !util_starts_with(key, ZOOKEEPER)) {
         return false;
     }
-    bool has_none = has_line(canonical, "ha", "none");
+    bool has_none = stored_is(canonical, "ha", "none");
     (void)snprintf(out->user, sizeof(out->user), "%s",
                    has_none        ? "A cluster without HA"
                    : is_kubernetes ? "ZooKeeper"
@@ -44,7 +38,7 @@ static bool find_unused_ha(const char *canonical, const char *key, struct scenar
                    : is_kubernetes ? "session-timeout"
                                    : "lease-duration");
     out->name = strrchr(key, '.') + 1;
-    return has_none || has_line(canonical, "ha", is_kubernetes ? "zookeeper" : "kubernetes");
+    return has_none || stored_is(canonical, "ha", is_kubernetes ? "zookeeper" : "kubernetes");
 }
 
 static bool find_unused_restart(const char *canonical, const char *key, struct scenario_unused *out)
@@ -53,7 +47,7 @@ static bool find_unused_restart(const char *canonical, const char *key, struct s
     size_t used = STRATEGIES;
     for (size_t i = 0; util_starts_with(key, RESTART) && i < STRATEGIES; i++) {
         own = util_starts_with(key + strlen(RESTART), strategies[i].name) ? i : own;
-        used = has_line(canonical, "config." RESTART "type", strategies[i].name) ? i : used;
+        used = stored_is(canonical, "config." RESTART "type", strategies[i].name) ? i : used;
     }
     if (own == STRATEGIES || own == used) {
         return false;
