@@ -7,75 +7,110 @@
 
 #include "results/database/statement.h"
 #include "results/survey/survey.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "util/names.h"
+#include "util/stored.h"
 
-// Copies the value of the first path that is `prefix` followed by `key`, or "". Returns whether
-// there is one. `lines` starts with a line feed.
+#define FAULTS "faults."
+#define UNORDERED_FAULTS_MODEL_MIN 10u // earlier sweeps keep the type of their first fault
+
+struct faults {
+    char first[MODEL_NAME_MAX + 16];     // "faults.NAME."
+    char of_master[MODEL_NAME_MAX + 16]; // the same for one that strikes the JobManager
+    uint32_t n, n_of_master;
+    bool has_repeated;
+};
+
+// Copies the value of the path that is `prefix` followed by `key`, or "". Returns whether there is
+// one.
 static bool get(const char *lines, const char *prefix, const char *key, char *value, size_t size)
 {
-    char start[MODEL_NAME_MAX + 96];
-    (void)snprintf(start, sizeof(start), "\n%s%s = ", prefix, key);
-    const char *found = strstr(lines, start);
-    found = found != NULL ? found + strlen(start) : NULL;
-    (void)snprintf(value, size, "%.*s", found != NULL ? (int)strcspn(found, "\n") : 0,
-                   found != NULL ? found : "");
-    return found != NULL;
+    char path[MODEL_NAME_MAX + 96];
+    struct stored_line line;
+    (void)snprintf(path, sizeof(path), "%s%s", prefix, key);
+    bool is_found = stored_find(lines, path, &line);
+    (void)snprintf(value, size, "%.*s", is_found ? line.value_size : 0, is_found ? line.value : "");
+    return is_found;
 }
 
 static bool is(const char *lines, const char *prefix, const char *key, const char *expected)
 {
-    char value[32];
+    char value[64];
     return get(lines, prefix, key, value, sizeof(value)) && strcmp(value, expected) == 0;
 }
 
-// Writes "faults.NAME." of the first fault, and returns the number of faults.
-static uint32_t find_faults(const char *lines, char first[MODEL_NAME_MAX + 16])
+static struct faults find_faults(const char *lines)
 {
-    static const char start[] = "\nfaults.";
-    const char *previous = NULL;
-    uint32_t n = 0;
-    for (const char *at = strstr(lines, start); at != NULL; at = strstr(at + 1, start)) {
-        size_t size = strlen(start) + strcspn(at + strlen(start), ".\n") + 1;
-        if (previous == NULL) {
-            (void)snprintf(first, MODEL_NAME_MAX + 16, "%.*s", (int)size - 1, at + 1);
+    struct faults faults = {0};
+    const char *previous = "";
+    for (struct stored_line line; stored_next(&lines, FAULTS, &line); previous = line.path) {
+        const char *key = line.path + strlen(FAULTS) + strcspn(line.path + strlen(FAULTS), ".\n");
+        int size = (int)(key - line.path) + 1;
+        if (strncmp(previous, line.path, (size_t)size) != 0 && faults.n++ == 0) {
+            (void)snprintf(faults.first, sizeof(faults.first), "%.*s", size, line.path);
         }
-        n += previous == NULL || strncmp(previous, at, size) != 0 ? 1 : 0;
-        previous = at;
+        // Apart from names, only an effect has this value.
+        if (stored_value_is(&line, "master") && !util_starts_with(key, ".name ") &&
+            !util_starts_with(key, ".when.")) {
+            (void)snprintf(faults.of_master, sizeof(faults.of_master), "%.*s", size, line.path);
+            faults.n_of_master++;
+        }
+        faults.has_repeated |= util_starts_with(key, ".every ");
     }
-    return n;
+    return faults;
 }
 
-// Whether one failure type cannot describe the faults. Only a fault's effect has the value
-// "master".
-static bool has_many_failures(const char *lines)
+// SCENARIO_FAILURE_COUNT if no type has the fault's effect.
+static enum scenario_failure_type type_of_fault(const char *lines, const char *fault)
 {
-    static const char start[] = "\nfaults.";
-    uint32_t n = 0;
-    for (const char *at = strstr(lines, start); at != NULL; at = strstr(at + 1, start)) {
-        const char *key = at + strlen(start) + strcspn(at + strlen(start), ".\n");
-        const char *value = key + strcspn(key, " \n");
-        n += util_starts_with(value, " = master\n") && !util_starts_with(key, ".name ") &&
-             !util_starts_with(key, ".when.");
-        n += util_starts_with(key, ".every ") ? 2 : 0;
-    }
-    return n > 1;
-}
-
-static void read_failure(const char *lines, struct survey_setup *setup)
-{
-    char fault[MODEL_NAME_MAX + 16] = "";
-    char interval[2];
-    setup->n_faults = find_faults(lines, fault);
-    setup->first = setup->n_faults > 0 ? SCENARIO_FAILURE_COUNT : SCENARIO_FAILURE_NONE;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct scenario_failure_info *info = scenario_failure_info(type);
-        if (setup->n_faults > 0 && info->action != NULL &&
-            is(lines, fault, info->action, info->process)) {
-            setup->first = type;
+        if (info->action != NULL && is(lines, fault, info->action, info->process)) {
+            return type;
         }
     }
+    return SCENARIO_FAILURE_COUNT;
+}
+
+// The type that the sweep selected, or SCENARIO if the point has the scenario's own faults.
+static enum scenario_failure_type selected_type(const struct survey *survey,
+                                                const struct survey_point *point, const char *lines,
+                                                const struct faults *faults)
+{
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (strcmp(survey->axes[a].path, SCENARIO_SWEEP_FAILURE_AXIS) == 0 &&
+            point->values[a] != SURVEY_NONE) {
+            return scenario_failure_find(point->settings[a].text);
+        }
+    }
+    // Without an axis, the type is stored as the first fault. It has a random time, and replaces
+    // all other faults of the JobManager.
+    bool has_no_other = faults->n_of_master == 0 || strcmp(faults->of_master, faults->first) == 0;
+    enum scenario_failure_type first = type_of_fault(lines, faults->first);
+    if (has_no_other && first != SCENARIO_FAILURE_COUNT &&
+        is(lines, faults->first, "at", SCENARIO_FAILURE_RANDOM_TIME)) {
+        return first;
+    }
+    return survey->changes_faults && faults->n_of_master == 0 ? SCENARIO_FAILURE_NONE
+                                                              : SCENARIO_FAILURE_SCENARIO;
+}
+
+static void read_failure(const struct survey *survey, const struct survey_point *point,
+                         const char *lines, struct survey_setup *setup)
+{
+    const struct faults faults = find_faults(lines);
+    const char *fault = faults.first;
+    char interval[2];
+    setup->n_faults = faults.n;
+    setup->first = faults.n > 0 ? type_of_fault(lines, fault) : SCENARIO_FAILURE_NONE;
     setup->repeats = setup->n_faults > 0 && get(lines, fault, "every", interval, sizeof(interval));
-    setup->failure = has_many_failures(lines) ? SCENARIO_FAILURE_SCENARIO : setup->first;
+    setup->failure = selected_type(survey, point, lines, &faults);
+    if (setup->failure == SCENARIO_FAILURE_SCENARIO && !faults.has_repeated &&
+        faults.n_of_master <= 1) {
+        setup->failure = faults.n_of_master == 1 && survey->model >= UNORDERED_FAULTS_MODEL_MIN
+                             ? type_of_fault(lines, faults.of_master)
+                             : setup->first;
+    }
     (void)get(lines, fault, "for", setup->pause, sizeof(setup->pause));
     (void)get(lines, fault, "at", setup->failure_time, sizeof(setup->failure_time));
     if (setup->failure_time[0] == '{') {
@@ -88,14 +123,14 @@ static void read_failure(const char *lines, struct survey_setup *setup)
 
 static bool has_lower_bounds(const char *lines)
 {
-    static const char pruned[] = "pruned = true\n";
-    for (const char *at = strstr(lines, pruned); at != NULL; at = strstr(at + 1, pruned)) {
+    struct stored_line line;
+    for (const char *at = lines; stored_next(&at, "job.stages.", &line);) {
         char source[MODEL_NAME_MAX + 32], share[32];
-        const char *start = at;
-        while (start[-1] != '\n') {
-            start--;
+        if (!stored_path_ends_with(&line, "pruned") || !stored_value_is(&line, "true")) {
+            continue;
         }
-        (void)snprintf(source, sizeof(source), "%.*s", (int)(at - start), start);
+        (void)snprintf(source, sizeof(source), "%.*s", line.path_size - (int)strlen("pruned"),
+                       line.path);
         if (!get(lines, source, "filter-keeps", share, sizeof(share))) {
             return true;
         }
@@ -107,7 +142,6 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
                       struct survey_setup *setup)
 {
     struct results_text text = {0};
-    results_text_char(&text, '\n');
     int code = survey_read_scenario(survey, point, &text);
     const char *lines = results_text_string(&text);
     *setup = (struct survey_setup){
@@ -117,7 +151,7 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
                     is(lines, "config.", "restart-strategy.type", "fixed-delay") ||
                     is(lines, "config.", "restart-strategy.type", "failure-rate")};
     setup->has_lower_bounds = has_lower_bounds(lines);
-    read_failure(lines, setup);
+    read_failure(survey, point, lines, setup);
     (void)get(lines, "storage.", "profile", setup->storage, sizeof(setup->storage));
     // All names but this one are acronyms.
     if (strcmp(setup->storage, "ideal") == 0) {

@@ -284,7 +284,8 @@ struct survey {
 
 struct survey_setup {                   // what a point was simulated with
     enum scenario_failure_type first;   // of the first fault; SCENARIO_FAILURE_COUNT: another one
-    // The same, or SCENARIO if a fault is repeated or several strike the JobManager.
+    // The type that the sweep selected. Otherwise that of the JobManager's fault or the first one,
+    // or SCENARIO if a fault is repeated or several strike the JobManager.
     enum scenario_failure_type failure;
     uint32_t n_faults;
     bool repeats;          // the first fault

@@ -270,7 +270,7 @@ static void append_failure(const struct scenario *scenario, const struct scenari
 {
     char time[SCENARIO_UNITS_TEXT];
     results_text_format(text, "{at: %s, %s: %s",
-                        failure->at != NULL ? failure->at : "{uniform: {from: 0%, to: 100%}}",
+                        failure->at != NULL ? failure->at : SCENARIO_FAILURE_RANDOM_TIME,
                         types[failure->type].action, types[failure->type].process);
     if (failure->type == SCENARIO_FAILURE_STOPPED || failure->type == SCENARIO_FAILURE_DRAINED) {
         scenario_units_duration_text(failure->has_grace ? failure->grace_ns : GRACE_NS, time);

@@ -30,6 +30,7 @@ enum scenario_failure_type {
     "crash, shutdown, node-loss, drain, taskmanager-loss, taskmanager-node-loss, pause"
 #define SCENARIO_FAILURE_CHOICES                                                                   \
     "crash|shutdown|node-loss|drain|taskmanager-loss|taskmanager-node-loss|pause|scenario|none"
+#define SCENARIO_FAILURE_RANDOM_TIME "{uniform: {from: 0%, to: 100%}}" // as a fault's `at`
 #define SCENARIO_ASSUMED_PAUSE_NS (30 * NS_PER_S)
 
 struct scenario_failure_info {
