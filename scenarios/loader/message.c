@@ -195,6 +195,40 @@ static bool is_secret_pair(const struct scenario_file *file, uint32_t line)
     return false;
 }
 
+// Whether a line begins with "key: ", or with an option of Flink in any other notation.
+static bool begins_with_key(const char *text, size_t size)
+{
+    char key[128];
+    size_t from = strspn(text, " \t-{[\"'");
+    size_t end = from + strcspn(text + from, " \t:=\"'\r\n");
+    (void)snprintf(key, sizeof(key), "%.*s", (int)(end - from), text + from);
+    end += strspn(text + end, "\"' ");
+    return (strchr(key, '.') != NULL && config_key_is_flink(key)) ||
+           (end < size && text[end] == ':' && (end + 1 == size || text[end + 1] == ' '));
+}
+
+// Whether a line without a key may continue a value that is not shown. After a syntax error, the
+// indentation does not tell.
+static bool continues_hidden_value(const struct scenario_file *file, uint32_t line)
+{
+    for (uint32_t at = line; at > 0; at--) {
+        const char *text;
+        size_t size;
+        line_bounds(file, at, &text, &size);
+        if (at < line && scenario_secret_end(text, size) != NULL) {
+            return true;
+        }
+        if (begins_with_key(text, size)) {
+            // The extra byte stands for the continuation, in case the line ends with its colon.
+            return at < line &&
+                   (harmless_size(file, text, size) < size ||
+                    size_before_unused_value(text, size + 1,
+                                             file->is_config || below_config(file, at)) <= size);
+        }
+    }
+    return false;
+}
+
 // The line of `place` as it may be shown; NULL for an empty or a huge one.
 static const char *source_line(struct scenario_loader *loader, struct scenario_place place)
 {
@@ -209,7 +243,7 @@ static const char *source_line(struct scenario_loader *loader, struct scenario_p
         return NULL;
     }
     if (inside_secret(loader, place) || below_secret(place.file, place.line) ||
-        is_secret_pair(place.file, place.line)) {
+        is_secret_pair(place.file, place.line) || continues_hidden_value(place.file, place.line)) {
         return "***";
     }
     size_t harmless = harmless_size(place.file, text, size);
