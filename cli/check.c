@@ -93,7 +93,9 @@ static void fill_case(struct check_command *c, uint32_t index)
     out->path = item->file->path;
     out->name = item->name;
     out->passed = item->report.status == CAMPAIGN_CHECK_PASSED;
-    out->gap = item->lacks_baseline ? RESULTS_CHECK_NO_BASELINE : RESULTS_CHECK_COMPLETE;
+    out->gap = item->lacks_baseline              ? RESULTS_CHECK_NO_BASELINE
+               : item->report.has_untested_bound ? RESULTS_CHECK_NOT_TESTED
+                                                 : RESULTS_CHECK_COMPLETE;
     out->skipped = item->report.status == CAMPAIGN_CHECK_SKIPPED;
     out->open = item->report.status == CAMPAIGN_CHECK_OPEN;
     out->code = item->report.code;

@@ -20,6 +20,7 @@ static void judge_statistical_bounds(struct campaign_bounds *own,
         bool fails = bounds[i].state == RESULTS_BOUND_MISSED || is_strict;
         struct results_text *text = fails ? &own->misses : &own->warnings;
 
+        own->has_untested |= bounds[i].state == RESULTS_BOUND_UNTESTED;
         if (bounds[i].state != RESULTS_BOUND_MET) {
             results_text_add(text, fails ? "" : "warning: ");
             results_bound_describe(&bounds[i], text);

@@ -11,6 +11,7 @@
 struct campaign_bounds {
     struct results_text misses;   // lines: the statistical bounds that fail the check
     struct results_text warnings; // lines
+    bool has_untested;
 };
 
 // Judges the runs. With `is_strict`, a bound that cannot be tested is a miss. `json` receives the

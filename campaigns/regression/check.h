@@ -33,6 +33,7 @@ enum campaign_check_code {
 struct campaign_check_report {
     enum campaign_check_status status;
     uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
+    bool has_untested_bound;
     struct results_text details; // lines: what is wrong, or worth knowing
     struct results_text json;    // one object
     // Of a statistical baseline: the tables in Markdown, and the bytes of `details` that they
@@ -143,6 +144,10 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
 void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
                                          const struct model_result *result,
                                          struct results_text *warnings);
+// Warns of the bounds on metrics that the run does not measure, and notes them in the report.
+void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
+                                       const struct model_result *result,
+                                       struct results_text *warnings);
 // Makes the run for campaign_check_run. `result` (zeroed) must be released; it and `faultless_ns`
 // are valid if the trail has metrics.
 uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,

@@ -12,14 +12,15 @@
 
 struct counts {
     uint32_t passed, failed, skipped, open;
-    uint32_t no_baseline, no_scenario; // and not failed
+    uint32_t no_baseline, no_scenario, not_tested; // and not failed
 };
 
 // The label of a case that was not compared and did not fail; NULL for any other.
 static const char *gap_of(const struct results_check_case *one)
 {
-    static const char *const labels[] = {
-        [RESULTS_CHECK_NO_BASELINE] = "no baseline", [RESULTS_CHECK_NO_SCENARIO] = "no scenario"};
+    static const char *const labels[] = {[RESULTS_CHECK_NO_BASELINE] = "no baseline",
+                                         [RESULTS_CHECK_NO_SCENARIO] = "no scenario",
+                                         [RESULTS_CHECK_NOT_TESTED] = "not tested"};
 
     return one->passed ? labels[one->gap] : NULL;
 }
@@ -34,6 +35,7 @@ static struct counts count_all(const struct results_check_case *cases, uint32_t 
         n.passed += cases[i].passed && cases[i].gap == RESULTS_CHECK_COMPLETE ? 1 : 0;
         n.no_baseline += cases[i].passed && cases[i].gap == RESULTS_CHECK_NO_BASELINE ? 1 : 0;
         n.no_scenario += cases[i].passed && cases[i].gap == RESULTS_CHECK_NO_SCENARIO ? 1 : 0;
+        n.not_tested += cases[i].passed && cases[i].gap == RESULTS_CHECK_NOT_TESTED ? 1 : 0;
         n.failed += !cases[i].passed && !cases[i].skipped && !cases[i].open ? 1 : 0;
     }
     return n;
@@ -79,7 +81,7 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
 {
     struct counts n = count_all(cases, count);
     struct results_page page;
-    bool is_green = n.failed + n.no_baseline + n.no_scenario == 0;
+    bool is_green = n.failed + n.no_baseline + n.no_scenario + n.not_tested == 0;
     char number[48];
 
     results_page_init(&page, text, style);
@@ -94,6 +96,9 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
     if (n.no_scenario > 0) {
         results_text_format(text, ", %" PRIu32 " baseline%s with no scenario", n.no_scenario,
                             n.no_scenario == 1 ? "" : "s");
+    }
+    if (n.not_tested > 0) {
+        results_text_format(text, ", %" PRIu32 " not tested", n.not_tested);
     }
     if (n.skipped > 0) {
         results_text_format(text, ", %" PRIu32 " skipped", n.skipped);
@@ -123,7 +128,7 @@ static void put_orphans(const struct results_check_case *cases, uint32_t count,
     results_json_end_array(&json);
 }
 
-// In schema 1, `passed` includes the scenarios without a baseline.
+// In schema 1, `passed` includes the scenarios without a baseline or with an untested bound.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text)
 {
@@ -134,8 +139,10 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
     util_json_quote(text, version);
     results_text_format(text,
                         ",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32 ",\"skipped\":%" PRIu32
-                        ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32 ",\"scenarios\":[",
-                        n.passed + n.no_baseline, n.failed, n.skipped, n.open, n.no_baseline);
+                        ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32
+                        ",\"not_tested\":%" PRIu32 ",\"scenarios\":[",
+                        n.passed + n.no_baseline + n.not_tested, n.failed, n.skipped, n.open,
+                        n.no_baseline, n.not_tested);
     for (uint32_t i = 0; i < count; i++) {
         if (cases[i].json[0] != '\0') {
             results_text_add(text, first ? "" : ",");
@@ -165,7 +172,8 @@ static void markdown_case(const struct results_check_case *one, struct results_t
     size_t to = one->tables[0] != '\0' ? one->tables_to : size;
     static const char *const titles[] = {[RESULTS_CHECK_COMPLETE] = "Passed",
                                          [RESULTS_CHECK_NO_BASELINE] = "No baseline",
-                                         [RESULTS_CHECK_NO_SCENARIO] = "No scenario"};
+                                         [RESULTS_CHECK_NO_SCENARIO] = "No scenario",
+                                         [RESULTS_CHECK_NOT_TESTED] = "Not tested"};
 
     results_text_format(text, "\n#### %s: ", one->passed ? titles[one->gap] : "Failed");
     results_markup_markdown(text, one->path);
@@ -325,7 +333,8 @@ void results_check_junit(const struct results_check_case *cases, uint32_t count,
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
                         "<testsuite name=\"recoup check\" tests=\"%" PRIu32 "\" failures=\"%" PRIu32
                         "\" errors=\"0\" skipped=\"%" PRIu32 "\" time=\"",
-                        count, n.failed, n.skipped + n.open + n.no_baseline + n.no_scenario);
+                        count, n.failed,
+                        n.skipped + n.open + n.no_baseline + n.no_scenario + n.not_tested);
     put_seconds(text, wall_ns);
     results_text_add(text, "\">\n");
     for (uint32_t i = 0; i < count; i++) {

@@ -10,7 +10,8 @@
 enum results_check_gap {
     RESULTS_CHECK_COMPLETE,
     RESULTS_CHECK_NO_BASELINE,
-    RESULTS_CHECK_NO_SCENARIO
+    RESULTS_CHECK_NO_SCENARIO,
+    RESULTS_CHECK_NOT_TESTED // one of its bounds
 };
 
 struct campaign_drift;

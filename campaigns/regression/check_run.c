@@ -73,18 +73,31 @@ static void tell_not_fired(const struct campaign_check_item *item,
 }
 
 // Several seeds say it once.
-static void tell_untested_bounds(const struct scenario *scenario, struct results_text *warnings)
+static void tell_untested(struct campaign_check_item *item,
+                          const struct scenario_expectation *expectation, const char *reason,
+                          struct results_text *warnings)
 {
-    static const char reason[] = "it needs a statistical baseline; use bless --runs 200";
-    bool is_told = strstr(results_text_string(warnings), reason) != NULL;
+    const struct results_bound bound = results_bound_untested(expectation, reason);
+    struct results_text line = {0};
 
-    for (uint32_t i = 0; !is_told && i < scenario->n_statistical_bounds; i++) {
-        const struct results_bound bound =
-            results_bound_untested(&scenario->statistical_bounds[i], reason);
+    results_bound_describe(&bound, &line);
+    if (strstr(results_text_string(warnings), results_text_string(&line)) == NULL) {
+        results_text_format(warnings, "warning: %s\n", results_text_string(&line));
+    }
+    results_text_release(&line);
+    item->report.has_untested_bound = true;
+}
 
-        results_text_add(warnings, "warning: ");
-        results_bound_describe(&bound, warnings);
-        results_text_char(warnings, '\n');
+void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
+                                       const struct model_result *result,
+                                       struct results_text *warnings)
+{
+    for (uint32_t i = 0; i < item->scenario.n_expectations; i++) {
+        const struct scenario_expectation *expectation = &item->scenario.expectations[i];
+
+        if (!scenario_metric_is_measured(result, expectation->metric)) {
+            tell_untested(item, expectation, SCENARIO_UNMEASURED_REASON, warnings);
+        }
     }
 }
 
@@ -185,7 +198,11 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
     if (trail->metrics != NULL) {
         campaign_check_warn_of_wrong_output(item, &result, warnings);
         tell_not_fired(item, &result, warnings);
-        tell_untested_bounds(&item->scenario, warnings);
+        campaign_check_warn_of_unmeasured(item, &result, warnings);
+        for (uint32_t i = 0; i < item->scenario.n_statistical_bounds; i++) {
+            tell_untested(item, &item->scenario.statistical_bounds[i],
+                          "it needs a statistical baseline; use bless --runs 200", warnings);
+        }
     }
     model_result_release(&result);
     return code;
@@ -439,6 +456,7 @@ static void end_report(const struct campaign_check *check, struct campaign_check
     results_json_put_string(json, "status",
                             report->status == CAMPAIGN_CHECK_PASSED ? "passed" : "failed");
     results_json_put_bool(json, "no_baseline", item->lacks_baseline);
+    results_json_put_bool(json, "not_tested", report->has_untested_bound);
     results_json_put_u64(json, "code", report->code);
     results_json_put_string(json, "details", results_text_string(&report->details));
     results_json_end_object(json);
@@ -568,6 +586,7 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
         campaign_paired_compare(&paired, &item->baseline, &sample);
         campaign_bounds_judge(&bounds, &sample, check->options.strict, json);
         code = judge_sample(check, item, &paired, &bounds);
+        item->report.has_untested_bound |= bounds.has_untested;
         campaign_bounds_release(&bounds);
         results_json_key(json, "comparison");
         campaign_paired_json(&paired, json);

@@ -55,6 +55,7 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
         own->outcome = model_result_outcome(&result);
         own->cause = result.diagnosis.root;
         campaign_check_warn_of_wrong_output(item, &result, &own->warnings);
+        campaign_check_warn_of_unmeasured(item, &result, &own->warnings);
     }
     if (trail.metrics != NULL && item->scenario.expects) {
         collect_misses(own, &item->scenario, &result, faultless_ns);

@@ -514,21 +514,29 @@ static void report_expectations(struct results_page *page, const struct results_
                          scenario_ignores_output(run->scenario);
     enum results_color passed = misses_output ? RESULTS_YELLOW : RESULTS_GREEN;
     uint32_t met = 0;
+    uint32_t untested = 0;
     uint32_t shown = 0;
 
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
-        met += verdict->outcomes[i].ok;
+        met += verdict->outcomes[i].ok && verdict->outcomes[i].computed;
+        untested += verdict->outcomes[i].ok && !verdict->outcomes[i].computed;
     }
     results_text_format(words, "%" PRIu32 " of %" PRIu32 " passed", met, verdict->n_outcomes);
     if (met == verdict->n_outcomes) {
         name_checks(run, words);
+    } else if (untested > 0) {
+        results_text_format(words, ", %" PRIu32 " not tested", untested);
+        passed = RESULTS_YELLOW;
     }
-    results_report_paragraph(page, "Checks", met == verdict->n_outcomes ? passed : RESULTS_RED,
-                             words);
+    results_report_paragraph(page, "Checks",
+                             met + untested == verdict->n_outcomes ? passed : RESULTS_RED, words);
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         if (!verdict->outcomes[i].ok && (shown++ < REPORT_OUTCOMES_MAX || run->is_verbose)) {
             results_text_format(words, "FAILED: %s", verdict->outcomes[i].text);
             results_report_paragraph(page, "", RESULTS_RED, words);
+        } else if (verdict->outcomes[i].ok && !verdict->outcomes[i].computed) {
+            results_text_add(words, verdict->outcomes[i].text);
+            results_report_paragraph(page, "", RESULTS_YELLOW, words);
         }
     }
     for (uint32_t i = 0; i < run->scenario->n_statistical_bounds; i++) {

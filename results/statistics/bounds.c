@@ -103,8 +103,8 @@ uint32_t results_bound_count_misses(const struct scenario_expectation *expectati
         const struct results_value whole = read_whole(records[i], expectation);
         int64_t value = 0;
 
-        count += !scale(expectation, read_metric(records[i], expectation->metric, false), &whole,
-                        &value) ||
+        count += scale(expectation, read_metric(records[i], expectation->metric, false), &whole,
+                       &value) &&
                  !holds(expectation, (double)value);
     }
     return count;

@@ -195,6 +195,14 @@ static void judge_bound(const struct scenario_expectation *expectation,
         return;
     }
     out->ok = bound_holds(expectation, out->value);
+    // Earlier releases tested such a bound on 0, and that still decides the exit code.
+    if (!scenario_metric_is_measured(result, expectation->metric)) {
+        out->computed = false;
+        (void)snprintf(out->text, sizeof(out->text),
+                       "%.30s %s %.60s: not tested, because " SCENARIO_UNMEASURED_REASON,
+                       out->metric, bound_text(expectation->bound), expectation->text);
+        return;
+    }
     value_text(expectation, out->value, text);
     if (whole > 0 && out->value >= 0) {
         (void)results_percent(text, (uint64_t)out->value, (uint64_t)whole);

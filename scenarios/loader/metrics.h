@@ -40,6 +40,10 @@ const char *scenario_metric_unknown(struct scenario_nearest *nearest, const char
 int scenario_metric_value(const struct model_result *result, int64_t faultless_ns,
                           const char *metric, int64_t *value);
 
+#define SCENARIO_UNMEASURED_REASON "only Flink's job recovery has this metric"
+// Whether the run measures the metric at all. If not, its value is 0.
+bool scenario_metric_is_measured(const struct model_result *result, const char *metric);
+
 // The metric of which screens show this one as a percentage; NULL if there is none.
 const char *scenario_metric_whole(const struct scenario_metric *metric);
 
@@ -59,7 +63,7 @@ struct scenario_outcome {
     enum scenario_outcome_kind kind;
     const char *metric; // "outcome", "lost-work", "findings"; lives as long as the scenario
     bool ok;
-    bool computed;          // the metric has a value (BOUND)
+    bool computed;          // the metric has a value (BOUND); otherwise `ok` is no pass
     int64_t value;          // BOUND: the metric's value; UNEXPECTED: how many findings
     const struct scenario_expectation *expectation;  // BOUND; else NULL
     struct scenario_expectation resolved; // what that points to: percentages have become values
