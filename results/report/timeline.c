@@ -104,6 +104,7 @@ static void gather(void *context, const struct sim_trace_record *record)
 static void keep_result(struct timeline_lane *lane, const struct model_result *result)
 {
     lane->makespan_ns = result->makespan_ns;
+    lane->outcome = model_result_outcome(result);
     lane->lost_ns = result->lost_ns;
     lane->n_outages = result->n_failovers;
     for (uint32_t i = 0; i < result->n_failovers && i < TIMELINE_OUTAGES_MAX; i++) {
@@ -150,6 +151,24 @@ static bool make_lane(const struct survey *survey, const struct survey_run *run,
     return made;
 }
 
+// When the later of two runs ends. The survey has that time only for a job that finishes.
+static bool read_end(const struct survey *survey, const struct survey_run *a,
+                     const struct survey_run *b, int64_t *end_ns, struct results_text *why)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT max(job_makespan_ns) FROM run WHERE id IN (?, ?)");
+    results_statement_i64(&s, a->id);
+    results_statement_i64(&s, b->id);
+    *end_ns = results_statement_row(&s) ? sqlite3_column_int64(s.statement, 0) : 0;
+    if (results_statement_release(&s) != SQLITE_OK || *end_ns <= 0) {
+        results_text_add(why, "The database has no duration of the run.");
+        return false;
+    }
+    return true;
+}
+
 bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
                    struct results_text *why)
 {
@@ -169,17 +188,14 @@ bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
         return false;
     }
     timeline->n_lanes = focus->contrast != focus->center ? 2 : 1;
-    timeline->end_ns = llround(run->values[SURVEY_MAKESPAN]);
-    for (uint32_t i = 1; i < timeline->n_lanes; i++) {
-        int64_t other = llround(run_of(best, run->seed)->values[SURVEY_MAKESPAN]);
-
-        timeline->end_ns = other > timeline->end_ns ? other : timeline->end_ns;
+    if (!read_end(survey, run, run_of(best, run->seed), &timeline->end_ns, why)) {
+        return false;
     }
     for (uint32_t i = 0; i < timeline->n_lanes; i++) {
         const struct survey_point *point = &survey->points[timeline->lanes[i].point];
 
-        if (timeline->end_ns <= 0 || !make_lane(survey, run_of(point, run->seed), timeline->end_ns,
-                                                &timeline->lanes[i], why)) {
+        if (!make_lane(survey, run_of(point, run->seed), timeline->end_ns,
+                       &timeline->lanes[i], why)) {
             return false;
         }
     }
@@ -256,7 +272,10 @@ static void draw_lane(const struct timeline *timeline, const struct figure_focus
     results_scale_span(&y, bottom, top);
     results_text_init(&title);
     figure_name_point(focus, lane->point, &title);
-    results_text_format(&title, ": %s lost, ends after %s", results_slot_time(lost, lane->lost_ns),
+    results_text_format(&title, ": %s lost, %s after %s", results_slot_time(lost, lane->lost_ns),
+                        lane->outcome == MODEL_OUTCOME_FAILED ? "fails"
+                        : lane->outcome == MODEL_OUTCOME_HUNG ? "unfinished"
+                                                              : "ends",
                         results_duration(ends, lane->makespan_ns));
     drawing_text_cut(drawing, "", 0, top - 26, DRAWING_START, results_text_string(&title),
                      (uint32_t)(drawing->width / DRAWING_CHARACTER));

@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_REPORT_TIMELINE_H
 #define RECOUP_RESULTS_REPORT_TIMELINE_H
 
+#include "models/outcome.h"
 #include "results/figures/figures.h"
 
 #define TIMELINE_BINS 240u
@@ -21,6 +22,7 @@ struct timeline_outage {
 struct timeline_lane {
     uint32_t point;
     uint64_t seed;
+    enum model_outcome outcome;
     int64_t makespan_ns;
     int64_t lost_ns;
     double slots[TIMELINE_WORK][TIMELINE_BINS]; // in use, on average over a bin
