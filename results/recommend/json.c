@@ -91,7 +91,11 @@ static void put_point(struct writer *w, uint32_t index)
 {
     const struct recommend_question *q = w->r->question;
     const struct recommend_point *point = &w->r->points[index];
+    uint32_t n_failover = 0;
 
+    for (uint32_t m = 0; m < point->n_parts; m++) {
+        n_failover += point->parts[m].source->n_failover;
+    }
     results_json_put_string(&w->json, "point", point->label);
     results_json_put_i64(&w->json, "point_id", point->source->id);
     results_json_put_string(&w->json, "profile", point->source->profile);
@@ -104,7 +108,7 @@ static void put_point(struct writer *w, uint32_t index)
     results_json_put_string(&w->json, "flagged",
                             point->source->flagged != NULL ? point->source->flagged->name : NULL);
     results_outcomes_json(&point->source->outcomes, &w->json);
-    results_json_put_u64(&w->json, "failed_over", point->source->n_failover);
+    results_json_put_u64(&w->json, "failed_over", n_failover);
     put_value(w, q->goal.statistic.kind == SCENARIO_MEAN ? "mean" : "value", q->goal.unit,
               point->goal.value);
     put_worst(w, q->goal.unit, &point->goal);

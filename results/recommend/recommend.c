@@ -38,8 +38,8 @@ static int decide(struct recommendation *r)
     }
     r->objective = (struct study_objective){
         (uint32_t)(answer - r->survey->points),
-        r->best != RECOMMEND_NONE && answer->flagged == NULL, grades,
-        needs_column(&r->question->goal) ? r->question->goal.text : NULL, cells};
+        r->best != RECOMMEND_NONE && answer->flagged == NULL && !tradeoff_is_incomplete(&r->opened),
+        grades, needs_column(&r->question->goal) ? r->question->goal.text : NULL, cells};
     return study_decide(&r->study, r->survey, &r->objective);
 }
 
@@ -57,7 +57,7 @@ static int find_settings(struct recommendation *r)
 
     code = survey_review_init(&r->review, r->survey, answer);
     code = code == SQLITE_OK ? decide(r) : code;
-    if (code == SQLITE_OK && r->best != RECOMMEND_NONE &&
+    if (code == SQLITE_OK && r->best != RECOMMEND_NONE && !tradeoff_is_incomplete(&r->opened) &&
         strcmp(answer->profile, "hardened") != 0) {
         code = study_changes_init(&r->changes, &r->study, NULL, r->question->today);
     }

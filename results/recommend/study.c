@@ -88,7 +88,9 @@ static int adopt_objective(struct study *study, uint32_t c)
         if (condition->points[i] == objective->point) {
             study->shown = c;
             t->balanced = t->least = i;
-            t->verdict = objective->is_recommended ? TRADEOFF_CHOSEN : TRADEOFF_ALL_FLAGGED;
+            t->verdict = objective->is_recommended               ? TRADEOFF_CHOSEN
+                         : tradeoff_is_incomplete(study->survey) ? TRADEOFF_INCOMPLETE
+                                                                 : TRADEOFF_ALL_FLAGGED;
         }
     }
     return code == SQLITE_OK ? tradeoff_grade_rows(t) : code;

@@ -19,6 +19,7 @@
 #include "util/allocate.h"
 #include "util/label.h"
 #include "util/shown.h"
+#include "util/stored.h"
 #include "util/units.h"
 
 #define INDENT 13u
@@ -56,12 +57,10 @@ static void heading(struct teller *t, const char *title)
     results_page_line(&t->page);
 }
 
-// Lost work is stored in ns, like a duration, but is shown in slot-hours.
+// Slot time is stored in ns, like a duration, but is shown in slot-hours.
 static const char *metric_unit(const struct scenario_metric *metric)
 {
-    return strncmp(metric->name, "lost-work", 9) == 0 && strcmp(metric->unit, "ns") == 0
-               ? "slot-ns"
-               : metric->unit;
+    return metric->quantity == RESULTS_QUANTITY_SLOT_TIME ? "slot-ns" : metric->unit;
 }
 
 static const char *goal_unit(const struct recommend_question *q)
@@ -307,8 +306,8 @@ static void tell_best(struct teller *t)
 {
     const struct recommend_point *best = &t->r->points[t->r->best];
 
-    heading(t, best->source->flagged == NULL ? "Recommended"
-                                             : "Best in these runs, but not recommended");
+    heading(t, t->r->objective.is_recommended ? "Recommended"
+                                              : "Best in these runs, but not recommended");
     say(t, "", RESULTS_GREEN, "%s", best->label);
     tell_point(t, t->r->best);
     tell_confidence(t);
@@ -486,18 +485,13 @@ static void tell_effects(struct teller *t)
 static void scenario_lines(const char *scenario, const char *prefix, char *joined, size_t size)
 {
     size_t at = 0;
-    const char *line = scenario;
 
     joined[0] = '\0';
-    while (line != NULL && *line != '\0') {
-        const char *end = strchr(line, '\n');
-        int length = end != NULL ? (int)(end - line) : (int)strlen(line);
-
-        if (strncmp(line, prefix, strlen(prefix)) == 0 && at + (size_t)length + 3 < size) {
-            at += (size_t)snprintf(joined + at, size - at, "%s%.*s", at > 0 ? ", " : "", length,
-                                   line);
+    for (struct stored_line line; stored_next(&scenario, prefix, &line);) {
+        if (at + (size_t)line.size + 3 < size) {
+            at += (size_t)snprintf(joined + at, size - at, "%s%.*s", at > 0 ? ", " : "", line.size,
+                                   line.path);
         }
-        line = end != NULL ? end + 1 : NULL;
     }
 }
 
@@ -505,10 +499,8 @@ static uint32_t count_stages(const char *scenario)
 {
     uint32_t n = 0;
 
-    for (const char *at = scenario; (at = strstr(at, "\njob.stages.")) != NULL;) {
-        const char *key = strstr(++at, ".parallelism = ");
-
-        n += key != NULL && memchr(at, '\n', (size_t)(key - at)) == NULL ? 1 : 0;
+    for (struct stored_line line; stored_next(&scenario, "job.stages.", &line);) {
+        n += stored_path_ends_with(&line, ".parallelism") ? 1 : 0;
     }
     return n;
 }
@@ -634,7 +626,7 @@ static void tell_options(struct teller *t)
     const struct recommendation *r = t->r;
     bool has_flink_axis = false;
 
-    if (r->best == RECOMMEND_NONE) {
+    if (r->best == RECOMMEND_NONE || tradeoff_is_incomplete(&r->opened)) {
         return;
     }
     if (strcmp(r->points[r->best].source->profile, "hardened") == 0) {
