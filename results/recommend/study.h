@@ -92,8 +92,8 @@ void study_describe_failures(const struct study *study, struct results_text *tex
 void study_describe_headline(const struct study *study, struct results_text *text);
 // Appends sentences on what the tables do not show, such as why no options are printed.
 void study_describe_notes(const struct study *study, struct results_text *text);
-// Appends a sentence if the runs come from an earlier model, or from other sources.
-void study_describe_model(const struct survey *survey, struct results_text *text);
+// Appends a sentence if the runs come from an earlier model, other sources or other files.
+void study_describe_staleness(const struct survey *survey, struct results_text *text);
 // Appends the whole screen.
 void study_print(const struct study *study, const struct tradeoff_changes *changes,
                  struct results_page *page);

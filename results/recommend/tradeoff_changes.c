@@ -4,11 +4,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "flink/hazards/check.h"
-#include "importers/import.h"
 #include "results/database/statement.h"
+#include "results/recommend/original.h"
 #include "results/recommend/parts.h"
 #include "results/recommend/tradeoff.h"
 #include "scenarios/loader/flink_keys.h"
@@ -157,55 +156,6 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
 
 // --- the origin of the sweep ---------------------------------------------------------------------
 
-// Reading a pipe or a terminal again could block.
-static bool is_regular_file(const char *path)
-{
-    struct stat status;
-    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
-}
-
-// The keys of 0.6.0 and earlier were computed before every scenario had this estimate.
-static bool has_key(const char *canonical, const char *stored_key)
-{
-    const char *line = strstr(canonical, "\nestimates.report-race-max = ");
-    char key[SCENARIO_SWEEP_KEY_SIZE];
-    scenario_point_key(canonical, key);
-    if (strcmp(key, stored_key) != 0 && line != NULL) {
-        char *earlier = util_format("%.*s%s", (int)(line - canonical), canonical,
-                                    line + 1 + strcspn(line + 1, "\n"));
-        scenario_point_key(earlier, key);
-        free(earlier);
-    }
-    return strcmp(key, stored_key) == 0;
-}
-
-// Leaves `scenario` zeroed unless the files still describe the job that was swept.
-static int load_original(const struct survey *survey, struct scenario *scenario)
-{
-    struct hazard_overrides names = {0}; // the scenario's path and key
-    struct hazard_overrides sets = {0};
-    struct results_text imported = {0};
-    struct results_text errors = {0};
-    int code = recommend_read_origin(survey, "$.origin.scenario", &names);
-    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.key", &names) : code;
-    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
-    if (code == SQLITE_OK && names.n_sets == 2 && is_regular_file(names.sets[0])) {
-        results_import_scenario(names.sets[0], &imported, &errors);
-        const struct scenario_overrides overrides = {
-            .sets = sets.sets, .n_sets = sets.n_sets, .text = imported.size > 0 ? &imported : NULL};
-        int status = scenario_load(scenario, names.sets[0], &overrides);
-        code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
-        if (status != SCENARIO_OK || !has_key(scenario->canonical, names.sets[1])) {
-            scenario_release(scenario);
-        }
-    }
-    hazard_overrides_release(&names);
-    hazard_overrides_release(&sets);
-    results_text_release(&imported);
-    results_text_release(&errors);
-    return code;
-}
-
 static bool has_fixes(const struct tradeoff *tradeoff)
 {
     const struct survey *survey = tradeoff->survey;
@@ -229,7 +179,7 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
     const struct survey *survey = tradeoff->survey;
     *changes = (struct tradeoff_changes){.context = hazard_context_of_config(NULL)};
     sim_arena_init(&changes->arena, 0);
-    int code = known == NULL ? load_original(survey, &changes->original) : SQLITE_OK;
+    int code = known == NULL ? original_load(survey, &changes->original) : SQLITE_OK;
     bool has_files = known != NULL || changes->original.canonical != NULL;
     if (has_files) {
         changes->context = known != NULL ? *known : hazard_context_of_scenario(&changes->original);

@@ -108,7 +108,7 @@ void overview_alerts(const struct overview *overview, struct results_text *text)
     const struct hazard_report *plan = &overview->changes.plan;
     size_t start = text->size;
 
-    study_describe_model(survey, text);
+    study_describe_staleness(survey, text);
     results_text_add(text, text->size > start ? "\n" : "");
     warn_plan(survey, text);
     if (survey->n_bugs > 0) {

@@ -9,6 +9,7 @@
 #include "flink/hazards/print.h"
 #include "models/version.h"
 #include "results/database/source_digest.h"
+#include "results/recommend/original.h"
 #include "results/recommend/text/parts.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
@@ -286,7 +287,7 @@ void study_describe_headline(const struct study *study, struct results_text *tex
     study_describe_bounds(study, text);
 }
 
-void study_describe_model(const struct survey *survey, struct results_text *text)
+void study_describe_staleness(const struct survey *survey, struct results_text *text)
 {
     if (survey->model != 0 && survey->model < MODEL_VERSION) {
         results_text_format(text,
@@ -300,6 +301,8 @@ void study_describe_model(const struct survey *survey, struct results_text *text
     } else if (survey->mixes_sources) {
         results_text_add(text, "These runs mix builds with different source digests, so "
                                "differences may come from the code.");
+    } else {
+        original_describe_change(survey, text);
     }
 }
 

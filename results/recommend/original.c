@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/recommend/original.h"
+
+#include <ctype.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "importers/import.h"
+#include "results/recommend/parts.h"
+#include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
+#include "util/shown.h"
+#include "util/stored.h"
+
+// Reading a pipe or a terminal again could block.
+static bool is_regular_file(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+// The keys of 0.6.0 and earlier were computed before every scenario had this estimate.
+static bool has_key(const char *canonical, const char *stored_key)
+{
+    struct stored_line line;
+    char key[SCENARIO_SWEEP_KEY_SIZE];
+    scenario_point_key(canonical, key);
+    if (strcmp(key, stored_key) != 0 &&
+        stored_find(canonical, "estimates.report-race-max", &line)) {
+        char *earlier = util_format("%.*s%s", (int)(line.path - canonical), canonical,
+                                    line.path + line.size + 1);
+        scenario_point_key(earlier, key);
+        free(earlier);
+    }
+    return strcmp(key, stored_key) == 0;
+}
+
+// Leaves `scenario` zeroed if the files cannot be loaded.
+static int load(const struct survey *survey, struct scenario *scenario, bool *has_changed)
+{
+    struct hazard_overrides names = {0}; // the scenario's path and key
+    struct hazard_overrides sets = {0};
+    struct results_text imported = {0};
+    struct results_text errors = {0};
+    int code = recommend_read_origin(survey, "$.origin.scenario", &names);
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.key", &names) : code;
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
+    *has_changed = false;
+    if (code == SQLITE_OK && names.n_sets == 2 && names.sets[1][0] != '\0' &&
+        is_regular_file(names.sets[0])) {
+        results_import_scenario(names.sets[0], &imported, &errors);
+        const struct scenario_overrides overrides = {
+            .sets = sets.sets, .n_sets = sets.n_sets, .text = imported.size > 0 ? &imported : NULL};
+        int status = scenario_load(scenario, names.sets[0], &overrides);
+        code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
+        if (status == SCENARIO_OK) {
+            *has_changed = !has_key(scenario->canonical, names.sets[1]);
+        } else {
+            scenario_release(scenario);
+        }
+    }
+    hazard_overrides_release(&names);
+    hazard_overrides_release(&sets);
+    results_text_release(&imported);
+    results_text_release(&errors);
+    return code;
+}
+
+int original_load(const struct survey *survey, struct scenario *scenario)
+{
+    bool has_changed;
+    int code = load(survey, scenario, &has_changed);
+    if (has_changed) {
+        scenario_release(scenario);
+    }
+    return code;
+}
+
+// --- the newer database --------------------------------------------------------------------------
+
+static bool has_sweep_of(const char *path, const char *name, const struct scenario *scenario)
+{
+    struct survey other = {0};
+    struct hazard_overrides key = {0};
+    bool matches = survey_read_one(&other, path, name) == SURVEY_OK &&
+                   recommend_read_origin(&other, "$.origin.key", &key) == SQLITE_OK &&
+                   key.n_sets == 1 && has_key(scenario->canonical, key.sets[0]);
+    hazard_overrides_release(&key);
+    survey_release(&other);
+    return matches;
+}
+
+// Searches STEM.db, STEM-2.db and so on, as `sweep` names them. The caller frees the result.
+static char *search_series(const struct survey *survey, int stem_size,
+                           const struct scenario *scenario)
+{
+    const char *stem = survey->database.path;
+    for (unsigned n = 1;; n++) {
+        char *path = n == 1 ? util_format("%.*s.db", stem_size, stem)
+                            : util_format("%.*s-%u.db", stem_size, stem, n);
+        bool exists = is_regular_file(path);
+        if (exists && strcmp(path, stem) != 0 && has_sweep_of(path, survey->name, scenario)) {
+            return path;
+        }
+        free(path);
+        if (!exists) {
+            return NULL;
+        }
+    }
+}
+
+// A number at the end of the database's name may belong to the job or to the series.
+static char *find_newer_database(const struct survey *survey, const struct scenario *scenario)
+{
+    const char *path = survey->database.path;
+    const char *suffix = strrchr(path, '.');
+    if (suffix == NULL || strcmp(suffix, ".db") != 0) {
+        return NULL;
+    }
+    int size = (int)(suffix - path);
+    char *found = search_series(survey, size, scenario);
+    while (size > 0 && isdigit((unsigned char)path[size - 1]) != 0) {
+        size--;
+    }
+    bool has_number = size > 0 && path[size - 1] == '-';
+    return found == NULL && has_number ? search_series(survey, size - 1, scenario) : found;
+}
+
+void original_describe_change(const struct survey *survey, struct results_text *text)
+{
+    struct scenario scenario = {0};
+    bool has_changed;
+    if (load(survey, &scenario, &has_changed) != SQLITE_OK) {
+        results_text_add(text, "These results could not be compared with the scenario's files.");
+    } else if (has_changed) {
+        char *newer = find_newer_database(survey, &scenario);
+        results_shown(text, scenario.path);
+        results_text_add(text, " or its configuration has changed since this sweep. For current "
+                               "results, ");
+        results_text_add(text, newer != NULL ? "use " : "run the sweep again");
+        results_shown(text, newer != NULL ? newer : "");
+        results_text_char(text, '.');
+        free(newer);
+    }
+    scenario_release(&scenario);
+}
