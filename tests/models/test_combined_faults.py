@@ -34,7 +34,8 @@ class CombinedFaults(unittest.TestCase):
                      "no-memory-for-reset", "late-report-after-global-failure",
                      "skipped-file-name", "overflow-during-removal",
                      "throttled-when-recovery-fails", "reader-starts-after-its-reset",
-                     "early-report-before-empty-log"):
+                     "early-report-before-empty-log", "checkpoint-before-replayed-state",
+                     "skipped-names-before-claim"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
