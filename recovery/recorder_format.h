@@ -24,8 +24,8 @@ enum recoup__entry_kind {
 // 1 from the start, and did not tell RECORDS_LOST. Up to 3 it asked workers only in a replay.
 // Up to 4 it released a partition before a recovery point covered all its consumers, counted on
 // snapshots that had not arrived, left its file open if the queue overflowed in a compaction, and
-// stayed throttled after a failed recovery. Up to 5 it left the claim of a rejected master, kept late
-// snapshots indefinitely, did not report those above a limit, put all of a checkpoint into one
+// stayed throttled after a failed recovery. Up to 5 it left the claim of a rejected master, kept
+// late snapshots indefinitely, did not report those above a limit, put all of a checkpoint into one
 // record, cleared only the files that it knew, and gave no error for STOP while logging was off.
 #define RECOUP__RECORDING_VERSION_FIRST 2u
 // Makes a job that has not started yet do as in the library that wrote this version.

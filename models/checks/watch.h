@@ -97,7 +97,8 @@ struct watch_writer {
     struct recoup_stats counted; // the counters that follow from the steps
 };
 
-// The points of this master that a snapshot can be from, judged by its content. 0: an earlier master.
+// The points of this master that a snapshot can be from, judged by its content. 0: an earlier
+// master.
 struct watch_origin {
     uint32_t first, last;
 };

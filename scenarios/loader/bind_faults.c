@@ -409,7 +409,8 @@ static void check_combination(const struct fault_binding *b)
     bool worker = b->fault->process == MODEL_PROCESS_WORKER;
     bool is_timed_storage = is_of_storage(b) && !(fail && on);
     refuse(b, "nth", on || field(b, "during") != NULL,
-           is_timed_storage ? "this fault already starts at a time" : "it requires 'on' or 'during'");
+           is_timed_storage ? "this fault already starts at a time"
+                            : "it requires 'on' or 'during'");
     refuse(b, "moment", on && !fail, "it requires 'on' with kill, terminate or partition");
     refuse(b, "count", (fail && on) || field(b, "every") != NULL,
            is_timed_storage ? "use 'for' to limit this fault, or 'every' to repeat it"

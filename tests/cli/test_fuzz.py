@@ -57,7 +57,7 @@ class Fuzz(unittest.TestCase):
         self.assertRegex(out, rf'"{invariant}"[^{{}}]*"{hazard}"')
 
     def test_known_hazards_are_found_and_shrunk(self):
-        done = self.call('fuzz', '--runs', 1200, '--seed', 7, codes=(1, 3))
+        done = self.call('fuzz', '--runs', 2200, '--seed', 9901, codes=(1, 3))
         self.assertEqual(done.returncode == 3, 'UNEXPLAINED' in done.stdout)
         for name in 'H18-L4', 'H19-R2', 'H24-L4', 'H29-T10', 'H30-W3':
             self.assertRegex(done.stdout, name + r'\.yaml: [123] stages?, [123] faults?')

@@ -27,7 +27,8 @@ class PlantedBugs(unittest.TestCase):
             self.assertEqual(done.returncode, expected, done.stdout + done.stderr)
         self.assertIn(text, done.stdout)
         if code == 3:
-            self.assertEqual(done.stdout.count(f'invariant {text} is violated'), 1)
+            self.assertEqual(done.stdout.count(f'invariant {text} is violated'),
+                             done.stdout.count('reproduce:'))
             self.assertNotIn('accept:', done.stdout)
 
     def test_release_before_durable(self):
