@@ -285,6 +285,15 @@ static void warnings(struct results_page *page, const struct results_many *many,
                             s->unmet_seed);
         note(page, RESULTS_RED, words);
     }
+    for (uint32_t i = 0; s->lacks_heap_model && i < many->scenario->n_expectations; i++) {
+        const struct results_bound bound =
+            results_bound_untested(&many->scenario->expectations[i], SCENARIO_UNMEASURED_REASON);
+
+        if (scenario_metric_needs_heap_model(bound.metric->name)) {
+            results_bound_describe(&bound, words);
+            note(page, RESULTS_YELLOW, words);
+        }
+    }
     if (s->unmet == 0 && s->overall.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
         scenario_ignores_output(many->scenario)) {
         results_text_add(words, "Wrong output passes the checks; " SCENARIO_OUTPUT_ADVICE ".");

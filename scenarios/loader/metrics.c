@@ -254,12 +254,16 @@ int scenario_metric_value(const struct model_result *result, int64_t faultless_n
     return 0;
 }
 
-bool scenario_metric_is_measured(const struct model_result *result, const char *metric)
+bool scenario_metric_needs_heap_model(const char *metric)
 {
     uint32_t index = metric_index(metric);
-    bool needs_heap_model = index < FIXED && rows[index].offset >= R(jobmanager) &&
-                            rows[index].offset < R(jobmanager) + sizeof(result->jobmanager);
-    return !needs_heap_model || result->jobmanager.heap_peak_bytes > 0;
+    return index < FIXED && rows[index].offset >= R(jobmanager) &&
+           rows[index].offset < R(jobmanager) + sizeof(((struct model_result *)0)->jobmanager);
+}
+
+bool scenario_metric_is_measured(const struct model_result *result, const char *metric)
+{
+    return result->jobmanager.heap_peak_bytes > 0 || !scenario_metric_needs_heap_model(metric);
 }
 
 bool scenario_statistic_parse(const char *word, struct scenario_statistic *statistic)

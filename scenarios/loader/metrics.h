@@ -41,6 +41,8 @@ int scenario_metric_value(const struct model_result *result, int64_t faultless_n
                           const char *metric, int64_t *value);
 
 #define SCENARIO_UNMEASURED_REASON "only Flink's job recovery has this metric"
+// Whether only a run with a heap peak has the metric.
+bool scenario_metric_needs_heap_model(const char *metric);
 // Whether the run measures the metric at all. If not, its value is 0.
 bool scenario_metric_is_measured(const struct model_result *result, const char *metric);
 
