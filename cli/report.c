@@ -11,6 +11,7 @@
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "results/database/parts.h"
+#include "results/recommend/original.h"
 #include "results/report/overview.h"
 #include "scenarios/loader/loader.h"
 #include "util/names.h"
@@ -102,6 +103,18 @@ static int check(struct report_command *c)
                : CLI_USAGE;
 }
 
+// Data and single figures have no place for this warning.
+static void warn_of_changed_files(const struct survey *survey)
+{
+    struct results_text text = {0};
+
+    original_describe_change(survey, &text);
+    if (text.size > 0) {
+        cli_complain("%s: warning: %s", survey->database.path, results_text_string(&text));
+    }
+    results_text_release(&text);
+}
+
 static int read_database(struct report_command *c)
 {
     enum survey_status status =
@@ -113,6 +126,9 @@ static int read_database(struct report_command *c)
         cli_complain("%s: warning: the latest runs may be missing, because the sweep did not exit "
                      "cleanly and %s-wal was not found",
                      c->arguments->words[0], c->arguments->words[0]);
+    }
+    if (status == SURVEY_OK) {
+        warn_of_changed_files(&c->survey);
     }
     return status == SURVEY_OK ? CLI_DONE : status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
 }

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "importers/import.h"
+#include "models/version.h"
 #include "results/recommend/parts.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
@@ -132,6 +133,10 @@ void original_describe_change(const struct survey *survey, struct results_text *
 {
     struct scenario scenario = {0};
     bool has_changed;
+    // Another model can resolve the same files differently.
+    if (survey->model != MODEL_VERSION) {
+        return;
+    }
     if (load(survey, &scenario, &has_changed) != SQLITE_OK) {
         results_text_add(text, "These results could not be compared with the scenario's files.");
     } else if (has_changed) {

@@ -202,6 +202,6 @@ bool overview_svg(const struct overview *overview, const struct overview_choice 
     case OVERVIEW_FIGURES:
         break;
     }
-    *why = "no run can be simulated again; the HTML report gives the reason";
+    *why = "it needs a failover that can be simulated again; the HTML report gives the reason";
     return svg_of_timeline(focus, &drawing);
 }

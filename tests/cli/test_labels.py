@@ -91,6 +91,7 @@ class UntestedBounds(Case):
         self.recoup('run', 'job.yaml', codes=(1,))
         self.describe(CRASH, more=self.HEAP + '\nprofile: hardened')
         self.assertIn('1 of 2 passed, 1 not tested', self.recoup('run', 'job.yaml'))
+        self.assertIn('not tested', self.recoup('run', 'job.yaml', '--runs', 3))
         self.assertIsNone(self.json('run', 'job.yaml')['expectations'][1]['value'])
         for runs in ((), ('--runs', 10)):
             self.recoup('bless', 'job.yaml', '--why', 'First.', *runs)
@@ -110,6 +111,7 @@ class StoredSweeps(Case):
             self.recoup('recommend', old)
             self.assertIn(new, self.errors)
         self.recoup('report', 'job.db', '-o', 'job.html')
+        self.assertIn('job-3.db', self.errors)
         self.assertIn('job-3.db', (self.folder / 'job.html').read_text())
 
     def test_a_shard_recommends_nothing(self):
