@@ -125,6 +125,7 @@ void support_run_init(struct support_run *s)
     s->outcomes[0].kind = SCENARIO_OUTCOME_STATE;
     s->outcomes[0].metric = "state";
     s->outcomes[0].ok = true;
+    s->outcomes[0].computed = true;
     copy_text(s->outcomes[0].text, sizeof(s->outcomes[0].text), "state is FINISHED");
     s->verdict.outcomes = s->outcomes;
     s->verdict.n_outcomes = 1;
