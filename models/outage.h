@@ -28,6 +28,7 @@ struct model_outage {
     int64_t leading_since_ns;   // -1: no started leader
     int64_t recording_ns;
     int64_t unprotected_ns;
+    int64_t recording_at_finish_ns, unprotected_at_finish_ns;
 };
 
 // Before the first master starts.
@@ -52,6 +53,8 @@ void outage_end(struct model_world *w);
 void protection_leader_started(struct model_world *w);
 void protection_recording(struct model_world *w, bool on); // no-op without a started leader
 void protection_leader_ended(struct model_world *w);       // no-op without a started leader
+// The job has finished, but the run may still wait for the write of its result.
+void protection_job_finished(struct model_world *w);
 
 // Closes what is open at the end of the run, checks that the phases partition each outage (R12),
 // fills the result. Call it before invariants_finish.

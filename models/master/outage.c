@@ -186,6 +186,16 @@ void protection_recording(struct model_world *w, bool on)
     outage->leading_since_ns = w->now_ns;
 }
 
+void protection_job_finished(struct model_world *w)
+{
+    struct model_outage *outage = &w->outage;
+    bool is_recording = outage->recording_since_ns >= 0;
+    int64_t stretch_ns = outage->leading_since_ns >= 0 ? w->now_ns - outage->leading_since_ns : 0;
+
+    outage->recording_at_finish_ns = outage->recording_ns + (is_recording ? stretch_ns : 0);
+    outage->unprotected_at_finish_ns = outage->unprotected_ns + (is_recording ? 0 : stretch_ns);
+}
+
 void protection_leader_ended(struct model_world *w)
 {
     struct model_outage *outage = &w->outage;
@@ -242,8 +252,10 @@ void outage_finish(struct model_world *w, struct model_result *result)
     outage_end(w);
     protection_leader_ended(w);
     outage_check(w);
-    result->recording_ns = outage->recording_ns;
-    result->unprotected_ns = outage->unprotected_ns;
+    // Like the job's duration, these leave out Flink's wait for the write of the result.
+    bool has_waited = w->master.result_wait_ns > 0;
+    result->recording_ns = has_waited ? outage->recording_at_finish_ns : outage->recording_ns;
+    result->unprotected_ns = has_waited ? outage->unprotected_at_finish_ns : outage->unprotected_ns;
     result->outage_ns = 0;
     if (outage->n_failovers == 0) {
         return;

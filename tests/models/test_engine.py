@@ -109,6 +109,12 @@ class Engine(unittest.TestCase):
         job = self.result('faults=[{at: 99 s, fail: ENOSPC, for: 1 h}]')['job']
         self.assertEqual((job['makespan_ns'], job['lost_work_ns']), (3699 * SECOND, 0))
 
+    def test_protection_ends_with_the_job(self):
+        """Flink reports the end before S3's client has written the result."""
+        result = self.result('profile=flink-1.20', 'storage=s3',
+                             'faults=[{at: 99 s, fail: EIO, for: 30 s}]')
+        self.assertEqual(sum(result['protection'].values()), result['job']['makespan_ns'])
+
     def test_a_release_waits_for_every_consumer(self):
         """b ends at 20 s and c at 22 s, so their recovery points are durable at 25 s and 27 s."""
         stages = ('job.stages=[{name: a, parallelism: 1, duration: 10 s},'
