@@ -128,7 +128,13 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
         return is_asked && *hazard == NULL ? NO_LEAK : LEAK; // the answer is on its way
     }
     if (shadow->reported == master && shadow->tracked != master) {
-        *hazard = invariant_incarnation_of(w, master)->failed ? failed_recovery_hazard(w) : "H33";
+        // A JobManager that finds no log forgets the early reports too, and must ask again.
+        bool is_forgotten =
+            !w->invariants.reference->has_record && !invariants_hazard_active(w, "H33");
+
+        *hazard = invariant_incarnation_of(w, master)->failed ? failed_recovery_hazard(w)
+                  : is_forgotten                              ? "H31"
+                                                              : "H33";
         // Every recovery of Flink leaves the partitions of the attempts that it discards.
         return !is_held && !invariant_incarnation_of(w, master)->failed &&
                        invariants_hazard_active(w, "H33")

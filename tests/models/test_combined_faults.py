@@ -39,6 +39,12 @@ class CombinedFaults(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
+    def test_early_reports_leak_unless_workers_are_asked_again(self):
+        result = self.result("early-report-before-empty-log", "--set",
+                             "recoup.recovery.late-worker=ignore")
+        self.assertEqual([(f["invariant"], f["hazard"]) for f in result["findings"]],
+                         [("W4", "H31")])
+
     def test_overflow_during_recovery(self):
         self.assertEqual(run("overflow-during-recovery").returncode, 0)
 
