@@ -423,6 +423,7 @@ static void check_recovery_is_free(const struct drawn *d, struct failure *f)
     on.config.master.cpu_factor_nano = 0;
     on.config.engine.obeys_throttle = false;
     on.config.engine.omits_first = false; // it would ask the workers, which draws latencies
+    on.config.engine.timer_delay_ns = 0;  // a start without memory continues with the next timer
     on.config.storage.latency[MODEL_STORAGE_MKDIR] = constant(0);
     on.config.storage.latency[MODEL_STORAGE_CREATE] = constant(0); // of the claim
     on.config.storage.latency[MODEL_STORAGE_CLOSE] = constant(0);
@@ -492,6 +493,7 @@ static void scale_config(struct model_test *t)
         t->faults[i].lasts_ns *= SCALE;
     }
     scale_law(&c->engine.snapshot_time);
+    c->engine.timer_delay_ns *= SCALE;
     c->storage.bandwidth /= SCALE;
 }
 
@@ -510,13 +512,16 @@ static void use_multiples(struct model_test *t)
 }
 
 // Still rounded are each phase of a heartbeat that an attempt meets, and the pace of fixed splits.
+// A slow storage multiplies what is rounded in a request.
 static int64_t rounded_ns(const struct model_test *small)
 {
-    uint64_t each = 1;
+    uint64_t each = 1, slowed = 0;
 
+    for (uint32_t i = 0; i < small->config.n_faults; i++)
+        slowed += (uint64_t)(small->faults[i].factor_nano / SIM_LAW_NANO);
     for (uint32_t s = 0; s < small->config.n_stages; s++)
         each += small->stages[s].source.splits;
-    return SCALE * (int64_t)(100 + small->result.attempts * each);
+    return SCALE * (int64_t)(100 + slowed + small->result.attempts * each);
 }
 
 // M2: what is random or fixed in time is taken out of the world first.
@@ -568,8 +573,10 @@ static void check_idle_worker(const struct drawn *d, struct failure *f)
     build_constant(d, &more);
     few.config.cluster.slots = more.config.cluster.slots = 200;
     more.config.cluster.workers++;
+    // The trigger `during` counts librecoup's steps, and an idle worker's report is one.
     for (uint32_t i = 0; i < few.config.n_faults; i++)
-        if (few.faults[i].process == MODEL_PROCESS_WORKER || few.faults[i].node_workers > 0)
+        if (few.faults[i].process == MODEL_PROCESS_WORKER || few.faults[i].node_workers > 0 ||
+            few.faults[i].trigger == MODEL_TRIGGER_DURING)
             few.config.n_faults = more.config.n_faults = 0;
     run_twin(&few, false, 0, f);
     must_run(model_run(&more.config, &watched, &more.arena, &more.result), f);
