@@ -102,8 +102,12 @@ static void draw(struct drawn *d, uint32_t world, bool hardened, enum turn turn)
     *d = (struct drawn){.accept_ns = accepts[below(world, POLICIES, 4)], .is_hardened = hardened};
     fuzz_draw_scenario(2u * turn + hardened, world, hardened ? "hardened" : "flink-1.20", &faults,
                        &d->text);
+    // The loader rejects these two keys without a snapshot timeout.
+    bool needs_timeout = strstr(results_text_string(&d->text), "unanswered-snapshots") != NULL &&
+                         strstr(results_text_string(&d->text), "obeys-throttle: true") != NULL;
     for (uint32_t i = 0; turn != TURN_NONE && i < POLICIES; i++)
-        if (below(world, i, turn == TURN_HALF ? 2 : POLICIES / 2) == 0) {
+        if (below(world, i, turn == TURN_HALF ? 2 : POLICIES / 2) == 0 &&
+            !(needs_timeout && i == RECOUP_POLICY_SNAPSHOT_TIMEOUT)) {
             turn_policy(&d->text, i, !hardened);
             d->is_hardened = false;
         }
