@@ -80,6 +80,7 @@ struct hazard {
     enum scenario_failure_type harmed_failure;
     bool is_verified;               // the fix was seen to work on real Flink
     bool is_partial;                // the fix only makes it rarer or less harmful
+    bool is_milder_if_shorter;      // any shorter value of its option has less of the problem
     bool is_manual;                 // the user must decide on the fix, so no plan includes it
     bool is_advice_only;            // it is no misconfiguration, so plans fix it but lint omits it
     bool prevents_start;            // the cluster does not start, or rejects every job

@@ -5,6 +5,18 @@
 
 #include "flink/hazards/keys.h"
 
+bool hazard_is_log_setting(const char *key)
+{
+    return key != NULL &&
+           (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
+            strcmp(key, KEY_BUFFER_SIZE) == 0);
+}
+
+bool hazard_is_timeout(const char *key, bool is_duration)
+{
+    return key != NULL && is_duration && !hazard_is_log_setting(key);
+}
+
 struct hazard_timeout_sides hazard_timeout_sides(const char *key)
 {
     static const struct {

@@ -11,7 +11,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "flink/hazards/keys.h"
+#include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
@@ -43,13 +43,6 @@ static void read_kind(const char *name, struct survey_axis *axis)
     axis->quantity = quantities[axis->kind];
 }
 
-static bool is_log_setting(const char *key)
-{
-    return key != NULL &&
-           (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
-            strcmp(key, KEY_BUFFER_SIZE) == 0);
-}
-
 static int load_axis_names(struct survey *survey)
 {
     struct results_statement s;
@@ -74,9 +67,8 @@ static int load_axis_names(struct survey *survey)
         axis->path = survey_column(survey, &s, 2);
         axis->key = scenario_flink_key_of_path(axis->path);
         read_kind(results_column_text(s.statement, 3), axis);
-        axis->is_log_setting = is_log_setting(axis->key);
-        axis->is_timeout =
-            axis->key != NULL && axis->kind == SCENARIO_AXIS_NS && !axis->is_log_setting;
+        axis->is_log_setting = hazard_is_log_setting(axis->key);
+        axis->is_timeout = hazard_is_timeout(axis->key, axis->kind == SCENARIO_AXIS_NS);
         axis->is_condition = sqlite3_column_int(s.statement, 5) != 0;
         axis->unit = survey_column(survey, &s, 4);
         survey->n_axes++;

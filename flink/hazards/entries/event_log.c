@@ -239,6 +239,7 @@ static const struct hazard flush_long = {
     .example_result = "DID NOT FINISH",
     .is_verified = true,
     .is_partial = true,
+    .is_milder_if_shorter = true,
     .has_policy = true,
     .applies = flush_long_applies,
     .fix = flush_long_fix,
@@ -272,6 +273,7 @@ static const struct hazard first_second = {
     .residual = "A crash just after the start of the job or of a stage can hang the job.",
     .side_effects = "The JobManager sends more requests to the storage.",
     .is_partial = true,
+    .is_milder_if_shorter = true,
     .fix = shorter_flush_fix,
 };
 
@@ -306,6 +308,7 @@ static const struct hazard not_flushed = {
     .side_effects =
         "The JobManager sends more requests to the storage, and its write buffer can be larger.",
     .is_partial = true,
+    .is_milder_if_shorter = true,
     .fix = not_flushed_fix,
 };
 

@@ -184,6 +184,7 @@ static const struct hazard sink_twice = {
     .example = "scenarios/file-sink-commits-twice.yaml",
     .example_result = "WRONG OUTPUT",
     .is_partial = true,
+    .is_milder_if_shorter = true,
     .is_manual = true,
     .applies = sink_twice_applies,
     .fix = sink_twice_fix,
