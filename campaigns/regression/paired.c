@@ -150,7 +150,7 @@ static void compare_type(const struct campaign_paired *paired, struct campaign_p
     }
     // The tests of significance.c are calibrated for Student's intervals.
     results_compare_runs_with(before, paired->n_pairs, type->after, paired->n_pairs,
-                              RESULTS_STUDENT, &type->comparison);
+                              RESULTS_STUDENT, RESULTS_COMPARE_ALL, &type->comparison);
     free(before);
 }
 
@@ -299,7 +299,8 @@ static void compare_leniently(const struct campaign_paired *paired,
             observe_leniently(row->seed, (enum model_outcome)row->values[SCENARIO_MEASURE_OUTCOME]);
         runs[n + i] = observe_leniently(row->seed, type->after[i].outcome);
     }
-    results_compare_runs_with(runs, n, runs + n, n, RESULTS_STUDENT, comparison);
+    results_compare_runs_with(runs, n, runs + n, n, RESULTS_STUDENT, RESULTS_COMPARE_ALL,
+                              comparison);
     free(runs);
 }
 

@@ -284,7 +284,8 @@ static void compare_outcomes(const struct pairing *p, enum model_outcome least,
     }
 }
 
-static void compare_pairing(struct pairing *p, struct results_comparison *comparison)
+static void compare_pairing(struct pairing *p, unsigned parts,
+                            struct results_comparison *comparison)
 {
     _Static_assert(MODEL_OUTCOME_FINISHED < MODEL_OUTCOME_FAILED &&
                        MODEL_OUTCOME_FAILED < MODEL_OUTCOME_HUNG &&
@@ -293,12 +294,16 @@ static void compare_pairing(struct pairing *p, struct results_comparison *compar
     pair_by_seed(p);
     comparison->is_paired = p->is_paired;
     comparison->pairs = (uint32_t)p->n[p->n[BASELINE] < p->n[CANDIDATE] ? BASELINE : CANDIDATE];
-    compare_outcomes(p, MODEL_OUTCOME_FAILED, &comparison->bad);
-    compare_outcomes(p, MODEL_OUTCOME_HUNG, &comparison->hung);
-    compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, &comparison->wrong);
+    if ((parts & RESULTS_COMPARE_OUTCOMES) != 0) {
+        compare_outcomes(p, MODEL_OUTCOME_FAILED, &comparison->bad);
+        compare_outcomes(p, MODEL_OUTCOME_HUNG, &comparison->hung);
+        compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, &comparison->wrong);
+    }
 
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
-        compare_cost(p, cost, &comparison->costs[cost]);
+        if ((parts & RESULTS_COMPARE_COST(cost)) != 0) {
+            compare_cost(p, cost, &comparison->costs[cost]);
+        }
     }
 }
 
@@ -307,12 +312,13 @@ void results_compare_runs(const struct results_observation *baseline, size_t n_b
                           struct results_comparison *comparison)
 {
     results_compare_runs_with(baseline, n_baseline, candidate, n_candidate, RESULTS_SATTERTHWAITE,
-                              comparison);
+                              RESULTS_COMPARE_ALL, comparison);
 }
 
 void results_compare_runs_with(const struct results_observation *baseline, size_t n_baseline,
                                const struct results_observation *candidate, size_t n_candidate,
-                               enum results_method method, struct results_comparison *comparison)
+                               enum results_method method, unsigned parts,
+                               struct results_comparison *comparison)
 {
     const struct results_observation *const sets[SIDES] = {baseline, candidate};
     size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
@@ -328,7 +334,7 @@ void results_compare_runs_with(const struct results_observation *baseline, size_
             p.runs[side][i] = &sets[side][i];
         }
     }
-    compare_pairing(&p, comparison);
+    compare_pairing(&p, parts, comparison);
     for (int side = 0; side < SIDES; side++) {
         free((void *)p.runs[side]);
         free(p.values[side]);

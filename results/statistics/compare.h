@@ -86,15 +86,22 @@ struct results_comparison {
     struct results_difference costs[RESULTS_COST_COUNT];
 };
 
+// The parts of a comparison.
+#define RESULTS_COMPARE_COST(cost) (1U << (cost))
+#define RESULTS_COMPARE_OUTCOMES (1U << RESULTS_COST_COUNT)
+#define RESULTS_COMPARE_ALL (2 * RESULTS_COMPARE_OUTCOMES - 1)
+
 // Compares two sets of runs. Runs with the same seed form a pair, and the others are skipped. Sets
 // without any common seed are compared as independent samples, with Welch's interval.
 void results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
                           const struct results_observation *candidate, size_t n_candidate,
                           struct results_comparison *comparison);
-// The same with this method for the intervals of paired costs.
+// The same with this method for the intervals of paired costs, and only for a set of parts. The
+// other parts are zero.
 void results_compare_runs_with(const struct results_observation *baseline, size_t n_baseline,
                                const struct results_observation *candidate, size_t n_candidate,
-                               enum results_method method, struct results_comparison *comparison);
+                               enum results_method method, unsigned parts,
+                               struct results_comparison *comparison);
 // The same for two sets of n records with the same seeds. Pairs with a NULL entry are skipped.
 void results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,

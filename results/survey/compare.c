@@ -9,19 +9,24 @@
 #include "results/survey/survey.h"
 #include "util/allocate.h"
 
-static struct results_observation observe(const struct survey_run *run)
+static enum results_cost cost_of(enum survey_metric metric)
 {
     static const enum results_cost costs[SURVEY_METRICS] = {
         [SURVEY_LOST_WORK] = RESULTS_COST_LOST_WORK, [SURVEY_DELAY] = RESULTS_COST_EFFECTIVE_DELAY,
         [SURVEY_MAKESPAN] = RESULTS_COST_MAKESPAN,   [SURVEY_OUTAGE] = RESULTS_COST_OUTAGE,
         [SURVEY_BYTES] = RESULTS_COST_BYTES,         [SURVEY_REQUESTS] = RESULTS_COST_REQUESTS,
         [SURVEY_COST] = RESULTS_COST_PRICE};
+    return costs[metric];
+}
+
+static struct results_observation observe(const struct survey_run *run)
+{
     struct results_observation observation = {
         .seed = (uint64_t)run->seed, .position = run->position, .outcome = run->outcome};
-    for (int metric = 0; metric < SURVEY_METRICS; metric++) {
+    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
         if (isfinite(run->values[metric])) {
-            observation.has_cost[costs[metric]] = true;
-            observation.costs[costs[metric]] = llround(run->values[metric]);
+            observation.has_cost[cost_of(metric)] = true;
+            observation.costs[cost_of(metric)] = llround(run->values[metric]);
         }
     }
     double faultless_ns = run->values[SURVEY_MAKESPAN] - run->values[SURVEY_DELAY];
@@ -72,20 +77,63 @@ static void compare_member_outcomes(const struct survey_point *const points[2], 
     free(runs);
 }
 
-void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
-                    uint32_t from, uint32_t to, struct results_comparison *comparison)
+static void compare(const struct survey_point *baseline, const struct survey_point *candidate,
+                    uint32_t from, uint32_t to, unsigned parts,
+                    struct results_comparison *comparison)
 {
     struct results_observation *runs =
         util_calloc((size_t)baseline->n_runs + candidate->n_runs + 1, sizeof(*runs));
     size_t n_before = observe_point(baseline, from, to, runs);
     size_t n_after = observe_point(candidate, from, to, runs + n_before);
-    results_compare_runs_with(runs, n_before, runs + n_before, n_after, baseline->method,
+    results_compare_runs_with(runs, n_before, runs + n_before, n_after, baseline->method, parts,
                               comparison);
     free(runs);
-    if (baseline->n_members > 0) {
+    if (baseline->n_members > 0 && (parts & RESULTS_COMPARE_OUTCOMES) != 0) {
         compare_member_outcomes((const struct survey_point *const[]){baseline, candidate}, from, to,
                                 comparison);
     }
+}
+
+void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
+                    uint32_t from, uint32_t to, struct results_comparison *comparison)
+{
+    compare(baseline, candidate, from, to, RESULTS_COMPARE_ALL, comparison);
+}
+
+struct results_difference survey_compare_metric(const struct survey_point *baseline,
+                                                const struct survey_point *candidate,
+                                                enum survey_metric metric)
+{
+    struct results_comparison comparison;
+    compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_COST(cost_of(metric)), &comparison);
+    return comparison.costs[cost_of(metric)];
+}
+
+enum results_preference survey_judge_outcomes(const struct survey_point *baseline,
+                                              const struct survey_point *candidate)
+{
+    struct results_comparison comparison;
+    compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_OUTCOMES, &comparison);
+    return results_judge_outcomes(&comparison);
+}
+
+double survey_slowdown(const struct survey_point *baseline, const struct survey_point *candidate)
+{
+    struct results_comparison comparison;
+    compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_COST(RESULTS_COST_FAULTLESS),
+            &comparison);
+    return results_slowdown(&comparison);
+}
+
+const struct survey_point *survey_find_confirmation(const struct survey *survey, uint32_t point)
+{
+    const struct survey *other = survey->confirmation;
+    for (uint32_t i = 0; other != NULL && i < other->n_points; i++) {
+        if (strcmp(other->points[i].stored_label, survey->points[point].stored_label) == 0) {
+            return &other->points[i];
+        }
+    }
+    return NULL;
 }
 
 uint32_t survey_count_ended(const struct survey_point *point)
@@ -133,11 +181,9 @@ bool survey_undoes_changes(const struct survey *survey, const struct survey_poin
 
 struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point)
 {
-    struct results_comparison comparison;
     if (survey->fixed == SURVEY_NONE || survey->is_sensitivity) {
         return (struct results_change_percent){RESULTS_UNKNOWN, {RESULTS_UNKNOWN, RESULTS_UNKNOWN}};
     }
-    survey_compare(&survey->points[survey->fixed], &survey->points[point], 0, UINT32_MAX,
-                   &comparison);
-    return comparison.costs[RESULTS_COST_LOST_WORK].percent;
+    const struct survey_point *fixed = &survey->points[survey->fixed];
+    return survey_compare_metric(fixed, &survey->points[point], SURVEY_LOST_WORK).percent;
 }

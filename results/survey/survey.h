@@ -16,6 +16,7 @@
 #include "results/run/cost.h"
 #include "results/run/fault_counts.h"
 #include "results/run/rules.h"
+#include "results/statistics/compare.h"
 #include "results/statistics/ratio.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/sweep/sweep.h"
@@ -97,7 +98,7 @@ struct survey_setting { // a point's value on an axis, as stored
     const char *text;
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
-    bool can_stop_logging;        // it is a snapshot pause of 0 s, and the job has a source
+    bool can_stop_logging;        // it is a snapshot pause of 0 s, under the profile of Flink
     const struct survey_with *with;
     uint32_t n_with;
 };
@@ -414,11 +415,21 @@ void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
 void survey_difference_runs(const struct survey_point *p, const struct survey_point *q,
                             enum survey_metric metric, unsigned filter,
                             struct survey_estimate *difference);
-struct results_comparison;
 // Compares two points over the replications from <= r < to, in their outcomes and in each
 // enum survey_metric.
 void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
                     uint32_t from, uint32_t to, struct results_comparison *comparison);
+// The same for one metric over all runs, which takes a fraction of the time.
+struct results_difference survey_compare_metric(const struct survey_point *baseline,
+                                                const struct survey_point *candidate,
+                                                enum survey_metric metric);
+// As results_judge_outcomes, over all runs.
+enum results_preference survey_judge_outcomes(const struct survey_point *baseline,
+                                              const struct survey_point *candidate);
+// As results_slowdown, over all runs.
+double survey_slowdown(const struct survey_point *baseline, const struct survey_point *candidate);
+// The point with the same values in the confirmation of a stepwise sweep, or NULL.
+const struct survey_point *survey_find_confirmation(const struct survey *survey, uint32_t point);
 // Returns whether point a has clearly less of the metric than point b (results_is_clear).
 bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
                          enum survey_metric metric);
