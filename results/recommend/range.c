@@ -1,30 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The values of a recovery setting that are equally good, in words.
-#include "results/recommend/selection.h"
+// The values of a recovery setting that lose about the same work, and those that more runs could
+// choose.
+#include "results/recommend/choice.h"
+#include "results/recommend/earlier_rules.h"
 #include "util/shown.h"
 
 enum value_grade { UNTRIED, POOR, GOOD };
 
-// Returns false if the axis has no equally good values.
-static bool grade(const struct tradeoff *tradeoff, uint32_t axis,
-                  enum value_grade grades[SURVEY_GROUPS_MAX])
+static bool can_have_range(const struct tradeoff *tradeoff, uint32_t axis)
 {
     const struct survey *survey = tradeoff->survey;
     const struct survey_axis *values = &survey->axes[axis];
     // An objective has its own rule. Where the choice was overruled, its equally good values are no
     // longer an alternative.
     bool stands = tradeoff->verdict == TRADEOFF_KEEP || tradeoff->verdict == TRADEOFF_CONFIRMED ||
-                  tradeoff->verdict == TRADEOFF_UNCONFIRMED;
-    if (!values->is_log_setting || values->is_condition || !values->numeric || !stands ||
-        selection_rule_of(survey)->has_stopped || values->n_values > SURVEY_GROUPS_MAX ||
-        survey->is_sensitivity) {
+                  tradeoff->verdict == TRADEOFF_UNCONFIRMED ||
+                  (tradeoff->verdict == TRADEOFF_UNCLEAR && !selection_is_earlier(survey));
+    return stands && values->is_log_setting && !values->is_condition && values->numeric &&
+           values->n_values <= SURVEY_GROUPS_MAX && !selection_rule_of(survey)->has_stopped &&
+           !survey->is_sensitivity;
+}
+
+// Returns false if the axis has no equally good values.
+static bool grade(const struct tradeoff *tradeoff, uint32_t axis,
+                  enum value_grade grades[SURVEY_GROUPS_MAX])
+{
+    const struct survey *survey = tradeoff->survey;
+    if (!can_have_range(tradeoff, axis)) {
         return false;
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         uint32_t value = survey->points[i].values[axis];
         // The choice of a step has the grade of a later step.
         bool is_good = tradeoff->rows[i].grade == TRADEOFF_EQUALLY_GOOD ||
+                       tradeoff->rows[i].grade == TRADEOFF_BEST_GUESS ||
                        value == survey->points[tradeoff->balanced].values[axis];
         if (value != SURVEY_NONE && tradeoff_is_in_table(tradeoff, axis, i)) {
             grades[value] = is_good ? GOOD : POOR;
@@ -73,4 +83,21 @@ uint32_t tradeoff_describe_range(const struct tradeoff *tradeoff, uint32_t axis,
         }
     }
     return n_good;
+}
+
+bool tradeoff_find_possible_choices(const struct tradeoff *tradeoff, uint32_t axis, uint32_t *low,
+                                    uint32_t *high)
+{
+    const struct survey *survey = tradeoff->survey;
+    bool is_contender[SURVEY_GROUPS_MAX] = {false};
+    *low = *high = survey->points[tradeoff->balanced].values[axis];
+    if (!can_have_range(tradeoff, axis) || selection_is_earlier(survey) || *low == SURVEY_NONE) {
+        return false;
+    }
+    choice_find_contenders(tradeoff, axis, is_contender);
+    for (uint32_t value = 0; value < SURVEY_GROUPS_MAX; value++) {
+        *low = is_contender[value] && value < *low ? value : *low;
+        *high = is_contender[value] && value > *high ? value : *high;
+    }
+    return true;
 }

@@ -55,6 +55,24 @@ static void put_lines(struct results_json *json, const struct tradeoff_changes *
     results_json_end_array(json);
 }
 
+static void put_possible_choices(struct results_json *json, const struct tradeoff *tradeoff)
+{
+    const struct survey *survey = tradeoff->survey;
+    results_json_put_object(json, "possible_choices");
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        uint32_t low = 0;
+        uint32_t high = 0;
+        if (tradeoff_find_possible_choices(tradeoff, a, &low, &high)) {
+            results_json_put_array(json, survey->axes[a].name);
+            for (uint32_t v = low; v <= high; v++) {
+                results_json_string(json, survey_stored_value(survey, a, v));
+            }
+            results_json_end_array(json);
+        }
+    }
+    results_json_end_object(json);
+}
+
 static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff)
 {
     const struct survey *survey = tradeoff->survey;
@@ -85,6 +103,7 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
         results_json_end_array(json);
     }
     results_json_end_object(json);
+    put_possible_choices(json, tradeoff);
 }
 
 static void put_condition(struct results_json *json, const struct study *study, uint32_t index)

@@ -5,9 +5,8 @@
 #include <sqlite3.h>
 #include <string.h>
 
-#include "results/recommend/selection.h"
-
-#define UNSEEN_SHARE 0.001 // results are shown with three digits
+#include "results/recommend/choice.h"
+#include "results/recommend/earlier_rules.h"
 
 // --- options without an effect -------------------------------------------------------------------
 
@@ -70,82 +69,19 @@ static bool has_failures(const struct survey *survey)
             survey->n_causes > 0);
 }
 
-// A difference below the three digits that are shown does not justify a separate setting.
-static bool loses_as_little(const struct selection *s, uint32_t point, uint32_t least)
+void tradeoff_check_runs(struct tradeoff *t)
 {
-    struct results_comparison change = selection_compare(s, least, point);
-    const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
-    return s->scores[point].is_candidate && change.bad.after <= change.bad.before &&
-           lost->mean <= UNSEEN_SHARE * lost->baseline_mean;
-}
-
-static bool looks_equal(double a, double b)
-{
-    return fabs(a - b) <= UNSEEN_SHARE * fabs(b);
-}
-
-// Among equally good points, less I/O is a reason to choose one, unless they are timeouts.
-static bool are_tied(const struct selection *s, uint32_t a, uint32_t b)
-{
-    const struct selection_score *x = &s->scores[a];
-    const struct selection_score *y = &s->scores[b];
-    return selection_differ_in_timeouts(s->survey, a, b) ||
-           (s->rule->has_ties && looks_equal(x->lost_ns, y->lost_ns) &&
-            looks_equal(x->delay_ns, y->delay_ns) && looks_equal(x->bytes, y->bytes) &&
-            looks_equal(x->requests, y->requests));
-}
-
-// Without the current values, nothing is known about them, and a tie is no reason to leave them.
-static bool are_all_tied(const struct selection *s, const struct tradeoff *t)
-{
-    uint32_t n_good = 0;
-    for (uint32_t i = 0; t->survey->fixed == SURVEY_NONE && i < t->survey->n_points; i++) {
-        bool is_rival = t->rows[i].grade != TRADEOFF_NOT_COMPARED && i != t->balanced;
-        if (is_rival &&
-            (t->rows[i].grade != TRADEOFF_EQUALLY_GOOD || !are_tied(s, i, t->balanced))) {
-            return false;
-        }
-        n_good += is_rival ? 1 : 0;
-    }
-    return n_good > 0;
-}
-
-static void overrule(struct tradeoff *t, enum tradeoff_verdict verdict)
-{
-    t->rows[t->balanced].grade = TRADEOFF_OVERRULED;
-    t->balanced = t->survey->fixed;
-    t->verdict = verdict;
-}
-
-static int select_and_confirm(struct selection *s, struct tradeoff *t)
-{
-    const struct survey *survey = t->survey;
-    struct results_comparison test;
-    int code = selection_choose(s, t);
-    if (tradeoff_is_incomplete(survey) || s->lacks_runs) {
+    if (tradeoff_is_incomplete(t->survey)) {
         t->verdict = TRADEOFF_INCOMPLETE;
-    } else if (!has_failures(survey)) {
+    } else if (!has_failures(t->survey)) {
         t->verdict = TRADEOFF_NO_FAILOVER;
     }
-    if (code != SQLITE_OK || !tradeoff_is_conclusive(t)) {
-        return code;
-    }
-    if (s->rule->conclude != NULL) {
-        code = s->rule->conclude(s, t);
-    } else {
-        (void)selection_confirm(s, t, &test);
-    }
-    t->verdict = are_all_tied(s, t) ? TRADEOFF_KEEP : t->verdict;
-    if (t->verdict == TRADEOFF_REFUTED || t->verdict == TRADEOFF_UNCLEAR ||
-        t->verdict == TRADEOFF_HARMFUL) {
-        overrule(t, t->verdict);
-    }
-    t->least = loses_as_little(s, t->balanced, t->least) ? t->balanced : t->least;
-    if (tradeoff_is_conclusive(t) && survey->fixed != SURVEY_NONE &&
-        t->balanced == survey->rejected) {
-        overrule(t, TRADEOFF_REFUTED);
-    }
-    return code;
+}
+
+int tradeoff_follow_path(const struct survey *survey, struct tradeoff_path *path)
+{
+    return selection_is_earlier(survey) ? selection_follow_path(survey, path)
+                                        : choice_follow_path(survey, path);
 }
 
 struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point)
@@ -173,11 +109,8 @@ static void keep_fixed_value(struct tradeoff *t)
 
 int tradeoff_decide(struct tradeoff *tradeoff)
 {
-    struct selection s;
-    selection_init(&s, tradeoff->survey);
-    tradeoff->verdict = TRADEOFF_KEEP;
-    int code = select_and_confirm(&s, tradeoff);
-    selection_release(&s);
+    int code =
+        selection_is_earlier(tradeoff->survey) ? selection_decide(tradeoff) : choice_make(tradeoff);
     if (code == SQLITE_OK && tradeoff->survey->is_sensitivity) {
         keep_fixed_value(tradeoff);
     }
@@ -199,7 +132,7 @@ int tradeoff_grade_rows(struct tradeoff *t)
             is_shown = tradeoff_is_in_table(t, a, i);
         }
         code = is_shown ? survey_flag_point(survey, &survey->points[i]) : SQLITE_OK;
-        row->rule = selection_rejecting_rule(survey, &survey->points[i]);
+        row->rule = tradeoff_rejecting_rule(survey, &survey->points[i]);
         if (row->rule != NULL && row->grade != TRADEOFF_MORE_FAILURES && !survey->is_sensitivity) {
             row->grade = TRADEOFF_FLAGGED;
         }
@@ -222,7 +155,7 @@ void tradeoff_measure(struct tradeoff *t)
     if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
         survey_compare(&survey->points[survey->fixed], balanced, 0, SELECTION_ALL_RUNS, &t->change);
     }
-    if (survey->current != SURVEY_NONE && tradeoff_is_conclusive(t)) {
+    if (survey->current != SURVEY_NONE && tradeoff_recommends_fixes(t)) {
         survey_compare(&survey->points[survey->current], balanced, 0, SELECTION_ALL_RUNS,
                        &t->overall);
     }
@@ -254,6 +187,13 @@ bool tradeoff_recommends(const struct tradeoff *tradeoff)
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)
 {
     return tradeoff->verdict < TRADEOFF_INCOMPLETE;
+}
+
+// The advice has tested the fixes, which do not depend on a choice among the swept values.
+bool tradeoff_recommends_fixes(const struct tradeoff *tradeoff)
+{
+    return tradeoff_is_conclusive(tradeoff) ||
+           (tradeoff->verdict == TRADEOFF_HARMFUL && !selection_is_earlier(tradeoff->survey));
 }
 
 bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis)

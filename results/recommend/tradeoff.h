@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The trade-off between lost work and I/O under one condition of a sweep: the current setting, the
-// one with the least lost work, and the balanced one, which selection.c chooses. study.h puts the
+// one with the least lost work, and the balanced one, which decision.c chooses. study.h puts the
 // conditions together.
 #ifndef RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 #define RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
@@ -12,7 +12,7 @@
 
 enum tradeoff_verdict {
     TRADEOFF_KEEP,        // the balanced setting is the survey's `fixed` point
-    TRADEOFF_UNCLEAR,     // it stays only because no other is clearly better; in older sweeps
+    TRADEOFF_UNCLEAR,     // it stays only because the gain of the best guess is not clear
     TRADEOFF_CONFIRMED,   // it is better with seeds that did not select it
     TRADEOFF_UNCONFIRMED, // it has no such seeds, they were inconclusive, or no point is current
     TRADEOFF_REFUTED,     // the selected point proved worse, so `balanced` is the fixed point
@@ -21,7 +21,7 @@ enum tradeoff_verdict {
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
     TRADEOFF_ALL_FLAGGED,
-    TRADEOFF_HARMFUL,  // the current values are flagged, but the best others fail more often
+    TRADEOFF_HARMFUL,  // every point that could be chosen ends badly more often than another
     TRADEOFF_NO_CHOICE // the sweep varies only conditions, or an objective chose another one
 };
 
@@ -39,6 +39,7 @@ enum tradeoff_grade { // the verdict on one point
     TRADEOFF_EXCEEDS_BOUND, // of the user's objective, like the next
     TRADEOFF_NOT_BEST,
     TRADEOFF_NOT_ADVISED, // a value of a sensitivity sweep that has its own reason
+    TRADEOFF_BEST_GUESS,  // it would be recommended if its gain were clear
     TRADEOFF_GRADES
 };
 
@@ -80,6 +81,8 @@ void tradeoff_measure(struct tradeoff *tradeoff);
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff);
 // Whether the balanced point is recommended. A tie without the current values recommends none.
 bool tradeoff_recommends(const struct tradeoff *tradeoff);
+// Whether the verdict allows the fixes of a tuning sweep to be pasted.
+bool tradeoff_recommends_fixes(const struct tradeoff *tradeoff);
 // The point around which the table of an axis varies it.
 uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
 // Whether a point has runs, and differs from that center at most in the axis.
@@ -90,16 +93,31 @@ struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32
 bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
 // Whether that is so for any timeout.
 bool tradeoff_changes_timeout(const struct tradeoff *tradeoff);
-// Whether an axis is not the user's choice: a condition, or the fixes.
-bool tradeoff_is_given(const struct survey_axis *axis);
 
 // Whether runs are missing without which nothing may be recommended.
 bool tradeoff_is_incomplete(const struct survey *survey);
+// Replaces the verdict if runs are missing, or if none has a failure.
+void tradeoff_check_runs(struct tradeoff *tradeoff);
 
 // Makes the choices of a stepwise sweep, with the points that it has. Returns a SQLite code.
 int tradeoff_follow_path(const struct survey *survey, struct tradeoff_path *path);
 
-// --- the equally good values (range.c) -----------------------------------------------------------
+// --- what rules a point out (eligibility.c) ------------------------------------------------------
+
+// Whether an axis is not the user's choice: a condition, or the fixes.
+bool tradeoff_is_given(const struct survey_axis *axis);
+// Whether two points have the same values on all such axes.
+bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
+                             const struct survey_point *b);
+// The rule that rejects a value of the point, or its need for heap; or NULL.
+const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
+                                             const struct survey_point *point);
+// Whether a point of a tuning sweep prolongs the run without a failure by too much.
+bool tradeoff_slows_job(const struct survey *survey, const struct survey_point *point);
+// The safest of the comparable points that clearly end badly less often, or SURVEY_NONE.
+uint32_t tradeoff_find_safer(const struct survey *survey, uint32_t point);
+
+// --- ranges of values (range.c) ------------------------------------------------------------------
 
 // Marks the equally good values of a setting of the event log, and returns their number. It is 0
 // for any other axis, and without a recommendation.
@@ -108,6 +126,10 @@ uint32_t tradeoff_find_good_values(const struct tradeoff *tradeoff, uint32_t axi
 // Appends those values, as in "0 s to 1 min", and returns their number.
 uint32_t tradeoff_describe_range(const struct tradeoff *tradeoff, uint32_t axis,
                                  struct results_text *text);
+// Finds the lowest and the highest value of such a setting that more runs could choose. Returns
+// false for any other axis, without a recommendation, and for a sweep of an earlier release.
+bool tradeoff_find_possible_choices(const struct tradeoff *tradeoff, uint32_t axis, uint32_t *low,
+                                    uint32_t *high);
 
 // --- the options to paste (tradeoff_changes.c) ---------------------------------------------------
 
@@ -134,7 +156,7 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
 // Frees the changes. Accepts zeroed ones.
 void tradeoff_changes_release(struct tradeoff_changes *changes);
 
-// --- output (text/tradeoff.c) --------------------------------------------------------------------
+// --- output (text/tradeoff.c, text/answer.c) -----------------------------------------------------
 
 #define TRADEOFF_COLUMNS_MAX 4u
 
@@ -150,6 +172,8 @@ const char *tradeoff_grade_name(enum tradeoff_grade grade);
 // Appends why a point has its grade, as a clause.
 void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struct tradeoff_row row,
                               struct results_text *text);
+// Whether the fixes of a sweep change any result.
+bool tradeoff_fixes_matter(const struct survey *survey);
 // Lists the settings to show, in order. Returns their number.
 uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
                           struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX]);
@@ -162,6 +186,8 @@ void tradeoff_describe_values(const struct survey *survey, uint32_t index,
                               struct results_text *text);
 // Appends a sentence on the gain of the fixes, if it is clear, and then the result.
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends sentences on the best guesses, if there are any, and on how to get more runs.
+void tradeoff_describe_guesses(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends a sentence if the sweep lacks runs.
 void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text);
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.

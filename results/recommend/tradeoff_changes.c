@@ -188,14 +188,15 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
         changes->context = changes->stored.restored ? changes->stored.context : changes->context;
     }
     changes->context.today = today;
-    if (code == SQLITE_OK && tradeoff_is_conclusive(tradeoff) && has_fixes(tradeoff)) {
+    if (code == SQLITE_OK && tradeoff_recommends_fixes(tradeoff) && has_fixes(tradeoff)) {
         code = recommend_read_plan(survey, has_files ? &changes->context : NULL, &changes->arena,
                                    &changes->plan);
     }
     if (code == SQLITE_OK) {
         code = tradeoff_add_options(tradeoff, &changes->context, &changes->plan);
     }
-    if (code == SQLITE_OK && has_files && survey->tuning > 0 && tradeoff_is_conclusive(tradeoff)) {
+    if (code == SQLITE_OK && has_files && survey->tuning > 0 &&
+        tradeoff_recommends_fixes(tradeoff)) {
         hazard_plan_add_exempt(&changes->context, &changes->plan);
     }
     if (!has_files) {

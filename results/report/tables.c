@@ -40,6 +40,9 @@ static void add_html(const struct sweep_table *table, struct results_text *text)
                                        : "td",
                             is_label ? " class=\"label\"" : "");
         results_markup(text, cells->data + at);
+        if (i < n && table->units[i] != NULL) {
+            results_text_format(text, "<br>(%s)", table->units[i]);
+        }
         results_text_add(text, i < n || is_label ? "</th>" : "</td>");
         results_text_add(text, i % n == n - 1 ? "</tr>\n" : "");
     }
@@ -58,6 +61,9 @@ static void add_markdown(const struct sweep_table *table, struct results_text *t
             results_text_add(text, ": ");
         }
         results_markup_markdown(text, cells->data + at);
+        if (i < n && table->units[i] != NULL) {
+            results_text_format(text, " (%s)", table->units[i]);
+        }
         results_text_add(text, i % n == n - 1 ? " |\n" : " |");
         for (size_t c = 0; i == n - 1 && c < n; c++) {
             results_text_format(
@@ -71,6 +77,7 @@ void overview_table(const struct sweep_table *table, enum overview_markup markup
                     struct results_text *text)
 {
     add_sentences(markup, &table->caption, text);
+    add_sentences(markup, &table->others, text);
     (markup == OVERVIEW_HTML ? add_html : add_markdown)(table, text);
     add_sentences(markup, &table->notes, text);
 }

@@ -404,7 +404,7 @@ void overview_query(const struct survey *survey, enum overview_figure figure,
     };
 
     SIM_ASSERT(figure <= OVERVIEW_TIMELINE);
-    if (survey->n_conditions > 1 && survey->selection < RESULTS_SELECTION_VERSION &&
+    if (survey->n_conditions > 1 && survey->selection < RESULTS_SELECTION_VERSION_0_7 &&
         figure < OVERVIEW_CAUSES) {
         results_text_add(text, "-- For a file of 0.6.0 or earlier, run `recoup merge` first.\n");
     }

@@ -131,15 +131,12 @@ int survey_review_value(const struct survey_review *review, const char *path,
     return ok ? SQLITE_OK : SQLITE_NOMEM;
 }
 
+// That needs a source. A real job has one, even if its scenario leaves it out.
 static bool can_stop_logging(const struct model_config *config, const char *path)
 {
     const struct scenario_option *option = option_of(path);
-    bool has_source = false;
 
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        has_source = has_source || config->stages[i].source.present;
-    }
-    return has_source && config->profile == RECOUP_PROFILE_FLINK_1_20 &&
+    return config->profile == RECOUP_PROFILE_FLINK_1_20 &&
            config->options.snapshot_min_pause_ns == 0 && option != NULL &&
            strcmp(option->key, KEY_MIN_PAUSE) == 0;
 }

@@ -53,6 +53,7 @@ recoup_test(cli.changed_code IN quick
     COMMAND ${CMAKE_COMMAND} -E env CMAKE=${CMAKE_COMMAND} ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_changed_code.py ${recoup})
 recoup_test(cli.misreports PYTHON test_misreports.py ${recoup})
+recoup_test(cli.answers IN quick PYTHON test_answers.py ${recoup})
 recoup_test(cli.labels IN quick sanitized PYTHON test_labels.py ${recoup})
 recoup_test(cli.sweep_file IN release PYTHON test_sweep_file.py ${recoup})
 recoup_test(cli.front_door IN release PYTHON test_front_door.py ${recoup})

@@ -67,6 +67,7 @@ ROOMS = {
     'results/database': {'results/run', 'results/statistics'},
     'results/recommend': {'results/run', 'results/statistics', 'results/database',
                           'results/survey'},
+    'results/recommend/earlier': {'results/database', 'results/recommend'},
     'results/recommend/text': {'results/run', 'results/statistics', 'results/database',
                                'results/survey', 'results/recommend'},
     'results/survey': {'results/run', 'results/statistics', 'results/database'},

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The adapter for the sweeps of earlier releases, which stored no decisions. It repeats their rules
-// so that those sweeps keep their recommendations, and must not change.
+// The adapter for the sweeps of earlier releases. It repeats their rules, so that they keep their
+// recommendations when they are merged or have no stored decision. It must not change.
 #include <sqlite3.h>
 #include <stdlib.h>
 
-#include "results/recommend/selection.h"
+#include "results/database/definition.h"
+#include "results/recommend/earlier/selection.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
 
@@ -104,7 +105,7 @@ static int conclude_version_1(struct selection *s, struct tradeoff *t)
         if (s->scores[i].is_candidate) {
             code = survey_flag_point(survey, &survey->points[i]);
             s->scores[i].is_candidate =
-                selection_rejecting_rule(survey, &survey->points[i]) == NULL;
+                tradeoff_rejecting_rule(survey, &survey->points[i]) == NULL;
         }
         // This rule had other margins, so only the failures of a point are a reason.
         t->rows[i].grade = t->rows[i].grade == TRADEOFF_MORE_FAILURES ? TRADEOFF_MORE_FAILURES
@@ -157,4 +158,98 @@ const struct selection_rule *selection_rule_of(const struct survey *survey)
     return &rules[survey->selection > n   ? n - 1
                   : survey->selection > 0 ? survey->selection - 1
                                           : 1];
+}
+
+bool selection_is_earlier(const struct survey *survey)
+{
+    return survey->selection <= RESULTS_SELECTION_VERSION_0_7;
+}
+
+// --- the whole -----------------------------------------------------------------------------------
+
+#define UNSEEN_SHARE 0.001 // results are shown with three digits
+
+// A difference below the three digits that are shown does not justify a separate setting.
+static bool loses_as_little(const struct selection *s, uint32_t point, uint32_t least)
+{
+    struct results_comparison change = selection_compare(s, least, point);
+    const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
+    return s->scores[point].is_candidate && change.bad.after <= change.bad.before &&
+           lost->mean <= UNSEEN_SHARE * lost->baseline_mean;
+}
+
+static bool looks_equal(double a, double b)
+{
+    return fabs(a - b) <= UNSEEN_SHARE * fabs(b);
+}
+
+// Among equally good points, less I/O is a reason to choose one, unless they are timeouts.
+static bool are_tied(const struct selection *s, uint32_t a, uint32_t b)
+{
+    const struct selection_score *x = &s->scores[a];
+    const struct selection_score *y = &s->scores[b];
+    return selection_differ_in_timeouts(s->survey, a, b) ||
+           (s->rule->has_ties && looks_equal(x->lost_ns, y->lost_ns) &&
+            looks_equal(x->delay_ns, y->delay_ns) && looks_equal(x->bytes, y->bytes) &&
+            looks_equal(x->requests, y->requests));
+}
+
+// Without the current values, nothing is known about them, and a tie is no reason to leave them.
+static bool are_all_tied(const struct selection *s, const struct tradeoff *t)
+{
+    uint32_t n_good = 0;
+    for (uint32_t i = 0; t->survey->fixed == SURVEY_NONE && i < t->survey->n_points; i++) {
+        bool is_rival = t->rows[i].grade != TRADEOFF_NOT_COMPARED && i != t->balanced;
+        if (is_rival &&
+            (t->rows[i].grade != TRADEOFF_EQUALLY_GOOD || !are_tied(s, i, t->balanced))) {
+            return false;
+        }
+        n_good += is_rival ? 1 : 0;
+    }
+    return n_good > 0;
+}
+
+static void overrule(struct tradeoff *t, enum tradeoff_verdict verdict)
+{
+    t->rows[t->balanced].grade = TRADEOFF_OVERRULED;
+    t->balanced = t->survey->fixed;
+    t->verdict = verdict;
+}
+
+static int conclude(struct selection *s, struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    struct results_comparison test;
+    int code = SQLITE_OK;
+    if (s->rule->conclude != NULL) {
+        code = s->rule->conclude(s, t);
+    } else {
+        (void)selection_confirm(s, t, &test);
+    }
+    t->verdict = are_all_tied(s, t) ? TRADEOFF_KEEP : t->verdict;
+    if (t->verdict == TRADEOFF_REFUTED || t->verdict == TRADEOFF_UNCLEAR ||
+        t->verdict == TRADEOFF_HARMFUL) {
+        overrule(t, t->verdict);
+    }
+    t->least = loses_as_little(s, t->balanced, t->least) ? t->balanced : t->least;
+    if (tradeoff_is_conclusive(t) && survey->fixed != SURVEY_NONE &&
+        t->balanced == survey->rejected) {
+        overrule(t, TRADEOFF_REFUTED);
+    }
+    return code;
+}
+
+int selection_decide(struct tradeoff *t)
+{
+    struct selection s;
+    selection_init(&s, t->survey);
+    t->verdict = TRADEOFF_KEEP;
+    int code = selection_choose(&s, t);
+    tradeoff_check_runs(t);
+    t->verdict = s.lacks_runs ? TRADEOFF_INCOMPLETE : t->verdict;
+    if (code == SQLITE_OK && tradeoff_is_conclusive(t)) {
+        code = conclude(&s, t);
+    }
+    selection_release(&s);
+    return code;
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The whole rule by which a sweep chooses its setting. It applies to each condition separately.
+// The rule of 0.7.0, of which those of the releases before it are variants. It serves only stored
+// sweeps, which keep their recommendations, and must not change. New sweeps use decision.c.
 //
 //   1. A candidate has no value that `lint` rejects, fits the JobManager's heap and, with `tune`,
-//      does not slow down a run without a failure. For a job with a source, it does not change the
-//      snapshot pause to 0 s.
+//      does not slow down a run without a failure.
 //   2. Candidates are equally good if they add neither bad outcomes nor wrong output, and lose at
 //      most 10% more work than the best one, or less than what the job does in 10 s more.
 //      Among points that differ only in timeouts, a clearly shorter delay decides first, and lost
@@ -22,7 +22,7 @@
 //
 // A grid is one choice among all points. A stepwise sweep makes one for each axis, from the last to
 // the first, and each keeps the values that were chosen before it.
-#include "results/recommend/selection.h"
+#include "results/recommend/earlier/selection.h"
 
 #include <sqlite3.h>
 #include <stdlib.h>
@@ -33,7 +33,6 @@
 #define LOST_WORK_MARGIN 0.10
 #define IO_MARGIN 0.05      // bytes or requests within this share of the fewest count as equal
 #define INTERVAL_ERRORS 4.0 // standard errors in the width of a 95% interval
-#define ZERO_PAUSE_MODEL_MIN 10u
 #define CLOSE_ERRORS 2.0
 #define BYTES_FACTOR_MAX 2.0 // that saving a change may cost
 
@@ -46,84 +45,9 @@ struct choice {    // both are SURVEY_NONE without a candidate
 
 // --- candidates ----------------------------------------------------------------------------------
 
-bool tradeoff_is_given(const struct survey_axis *axis)
-{
-    return axis->is_condition || strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0;
-}
-
-static bool is_comparable(const struct selection *s, const struct survey_point *point)
-{
-    for (uint32_t a = 0; a < s->survey->n_axes; a++) {
-        if (tradeoff_is_given(&s->survey->axes[a]) && point->values[a] != s->anchor->values[a]) {
-            return false;
-        }
-    }
-    return true;
-}
-
-// Whether a value lies between the current one and one that no rule rejects.
-static bool is_toward_sound_value(const struct survey *survey, uint32_t axis, uint32_t value)
-{
-    uint32_t current = survey->points[survey->fixed].values[axis];
-    for (uint32_t i = 0; survey->axes[axis].numeric && i < survey->n_points; i++) {
-        const struct survey_point *other = &survey->points[i];
-        if (other->n_runs > 0 && !other->pending && other->settings[axis].flagged == NULL &&
-            (value < current ? other->values[axis] < value : other->values[axis] > value)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// The fixes of a tuning sweep have dealt with the current values, which the user may have accepted.
-// A value that has less of the same problem is then acceptable too.
-static const struct hazard *rule_against_value(const struct survey *survey,
-                                               const struct survey_point *point, uint32_t axis)
-{
-    const struct hazard *rule = point->settings[axis].flagged;
-    if (rule == NULL || survey->tuning == 0 || survey->fixed == SURVEY_NONE) {
-        return rule;
-    }
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    // Every partial fix shortens a time, so its direction is known even if its value is not swept.
-    bool is_milder = selection_rule_of(survey)->checks_output && rule->is_partial &&
-                     survey->axes[axis].numeric && point->values[axis] < fixed->values[axis];
-    bool is_accepted =
-        point->values[axis] == fixed->values[axis] ||
-        (selection_rule_of(survey)->has_safeguards && rule == fixed->settings[axis].flagged &&
-         (is_milder || is_toward_sound_value(survey, axis, point->values[axis])));
-    return is_accepted ? NULL : rule;
-}
-
-// The runs do not show the risk of that value. Sweeps of earlier models keep their choice.
-static bool introduces_zero_pause(const struct survey *survey, const struct survey_point *point)
-{
-    for (uint32_t a = 0; survey->model >= ZERO_PAUSE_MODEL_MIN && a < survey->n_axes; a++) {
-        if (point->settings[a].can_stop_logging && !tradeoff_is_given(&survey->axes[a])) {
-            return survey->fixed == SURVEY_NONE ||
-                   point->values[a] != survey->points[survey->fixed].values[a];
-        }
-    }
-    return false;
-}
-
-const struct hazard *selection_rejecting_rule(const struct survey *survey,
-                                              const struct survey_point *point)
-{
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (rule_against_value(survey, point, a) != NULL) {
-            return rule_against_value(survey, point, a);
-        }
-    }
-    if (survey_exceeds_heap(point)) {
-        return hazard_find("HEAP");
-    }
-    return introduces_zero_pause(survey, point) ? hazard_find("ZERO-PAUSE") : NULL;
-}
-
 static bool is_flagged(const struct selection *s, uint32_t point)
 {
-    return selection_rejecting_rule(s->survey, &s->survey->points[point]) != NULL;
+    return tradeoff_rejecting_rule(s->survey, &s->survey->points[point]) != NULL;
 }
 
 // Returns the number of runs that were scored.
@@ -157,17 +81,6 @@ static double score_point(const struct survey_point *point, uint32_t runs,
     return n;
 }
 
-// Frequent large snapshots slow every run down, which neither lost work nor delay shows.
-static bool is_too_slow(const struct selection *s, const struct survey_point *point)
-{
-    struct results_comparison change;
-    if (s->survey->tuning == 0 || s->fixed == NULL) {
-        return false;
-    }
-    survey_compare(s->fixed, point, 0, SELECTION_ALL_RUNS, &change);
-    return results_slowdown(&change) > RESULTS_SLOWDOWN_MAX;
-}
-
 void selection_init(struct selection *s, const struct survey *survey)
 {
     *s = (struct selection){.survey = survey,
@@ -183,8 +96,9 @@ void selection_init(struct selection *s, const struct survey *survey)
         if (score_point(point, s->runs, &s->scores[i]) > 0 && !point->is_stopped &&
             !point->is_excluded) {
             s->anchor = s->anchor != NULL ? s->anchor : point;
-            s->scores[i].slows_job = is_comparable(s, point) && is_too_slow(s, point);
-            s->scores[i].is_candidate = is_comparable(s, point) && !s->scores[i].slows_job;
+            bool is_comparable = tradeoff_are_comparable(survey, s->anchor, point);
+            s->scores[i].slows_job = is_comparable && tradeoff_slows_job(survey, point);
+            s->scores[i].is_candidate = is_comparable && !s->scores[i].slows_job;
         }
     }
 }
@@ -614,7 +528,7 @@ static int follow_path(struct selection *s, struct tradeoff *t)
     return code;
 }
 
-int tradeoff_follow_path(const struct survey *survey, struct tradeoff_path *path)
+int selection_follow_path(const struct survey *survey, struct tradeoff_path *path)
 {
     struct tradeoff t = {.survey = survey};
     struct selection s;
@@ -653,17 +567,6 @@ int selection_choose(struct selection *s, struct tradeoff *t)
 
 // --- the test with new seeds ---------------------------------------------------------------------
 
-static const struct survey_point *find_same_point(const struct survey *other,
-                                                  const struct survey_point *point)
-{
-    for (uint32_t i = 0; other != NULL && i < other->n_points; i++) {
-        if (strcmp(other->points[i].stored_label, point->stored_label) == 0) {
-            return &other->points[i];
-        }
-    }
-    return NULL;
-}
-
 // Compares the choice with the current values, by seeds that did not make it if the sweep has
 // `tune`. Returns false if such runs are missing.
 static bool test_choice(const struct selection *s, const struct tradeoff *t,
@@ -674,8 +577,8 @@ static bool test_choice(const struct selection *s, const struct tradeoff *t,
     const struct survey_point *after = &survey->points[t->balanced];
     uint32_t from = survey->tuning > 0 && !survey->is_stepwise ? s->runs : 0;
     if (survey->is_stepwise) {
-        before = find_same_point(survey->confirmation, before);
-        after = find_same_point(survey->confirmation, after);
+        before = survey_find_confirmation(survey, survey->fixed);
+        after = survey_find_confirmation(survey, t->balanced);
     }
     if (before != NULL && after != NULL) {
         survey_compare(before, after, from, SELECTION_ALL_RUNS, change);

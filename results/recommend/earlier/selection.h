@@ -1,33 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The choice among the points of one condition, by the rule at the top of selection.c. Internal to
-// results/recommend/.
-#ifndef RECOUP_RESULTS_RECOMMEND_SELECTION_H
-#define RECOUP_RESULTS_RECOMMEND_SELECTION_H
+// The choice among the points of one condition, as 0.7.0 and earlier releases made it. Internal to
+// this folder.
+#ifndef RECOUP_RESULTS_RECOMMEND_EARLIER_SELECTION_H
+#define RECOUP_RESULTS_RECOMMEND_EARLIER_SELECTION_H
 
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/earlier_rules.h"
 
 #define SELECTION_ALL_RUNS UINT32_MAX
-
-struct selection;
-
-// What the rules of the releases differ in. A stored sweep keeps the rule that made it.
-struct selection_rule {
-    double shift;         // as in struct selection
-    double negligible_ns; // lost work may exceed the best by what the job does in this time
-    uint32_t step_factor; // by which a close step can increase its runs
-    bool has_safeguards;  // against wrong output, many bytes, close choices and harmful changes
-    bool weighs_delay;    // of timeouts
-    bool has_ties;        // nothing is recommended if all values have the same results
-    bool checks_output;   // new seeds or further runs must not show wrong output either
-    bool needs_all_runs;  // a shard recommends nothing
-    bool has_stopped;     // only the finalists have all runs, and no values are equally good
-    // Replaces selection_confirm, or is NULL. Returns a SQLite code.
-    int (*conclude)(struct selection *s, struct tradeoff *t);
-};
-
-// The rule of a survey (earlier_rules.c).
-const struct selection_rule *selection_rule_of(const struct survey *survey);
 
 struct selection_score { // means over the selecting runs
     double bad, wrong;   // the shares of runs with a bad outcome, and with wrong output
@@ -54,11 +34,6 @@ struct selection {
 void selection_init(struct selection *s, const struct survey *survey);
 // Frees the scores.
 void selection_release(struct selection *s);
-// The rule that rejects a value of the point, or its need for heap; or NULL.
-const struct hazard *selection_rejecting_rule(const struct survey *survey,
-                                              const struct survey_point *point);
-// Whether two points differ, and only in timeouts.
-bool selection_differ_in_timeouts(const struct survey *survey, uint32_t a, uint32_t b);
 // Compares two points over the selecting runs.
 struct results_comparison selection_compare(const struct selection *s, uint32_t baseline,
                                             uint32_t candidate);

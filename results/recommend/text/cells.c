@@ -30,8 +30,9 @@ static bool shows_objective(const struct table_builder *b)
     return b->study->objective != NULL && b->study->objective->name != NULL;
 }
 
-static void add_change(const struct table_builder *b, struct row row, struct util_table *cells)
+static void add_change(const struct table_builder *b, struct row row, struct sweep_table *table)
 {
+    struct util_table *cells = &table->cells;
     struct results_change_percent change = {.value = RESULTS_UNKNOWN};
     if (shows_objective(b) && row.n == 1) {
         uint32_t point = survey_point_index(b->study->survey, row.survey->points[row.points[0]].id);
@@ -41,6 +42,12 @@ static void add_change(const struct table_builder *b, struct row row, struct uti
     }
     if (row.n == 1 && row.points[0] != row.survey->fixed) {
         change = survey_lost_change(row.survey, row.points[0]);
+    }
+    // An interval without width would claim that there is certainly no effect.
+    if (fabs(change.value) <= 0 && !(change.interval.low < change.interval.high)) {
+        table->has_same = true;
+        util_table_add(cells, "same");
+        return;
     }
     util_table_add(cells, isnan(change.value) ? "-" : results_change_range(change).text);
 }
@@ -59,7 +66,7 @@ void table_add_losses(const struct table_builder *b, struct row row, struct swee
                                      e.n > 0 ? e.mean : (double)NAN, margin)
                            .text);
         if (table->kind == SWEEP_TABLE_CHANGES && metrics[m] == SURVEY_LOST_WORK) {
-            add_change(b, row, &table->cells);
+            add_change(b, row, table);
         }
     }
 }
@@ -141,15 +148,23 @@ const char *table_outcome_heading(const struct table_builder *b)
     return is_wider ? "Not OK" : "Failed";
 }
 
-// Next to the change, the headings have no room for units, so the caption names them.
+void table_add_heading(struct sweep_table *table, const char *heading, const char *unit)
+{
+    table->units[table->cells.column] = unit;
+    util_table_add(&table->cells, heading);
+}
+
+// Next to the change, the units need a line of their own.
 void table_add_cost_headings(const struct table_builder *b, struct sweep_table *table)
 {
     struct util_table *cells = &table->cells;
     util_table_add(cells, table_outcome_heading(b));
     if (table->kind == SWEEP_TABLE_CHANGES) {
-        util_table_add(cells, "Lost");
-        util_table_add(cells, shows_objective(b) ? "Objective" : "Change");
-        util_table_add(cells, "Delay");
+        bool has_interval = !shows_objective(b) && b->center->n_runs > 1;
+        table_add_heading(table, "Lost", b->work_unit.name);
+        table_add_heading(table, shows_objective(b) ? "Objective" : "Change",
+                          has_interval ? "95% CI" : NULL);
+        table_add_heading(table, "Delay", b->delay_unit.name);
     } else {
         util_table_format(cells, "Lost %s", b->work_unit.name);
         util_table_format(cells, "Delay (%s)", b->delay_unit.name);

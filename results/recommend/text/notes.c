@@ -8,6 +8,8 @@
 #include "flink/hazards/keys.h"
 #include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
+#include "results/recommend/decision.h"
+#include "results/recommend/earlier_rules.h"
 #include "results/recommend/text/parts.h"
 #include "util/names.h"
 #include "util/shown.h"
@@ -17,6 +19,11 @@
 void table_begin_sentence(struct results_text *text)
 {
     results_text_add(text, text->size > 0 ? " " : "");
+}
+
+void table_separate(uint32_t n_left, struct results_text *text)
+{
+    results_text_add(text, n_left > 1 ? ", " : n_left == 1 ? " and " : "");
 }
 
 static bool is_option(const struct survey_axis *axis, const char *key)
@@ -125,7 +132,8 @@ static void describe_failure(const struct table_builder *b, struct results_text 
     scenario_describe_replaced(survey->n_replaced_faults, text);
 }
 
-void table_describe_conditions(const struct table_builder *b, struct results_text *text)
+void table_describe_conditions(const struct table_builder *b, enum sweep_table_kind kind,
+                               struct results_text *text)
 {
     const struct survey *survey = b->study->survey;
     results_text_add(text, "Simulated: ");
@@ -142,7 +150,7 @@ void table_describe_conditions(const struct table_builder *b, struct results_tex
             results_shown(text, survey->source->axes[a].name);
         }
     }
-    results_text_format(text, " with 95%% CI; I/O %s failure.",
+    results_text_format(text, "%s; I/O %s failure.", b->omits_margins[kind] ? "" : " with 95% CI",
                         survey->has_usual_io || survey->n_failover_runs + survey->n_causes == 0
                             ? "without a"
                             : "includes the");
@@ -155,30 +163,24 @@ void table_describe_conditions(const struct table_builder *b, struct results_tex
 }
 
 void table_describe_columns(const struct table_builder *b, enum sweep_table_kind kind,
-                            bool holds_others, struct results_text *text)
+                            struct results_text *text)
 {
     const struct survey *survey = b->survey;
     bool has_other_runs = false;
+    const struct study_objective *objective = b->study->objective;
     if (kind == SWEEP_TABLE_CHANGES) {
         table_begin_sentence(text);
-        const struct study_objective *objective = b->study->objective;
-        results_text_format(text, "%sost work in %s, ",
-                            survey->fixed != survey->current ? "With the fixes; l" : "L",
-                            b->work_unit.name);
+        results_text_add(text,
+                         survey->fixed != survey->current ? "These rows have the fixes. " : "");
         if (objective != NULL && objective->name != NULL) {
-            results_text_add(text, "the objective ");
+            results_text_add(text, "The objective is ");
             results_shown(text, objective->name);
         } else {
             results_text_format(
-                text, "its change from current%s",
+                text, "Change compares lost work with current%s",
                 b->study->n_with_runs > 1 && b->study->has_choice ? " in the same condition" : "");
         }
-        results_text_format(text, ", and delay in %s.", b->delay_unit.name);
-    }
-    if (holds_others && !survey->is_stepwise) {
-        table_begin_sentence(text);
-        results_text_format(text, "Other settings: %s.",
-                            tradeoff_is_conclusive(b->tradeoff) ? "as recommended" : "fixed");
+        results_text_char(text, '.');
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         has_other_runs |= survey->points[i].is_stopped ||
@@ -254,34 +256,75 @@ void table_explain_flat(const struct table_builder *b, const struct survey_axis 
     }
 }
 
+// Whether the values of a range differ by more than the usual margin, as small amounts may.
+static bool has_wide_range(const struct tradeoff *t, uint32_t axis)
+{
+    bool is_good[SURVEY_GROUPS_MAX];
+    double least_ns = (double)INFINITY;
+    double most_ns = 0;
+    (void)tradeoff_find_good_values(t, axis, is_good);
+    for (uint32_t i = 0; i < t->survey->n_points; i++) {
+        const struct survey_point *point = &t->survey->points[i];
+        if (tradeoff_is_in_table(t, axis, i) && point->values[axis] != SURVEY_NONE &&
+            is_good[point->values[axis]]) {
+            least_ns = fmin(least_ns, point->all[SURVEY_LOST_WORK].mean);
+            most_ns = fmax(most_ns, point->all[SURVEY_LOST_WORK].mean);
+        }
+    }
+    return most_ns > (1 + DECISION_LOST_WORK_MARGIN) * least_ns;
+}
+
+// A current value that stays for lack of evidence does not lose about as little as the best one.
+static bool has_guess(const struct tradeoff *t, uint32_t axis)
+{
+    for (uint32_t i = 0; i < t->survey->n_points; i++) {
+        if (t->rows[i].grade == TRADEOFF_BEST_GUESS &&
+            (!t->survey->is_stepwise || tradeoff_is_in_table(t, axis, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text)
 {
     struct results_text range = {0};
-    uint32_t n = tradeoff_describe_range(b->tradeoff, axis, &range);
+    uint32_t n =
+        has_guess(b->tradeoff, axis) ? 0 : tradeoff_describe_range(b->tradeoff, axis, &range);
+    const char *values = results_text_string(&range);
     if (n > 0) {
         table_begin_sentence(text);
-        results_text_format(text, n > 1 ? "Equally good: %s." : "No other value is as good as %s.",
-                            results_text_string(&range));
+    }
+    if (n == 1) {
+        results_text_format(text, "No other value is as good as %s.", values);
+    } else if (n > 1 && selection_rule_of(b->survey)->negligible_ns > 0 &&
+               has_wide_range(b->tradeoff, axis)) {
+        results_text_format(text, "Lost work differs by less than the job does in %d s: %s.",
+                            DECISION_NEGLIGIBLE_S, values);
+    } else if (n > 1) {
+        results_text_format(text, "About the same lost work: %s.", values);
     }
     results_text_release(&range);
     return n > 0;
 }
 
-void table_note_earlier_steps(const struct table_builder *b, const struct survey_point *center,
-                              struct results_text *text)
+void table_describe_other_settings(const struct survey *survey, const struct survey_point *point,
+                                   uint32_t varied, struct results_text *text)
 {
-    const struct survey *survey = b->survey;
-    uint32_t n = 0;
-    for (uint32_t a = 0; survey->is_stepwise && survey->fixed != SURVEY_NONE && a < survey->n_axes;
-         a++) {
-        if (center->values[a] != survey->points[survey->fixed].values[a]) {
-            results_text_add(text, n++ == 0 ? "These rows have " : " and ");
-            results_shown(text, survey_axis_title(&survey->axes[a]));
-            results_text_char(text, ' ');
-            results_shown(text, survey->axes[a].texts[center->values[a]]);
+    size_t start = text->size;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        if (a == varied || tradeoff_is_given(axis) || axis->n_values < 2 ||
+            point->values[a] == SURVEY_NONE || (varied == SURVEY_NONE && !axis->is_log_setting)) {
+            continue;
         }
+        bool is_averaged = varied != SURVEY_NONE && table_is_grouped(axis);
+        results_text_add(text, text->size > start ? ", " : start > 0 ? " With " : "With ");
+        results_shown(text, survey_axis_title(axis));
+        results_text_char(text, ' ');
+        results_shown(text, is_averaged ? "averaged" : axis->texts[point->values[a]]);
     }
-    results_text_add(text, n > 0 ? "." : "");
+    results_text_add(text, text->size > start ? ":" : "");
 }
 
 void table_note_late_reports(const struct survey *survey, struct results_text *text)

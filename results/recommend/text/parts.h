@@ -48,6 +48,8 @@ void table_describe_marks(bool is_current, bool is_recommended, struct results_t
 // The heading of the runs with a bad outcome. It is "Failed" only if none has wrong output, because
 // on every screen a failed run is one that did not finish.
 const char *table_outcome_heading(const struct table_builder *b);
+// Adds a heading, and the unit that stands below it.
+void table_add_heading(struct sweep_table *table, const char *heading, const char *unit);
 // Adds the headings of the cells of table_add_costs.
 void table_add_cost_headings(const struct table_builder *b, struct sweep_table *table);
 // Adds the failed runs, the lost work, its change if the table has that, and the delay.
@@ -63,8 +65,9 @@ enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct 
 // --- tables (settings.c, conditions.c, timeouts.c) -----------------------------------------------
 
 // Adds the tables of the builder's condition. Returns the index of the first one with settings.
-// `holds_others` tells whether these vary one of several settings at a time.
-uint32_t table_add_settings(struct table_builder *b, bool *holds_others);
+uint32_t table_add_settings(struct table_builder *b);
+// Whether an axis has so many values that tables show them in groups.
+bool table_is_grouped(const struct survey_axis *axis);
 // Adds the table with the rows of all conditions, or only the shown one if there are too many.
 struct sweep_table *table_add_conditions(struct table_builder *b);
 // Adds a table for each sensitivity sweep.
@@ -74,14 +77,17 @@ void table_add_sensitivities(struct table_builder *b);
 
 // Appends a space unless the text is empty.
 void table_begin_sentence(struct results_text *text);
+// Appends what follows an item of a list with this many further items: ", ", " and " or nothing.
+void table_separate(uint32_t n_left, struct results_text *text);
 // Appends the names of the conditions that have several values.
 void table_name_conditions(const struct survey *survey, const char *separator,
                            const char *last_separator, struct results_text *text);
 // Appends sentences on the failure and the storage that were simulated.
-void table_describe_conditions(const struct table_builder *b, struct results_text *text);
+void table_describe_conditions(const struct table_builder *b, enum sweep_table_kind kind,
+                               struct results_text *text);
 // Appends sentences on the columns and rows of the tables of settings.
 void table_describe_columns(const struct table_builder *b, enum sweep_table_kind kind,
-                            bool holds_others, struct results_text *text);
+                            struct results_text *text);
 // Accounts for the points of a row.
 void table_losses_add(struct table_losses *losses, struct row row);
 // Appends a sentence that an axis changes neither failures, lost work nor delay, unless its range
@@ -92,9 +98,10 @@ void table_explain_flat(const struct table_builder *b, const struct survey_axis 
                         struct results_text *text);
 // Appends a sentence with the equally good values of an axis. Returns false if it has none.
 bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text);
-// Appends a sentence on the values that a stepwise sweep had changed when it reached `center`.
-void table_note_earlier_steps(const struct table_builder *b, const struct survey_point *center,
-                              struct results_text *text);
+// Appends the values of the settings that a table does not vary, as in "With min-pause 3 min:".
+// `varied` is its axis, or SURVEY_NONE to name the settings of the event log.
+void table_describe_other_settings(const struct survey *survey, const struct survey_point *point,
+                                   uint32_t varied, struct results_text *text);
 // Appends a sentence if a short value of a sensitivity sweep loses the work of live TaskManagers.
 void table_note_late_reports(const struct survey *survey, struct results_text *text);
 // The point with the scenario's own values, including the fixes; or NULL.

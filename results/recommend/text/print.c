@@ -7,7 +7,6 @@
 
 #define GAP 2u    // between columns
 #define WIDTH 80u // that tables may use even on a narrower terminal
-#define SPACED_TABLES_MAX 5u
 
 // The width of a side, which its title may increase.
 static uint32_t fit_side(struct sweep_table *table, uint32_t side)
@@ -73,11 +72,9 @@ bool sweep_tables_find_wide(struct sweep_tables *tables, const struct results_st
     return is_new;
 }
 
-// `heading` is that of the first column, or "".
-static void print_sides(struct sweep_table *table, const char *heading, struct results_page *page)
+static void print_sides(struct sweep_table *table, struct results_page *page)
 {
-    results_page_color(page, RESULTS_BOLD, heading);
-    results_text_repeat(page->text, " ", table->cells.widths[0] - results_columns_of(heading));
+    results_text_repeat(page->text, " ", table->cells.widths[0]);
     for (uint32_t side = 0; side < 2; side++) {
         results_page_right(page, table->sides[side], fit_side(table, side));
     }
@@ -162,10 +159,30 @@ static void print_broken_headings(const struct util_table *cells, const size_t *
     results_text_release(&line);
 }
 
+// A long unit extends to the left, where the column of the failed runs has none.
+static void print_units(const struct sweep_table *table, struct results_page *page)
+{
+    struct results_text line = {0};
+    for (uint32_t c = 0, end = 0; table->alignment[c] != '\0'; c++) {
+        end += (c > 0 ? GAP : 0) + table->cells.widths[c];
+        if (table->units[c] != NULL) {
+            size_t used = line.size + results_columns_of(table->units[c]);
+            results_text_repeat(&line, " ", used < end ? end - used : 1);
+            results_text_add(&line, table->units[c]);
+        }
+    }
+    if (line.size > 0) {
+        results_page_color(page, RESULTS_BOLD, results_text_string(&line));
+        results_page_line(page);
+    }
+    results_text_release(&line);
+}
+
 // A label that is wider than its column ends its line, and the row continues on the next.
-static void print_cells(const struct util_table *cells, const size_t *breaks, bool has_headings,
+static void print_cells(const struct sweep_table *table, const size_t *breaks,
                         struct results_page *page)
 {
+    const struct util_table *cells = &table->cells;
     size_t n = strlen(cells->alignment);
     struct results_text line = {0};
     uint32_t end = 0; // of the current column
@@ -186,13 +203,14 @@ static void print_cells(const struct util_table *cells, const size_t *breaks, bo
         }
         results_text_repeat(&line, " ", start - used);
         results_text_add(&line, cell);
-        if (c == n - 1 && (i > n || has_headings)) {
+        if (c == n - 1) {
             results_page_color(page, i == n ? RESULTS_BOLD : RESULTS_PLAIN,
                                results_text_string(&line));
             results_page_line(page);
-        }
-        if (c == n - 1) {
             results_text_clear(&line);
+        }
+        if (i == n) {
+            print_units(table, page);
         }
     }
     results_text_release(&line);
@@ -200,34 +218,25 @@ static void print_cells(const struct util_table *cells, const size_t *breaks, bo
 
 void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
 {
-    // A screen has no room for empty lines between all the tables of a default sweep.
-    bool is_spaced = tables->n <= SPACED_TABLES_MAX;
     align_columns(tables);
     for (uint32_t i = 0; i < tables->n; i++) {
         struct sweep_table *table = &tables->tables[i];
-        bool has_sides = table->sides[0][0] != '\0' || table->sides[1][0] != '\0';
-        const char *notes = results_text_string(&table->notes);
-        if (table->caption.size > 0 || is_spaced) {
-            results_page_line(page);
-        }
+        size_t breaks[UTIL_TABLE_COLUMNS_MAX] = {0};
+        results_page_line(page);
         if (table->caption.size > 0) {
             results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&table->caption));
         }
-        size_t breaks[UTIL_TABLE_COLUMNS_MAX] = {0};
+        if (table->others.size > 0) {
+            results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&table->others));
+        }
         narrow_labels(table, &page->style, breaks);
         print_broken_headings(&table->cells, breaks, page);
-        // Adjacent tables with sides share the headings of their columns.
-        bool continues = has_sides && !is_spaced && i > 0 && table[-1].kind == table->kind &&
-                         table->caption.size == 0 && breaks[0] == 0;
-        if (has_sides) {
-            print_sides(table, continues ? table->cells.cells.data : "", page);
+        if (table->sides[0][0] != '\0' || table->sides[1][0] != '\0') {
+            print_sides(table, page);
         }
-        print_cells(&table->cells, breaks, !continues, page);
-        // Adjacent tables share a note that they both have.
-        if (table->notes.size > 0 &&
-            (is_spaced || i + 1 == tables->n || table[1].caption.size > 0 ||
-             strcmp(notes, results_text_string(&table[1].notes)) != 0)) {
-            results_page_wrap(page, "", 2, RESULTS_DIM, notes);
+        print_cells(table, breaks, page);
+        if (table->notes.size > 0) {
+            results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(&table->notes));
         }
     }
 }

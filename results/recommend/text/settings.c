@@ -44,7 +44,7 @@ static uint32_t group_of(const struct survey_axis *axis, uint32_t value)
     return axis->n_groups > 0 && value != SURVEY_NONE ? axis->group_of[value] : value;
 }
 
-static bool is_grouped(const struct survey_axis *axis)
+bool table_is_grouped(const struct survey_axis *axis)
 {
     return axis->n_groups > 0 && axis->n_groups < axis->n_values;
 }
@@ -59,7 +59,7 @@ static const struct survey_point *center_of(const struct table_builder *b, uint3
 static bool departs(const struct table_builder *b, const struct survey_point *point, uint32_t axis,
                     uint32_t other)
 {
-    return other != axis && !is_grouped(&b->survey->axes[other]) &&
+    return other != axis && !table_is_grouped(&b->survey->axes[other]) &&
            point->values[other] != center_of(b, axis)->values[other];
 }
 
@@ -88,12 +88,13 @@ static struct row select_row(const struct table_builder *b, uint32_t axis, uint3
     return row;
 }
 
-// Whether the decision has found more bad outcomes in any point of a row.
+// Whether the decision has found more bad outcomes or wrong output in any point of a row.
 static bool fails_more(const struct table_builder *b, struct row row)
 {
     bool fails = false;
     for (uint32_t i = 0; i < row.n; i++) {
-        fails = fails || b->tradeoff->rows[row.points[i]].grade == TRADEOFF_MORE_FAILURES;
+        enum tradeoff_grade grade = b->tradeoff->rows[row.points[i]].grade;
+        fails = fails || grade == TRADEOFF_MORE_FAILURES || grade == TRADEOFF_WRONG_OUTPUT;
     }
     return fails;
 }
@@ -176,11 +177,15 @@ static void describe_verdict(const struct table_builder *b, struct row row,
     static const char *const words[TRADEOFF_GRADES] = {[TRADEOFF_FLAGGED] = "avoid",
                                                        [TRADEOFF_WRONG_OUTPUT] = "wrong output",
                                                        [TRADEOFF_SLOWS_JOB] = "slows job",
+                                                       [TRADEOFF_BEST_GUESS] = "best guess",
                                                        [TRADEOFF_EXCEEDS_BOUND] = "over limit"};
-    const char *word = fails_more(b, row) ? "fails"
-                       : row.n == 1       ? words[b->tradeoff->rows[row.points[0]].grade]
-                                          : NULL;
+    const char *word = row.n == 1 ? words[b->tradeoff->rows[row.points[0]].grade] : NULL;
     bool misses_bound = false;
+    if (word == NULL && fails_more(b, row)) {
+        const struct results_outcomes outcomes = table_count_outcomes(row);
+        bool is_all_wrong = outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] == outcomes.bad;
+        word = is_all_wrong ? words[TRADEOFF_WRONG_OUTPUT] : "fails";
+    }
     if (word != NULL) {
         results_text_format(text, "%s %s", text->size > 0 ? "," : "", word);
     }
@@ -242,7 +247,6 @@ static void add_axis(struct table_builder *b, uint32_t a, bool is_grid, struct s
             add_value_row(b, a, g, row, table);
         }
     }
-    table_note_earlier_steps(b, center_of(b, a), &notes);
     bool has_range = table_note_range(b, a, &notes);
     // A value that a rule rejects has an effect, even if these runs do not show it.
     if (is_flat && b->tradeoff->verdict != TRADEOFF_INCOMPLETE &&
@@ -357,16 +361,17 @@ static void add_comparison(struct table_builder *b)
     if (survey->current == SURVEY_NONE || is_in_grid(survey, survey->current)) {
         return;
     }
+    const char *fixed = tradeoff_recommends(b->tradeoff) ? "recommended, with fixes" : "with fixes";
     struct sweep_table *table = table_begin(b, 1, SWEEP_TABLE_COSTS);
     util_table_add(&table->cells, "Configuration");
     table_add_cost_headings(b, table);
-    for (uint32_t i = 0; i < (tradeoff_is_conclusive(b->tradeoff) ? 2 : 1); i++) {
-        util_table_add(&table->cells, i == 0 ? "current" : "recommended, with fixes");
+    for (uint32_t i = 0; i < (tradeoff_recommends_fixes(b->tradeoff) ? 2 : 1); i++) {
+        util_table_add(&table->cells, i == 0 ? "current" : fixed);
         table_add_costs(b, (struct row){survey, &points[i], 1}, table);
     }
 }
 
-uint32_t table_add_settings(struct table_builder *b, bool *holds_others)
+uint32_t table_add_settings(struct table_builder *b)
 {
     const struct survey *survey = b->survey;
     uint32_t axes[SCENARIO_SWEEP_AXES_MAX];
@@ -391,11 +396,13 @@ uint32_t table_add_settings(struct table_builder *b, bool *holds_others)
             table_add_label(&table->cells, survey_axis_title(&survey->axes[axes[c]]), NULL);
             table_add_cost_headings(b, table);
         }
+        if (!is_whole && n_axes > 1) {
+            table_describe_other_settings(survey, center_of(b, axes[c]), axes[c], &table->others);
+        }
         add_axis(b, axes[c], is_whole, table);
     }
     if (!is_whole) {
         add_failing_points(b, axes, n_axes);
     }
-    *holds_others = !is_whole && n_axes > 1;
     return first;
 }

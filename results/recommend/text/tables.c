@@ -44,34 +44,30 @@ static bool shows_all_conditions(const struct table_builder *b)
 
 static void add_only_condition(struct table_builder *b)
 {
-    bool holds_others = false;
-    uint32_t first = table_add_settings(b, &holds_others);
-    table_describe_conditions(b, &b->out->tables[0].caption);
-    table_describe_columns(b, b->out->tables[first].kind, holds_others,
-                           &b->out->tables[first].caption);
+    uint32_t first = table_add_settings(b);
+    table_describe_conditions(b, b->out->tables[0].kind, &b->out->tables[0].caption);
+    table_describe_columns(b, b->out->tables[first].kind, &b->out->tables[first].caption);
 }
 
 static void add_one_of_several(struct table_builder *b, uint32_t condition)
 {
     const struct survey_condition *named = &b->study->survey->conditions[condition];
     uint32_t first = b->out->n;
-    bool holds_others = false;
     enter_condition(b, condition, true);
-    uint32_t first_setting = table_add_settings(b, &holds_others);
+    uint32_t first_setting = table_add_settings(b);
     struct results_text *caption = &b->out->tables[first].caption;
     results_shown(caption, named->label);
     results_text_add(caption, named->is_own ? ", as in the scenario:" : ":");
-    // The units are those of the first table, and an objective has no such table.
+    // The table of all conditions explains the columns, but an objective has no such table.
     if (b->study->objective != NULL && first == 0) {
         struct results_text lead = {0};
-        table_describe_conditions(b, &lead);
-        table_describe_columns(b, b->out->tables[first_setting].kind, false, &lead);
+        table_describe_conditions(b, b->out->tables[first].kind, &lead);
+        table_describe_columns(b, b->out->tables[first_setting].kind, &lead);
         results_text_format(&lead, " %s", results_text_string(caption));
         results_text_release(caption);
         *caption = lead;
     }
-    table_describe_columns(b, SWEEP_TABLE_COSTS, holds_others,
-                           &b->out->tables[first_setting].caption);
+    table_describe_columns(b, SWEEP_TABLE_COSTS, &b->out->tables[first_setting].caption);
 }
 
 static void add_conditions(struct table_builder *b)
@@ -80,8 +76,8 @@ static void add_conditions(struct table_builder *b)
     bool shows_all = shows_all_conditions(b);
     if (study->objective == NULL || !study->has_choice) {
         struct sweep_table *table = table_add_conditions(b);
-        table_describe_conditions(b, &table->caption);
-        table_describe_columns(b, table->kind, false, &table->caption);
+        table_describe_conditions(b, table->kind, &table->caption);
+        table_describe_columns(b, table->kind, &table->caption);
         results_text_add(&table->caption,
                          study->has_choice ? " Recommended in each condition:" : "");
         if (study->has_choice && !shows_all) {
@@ -95,6 +91,18 @@ static void add_conditions(struct table_builder *b)
             c == study->shown && (study->survey->conditions[c].is_own || study->objective != NULL);
         if (study_has_runs(study, c) && (shows_all || is_named)) {
             add_one_of_several(b, c);
+        }
+    }
+}
+
+// The word is explained where it first appears.
+static void explain_same(struct sweep_tables *tables)
+{
+    for (struct sweep_table *table = tables->tables; table < tables->tables + tables->n; table++) {
+        if (table->has_same) {
+            table_begin_sentence(&table->notes);
+            results_text_add(&table->notes, "Same: no run differed in its lost work.");
+            return;
         }
     }
 }
@@ -119,6 +127,7 @@ static bool build(struct table_builder *b)
         enter_condition(b, study->shown, false);
         table_add_sensitivities(b);
     }
+    explain_same(b->out);
     return b->code == SQLITE_OK;
 }
 
@@ -154,6 +163,7 @@ void sweep_tables_release(struct sweep_tables *tables)
 {
     for (uint32_t i = 0; i < tables->n; i++) {
         results_text_release(&tables->tables[i].caption);
+        results_text_release(&tables->tables[i].others);
         results_text_release(&tables->tables[i].cells.cells);
         results_text_release(&tables->tables[i].notes);
     }

@@ -25,9 +25,12 @@ struct sweep_table { // must not be moved
     enum sweep_table_kind kind;
     uint32_t condition; // whose settings it shows, if there are several; otherwise SURVEY_NONE
     struct results_text caption; // sentences before it; may be empty
+    struct results_text others;  // then a line with the values of the other settings; may be empty
     // The failure types of two groups of SWEEP_TABLE_SIDE_COLUMNS after the first column; or "".
     char sides[2][48];
     struct util_table cells; // the first row has the headings
+    const char *units[UTIL_TABLE_COLUMNS_MAX]; // that the headings lack; or NULL
+    bool has_same; // a row has the same lost work as the current one in every run
     char alignment[UTIL_TABLE_COLUMNS_MAX + 1];
     struct results_text notes; // sentences after it; may be empty
 };

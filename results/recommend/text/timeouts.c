@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "results/recommend/decision.h"
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
@@ -41,31 +42,53 @@ static struct row select_side(const struct table_builder *b, const struct survey
     return row;
 }
 
-// Whether a point has fewer failures, or 5% less lost work or delay, than the recommended value has
-// under the same failure. A reader then wonders why it was not chosen.
-static bool looks_better(const struct survey *survey, const struct survey_point *point)
+// The point with the recommended value under the same failure, or NULL.
+static const struct survey_point *find_recommended(const struct survey *survey,
+                                                   const struct survey_point *point)
 {
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *own = &survey->points[i];
         if (tradeoff_sensitivity_row(survey, i).grade == TRADEOFF_RECOMMENDED &&
-            survey_distance(survey, own, point) == 1 && own->n_runs > 0 && point->n_runs > 0) {
-            double share = 1 - RESULTS_CLEAR_SHARE;
-            return point->outcomes.bad < own->outcomes.bad ||
-                   point->all[SURVEY_LOST_WORK].mean < share * own->all[SURVEY_LOST_WORK].mean ||
-                   point->all[SURVEY_DELAY].mean < share * own->all[SURVEY_DELAY].mean;
+            survey_distance(survey, own, point) == 1 && own->n_runs > 0) {
+            return own;
         }
     }
-    return false;
+    return NULL;
+}
+
+// Whether a point has fewer failures than another, or less lost work or delay by this share.
+static bool has_advantage(const struct survey_point *point, const struct survey_point *other,
+                          double share)
+{
+    return point->outcomes.bad < other->outcomes.bad ||
+           point->all[SURVEY_LOST_WORK].mean < (1 - share) * other->all[SURVEY_LOST_WORK].mean ||
+           point->all[SURVEY_DELAY].mean < (1 - share) * other->all[SURVEY_DELAY].mean;
+}
+
+// A reader wonders why a value was not chosen if it has a large advantage over the recommended one,
+// or a small one without any drawback.
+static bool looks_better(struct row row)
+{
+    bool has_large = false;
+    bool has_small = false;
+    bool has_drawback = false;
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct survey_point *point = &row.survey->points[row.points[i]];
+        const struct survey_point *own = find_recommended(row.survey, point);
+        if (own != NULL) {
+            has_large |= has_advantage(point, own, RESULTS_CLEAR_SHARE);
+            has_small |= has_advantage(point, own, DECISION_UNSEEN_SHARE);
+            has_drawback |= has_advantage(own, point, RESULTS_CLEAR_SHARE);
+        }
+    }
+    return has_large || (has_small && !has_drawback);
 }
 
 static void note_reason(const struct table_builder *b, struct row row, const char *value,
                         struct results_text *text)
 {
     const struct tradeoff_row verdict = tradeoff_sensitivity_row(row.survey, row.points[0]);
-    bool is_shown = b->style->verbose;
-    for (uint32_t i = 0; i < row.n; i++) {
-        is_shown = is_shown || looks_better(row.survey, &row.survey->points[row.points[i]]);
-    }
+    bool is_shown = b->style->verbose || looks_better(row);
     if (is_shown && verdict.grade == TRADEOFF_NOT_ADVISED) {
         table_begin_sentence(text);
         results_shown(text, value);
@@ -84,9 +107,10 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
     const struct survey_point *own = NULL;
     struct results_text failures = {0};
     table_add_label(&table->cells, survey_axis_title(&survey->axes[0]), NULL);
-    for (uint32_t c = 0; has_sides && c < 2 * SWEEP_TABLE_SIDE_COLUMNS; c++) {
-        const char *headings[] = {table_outcome_heading(b), "Lost", "Delay"};
-        util_table_add(&table->cells, headings[c % SWEEP_TABLE_SIDE_COLUMNS]);
+    for (uint32_t side = 0; has_sides && side < 2; side++) {
+        table_add_heading(table, table_outcome_heading(b), NULL);
+        table_add_heading(table, "Lost", b->work_unit.name);
+        table_add_heading(table, "Delay", b->delay_unit.name);
     }
     if (!has_sides) {
         table_add_cost_headings(b, table);
@@ -137,11 +161,16 @@ void table_add_sensitivities(struct table_builder *b)
     }
     if (b->out->n > first) {
         bool has_fixes = b->survey->fixed != b->survey->current;
+        bool has_margins = !b->omits_margins[b->out->tables[first].kind];
         results_text_format(&b->out->tables[first].caption,
-                            "With %s%s%s (lost work in %s, delay in %s):",
+                            "The following tables start from %s%s%s.%s",
                             has_fixes ? "the fixes" : "your settings",
                             b->tradeoff->balanced != b->survey->fixed ? ", before tuning" : "",
                             whole->n_conditions > 1 ? ", under the scenario's own conditions" : "",
-                            b->work_unit.name, b->delay_unit.name);
+                            has_margins ? " Means with 95% CI." : "");
+    }
+    if (b->out->n > first && b->survey->fixed != SURVEY_NONE) {
+        table_describe_other_settings(b->survey, &b->survey->points[b->survey->fixed], SURVEY_NONE,
+                                      &b->out->tables[first].others);
     }
 }
