@@ -123,6 +123,7 @@ struct advice {
     struct advise_monthly month_current, month_recommended; // if the input has rates
     bool is_tuned; // the default sweep ran, whether or not it changed the plan
     char good_pauses[ADVICE_TITLE_SIZE]; // the equally good pauses if the current one stays
+    char best_guess[HAZARD_TEXT_SIZE];   // sentences on tuning whose gain is not clear
     char ruled_out[HAZARD_TEXT_SIZE]; // a sentence on the pauses that it omits, or ""
 };
 

@@ -53,11 +53,20 @@ static void note_good_pauses(struct advice *advice, const struct tradeoff *trade
         struct results_text range = {0};
         if (key != NULL && strcmp(key, KEY_MIN_PAUSE) == 0 &&
             tradeoff_describe_range(tradeoff, a, &range) > 1) {
-            (void)snprintf(advice->good_pauses, sizeof(advice->good_pauses), "%s are equally good",
+            (void)snprintf(advice->good_pauses, sizeof(advice->good_pauses), "%s",
                            results_text_string(&range));
         }
         results_text_release(&range);
     }
+}
+
+static void note_best_guess(struct advice *advice, const struct tradeoff *tradeoff)
+{
+    struct results_text text = {0};
+    tradeoff_describe_guesses(tradeoff, &text);
+    (void)snprintf(advice->best_guess, sizeof(advice->best_guess), "%s",
+                   results_text_string(&text));
+    results_text_release(&text);
 }
 
 static int adopt_choice(struct advice *advice, struct survey *survey,
@@ -67,6 +76,7 @@ static int adopt_choice(struct advice *advice, struct survey *survey,
     advice->is_tuned = tradeoff_is_conclusive(tradeoff);
     if (advice->is_tuned) {
         note_good_pauses(advice, tradeoff);
+        note_best_guess(advice, tradeoff);
     }
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_report_add(&tuned, &advice->plan.findings[i]);

@@ -144,6 +144,17 @@ static bool fixes_unsimulated_source(const struct advice *advice)
            hazard_report_find(&advice->plan, hazard_find("INPUT-TWICE")) != NULL;
 }
 
+static bool is_only_tuning(const struct hazard_report *plan)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        if (plan->findings[i].fix.n_options > 0 &&
+            plan->findings[i].hazard != hazard_find("TUNING")) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void describe_gain(struct headline *h, uint32_t n)
 {
     const struct advice *advice = h->advice;
@@ -183,6 +194,8 @@ static void describe_gain(struct headline *h, uint32_t n)
     } else if (!is_safer && results_prefer(&advice->effects[NONE].change, RESULTS_COST_BYTES) ==
                                 RESULTS_CLEARLY_BETTER) {
         results_text_add(&h->text, "the bytes that every run writes");
+    } else if (!is_safer && is_only_tuning(&advice->plan)) {
+        results_text_add(&h->text, "lost work in the tuning runs, but not clearly in those below");
     } else if (!is_safer) {
         h->text.size = verb;
         results_text_format(&h->text, "prevent%s known issues, with no clear gain in these runs",

@@ -272,12 +272,14 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     print_line(page, "Assumed", RESULTS_PLAIN, &text);
 }
 
-static void print_good_pauses(const struct advice *advice, struct results_page *page)
+static void print_tuning(const struct advice *advice, struct results_page *page)
 {
     struct results_text text = {0};
-    if (advice->good_pauses[0] != '\0') {
-        results_text_format(&text, "The snapshot pause stays: %s.", advice->good_pauses);
+    if (advice->good_pauses[0] != '\0' && (advice->n_remedies == 0 || page->style.verbose)) {
+        results_text_format(&text, "The snapshot pause stays: %s lose about the same work.",
+                            advice->good_pauses);
     }
+    results_text_add(&text, advice->best_guess);
     print_line(page, "Tuning", RESULTS_PLAIN, &text);
 }
 
@@ -313,9 +315,7 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
             print_largest_delay(advice, is_brief, page);
             print_best_alternative(advice, page);
         }
-        if (advice->n_remedies == 0 || page->style.verbose) {
-            print_good_pauses(advice, page);
-        }
+        print_tuning(advice, page);
         print_assumptions(advice, page);
     }
     results_text_format(&next, "%s%s", offers_write ? "--write makes the changes. " : "",
