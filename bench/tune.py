@@ -8,6 +8,9 @@ quality    For ten generated jobs on HDFS and ten sets of seeds: the lost work o
            pause, compared with the best of 19 over 800 runs with other seeds. A choice is good if
            it loses at most 15% more, or what the job does in 15 s. Jobs on object stores are
            skipped, because the pause has no effect there.
+labels     For the same jobs and seeds, against the same sweep with 800 runs of other seeds: whether
+           the range of possible choices has its choice, whether a printed change gains nothing
+           there, and whether a change is printed where its choice gains a fifth or more.
 again      For ten jobs with a configuration file: the options that `advise` changes after --write.
 cost       CPU time and memory for daily.yaml, and for 1,600 and 20,000 subtasks, in turns with the
            program of --beside.
@@ -93,6 +96,50 @@ class Bench:
                 'good': sum(each['seeds'] for each in choices
                             if each['ratio'] <= 1.15 or each['excess_s'] <= 15), **jobs}
 
+    def decide(self, name: str, text: str, runs: int, seed: int) -> dict[str, Any]:
+        runs = 2 if self.given.quick else runs
+        path = self.write(name, f'{text}replications: {runs}\nseed: {seed}\n')
+        self.sweep(path, '--exit-zero')
+        decision: dict[str, Any] = json.loads(
+            self.output('recommend', f'{path}.db', '--format', 'json'))
+        return decision
+
+    def job_labels(self, number: int) -> dict[str, Any]:
+        job = self.write(f'{number}.yaml', generate_job(number))
+        # The fixes do not depend on the seed, and the tables of the timeouts choose nothing.
+        text = re.sub(r'^(replications|sensitivity|seed):.*\n( .*\n)*', '',
+                      self.output('sweep', job, '--print-sweep'), flags=re.MULTILINE)
+        reference = self.decide('reference.yaml', text, 800, 99)['balanced']
+        changes = {label: (mean, high) for label, mean, high in query(
+            str(self.folder / 'reference.yaml.db'),
+            'SELECT label, lost_change_percent, lost_change_high_percent FROM point_role'
+            ' JOIN point ON point.id = point_id WHERE sweep_id = 1')}
+        has_large_gain = changes[reference['point']][0] <= -20
+        counts: collections.Counter[str] = collections.Counter()
+        for seed in range(1, 3 if self.given.quick else 11):
+            decision = self.decide('sample.yaml', text, 40, seed)
+            is_printed = any(line['rule'] == 'TUNING' for line in decision['lines'])
+            # A point that the reference did not reach counts against the sweep.
+            _, high = changes.get(decision['balanced']['point'], (None, None))
+            ranges = decision['possible_choices']
+            counts['sweeps'] += 1
+            counts['in_range'] += all(
+                value in ranges.get(axis, [decision['balanced']['values'][axis]])
+                for axis, value in reference['values'].items())
+            counts['pauses_in_range'] += len(ranges.get('min-pause', []))
+            counts['printed'] += is_printed
+            counts['printed_without_gain'] += is_printed and (high is None or high >= 0)
+            counts['large_gains'] += has_large_gain
+            counts['large_gains_printed'] += has_large_gain and is_printed
+        return {'choice': reference['point'], 'counts': counts}
+
+    def labels(self) -> dict[str, Any]:
+        jobs = {f'job-{number}': self.job_labels(number) for number in self.jobs}
+        total: collections.Counter[str] = collections.Counter()
+        for job in jobs.values():
+            total.update(job['counts'])
+        return {**total, **jobs}
+
     def again(self) -> dict[str, list[str]]:
         changed = {}
         for number in self.jobs:
@@ -139,7 +186,7 @@ def main() -> None:
     parser.add_argument('--first-job', type=int, default=101)
     parser.add_argument('--workers', type=int, default=2)
     parser.add_argument('--quick', action='store_true')
-    parser.add_argument('parts', nargs='*', default=['quality', 'again', 'cost'])
+    parser.add_argument('parts', nargs='*', default=['quality', 'labels', 'again', 'cost'])
     given = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(given, pathlib.Path(folder))
