@@ -7,16 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/quantity.h"
 #include "util/units.h"
-
-enum results_quantity {
-    RESULTS_QUANTITY_DURATION, // ns
-    RESULTS_QUANTITY_SIZE,     // bytes
-    RESULTS_QUANTITY_COUNT,
-    RESULTS_QUANTITY_PRICE, // nano-USD
-    RESULTS_QUANTITY_PLAIN, // a number without a unit
-    RESULTS_QUANTITY_SLOT_TIME // ns, shown in slot-hours
-};
 
 #define RESULTS_SCALE_TICKS_MAX 16u
 

@@ -17,7 +17,8 @@ static void judge_statistical_bounds(struct campaign_bounds *own,
         results_bounds_test(scenario, sample->own_records, sample->request.runs);
 
     for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
-        bool fails = bounds[i].state == RESULTS_BOUND_MISSED || is_strict;
+        bool fails =
+            bounds[i].state == RESULTS_BOUND_MISSED || (is_strict && !bounds[i].only_warns);
         struct results_text *text = fails ? &own->misses : &own->warnings;
 
         own->has_untested |= bounds[i].state == RESULTS_BOUND_UNTESTED;

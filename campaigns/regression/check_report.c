@@ -140,9 +140,10 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
     results_text_format(text,
                         ",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32 ",\"skipped\":%" PRIu32
                         ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32
-                        ",\"not_tested\":%" PRIu32 ",\"scenarios\":[",
+                        ",\"not_tested\":%" PRIu32 ",\"passed_without_gaps\":%" PRIu32
+                        ",\"scenarios\":[",
                         n.passed + n.no_baseline + n.not_tested, n.failed, n.skipped, n.open,
-                        n.no_baseline, n.not_tested);
+                        n.no_baseline, n.not_tested, n.passed);
     for (uint32_t i = 0; i < count; i++) {
         if (cases[i].json[0] != '\0') {
             results_text_add(text, first ? "" : ",");

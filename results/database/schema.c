@@ -84,7 +84,7 @@ static void schema_run(struct results_text *sql)
         const struct results_column *column = results_column(i);
 
         results_text_format(sql, ", %s INTEGER%s", column->name,
-                            column->nullable ? "" : " NOT NULL");
+                            results_column_is_nullable(column) ? "" : " NOT NULL");
     }
     results_text_add(sql, ", job_state TEXT GENERATED ALWAYS AS (state) VIRTUAL) STRICT;\n"
                           "CREATE INDEX run_point ON run(point_id);\n");

@@ -56,7 +56,7 @@ static bool split(const char *text, bool operators, struct words *w)
 
 static const struct scenario_metric *find_metric(const char *name, struct results_text *message)
 {
-    const struct scenario_metric *metric = survey_find_metric(name);
+    const struct scenario_metric *metric = scenario_metric_find(name);
     struct scenario_nearest nearest;
 
     if (metric != NULL) {
@@ -65,8 +65,6 @@ static const struct scenario_metric *find_metric(const char *name, struct result
     char unknown[SCENARIO_METRIC_MESSAGE_SIZE];
 
     scenario_nearest_init(&nearest, name);
-    scenario_nearest_offer(&nearest, "faultless-bytes");
-    scenario_nearest_offer(&nearest, "faultless-requests");
     results_text_add(message, scenario_metric_unknown(&nearest, name, unknown));
     return NULL;
 }
@@ -243,7 +241,7 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
     goal->priced = goal->priced || goal->n_terms > 1;
     if (goal->priced && bare != NULL) {
         results_text_format(message, "in a sum, %s must be multiplied by %s", bare,
-                            price_example(survey_find_metric(bare)->unit));
+                            price_example(scenario_metric_find(bare)->unit));
         return false;
     }
     goal->unit = goal->priced ? "nano-usd" : goal->terms[0].metric->unit;

@@ -122,6 +122,9 @@ static void put_point(struct writer *w, uint32_t index)
         put_value(w, "value", q->bounds[b].metric->unit, point->bounds[b].value);
         put_interval(w, "", q->bounds[b].metric->unit, &point->bounds[b].interval);
         put_worst(w, q->bounds[b].metric->unit, &point->bounds[b]);
+        if (!survey_measures(point->source, q->bounds[b].metric)) {
+            results_json_put_bool(&w->json, "not_tested", true);
+        }
         results_json_put_bool(&w->json, "meets", point->bounds[b].meets);
         results_json_end_object(&w->json);
     }

@@ -22,6 +22,18 @@ struct results_bound results_bound_of_one_run(const struct scenario_expectation 
     return results_bound_untested(expectation, "a single run has no statistic; use --runs 200");
 }
 
+void results_bound_set_unmeasured(struct results_bound *bound)
+{
+    bound->has_value = false;
+    if (bound->state == RESULTS_BOUND_MISSED) {
+        (void)snprintf(bound->detail, sizeof(bound->detail), "no measured value");
+        return;
+    }
+    bound->only_warns = bound->state == RESULTS_BOUND_MET;
+    bound->state = RESULTS_BOUND_UNTESTED;
+    (void)snprintf(bound->detail, sizeof(bound->detail), SCENARIO_UNMEASURED_REASON);
+}
+
 void results_bound_describe(const struct results_bound *bound, struct results_text *text)
 {
     results_shown(text, bound->name);

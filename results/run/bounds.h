@@ -14,6 +14,7 @@ struct results_bound { // it outlives its scenario
     const struct scenario_metric *metric;
     char name[SCENARIO_EXPECTATION_NAME_SIZE]; // "lost-work p95 at most 2 slot-h"
     enum results_bound_state state;
+    bool only_warns; // it is untested, but does not fail a strict check
     uint32_t runs;
     bool has_value;  // false if it is untested, or if it is the duration of a job that did not end
     int64_t value;   // of the statistic, rounded; a percentage is in 1e-9
@@ -28,6 +29,9 @@ struct results_bound results_bound_untested(const struct scenario_expectation *e
                                             const char *reason);
 // Returns a bound as a single run leaves it.
 struct results_bound results_bound_of_one_run(const struct scenario_expectation *expectation);
+// Corrects the result of a bound whose metric the runs do not measure. Earlier releases tested a
+// stored 0, and that still decides the exit code.
+void results_bound_set_unmeasured(struct results_bound *bound);
 // Appends "lost-work p95 at most 2 slot-h: missed, with 2.4 slot-h in 200 runs".
 void results_bound_describe(const struct results_bound *bound, struct results_text *text);
 // Writes one object.

@@ -6,7 +6,7 @@
 const struct results_column *results_column(uint32_t id)
 {
     static const struct results_column columns[RESULTS_COLUMN_COUNT] = {
-#define X(column, nullable, expression) {#column, (nullable) != 0},
+#define X(metric, is_added) {#metric, MODEL_METRIC_##metric, is_added},
         RESULTS_COLUMNS(X)
 #undef X
     };
@@ -15,36 +15,32 @@ const struct results_column *results_column(uint32_t id)
     return &columns[id];
 }
 
-static int64_t clamp_unsigned(uint64_t value)
+bool results_column_is_nullable(const struct results_column *column)
 {
-    return value > INT64_MAX ? INT64_MAX : (int64_t)value;
+    return column->is_added || model_metric(column->metric)->known != MODEL_KNOWN_ALWAYS;
 }
 
-static int64_t keep_signed(int64_t value)
+enum results_column_id results_column_of(enum model_metric_id metric)
 {
-    return value;
-}
+    static const enum results_column_id columns[MODEL_METRIC_COUNT] = {
+#define X(metric, is_added) [MODEL_METRIC_##metric] = RESULTS_COLUMN_##metric,
+        RESULTS_COLUMNS(X)
+#undef X
+    };
 
-// A count or size that is unsigned must not turn negative; times keep their sign.
-#define TO_INT64(expression)                                                                       \
-    _Generic((expression), int64_t                                                                 \
-             : keep_signed, uint64_t                                                               \
-             : clamp_unsigned, uint32_t                                                            \
-             : clamp_unsigned)(expression)
+    SIM_ASSERT(results_column(columns[metric])->metric == metric);
+    return columns[metric];
+}
 
 void results_columns_fill(const struct results_run *run,
                           struct results_value values[RESULTS_COLUMN_COUNT])
 {
-    const struct model_result *r = run->result;
-    uint32_t n = 0;
+    int64_t faultless_ns = run->faultless_known ? run->faultless_makespan_ns : -1;
 
-#define X(column, nullable, expression)                                                            \
-    values[n].null = ((nullable) == 1 && !run->faultless_known) ||                                 \
-                     ((nullable) == 3 && !r->faultless_io.is_known) ||                             \
-                     ((nullable) == 4 && (expression) == 0);                                       \
-    values[n].value = values[n].null ? 0 : TO_INT64(expression);                                   \
-    n++;
-    RESULTS_COLUMNS(X)
-#undef X
-    SIM_ASSERT(n == RESULTS_COLUMN_COUNT);
+    for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
+        values[i].null = !model_metric_value(results_column(i)->metric, run->result, faultless_ns,
+                                             &values[i].value);
+    }
+    // The released formats have 0 here without the heap model. Readers test the heap peak instead.
+    values[RESULTS_COLUMN_jobmanager_partition_report_bytes].null = false;
 }

@@ -7,62 +7,61 @@
 
 #include "results/run/run.h"
 
-// X(column, nullable, expression) with `run` (struct results_run) and `r` (struct model_result) in
-// scope. Nullable is 1 if the value needs the fault-free duration, 2 if earlier releases lack it,
-// 3 if it needs the fault-free run's I/O, which they lack too, and 4 if 0 means that it has none.
+// X(metric, is_added), in the released order. The metric is an identifier of models/metrics.h.
+// Rows of earlier releases have NULL in a column that was added.
 #define RESULTS_COLUMNS(X)                                                                         \
-    X(events, 0, r->events)                                                                        \
-    X(job_makespan_ns, 0, r->makespan_ns)                                                          \
-    X(job_faultless_makespan_ns, 1, run->faultless_makespan_ns)                                    \
-    X(job_delay_ns, 1, r->makespan_ns - run->faultless_makespan_ns)                                \
-    X(job_tasks, 0, r->tasks)                                                                      \
-    X(job_attempts, 0, r->attempts)                                                                \
-    X(job_tasks_rerun, 0, r->tasks_rerun)                                                          \
-    X(job_failovers, 0, r->n_failovers)                                                            \
-    X(job_outage_ns, 0, r->outage_ns)                                                              \
-    X(job_finished_forgotten, 0, r->finished_forgotten)                                            \
-    X(job_busy_ns, 0, r->busy_ns)                                                                  \
-    X(job_useful_ns, 0, r->useful_ns)                                                              \
-    X(job_lost_work_ns, 0, r->lost_ns)                                                             \
-    X(job_orphaned_ns, 0, r->orphaned_ns)                                                          \
-    X(io_event_store_events, 0, r->io.events)                                                      \
-    X(io_event_store_bytes, 0, r->io.bytes)                                                        \
-    X(io_event_store_appends, 0, r->io.appends)                                                    \
-    X(io_event_store_flushes, 0, r->io.flushes)                                                    \
-    X(io_event_store_syncs, 0, r->io.syncs)                                                        \
-    X(io_event_store_files, 0, r->io.files)                                                        \
-    X(io_event_store_snapshots, 0, r->io.snapshots)                                                \
-    X(io_event_store_snapshot_bytes, 0, r->io.snapshot_bytes)                                      \
-    X(io_replay_bytes, 0, r->io.replay_bytes)                                                      \
-    X(io_replay_reads, 0, r->io.replay_reads)                                                      \
-    X(io_requests_create, 0, r->io.requests[MODEL_STORAGE_CREATE])                                 \
-    X(io_requests_append, 0, r->io.requests[MODEL_STORAGE_APPEND])                                 \
-    X(io_requests_flush, 0, r->io.requests[MODEL_STORAGE_FLUSH])                                   \
-    X(io_requests_sync, 0, r->io.requests[MODEL_STORAGE_SYNC])                                     \
-    X(io_requests_close, 0, r->io.requests[MODEL_STORAGE_CLOSE])                                   \
-    X(io_requests_read, 0, r->io.requests[MODEL_STORAGE_READ])                                     \
-    X(io_requests_list, 0, r->io.requests[MODEL_STORAGE_LIST])                                     \
-    X(io_requests_remove, 0, r->io.requests[MODEL_STORAGE_REMOVE])                                 \
-    X(io_requests_mkdir, 0, r->io.requests[MODEL_STORAGE_MKDIR])                                   \
-    X(io_cost_nanousd, 0, r->io.cost_nanousd)                                                      \
-    X(protection_recording_ns, 0, r->recording_ns)                                                 \
-    X(protection_unprotected_ns, 0, r->unprotected_ns)                                             \
-    X(job_tasks_duplicated, 2, r->tasks_duplicated)                                                \
-    X(io_server_requests, 2, r->io.server_requests)                                                \
-    X(job_splits_missing, 2, r->splits_missing)                                                    \
-    X(io_faultless_event_store_bytes, 3, r->faultless_io.bytes)                                    \
-    X(io_faultless_server_requests, 3, r->faultless_io.server_requests)                            \
-    X(io_faultless_cost_nanousd, 3, r->faultless_io.cost_nanousd)                                  \
-    X(io_overflows, 2, r->io.overflows)                                                            \
-    X(jobmanager_heap_needed_bytes, 4, r->jobmanager.heap_needed_bytes)                            \
-    X(jobmanager_heap_peak_bytes, 4, r->jobmanager.heap_peak_bytes)                                \
-    X(jobmanager_heap_replayed_bytes, 4, r->jobmanager.heap_replayed_bytes)                        \
-    X(jobmanager_heap_limit_bytes, 4, r->jobmanager.heap_limit_bytes)                              \
-    X(jobmanager_partition_report_bytes, 2, r->jobmanager.partition_report_bytes)                  \
-    X(taskmanager_shuffle_peak_bytes, 2, r->shuffle_peak_bytes)
+    X(events, false)                                                                               \
+    X(job_makespan_ns, false)                                                                      \
+    X(job_faultless_makespan_ns, false)                                                            \
+    X(job_delay_ns, false)                                                                         \
+    X(job_tasks, false)                                                                            \
+    X(job_attempts, false)                                                                         \
+    X(job_tasks_rerun, false)                                                                      \
+    X(job_failovers, false)                                                                        \
+    X(job_outage_ns, false)                                                                        \
+    X(job_finished_forgotten, false)                                                               \
+    X(job_busy_ns, false)                                                                          \
+    X(job_useful_ns, false)                                                                        \
+    X(job_lost_work_ns, false)                                                                     \
+    X(job_orphaned_ns, false)                                                                      \
+    X(io_event_store_events, false)                                                                \
+    X(io_event_store_bytes, false)                                                                 \
+    X(io_event_store_appends, false)                                                               \
+    X(io_event_store_flushes, false)                                                               \
+    X(io_event_store_syncs, false)                                                                 \
+    X(io_event_store_files, false)                                                                 \
+    X(io_event_store_snapshots, false)                                                             \
+    X(io_event_store_snapshot_bytes, false)                                                        \
+    X(io_replay_bytes, false)                                                                      \
+    X(io_replay_reads, false)                                                                      \
+    X(io_requests_create, false)                                                                   \
+    X(io_requests_append, false)                                                                   \
+    X(io_requests_flush, false)                                                                    \
+    X(io_requests_sync, false)                                                                     \
+    X(io_requests_close, false)                                                                    \
+    X(io_requests_read, false)                                                                     \
+    X(io_requests_list, false)                                                                     \
+    X(io_requests_remove, false)                                                                   \
+    X(io_requests_mkdir, false)                                                                    \
+    X(io_cost_nanousd, false)                                                                      \
+    X(protection_recording_ns, false)                                                              \
+    X(protection_unprotected_ns, false)                                                            \
+    X(job_tasks_duplicated, true)                                                                  \
+    X(io_server_requests, true)                                                                    \
+    X(job_splits_missing, true)                                                                    \
+    X(io_faultless_event_store_bytes, true)                                                        \
+    X(io_faultless_server_requests, true)                                                          \
+    X(io_faultless_cost_nanousd, true)                                                             \
+    X(io_overflows, true)                                                                          \
+    X(jobmanager_heap_needed_bytes, true)                                                          \
+    X(jobmanager_heap_peak_bytes, true)                                                            \
+    X(jobmanager_heap_replayed_bytes, true)                                                        \
+    X(jobmanager_heap_limit_bytes, true)                                                           \
+    X(jobmanager_partition_report_bytes, true)                                                     \
+    X(taskmanager_shuffle_peak_bytes, true)
 
 enum results_column_id {
-#define X(column, nullable, expression) RESULTS_COLUMN_##column,
+#define X(metric, is_added) RESULTS_COLUMN_##metric,
     RESULTS_COLUMNS(X)
 #undef X
         RESULTS_COLUMN_COUNT
@@ -70,7 +69,8 @@ enum results_column_id {
 
 struct results_column {
     const char *name; // "job_makespan_ns"
-    bool nullable;
+    enum model_metric_id metric;
+    bool is_added;
 };
 
 struct results_value {
@@ -80,6 +80,10 @@ struct results_value {
 
 // The row of one column (id < RESULTS_COLUMN_COUNT); never NULL.
 const struct results_column *results_column(uint32_t id);
+// Whether a column can be NULL.
+bool results_column_is_nullable(const struct results_column *column);
+// Returns the column of a metric, which must have one.
+enum results_column_id results_column_of(enum model_metric_id metric);
 // The values of a run, in the order of the columns.
 void results_columns_fill(const struct results_run *run,
                           struct results_value values[RESULTS_COLUMN_COUNT]);

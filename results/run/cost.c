@@ -11,16 +11,19 @@
 
 _Static_assert(RESULTS_PAGE_WIDTH_MIN >= RESULTS_UNITS_SIZE + 1, "room for a sign");
 
-enum kind { TIME, SLOT_TIME, COUNT, SIZE, PRICE };
-
 static const struct {
     const char *label, *name;
-    enum kind kind;
+    enum model_metric_id metric;
 } costs[RESULTS_COST_COUNT] = {
-#define X(id, label, name, kind) {label, name, kind},
+#define X(id, label, name, metric) {label, name, MODEL_METRIC_##metric},
     RESULTS_COSTS(X)
 #undef X
 };
+
+static enum results_quantity quantity_of(enum results_cost cost)
+{
+    return model_metric(costs[cost].metric)->quantity;
+}
 
 const char *results_cost_label(enum results_cost cost)
 {
@@ -51,18 +54,18 @@ const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum result
     char *at = buffer;
     uint64_t size = value < 0 ? (uint64_t)0 - (uint64_t)value : (uint64_t)value;
 
-    if (costs[cost].kind == TIME) {
+    if (quantity_of(cost) == RESULTS_QUANTITY_DURATION) {
         return results_duration(buffer, value);
     }
-    if (costs[cost].kind == SLOT_TIME) {
+    if (quantity_of(cost) == RESULTS_QUANTITY_SLOT_TIME) {
         return results_slot_time_like(buffer, value, value);
     }
     if (value < 0) {
         *at++ = '-';
     }
-    if (costs[cost].kind == SIZE) {
+    if (quantity_of(cost) == RESULTS_QUANTITY_SIZE) {
         (void)results_size(at, size);
-    } else if (costs[cost].kind == PRICE) {
+    } else if (quantity_of(cost) == RESULTS_QUANTITY_PRICE) {
         (void)results_price(at, size);
     } else {
         (void)results_count(at, size);
@@ -84,46 +87,58 @@ enum model_outcome results_record_outcome(const struct results_record *record)
                                 values[RESULTS_COLUMN_job_splits_missing].value > 0);
 }
 
+static struct results_value effective_delay_of(const struct results_record *record)
+{
+    const struct results_value *values = record->facts.values;
+    const struct results_value faultless = values[RESULTS_COLUMN_job_faultless_makespan_ns];
+    struct results_value delay = {.null = faultless.null};
+
+    if (!delay.null) {
+        delay.value =
+            model_effective_delay_ns(results_record_outcome(record),
+                                     values[RESULTS_COLUMN_job_makespan_ns].value, faultless.value);
+    }
+    return delay;
+}
+
+struct results_value results_record_metric(const struct results_record *record,
+                                           enum model_metric_id metric)
+{
+    struct results_value sum = {0};
+    uint64_t attempts = 0;
+
+    if (metric == MODEL_METRIC_effective_delay_ns) {
+        return effective_delay_of(record);
+    }
+    if (model_metric(metric)->column != NULL) {
+        return record->facts.values[results_column_of(metric)];
+    }
+    if (metric == MODEL_METRIC_finished_kept) {
+        for (uint32_t i = 0; i < record->facts.n_failovers; i++) {
+            sum.value = add(sum.value, record->failovers[i].finished_recovered);
+        }
+    } else {
+        sum.value = results_record_lost_ns(record, metric - MODEL_METRIC_FIRST_CAUSE, &attempts);
+    }
+    return sum;
+}
+
+bool results_record_has_heap_model(const struct results_record *record)
+{
+    return !record->facts.values[RESULTS_COLUMN_jobmanager_heap_peak_bytes].null;
+}
+
 bool results_record_cost(const struct results_record *record, enum results_cost cost,
                          int64_t *value)
 {
-    static const uint32_t columns[RESULTS_COST_COUNT] = {
-        [RESULTS_COST_DELAY] = RESULTS_COLUMN_job_delay_ns,
-        [RESULTS_COST_MAKESPAN] = RESULTS_COLUMN_job_makespan_ns,
-        [RESULTS_COST_FAULTLESS] = RESULTS_COLUMN_job_faultless_makespan_ns,
-        [RESULTS_COST_LOST_WORK] = RESULTS_COLUMN_job_lost_work_ns,
-        [RESULTS_COST_OUTAGE] = RESULTS_COLUMN_job_outage_ns,
-        [RESULTS_COST_FORGOTTEN] = RESULTS_COLUMN_job_finished_forgotten,
-        [RESULTS_COST_BYTES] = RESULTS_COLUMN_io_event_store_bytes,
-        [RESULTS_COST_REQUESTS] = RESULTS_COLUMN_io_server_requests,
-        [RESULTS_COST_HEAP] = RESULTS_COLUMN_jobmanager_heap_needed_bytes,
-        [RESULTS_COST_PRICE] = RESULTS_COLUMN_io_cost_nanousd,
-    };
-    const struct results_value *values = record->facts.values;
-
-    *value = 0;
-    if (cost == RESULTS_COST_KEPT) {
-        for (uint32_t i = 0; i < record->facts.n_failovers; i++) {
-            *value = add(*value, record->failovers[i].finished_recovered);
-        }
-        return true;
-    }
-    if (cost == RESULTS_COST_EFFECTIVE_DELAY) {
-        const struct results_value *faultless = &values[RESULTS_COLUMN_job_faultless_makespan_ns];
-
-        if (faultless->null) {
-            return false;
-        }
-        *value = model_effective_delay_ns(results_record_outcome(record),
-                                          values[RESULTS_COLUMN_job_makespan_ns].value,
-                                          faultless->value);
-        return true;
-    }
     if (cost == RESULTS_COST_DELAY && record->facts.state != MODEL_JOB_FINISHED) {
+        *value = 0;
         return false;
     }
-    *value = values[columns[cost]].value;
-    return !values[columns[cost]].null;
+    const struct results_value stored = results_record_metric(record, costs[cost].metric);
+
+    *value = stored.value;
+    return !stored.null;
 }
 
 int64_t results_record_lost_ns(const struct results_record *record, uint32_t cause,
@@ -278,17 +293,18 @@ struct util_unit results_cost_unit(enum results_cost cost, double largest)
     static const char *const sizes[] = {"B", "KiB", "MiB", "GiB", "TiB"};
     struct util_unit unit = {1, ""};
 
-    if (costs[cost].kind == TIME) {
+    if (quantity_of(cost) == RESULTS_QUANTITY_DURATION) {
         return util_time_unit(largest);
     }
-    if (costs[cost].kind == SLOT_TIME) {
+    if (quantity_of(cost) == RESULTS_QUANTITY_SLOT_TIME) {
         return util_slot_time_unit(largest);
     }
-    if (costs[cost].kind == PRICE) {
+    if (quantity_of(cost) == RESULTS_QUANTITY_PRICE) {
         return largest < 1e8 ? (struct util_unit){1e3, "micro-USD"}
                              : (struct util_unit){1e9, "USD"};
     }
-    for (size_t i = 0; costs[cost].kind == SIZE && i < sizeof(sizes) / sizeof(sizes[0]); i++) {
+    for (size_t i = 0;
+         quantity_of(cost) == RESULTS_QUANTITY_SIZE && i < sizeof(sizes) / sizeof(sizes[0]); i++) {
         double size = ldexp(1, 10 * (int)i);
 
         unit = i == 0 || largest >= size ? (struct util_unit){size, sizes[i]} : unit;

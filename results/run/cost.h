@@ -10,24 +10,24 @@
 #include "results/run/record.h"
 #include "util/estimate.h"
 
-// X(ID, label, JSON name, unit), in display order. Text shows EFFECTIVE_DELAY; DELAY exists for
-// finished runs only.
+// X(ID, label, JSON name, metric of models/metrics.h), in display order. Text shows
+// EFFECTIVE_DELAY; DELAY exists for finished runs only.
 #define RESULTS_COSTS(X)                                                                           \
-    X(EFFECTIVE_DELAY, "effective delay", "effective_delay_ns", TIME)                              \
-    X(LOST_WORK, "lost work", "lost_work_ns", SLOT_TIME)                                           \
-    X(BYTES, "event log written", "io_event_store_bytes", SIZE)                                    \
-    X(REQUESTS, "event log requests", "io_requests", COUNT)                                        \
-    X(PRICE, "event log price", "io_cost_nanousd", PRICE)                                          \
-    X(OUTAGE, "outage", "outage_ns", TIME)                                                         \
-    X(KEPT, "subtasks recovered", "finished_kept", COUNT)                                          \
-    X(FORGOTTEN, "subtasks lost", "finished_forgotten", COUNT)                                     \
-    X(MAKESPAN, "job duration", "makespan_ns", TIME)                                               \
-    X(FAULTLESS, "fault-free duration", "faultless_makespan_ns", TIME)                             \
-    X(DELAY, "delay of finished runs", "delay_ns", TIME)                                           \
-    X(HEAP, "heap needed", "heap_needed_bytes", SIZE)
+    X(EFFECTIVE_DELAY, "effective delay", "effective_delay_ns", effective_delay_ns)                \
+    X(LOST_WORK, "lost work", "lost_work_ns", job_lost_work_ns)                                    \
+    X(BYTES, "event log written", "io_event_store_bytes", io_event_store_bytes)                    \
+    X(REQUESTS, "event log requests", "io_requests", io_server_requests)                           \
+    X(PRICE, "event log price", "io_cost_nanousd", io_cost_nanousd)                                \
+    X(OUTAGE, "outage", "outage_ns", job_outage_ns)                                                \
+    X(KEPT, "subtasks recovered", "finished_kept", finished_kept)                                  \
+    X(FORGOTTEN, "subtasks lost", "finished_forgotten", job_finished_forgotten)                    \
+    X(MAKESPAN, "job duration", "makespan_ns", job_makespan_ns)                                    \
+    X(FAULTLESS, "fault-free duration", "faultless_makespan_ns", job_faultless_makespan_ns)        \
+    X(DELAY, "delay of finished runs", "delay_ns", job_delay_ns)                                   \
+    X(HEAP, "heap needed", "heap_needed_bytes", jobmanager_heap_needed_bytes)
 
 enum results_cost {
-#define X(id, label, name, unit) RESULTS_COST_##id,
+#define X(id, label, name, metric) RESULTS_COST_##id,
     RESULTS_COSTS(X)
 #undef X
         RESULTS_COST_COUNT
@@ -51,6 +51,11 @@ const char *results_slot_time_like(char buffer[RESULTS_PAGE_WIDTH_MIN], int64_t 
 
 // Returns the outcome of a recorded run.
 enum model_outcome results_record_outcome(const struct results_record *record);
+// Returns a metric of a recorded run, as the database stores it.
+struct results_value results_record_metric(const struct results_record *record,
+                                           enum model_metric_id metric);
+// Whether a recorded run measures the metrics with MODEL_KNOWN_HEAP_MODEL.
+bool results_record_has_heap_model(const struct results_record *record);
 // Gets one cost of a recorded run. Returns false if the run has no such value; for example, delays
 // need the fault-free duration.
 bool results_record_cost(const struct results_record *record, enum results_cost cost,

@@ -97,21 +97,21 @@ static const struct metric_family {
 
 static bool is_member(uint32_t index, const struct metric_family *family)
 {
-    return index < scenario_metric_count() &&
-           strncmp(scenario_metric_at(index)->name, family->prefix, strlen(family->prefix)) == 0;
+    return index < MODEL_METRIC_NAMED_COUNT &&
+           strncmp(model_metric(index)->name, family->prefix, strlen(family->prefix)) == 0;
 }
 
 // Appends the row that starts with a metric. Returns the index of the next row's metric.
 static uint32_t add_metric_row(struct results_text *text, uint32_t first)
 {
-    const struct scenario_metric *metric = scenario_metric_at(first);
+    const struct scenario_metric *metric = model_metric(first);
 
     for (size_t f = 0; f < sizeof(families) / sizeof(families[0]); f++) {
         uint32_t i = first;
 
         for (; is_member(i, &families[f]); i++) {
             results_text_format(text, "%s `%s`", i == first ? families[f].row : ",",
-                                scenario_metric_at(i)->name + strlen(families[f].prefix));
+                                model_metric(i)->name + strlen(families[f].prefix));
         }
         if (i > first) {
             results_text_add(text, ". |\n");
@@ -146,7 +146,7 @@ int results_list_metrics_markdown(FILE *out)
                      "[Concepts](../concepts.md) defines the main quantities.\n\n"
                      "| metric | column | definition |\n"
                      "|---|---|---|\n");
-    for (uint32_t i = 0; i < scenario_metric_count();) {
+    for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT;) {
         i = add_metric_row(&text, i);
     }
     return print_text(out, &text);

@@ -72,7 +72,7 @@ static void count_run(struct results_many_summary *s, const struct results_recor
     s->censored += results_record_outcome(record) == MODEL_OUTCOME_HUNG ? 1 : 0;
     s->limited = s->limited || facts->limited;
     s->bug = s->bug || facts->unexplained;
-    s->lacks_heap_model |= facts->values[RESULTS_COLUMN_jobmanager_heap_peak_bytes].null;
+    s->lacks_heap_model |= !results_record_has_heap_model(record);
     if (!facts->expectations_met && s->unmet++ == 0) {
         s->unmet_seed = seed;
     }

@@ -117,6 +117,21 @@ static void put_findings(struct results_json *json, const struct results_many *m
     results_json_end_array(json);
 }
 
+static void put_untested(struct results_json *json, const struct scenario *scenario,
+                         const struct results_many_summary *s)
+{
+    results_json_put_array(json, "expectations_not_tested");
+    for (uint32_t i = 0; s->lacks_heap_model && i < scenario->n_expectations; i++) {
+        const struct results_bound bound =
+            results_bound_untested(&scenario->expectations[i], SCENARIO_UNMEASURED_REASON);
+
+        if (bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
+            results_bound_json(&bound, json);
+        }
+    }
+    results_json_end_array(json);
+}
+
 static void put_summary(struct results_json *json, const struct results_many *many,
                         const struct results_many_summary *s)
 {
@@ -143,6 +158,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_end_object(json);
     put_causes(json, s);
     put_findings(json, many, s);
+    put_untested(json, many->scenario, s);
     results_fault_counts_json(&many->faults, json);
     results_bounds_json(many->bounds, many->scenario->n_statistical_bounds, json);
     results_json_end_object(json);

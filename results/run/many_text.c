@@ -289,7 +289,7 @@ static void warnings(struct results_page *page, const struct results_many *many,
         const struct results_bound bound =
             results_bound_untested(&many->scenario->expectations[i], SCENARIO_UNMEASURED_REASON);
 
-        if (scenario_metric_needs_heap_model(bound.metric->name)) {
+        if (bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
             results_bound_describe(&bound, words);
             note(page, RESULTS_YELLOW, words);
         }

@@ -142,6 +142,13 @@ static void write_io(const struct model_result *r, struct results_json *json)
     results_json_put_u64(json, "server_requests", r->io.server_requests);
     results_json_put_u64(json, "cost_nanousd", r->io.cost_nanousd);
     results_json_put_u64(json, "overflows", r->io.overflows);
+    if (r->faultless_io.is_known) {
+        results_json_put_object(json, "faultless");
+        results_json_put_u64(json, "event_store_bytes", r->faultless_io.bytes);
+        results_json_put_u64(json, "server_requests", r->faultless_io.server_requests);
+        results_json_put_u64(json, "cost_nanousd", r->faultless_io.cost_nanousd);
+        results_json_end_object(json);
+    }
     results_json_end_object(json);
 }
 
@@ -269,6 +276,9 @@ static void write_bound(const struct scenario_outcome *outcome, struct results_j
         results_json_put_i64(json, "limit", expectation->a);
     }
     results_json_put_optional(json, "value", outcome->computed, outcome->value);
+    if (!outcome->computed) {
+        results_json_put_bool(json, "not_tested", true);
+    }
 }
 
 static void write_expectations(const struct scenario_verdict *verdict, struct results_json *json)

@@ -5,27 +5,14 @@
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "results/run/cost.h"
 #include "results/statistics/statistics.h"
-#include "sim/assert.h"
 #include "util/allocate.h"
 
 #define SHARE_MAX 1e18 // in 1e-9; it fits an int64_t
 
 // --- the value of a run --------------------------------------------------------------------------
-
-static struct results_value read_column(const struct results_record *record, const char *name)
-{
-    uint32_t id = 0;
-
-    while (id < RESULTS_COLUMN_COUNT && strcmp(results_column(id)->name, name) != 0) {
-        id++;
-    }
-    SIM_ALWAYS(id < RESULTS_COLUMN_COUNT);
-    return record->facts.values[id];
-}
 
 // A statistic takes the values of results_metric_sql, so that it equals that of a database.
 static struct results_value read_metric(const struct results_record *record, const char *name,
@@ -33,23 +20,11 @@ static struct results_value read_metric(const struct results_record *record, con
 {
     const struct scenario_metric *metric = scenario_metric_find(name);
     bool has_failed = results_record_outcome(record) == MODEL_OUTCOME_FAILED;
-    struct results_value value = {0};
-    uint64_t attempts = 0;
 
-    if (strcmp(name, "effective-delay") == 0 ||
-        (is_statistic && has_failed && strcmp(name, "delay") == 0)) {
-        value.null = !results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &value.value);
-        return value;
+    if (is_statistic && has_failed && metric->id == MODEL_METRIC_job_delay_ns) {
+        return results_record_metric(record, MODEL_METRIC_effective_delay_ns);
     }
-    if (metric->column != NULL) {
-        return read_column(record, metric->column);
-    }
-    for (enum model_cause cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
-        if (strcmp(model_cause_name(cause), strchr(name, '.') + 1) == 0) {
-            value.value = results_record_lost_ns(record, cause, &attempts);
-        }
-    }
-    return value;
+    return results_record_metric(record, metric->id);
 }
 
 struct results_value results_bound_value(const struct scenario_metric *metric,
@@ -57,7 +32,7 @@ struct results_value results_bound_value(const struct scenario_metric *metric,
 {
     bool has_ended = outcome != MODEL_OUTCOME_FAILED && outcome != MODEL_OUTCOME_HUNG;
 
-    return has_ended || strcmp(metric->name, "makespan") != 0
+    return has_ended || metric->id != MODEL_METRIC_job_makespan_ns
                ? stored
                : (struct results_value){.value = RESULTS_BOUND_ENDLESS};
 }
@@ -155,7 +130,8 @@ static void judge(const struct scenario_expectation *expectation, const int64_t 
     if (!bound->has_value) {
         (void)snprintf(bound->detail, sizeof(bound->detail), "%" PRIu32 " unfinished job%s",
                        n_endless, n_endless == 1 ? "" : "s");
-    } else if (strcmp(bound->metric->unit, "count") == 0 && fabs(value - round(value)) > 0) {
+    } else if (bound->metric->quantity == RESULTS_QUANTITY_COUNT &&
+               fabs(value - round(value)) > 0) {
         (void)snprintf(bound->detail, sizeof(bound->detail), "%.3f", value);
     } else {
         scenario_expectation_value(expectation, bound->value, bound->detail);
@@ -210,6 +186,10 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
         bounds[b] = scenario->failure != NULL
                         ? results_bound_untested(expectation, RESULTS_BOUND_OTHER_FAULTS)
                         : results_bound_test(expectation, values, wholes, n);
+        if (bounds[b].metric->known == MODEL_KNOWN_HEAP_MODEL && n > 0 && records[0] != NULL &&
+            !results_record_has_heap_model(records[0])) {
+            results_bound_set_unmeasured(&bounds[b]);
+        }
     }
     free(values);
     return bounds;

@@ -62,6 +62,9 @@ static int test(const struct survey *survey, const struct survey_point *point,
     } else {
         *bound = results_bound_test(expectation, values, wholes, point->n_runs);
     }
+    if (!survey_measures(point, metric)) {
+        results_bound_set_unmeasured(bound);
+    }
     free(values);
     return code;
 }

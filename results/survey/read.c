@@ -15,21 +15,24 @@
 #include "sim/assert.h"
 #include "util/label.h"
 
+#define FACT(id, usual, title, axis)                                                               \
+    {                                                                                              \
+        MODEL_METRIC_##id, MODEL_METRIC_##usual, title, axis,                                      \
+            (enum results_quantity)MODEL_QUANTITY_OF_##id                                          \
+    }
+
 const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
 {
     static const struct survey_metric_fact facts[SURVEY_METRICS] = {
-        {"lost-work", "lost work", "lost work per run (slot time)", "job_lost_work_ns",
-         RESULTS_QUANTITY_SLOT_TIME},
-        {"effective-delay", "effective delay", "effective delay", "effective_delay_ns",
-         RESULTS_QUANTITY_DURATION},
-        {"makespan", "makespan", "job duration", "job_makespan_ns", RESULTS_QUANTITY_DURATION},
-        {"outage", "outage", "outage per run", "job_outage_ns", RESULTS_QUANTITY_DURATION},
-        {"io-event-store-bytes", "bytes", "event log bytes written per run", "io_event_store_bytes",
-         RESULTS_QUANTITY_SIZE},
-        {"requests", "requests", "storage requests per run", RESULTS_REQUESTS_SQL,
-         RESULTS_QUANTITY_COUNT},
-        {"io-cost-nanousd", "price", "price of the requests per run", "io_cost_nanousd",
-         RESULTS_QUANTITY_PRICE},
+        FACT(job_lost_work_ns, job_lost_work_ns, "lost work", "lost work per run (slot time)"),
+        FACT(effective_delay_ns, effective_delay_ns, "effective delay", "effective delay"),
+        FACT(job_makespan_ns, job_makespan_ns, "makespan", "job duration"),
+        FACT(job_outage_ns, job_outage_ns, "outage", "outage per run"),
+        FACT(io_event_store_bytes, io_faultless_event_store_bytes, "bytes",
+             "event log bytes written per run"),
+        FACT(io_server_requests, io_faultless_server_requests, "requests",
+             "storage requests per run"),
+        FACT(io_cost_nanousd, io_faultless_cost_nanousd, "price", "price of the requests per run"),
     };
 
     SIM_ASSERT(metric < SURVEY_METRICS);
@@ -170,6 +173,8 @@ static enum model_outcome outcome_named(const char *name)
     return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
 }
 
+#define FIRST_METRIC_COLUMN 10 // of runs_query
+
 static void read_run(const struct survey *survey, struct survey_run *run, sqlite3_stmt *row)
 {
     run->outcome = outcome_named(results_column_text(row, 4));
@@ -180,7 +185,7 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
     run->position = survey->is_stratified ? model_crash_position((uint64_t)run->seed) : 0;
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        int column = 9 + (int)m;
+        int column = FIRST_METRIC_COLUMN + (int)m;
         bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
                    (run->outcome == MODEL_OUTCOME_HUNG || run->outcome == MODEL_OUTCOME_FAILED);
 
@@ -200,18 +205,17 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
     point->n_unmet += sqlite3_column_int64(row, 5) == 0 ? 1 : 0;
     point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
     point->n_failover += sqlite3_column_int64(row, 3) > 0 ? 1 : 0;
+    point->lacks_heap_model |= sqlite3_column_int64(row, 9) != 0;
     survey->n_runs++;
 }
 
 const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric)
 {
-    static const char *const usual[SURVEY_METRICS] = {
-        [SURVEY_BYTES] = "io_faultless_event_store_bytes",
-        [SURVEY_REQUESTS] = "io_faultless_server_requests",
-        [SURVEY_COST] = "io_faultless_cost_nanousd"};
+    const struct survey_metric_fact *fact = survey_metric_fact(metric);
+    enum model_metric_id id = survey->has_usual_io ? fact->usual : fact->id;
 
-    return survey->has_usual_io && usual[metric] != NULL ? usual[metric]
-                                                         : survey_metric_fact(metric)->expression;
+    // Rows of earlier releases have only the operations.
+    return id == MODEL_METRIC_io_server_requests ? RESULTS_REQUESTS_SQL : model_metric(id)->column;
 }
 
 static int find_usual_io(struct survey *survey)
@@ -228,7 +232,8 @@ static int find_usual_io(struct survey *survey)
 static void runs_query(const struct survey *survey, struct results_text *sql)
 {
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
-                          " expectations_met, findings_total, replication, job_cause_name");
+                          " expectations_met, findings_total, replication, job_cause_name,"
+                          " jobmanager_heap_peak_bytes IS NULL");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
     }
@@ -300,35 +305,21 @@ static int load_violations(struct survey *survey)
     return results_statement_release(&s);
 }
 
-const struct scenario_metric *survey_find_metric(const char *name)
+bool survey_measures(const struct survey_point *point, const struct scenario_metric *metric)
 {
-    static const struct scenario_metric faultless[] = {
-        {"faultless-bytes", "io_faultless_event_store_bytes", "bytes", RESULTS_QUANTITY_SIZE,
-         "lower", "Bytes that the event log writes with the same seed and no faults."},
-        {"faultless-requests", "io_faultless_server_requests", "count", RESULTS_QUANTITY_COUNT,
-         "lower", "Its requests."},
-        {"faultless-price", "io_faultless_cost_nanousd", "nano-usd", RESULTS_QUANTITY_PRICE,
-         "lower", "Their price."}};
+    bool lacks_heap_model = point->lacks_heap_model;
 
-    for (size_t i = 0; i < sizeof(faultless) / sizeof(faultless[0]); i++) {
-        if (scenario_name_matches(name, faultless[i].name) ||
-            scenario_name_matches(name, faultless[i].column)) {
-            return &faultless[i];
-        }
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        lacks_heap_model |= point->members[m]->lacks_heap_model;
     }
-    return scenario_metric_find(name);
+    return metric->known != MODEL_KNOWN_HEAP_MODEL || !lacks_heap_model;
 }
 
 static void add_metric_sql(const struct survey *survey, const struct scenario_metric *metric,
                            struct results_text *sql)
 {
-    static const char *const columns[SURVEY_METRICS] = {[SURVEY_BYTES] = "io_event_store_bytes",
-                                                        [SURVEY_REQUESTS] = "io_server_requests",
-                                                        [SURVEY_COST] = "io_cost_nanousd"};
-
     for (enum survey_metric m = 0; survey->has_usual_io && m < SURVEY_METRICS; m++) {
-        if (columns[m] != NULL && metric->column != NULL &&
-            strcmp(metric->column, columns[m]) == 0) {
+        if (metric->id == survey_metric_fact(m)->id) {
             results_text_add(sql, survey_metric_expression(survey, m));
             return;
         }

@@ -54,10 +54,10 @@ enum survey_broken {
 const char *survey_broken_name(enum survey_broken broken);
 
 struct survey_metric_fact {
-    const char *name;       // as in v_summary: "lost-work"; "requests" has no row there
-    const char *title;      // "lost work"
-    const char *axis;       // with its unit in words: "lost work (slot time)"
-    const char *expression; // of the table `run`
+    enum model_metric_id id;
+    enum model_metric_id usual; // in its place if the survey `has_usual_io`
+    const char *title;          // "lost work"
+    const char *axis;           // with its unit in words: "lost work (slot time)"
     enum results_quantity quantity;
 };
 
@@ -131,6 +131,7 @@ struct survey_point {
     uint32_t n_bugs;     // runs with findings that no policy explains
     uint32_t n_unmet;    // runs whose expectations were not met
     struct results_outcomes outcomes;
+    bool lacks_heap_model;                      // in any run; see survey_measures
     const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
     struct results_fault_counts faults; // none in the runs of Recoup 0.6.0 and earlier
@@ -345,9 +346,8 @@ enum survey_status survey_pool_named(struct survey *pooled, struct survey *sourc
 const struct survey *survey_unpooled(const struct survey *survey);
 // Whether a survey is pooled over this axis of its source.
 bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis);
-// Finds a metric by its name. A survey also has the I/O of the fault-free run: faultless-bytes,
-// faultless-requests and faultless-price. Returns NULL if there is none.
-const struct scenario_metric *survey_find_metric(const char *name);
+// Whether all runs of a point measure a metric. If not, the database has NULL or 0 for it.
+bool survey_measures(const struct survey_point *point, const struct scenario_metric *metric);
 // Sets `is_interrupted` in a survey and its conditions.
 void survey_set_interrupted(struct survey *survey, bool is_interrupted);
 // Records in the survey and its database that fixes await a decision. Returns a SQLite code.

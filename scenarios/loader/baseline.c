@@ -335,7 +335,8 @@ static void read_metrics(struct reader *r, const struct scenario_node *root)
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
         struct scenario_nearest nearest;
         const struct scenario_metric *known = scenario_metric_find(node->key);
-        if (known != NULL && strcmp(known->name, node->key) == 0) {
+        if (known != NULL && known->id < scenario_metric_count() &&
+            strcmp(known->name, node->key) == 0) {
             metrics[r->baseline->n_metrics].metric = known;
             read_metric(r, node, &metrics[r->baseline->n_metrics++]);
             continue;

@@ -189,17 +189,17 @@ static void judge_bound(const struct scenario_expectation *expectation,
     out->expectation = expectation = &out->resolved;
     out->computed =
         scenario_metric_value(result, faultless_ns, expectation->metric, &out->value) == 0;
-    if (!out->computed) {
-        (void)snprintf(out->text, sizeof(out->text), "%.60s was not computed, expected %s %.60s",
-                       out->metric, bound_text(expectation->bound), expectation->text);
-        return;
-    }
     out->ok = bound_holds(expectation, out->value);
     // Earlier releases tested such a bound on 0, and that still decides the exit code.
     if (!scenario_metric_is_measured(result, expectation->metric)) {
-        out->computed = false;
         (void)snprintf(out->text, sizeof(out->text),
                        "%.30s %s %.60s: not tested, because " SCENARIO_UNMEASURED_REASON,
+                       out->metric, bound_text(expectation->bound), expectation->text);
+        return;
+    }
+    if (!out->computed) {
+        out->ok = false;
+        (void)snprintf(out->text, sizeof(out->text), "%.60s was not computed, expected %s %.60s",
                        out->metric, bound_text(expectation->bound), expectation->text);
         return;
     }

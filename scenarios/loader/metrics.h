@@ -7,21 +7,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "models/result.h"
+#include "models/metrics.h"
 #include "scenarios/loader/scenario.h"
 #include "util/scale.h"
 
-struct scenario_metric {
-    const char *name;        // as in `expect`: "lost-work", "lost-work.not-recorded"
-    const char
-        *column; // of the table `run`: "job_lost_work_ns"; NULL: by cause, in the table `lost_work`
-    const char *unit;        // "ns", "bytes", "count" or "nano-usd"
-    enum results_quantity quantity; // decides in which units people read and write it
-    const char *better;      // "lower", "higher" or "" where neither is better
-    const char *definition;  // one sentence
-};
-
-// The fixed metrics first, then lost work by cause, in the order of enum model_cause.
+// The metrics that baselines, trails and a database's summaries store: the first of the table.
 uint32_t scenario_metric_count(void);
 const struct scenario_metric *scenario_metric_at(uint32_t index);  // index < count
 // By name, short name or column, as scenario_name_matches compares them; NULL if there is none.
@@ -35,14 +25,12 @@ const char *scenario_metric_unknown(struct scenario_nearest *nearest, const char
                                     char message[SCENARIO_METRIC_MESSAGE_SIZE]);
 
 // The value of `metric` (a name or a column). `faultless_ns` is the makespan without faults,
-// negative where it was not computed. Returns 0; 1 where the metric was not computed; -1 for an
+// negative where it was not computed. Returns 0; 1 where the run has no such value; -1 for an
 // unknown name.
 int scenario_metric_value(const struct model_result *result, int64_t faultless_ns,
                           const char *metric, int64_t *value);
 
 #define SCENARIO_UNMEASURED_REASON "only Flink's job recovery has this metric"
-// Whether only a run with a heap peak has the metric.
-bool scenario_metric_needs_heap_model(const char *metric);
 // Whether the run measures the metric at all. If not, its value is 0.
 bool scenario_metric_is_measured(const struct model_result *result, const char *metric);
 

@@ -57,49 +57,24 @@ static void heading(struct teller *t, const char *title)
     results_page_line(&t->page);
 }
 
-// Slot time is stored in ns, like a duration, but is shown in slot-hours.
-static const char *metric_unit(const struct scenario_metric *metric)
+static enum results_quantity goal_quantity(const struct recommend_question *q)
 {
-    return metric->quantity == RESULTS_QUANTITY_SLOT_TIME ? "slot-ns" : metric->unit;
-}
-
-static const char *goal_unit(const struct recommend_question *q)
-{
-    return q->goal.priced ? q->goal.unit : metric_unit(q->goal.terms[0].metric);
+    return q->goal.priced ? RESULTS_QUANTITY_PRICE : q->goal.terms[0].metric->quantity;
 }
 
 // A number in its unit, with its sign where `sign`. "?" where it is not known.
-static const char *amount(char buffer[RESULTS_UNITS_SIZE + 2], const char *unit, double value,
-                          bool sign)
+static const char *amount(char buffer[RESULTS_UNITS_SIZE + 2], enum results_quantity quantity,
+                          double value, bool sign)
 {
-    bool negative = value < 0.0;
-    double size = negative ? -value : value;
     char text[RESULTS_UNITS_SIZE];
-    uint64_t whole;
 
-    if (isnan(value) || isinf(value)) {
-        return isnan(value) ? "?" : negative ? "-inf" : "inf";
+    if (!isfinite(value)) {
+        return isnan(value) ? "?" : value < 0 ? "-inf" : "inf";
     }
-    whole = size >= 9.2e18 ? INT64_MAX : (uint64_t)(size + 0.5);
-    if (strcmp(unit, "ns") == 0) {
-        (void)results_duration(text, (int64_t)whole);
-    } else if (strcmp(unit, "slot-ns") == 0) {
-        (void)results_quantity(text, RESULTS_QUANTITY_SLOT_TIME, size);
-    } else if (strcmp(unit, "bytes") == 0) {
-        (void)results_size(text, whole);
-    } else if (strcmp(unit, "nano-usd") == 0) {
-        (void)results_price(text, whole);
-    } else if (size < 1000.0 && whole > 0) {
-        (void)snprintf(text, sizeof(text), "%.3g", size);
-    } else {
-        (void)results_count(text, whole);
-    }
-    (void)snprintf(buffer, RESULTS_UNITS_SIZE + 2, "%s%s",
-                   whole == 0 ? ""
-                   : negative ? "-"
-                   : sign     ? "+"
-                              : "",
-                   text);
+    // Only a count is shown with fractions of its stored unit.
+    value = quantity == RESULTS_QUANTITY_COUNT ? value : round(value);
+    (void)snprintf(buffer, RESULTS_UNITS_SIZE + 2, "%s%s", sign && value > 0 ? "+" : "",
+                   results_quantity(text, quantity, value));
     return buffer;
 }
 
@@ -107,15 +82,15 @@ const char *recommend_goal_text(struct recommendation *r, double value)
 {
     char *text = recommend_alloc(r, RESULTS_UNITS_SIZE + 2, 1);
 
-    return amount(text, goal_unit(r->question), value, false);
+    return amount(text, goal_quantity(r->question), value, false);
 }
 
 struct span {
     char text[3 * RESULTS_UNITS_SIZE];
 };
 
-static const char *interval(struct span *span, const char *unit, const struct results_interval *i,
-                            bool sign)
+static const char *interval(struct span *span, enum results_quantity quantity,
+                            const struct results_interval *i, bool sign)
 {
     char low[RESULTS_UNITS_SIZE + 2];
     char high[RESULTS_UNITS_SIZE + 2];
@@ -126,13 +101,13 @@ static const char *interval(struct span *span, const char *unit, const struct re
         (void)snprintf(span->text, sizeof(span->text), "too few runs for an interval");
     } else if (isinf(i->high)) {
         (void)snprintf(span->text, sizeof(span->text), "95%% CI at least %s",
-                       amount(low, unit, i->low, sign));
+                       amount(low, quantity, i->low, sign));
     } else if (isinf(i->low)) {
         (void)snprintf(span->text, sizeof(span->text), "95%% CI at most %s",
-                       amount(high, unit, i->high, sign));
+                       amount(high, quantity, i->high, sign));
     } else {
         (void)snprintf(span->text, sizeof(span->text), "95%% CI %s to %s",
-                       amount(low, unit, i->low, sign), amount(high, unit, i->high, sign));
+                       amount(low, quantity, i->low, sign), amount(high, quantity, i->high, sign));
     }
     return span->text;
 }
@@ -146,7 +121,7 @@ static void tell_asked(struct teller *t)
         const struct recommend_bound *bound = &t->q->bounds[b];
 
         say(t, b == 0 ? "At most" : "", RESULTS_PLAIN, "%s %s", bound->text,
-            amount(limit, metric_unit(bound->metric), (double)bound->limit, false));
+            amount(limit, bound->metric->quantity, (double)bound->limit, false));
     }
     say(t, "Minimize", RESULTS_PLAIN, "%s", t->q->goal.text);
     if (t->r->omits_stopped) {
@@ -154,7 +129,7 @@ static void tell_asked(struct teller *t)
     }
 }
 
-static void tell_worst(struct teller *t, const char *unit,
+static void tell_worst(struct teller *t, enum results_quantity quantity,
                        const struct recommend_measured *measured)
 {
     char value[RESULTS_UNITS_SIZE + 2];
@@ -162,7 +137,7 @@ static void tell_worst(struct teller *t, const char *unit,
     if (t->q->across != NULL) {
         say(t, "", RESULTS_PLAIN, "It is highest for %s, with %s.",
             t->r->opened.conditions[measured->worst->condition].label,
-            amount(value, unit, measured->worst_value, false));
+            amount(value, quantity, measured->worst_value, false));
     }
 }
 
@@ -185,20 +160,25 @@ static void tell_point(struct teller *t, uint32_t index)
         results_text_string(&summary));
     results_text_release(&summary);
     say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
-        amount(value, goal_unit(t->q), point->goal.value, false),
-        interval(&span, goal_unit(t->q), &point->goal.interval, false), n_runs,
+        amount(value, goal_quantity(t->q), point->goal.value, false),
+        interval(&span, goal_quantity(t->q), &point->goal.interval, false), n_runs,
         n_runs == 1 ? "run" : "runs");
-    tell_worst(t, goal_unit(t->q), &point->goal);
+    tell_worst(t, goal_quantity(t->q), &point->goal);
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
-        const char *unit = metric_unit(bound->metric);
+        enum results_quantity quantity = bound->metric->quantity;
 
+        if (!survey_measures(point->source, bound->metric)) {
+            say(t, "", RESULTS_YELLOW, "%s: not tested, because " SCENARIO_UNMEASURED_REASON,
+                bound->text);
+            continue;
+        }
         say(t, "", point->bounds[b].meets ? RESULTS_PLAIN : RESULTS_RED, "%s: %s (%s); %s %s",
-            bound->text, amount(value, unit, point->bounds[b].value, false),
-            interval(&span, unit, &point->bounds[b].interval, false),
+            bound->text, amount(value, quantity, point->bounds[b].value, false),
+            interval(&span, quantity, &point->bounds[b].interval, false),
             point->bounds[b].meets ? "at most" : "more than",
-            amount(limit, unit, (double)bound->limit, false));
-        tell_worst(t, unit, &point->bounds[b]);
+            amount(limit, quantity, (double)bound->limit, false));
+        tell_worst(t, quantity, &point->bounds[b]);
     }
     say(t, "", RESULTS_PLAIN, "The JobManager failed in %" PRIu32 " of %" PRIu32 " runs. I/O %s.",
         n_failover, n_runs,
@@ -206,8 +186,8 @@ static void tell_point(struct teller *t, uint32_t index)
                                    : "includes the failure, unless it is named faultless");
     if (n_failover > 0 && n_failover < n_runs && point->n_parts == 1) {
         say(t, "", RESULTS_PLAIN, "Mean of those runs: %s (%s)",
-            amount(value, goal_unit(t->q), point->goal_hit.value, false),
-            interval(&span, goal_unit(t->q), &point->goal_hit.interval, false));
+            amount(value, goal_quantity(t->q), point->goal_hit.value, false),
+            interval(&span, goal_quantity(t->q), &point->goal_hit.interval, false));
     }
     if (point->source->command[0] != '\0' && t->page.style.verbose) {
         results_page_left(&t->page, "Reproduce", INDENT);
@@ -236,7 +216,7 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
 {
     char mean[RESULTS_UNITS_SIZE + 2];
     struct span by_t;
-    const char *unit = goal_unit(t->q);
+    enum results_quantity quantity = goal_quantity(t->q);
     char verdict[64] = "";
 
     if (!d->clear && (d->t.low > 0.0 || d->t.high < 0.0)) {
@@ -245,8 +225,8 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
     } else if (!d->clear && !isnan(d->t.low)) {
         (void)snprintf(verdict, sizeof(verdict), ": not a clear difference");
     }
-    say(t, "", RESULTS_PLAIN, "%s (%s)%s", amount(mean, unit, d->mean, true),
-        interval(&by_t, unit, &d->t, true), verdict);
+    say(t, "", RESULTS_PLAIN, "Difference from the selected point: %s (%s)%s",
+        amount(mean, quantity, d->mean, true), interval(&by_t, quantity, &d->t, true), verdict);
     if (!t->page.style.verbose) {
         return;
     }
@@ -396,8 +376,8 @@ static void tell_neighbours(struct teller *t)
         struct span span;
 
         say(t, "", RESULTS_PLAIN, "%s=%.*s: %s (%s)%s", r->survey->axes[n->axis].name, (int)size,
-            label != NULL ? label : text, amount(mean, goal_unit(t->q), n->goal.mean, true),
-            interval(&span, goal_unit(t->q), &n->goal.t, true),
+            label != NULL ? label : text, amount(mean, goal_quantity(t->q), n->goal.mean, true),
+            interval(&span, goal_quantity(t->q), &n->goal.t, true),
             point->source->outcomes.bad > 0  ? "; not every run finishes"
             : !point->meets                  ? "; exceeds a bound"
             : point->source->flagged != NULL ? "; has a known issue"
@@ -545,6 +525,21 @@ static void tell_findings(struct teller *t)
     }
     survey_describe_violations(&t->r->opened, answer, &lines);
     results_violations_print(&t->page, "Problems", INDENT, &lines);
+}
+
+static void tell_unmeasured_goal(struct teller *t)
+{
+    const struct survey_point *answer = t->r->points[recommend_answer(t->r)].source;
+
+    for (uint32_t i = 0; i < t->q->goal.n_terms; i++) {
+        const struct scenario_metric *metric = t->q->goal.terms[i].metric;
+
+        if (!survey_measures(answer, metric)) {
+            say(t, "Warning", RESULTS_YELLOW,
+                "%s was not measured and counts as 0, because " SCENARIO_UNMEASURED_REASON ".",
+                metric->name);
+        }
+    }
 }
 
 static void tell_warnings(struct teller *t)
@@ -708,6 +703,7 @@ void recommend_text(const struct recommendation *r, const struct results_style *
         tell_nearest(&t);
     }
     tell_findings(&t);
+    tell_unmeasured_goal(&t);
     tell_warnings(&t);
     tell_tables(&t);
     if (style->verbose) {

@@ -221,8 +221,8 @@ static void metric_property(FILE *out, const char *name, bool *first)
 static void metrics(FILE *out, bool *first)
 {
     const struct scenario_short_name *row;
-    for (uint32_t i = 0; i < scenario_metric_count(); i++) {
-        metric_property(out, scenario_metric_at(i)->name, first);
+    for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
+        metric_property(out, model_metric(i)->name, first);
     }
     for (uint32_t i = 0; (row = scenario_short_name_at(i)) != NULL; i++) {
         if (row->kind == SCENARIO_NAMES_METRIC) {

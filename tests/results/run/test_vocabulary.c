@@ -100,8 +100,8 @@ static void every_name_of_the_tables_works(void **state)
 {
     const struct scenario_short_name *row;
     (void)state;
-    for (uint32_t i = 0; i < scenario_metric_count(); i++) {
-        const struct scenario_metric *metric = scenario_metric_at(i);
+    for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
+        const struct scenario_metric *metric = model_metric(i);
         assert_metric_name(metric->name, metric);
         assert_ptr_equal(metric->column != NULL ? scenario_metric_find(metric->column) : metric,
                          metric);
@@ -165,8 +165,8 @@ static void every_label_and_unit_of_a_screen_works(void **state)
     assert_reads("lost", results_slot_time(text, 13 * HOUR_NS), 13.0 * (double)HOUR_NS);
     for (int m = 0; m < SURVEY_METRICS; m++) {
         const struct survey_metric_fact *fact = survey_metric_fact((enum survey_metric)m);
-        assert_metric_name(fact->title, scenario_metric_find(fact->name));
-        assert_int_equal(scenario_metric_find(fact->name)->quantity, fact->quantity);
+        assert_metric_name(fact->title, model_metric(fact->id));
+        assert_int_equal(model_metric(fact->id)->quantity, fact->quantity);
     }
 }
 

@@ -60,8 +60,10 @@ static void EveryMetricHasAValue(void **state)
     struct model_lost lost[2 * MODEL_CAUSE_COUNT];
     (void)state;
     result_init(&r, lost);
-    for (uint32_t i = 0; i < scenario_metric_count(); i++) {
-        const struct scenario_metric *metric = scenario_metric_at(i);
+    r.jobmanager.heap_peak_bytes = 1;
+    r.faultless_io.is_known = true;
+    for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
+        const struct scenario_metric *metric = model_metric(i);
         int64_t value;
         assert_int_equal(scenario_metric_value(&r, 0, metric->name, &value), 0);
         assert_ptr_equal(scenario_metric_find(metric->name), metric);
