@@ -103,7 +103,7 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
 // Appends the results before and after, for a terminal or as Markdown; nothing if no run changed.
 void campaign_paired_tables(const struct campaign_paired *paired, bool is_markdown,
                             struct results_text *text);
-// Appends warnings for new known issues, and for a regression that the runs cannot confirm.
+// Appends warnings for new known issues, an unconfirmed regression, and runs that were cut off.
 void campaign_paired_warnings(const struct campaign_paired *paired, struct results_text *text);
 // Writes the comparison as one object.
 void campaign_paired_json(const struct campaign_paired *paired, struct results_json *json);

@@ -2,6 +2,7 @@
 //
 // A comparison with a baseline as JSON.
 #include "campaigns/regression/paired.h"
+#include "results/run/cut_off.h"
 
 static void put_shift(const struct results_shift *shift, struct results_json *json)
 {
@@ -46,6 +47,10 @@ static void put_cost(const struct campaign_paired_type *type, enum scenario_meas
 static void put_type(const struct campaign_paired *paired, const struct campaign_paired_type *type,
                      bool has_io, struct results_json *json)
 {
+    struct results_summary summary;
+
+    results_summarize_runs(type->after, paired->n_pairs, 0, &summary);
+    results_cut_off_json(&summary.outcomes, json);
     results_json_put_u64(json, "changed_runs", type->n_changed);
     put_outcomes(type, json);
     for (enum scenario_measure k = SCENARIO_MEASURE_DELAY; k <= SCENARIO_MEASURE_LOST_WORK; k++) {

@@ -289,4 +289,5 @@ void campaign_paired_warnings(const struct campaign_paired *paired, struct resul
     if (paired->verdict != CAMPAIGN_VERDICT_REGRESSION) {
         warn_of_uncertain(paired, text);
     }
+    campaign_sample_warn_of_cut_off(paired->sample, text);
 }

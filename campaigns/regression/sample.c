@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "campaigns/regression/check.h"
+#include "results/run/cut_off.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/shell.h"
@@ -197,6 +198,23 @@ static void add_summary(struct util_table *table, enum scenario_failure_type typ
     results_text_release(&outcomes);
 }
 
+void campaign_sample_warn_of_cut_off(const struct campaign_sample *sample,
+                                     struct results_text *text)
+{
+    struct results_outcomes all = {0};
+    struct results_summary summary;
+
+    for (uint32_t type = 0; type < sample->request.n_types; type++) {
+        results_summarize_runs(sample->runs[type], sample->request.runs, 0, &summary);
+        results_outcomes_merge(&all, &summary.outcomes);
+    }
+    if (results_cut_off_count(&all) > 0) {
+        results_text_add(text, "warning: ");
+        results_cut_off_describe(&all, NULL, text);
+        results_text_char(text, '\n');
+    }
+}
+
 void campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text)
 {
     struct util_table table;
@@ -211,6 +229,7 @@ void campaign_sample_describe(const struct campaign_sample *sample, struct resul
         add_summary(&table, (enum scenario_failure_type)type, &summary);
     }
     util_table_finish(&table, 0, text);
+    campaign_sample_warn_of_cut_off(sample, text);
 }
 
 bool campaign_sample_accepts_wrong(const struct campaign_sample *sample,

@@ -57,6 +57,9 @@ void campaign_sample_release(struct campaign_sample *sample);
 enum results_cost campaign_sample_cost(enum scenario_measure measure);
 // Appends a summary of each failure type.
 void campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text);
+// Appends a warning if a limit of the simulation cut runs off.
+void campaign_sample_warn_of_cut_off(const struct campaign_sample *sample,
+                                     struct results_text *text);
 // Whether the configuration accepts the risk of wrong output with this cause.
 bool campaign_sample_accepts_wrong(const struct campaign_sample *sample,
                                    enum model_root_cause cause);

@@ -91,6 +91,7 @@ static void judge_one(struct results_what_if *w, uint32_t index)
     for (uint32_t i = 0; i < w->n_seeds; i++) {
         w->bug = w->bug || (change->records[i] != NULL && change->records[i]->facts.unexplained);
     }
+    results_outcomes_add_records(&outcome->runs, change->records, w->n_seeds);
     results_compare(w->base, change->records, w->n_seeds, &outcome->comparison);
     outcome->effect = effect_of(w, &outcome->comparison);
     if (!change->is_plan && outcome->comparison.bad.removed > outcome->comparison.bad.added) {

@@ -45,6 +45,7 @@ struct results_outcome {
     uint32_t change; // its index
     enum results_effect effect;
     struct results_comparison comparison;
+    struct results_outcomes runs; // with the change
     const char *remaining; // a rule: the change rescues runs, but removes none of their causes
 };
 

@@ -8,6 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/what_if.h"
+#include "results/run/cut_off.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/redact.h"
@@ -375,6 +376,21 @@ static void print_command(struct results_page *page, const struct results_what_i
     results_text_char(page->text, '\n');
 }
 
+// The first paragraph already reports it if runs of the unchanged job were cut off.
+static void tell_cut_off(struct results_page *page, const struct results_what_if *w)
+{
+    struct results_outcomes changed = {0};
+    struct results_text words = {0};
+
+    for (uint32_t i = 0; i < w->n_changes; i++) {
+        results_outcomes_merge(&changed, &w->outcomes[i].runs);
+    }
+    if (results_cut_off_count(&changed) > 0 && results_cut_off_count(&w->summary.outcomes) == 0) {
+        results_cut_off_describe(&changed, "some runs with a change", &words);
+        results_page_paragraph(page, "", 0, RESULTS_YELLOW, &words);
+    }
+}
+
 void results_what_if_report(const struct results_what_if *w, const struct results_style *style,
                             struct results_text *text)
 {
@@ -406,6 +422,7 @@ void results_what_if_report(const struct results_what_if *w, const struct result
         tell_undisturbed(&page, w, &words);
         results_report_default_profile(&page, w->scenario);
         table(&page, &rows);
+        tell_cut_off(&page, w);
         how_it_was_compared(&page, &rows, &words);
         if (style->verbose) {
             without_effect(&page, w, &words);
@@ -479,6 +496,7 @@ static void put_outcome(struct results_json *json, const struct results_what_if 
     results_json_put_u64(json, "pairs", outcome->comparison.pairs);
     results_json_put_u64(json, "unfinished", outcome->comparison.bad.added);
     results_json_put_u64(json, "rescued", outcome->comparison.bad.removed);
+    results_cut_off_json(&outcome->runs, json);
     results_json_key(json, "differences");
     results_json_object(json);
     for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <stdio.h>
 
+#include "results/run/cut_off.h"
 #include "sim/time_units.h"
 #include "util/json.h"
 #include "util/units.h"
@@ -181,10 +182,23 @@ void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome 
     outcomes->counts[outcome]++;
 }
 
+void results_outcomes_add_records(struct results_outcomes *outcomes,
+                                  const struct results_record *const *records, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (records[i] != NULL) {
+            results_outcomes_add(outcomes, results_record_outcome(records[i]),
+                                 records[i]->facts.diagnosis.root);
+            outcomes->has_early_cut |= results_record_is_cut_early(records[i]);
+        }
+    }
+}
+
 void results_outcomes_merge(struct results_outcomes *sum, const struct results_outcomes *outcomes)
 {
     sum->runs += outcomes->runs;
     sum->bad += outcomes->bad;
+    sum->has_early_cut |= outcomes->has_early_cut;
     for (int i = 0; i < MODEL_OUTCOME_COUNT; i++) {
         sum->counts[i] += outcomes->counts[i];
     }
@@ -239,6 +253,7 @@ void results_outcomes_json(const struct results_outcomes *outcomes, struct resul
     }
     results_json_end_object(json);
     results_causes_json(&outcomes->causes, json);
+    results_cut_off_json(outcomes, json);
 }
 
 void results_deadline_json(const struct results_summary *summary, struct results_json *json)
@@ -343,4 +358,5 @@ void results_summary_describe(const struct results_summary *summary,
                             summary->deadline_missed, summary->outcomes.runs,
                             results_duration(deadline, summary->deadline_ns));
     }
+    results_cut_off_describe(&summary->outcomes, NULL, text);
 }

@@ -75,11 +75,15 @@ struct results_outcomes {
     uint32_t bad; // runs with any outcome except FINISHED
     uint32_t counts[MODEL_OUTCOME_COUNT];
     struct results_causes causes; // of the bad ones
+    bool has_early_cut;           // see results_is_cut_early
 };
 
 // Counts one run. `root` is the cause of a bad outcome.
 void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
                           enum model_root_cause root);
+// Counts n recorded runs. NULL entries are skipped.
+void results_outcomes_add_records(struct results_outcomes *outcomes,
+                                  const struct results_record *const *records, size_t n);
 // Adds all runs of `outcomes` to `sum`.
 void results_outcomes_merge(struct results_outcomes *sum, const struct results_outcomes *outcomes);
 // Returns the share of bad outcomes in [0, 1], or 0 without runs.
@@ -89,7 +93,8 @@ double results_outcomes_bad_share(const struct results_outcomes *outcomes);
 void results_outcomes_describe(const struct results_outcomes *outcomes, struct results_text *text);
 // The same, followed by the causes: "15 of 40 runs failed (K8S-RACE)".
 void results_outcomes_explain(const struct results_outcomes *outcomes, struct results_text *text);
-// Writes the members "outcomes", with one count per outcome, and "causes" into the open object.
+// Writes the members "outcomes", with one count per outcome, and "causes" into the open object,
+// and then that of results_cut_off_json.
 struct results_json;
 void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json);
 

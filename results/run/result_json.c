@@ -3,6 +3,7 @@
 
 #include "results/run/cost.h"
 #include "results/run/bounds.h"
+#include "results/run/cut_off.h"
 #include "results/run/diagnosis.h"
 #include "flink/hazards/print.h"
 #include "results/run/rules.h"
@@ -32,6 +33,7 @@ static void write_identity(const struct results_run *run, struct results_json *j
 static void write_job(const struct results_run *run, struct results_json *json)
 {
     const struct model_result *r = run->result;
+    const struct results_outcomes outcomes = results_outcomes_of_run(run);
     int64_t effective_ns;
     bool effective_known = results_run_effective_delay(run, &effective_ns);
 
@@ -39,6 +41,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
     results_json_put_string(json, "state", model_job_state_name(r->state));
     results_json_put_string(json, "outcome", model_outcome_name(model_result_outcome(r)));
     results_diagnosis_json(&r->diagnosis, json);
+    results_cut_off_json(&outcomes, json);
     results_json_put_i64(json, "makespan_ns", r->makespan_ns);
     results_json_put_optional(json, "faultless_makespan_ns", run->faultless_known,
                               run->faultless_makespan_ns);

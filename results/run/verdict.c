@@ -3,6 +3,7 @@
 // The headline of a run: how the job ended, after which fault, and why.
 #include "flink/hazards/print.h"
 #include "models/run.h"
+#include "results/run/cut_off.h"
 #include "results/run/diagnosis.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
@@ -114,6 +115,7 @@ static void describe_moved_faults(const struct results_run *run, struct results_
 void results_run_verdict(const struct results_run *run, struct results_text *text)
 {
     const struct model_result *r = run->result;
+    const struct results_outcomes outcomes = results_outcomes_of_run(run);
 
     results_text_format(text, "%s ", run->scenario->name);
     if (r->state == MODEL_JOB_FINISHED) {
@@ -139,6 +141,7 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     }
     results_diagnosis_describe(&run->scenario->config, &r->diagnosis, text);
     describe_moved_faults(run, text);
+    results_cut_off_describe(&outcomes, NULL, text);
     results_describe_limits(run->scenario, text);
 }
 

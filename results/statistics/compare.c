@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/run/cut_off.h"
 #include "results/run/many.h"
 #include "util/allocate.h"
 #include "util/sort.h"
@@ -54,6 +55,7 @@ struct results_observation results_observe(const struct results_record *record, 
     if (run.outcome == MODEL_OUTCOME_FAILED || run.outcome == MODEL_OUTCOME_HUNG) {
         run.has_cost[RESULTS_COST_MAKESPAN] = false;
         run.has_cost[RESULTS_COST_OUTAGE] = false;
+        run.is_cut_early = results_record_is_cut_early(record);
     }
     return run;
 }
@@ -80,6 +82,7 @@ void results_summarize_runs(const struct results_observation *runs, size_t n, in
     summary->deadline_ns = deadline_ns;
     for (size_t i = 0; i < n; i++) {
         results_outcomes_add(&summary->outcomes, runs[i].outcome, runs[i].cause);
+        summary->outcomes.has_early_cut |= runs[i].is_cut_early;
         summary->deadline_missed += results_misses_deadline(&runs[i], deadline_ns);
     }
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {

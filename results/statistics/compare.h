@@ -19,6 +19,7 @@ struct results_observation {
     uint32_t position; // model_crash_position in a stratified set of runs; otherwise 0
     enum model_outcome outcome;
     enum model_root_cause cause; // of a bad outcome
+    bool is_cut_early;           // see results_is_cut_early
     int64_t first_commit_ns;     // 0: nothing was committed
     bool has_cost[RESULTS_COST_COUNT];
     int64_t costs[RESULTS_COST_COUNT];

@@ -9,6 +9,7 @@
 #include "models/heap.h"
 #include "models/strata.h"
 #include "results/database/definition.h"
+#include "results/run/cut_off.h"
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
 #include "scenarios/loader/vocabulary.h"
@@ -173,7 +174,7 @@ static enum model_outcome outcome_named(const char *name)
     return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
 }
 
-#define FIRST_METRIC_COLUMN 10 // of runs_query
+#define FIRST_METRIC_COLUMN 12 // of runs_query
 
 static void read_run(const struct survey *survey, struct survey_run *run, sqlite3_stmt *row)
 {
@@ -201,6 +202,11 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
 
     results_outcomes_add(&point->outcomes, run->outcome, run->cause);
     results_outcomes_add(&survey->outcomes, run->outcome, run->cause);
+    if (results_is_cut_early(run->cause, sqlite3_column_int64(row, 10),
+                             sqlite3_column_int64(row, 11))) {
+        point->outcomes.has_early_cut = true;
+        survey->outcomes.has_early_cut = true;
+    }
     point->n_runs++;
     point->n_unmet += sqlite3_column_int64(row, 5) == 0 ? 1 : 0;
     point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
@@ -233,7 +239,8 @@ static void runs_query(const struct survey *survey, struct results_text *sql)
 {
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
                           " expectations_met, findings_total, replication, job_cause_name,"
-                          " jobmanager_heap_peak_bytes IS NULL");
+                          " jobmanager_heap_peak_bytes IS NULL, job_makespan_ns,"
+                          " job_faultless_makespan_ns");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
     }

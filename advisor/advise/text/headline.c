@@ -7,6 +7,7 @@
 #include "advisor/advise/text/text.h"
 #include "advisor/advise/write.h"
 #include "flink/hazards/print.h"
+#include "results/run/cut_off.h"
 
 #define NONE SCENARIO_FAILURE_NONE
 #define DELAY RESULTS_COST_EFFECTIVE_DELAY
@@ -340,6 +341,24 @@ static void describe_limit(struct headline *h)
     }
 }
 
+static void describe_cut_off(struct headline *h)
+{
+    const struct advice_effect *effects = h->advice->effects;
+    struct results_outcomes all = {0};
+    if (results_cut_off_count(&effects[NONE].current.outcomes) > 0) {
+        return; // describe_limit has reported it
+    }
+    for (uint32_t type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        results_outcomes_merge(&all, &effects[type].recommended.outcomes);
+    }
+    const char *runs =
+        results_cut_off_count(&all) > 0 ? "some runs" : "some runs with the current options";
+    for (uint32_t type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        results_outcomes_merge(&all, &effects[type].current.outcomes);
+    }
+    results_cut_off_describe(&all, runs, &h->text);
+}
+
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
@@ -374,6 +393,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else {
         results_text_add(&h.text, "No change is recommended.");
     }
+    describe_cut_off(&h);
     if (scenario_has_lower_bounds(&advice->job.scenario.config)) {
         results_text_add(&h.text, " " SCENARIO_LOWER_BOUNDS);
     }

@@ -11,6 +11,7 @@
 #include "flink/hazards/print.h"
 #include "results/recommend/parts.h"
 #include "results/recommend/text/parts.h"
+#include "results/run/cut_off.h"
 #include "scenarios/loader/flink_keys.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
@@ -542,6 +543,19 @@ static void tell_unmeasured_goal(struct teller *t)
     }
 }
 
+// The tables show other points too. The summary of the answer reports its own runs.
+static void tell_cut_off(struct teller *t)
+{
+    const struct survey_point *answer = t->r->points[recommend_answer(t->r)].source;
+    const struct results_outcomes *all = &t->r->opened.outcomes;
+    struct results_text text = {0};
+
+    if (results_cut_off_count(all) > 0 && results_cut_off_count(&answer->outcomes) == 0) {
+        results_cut_off_describe(all, "some runs of other points", &text);
+        results_page_paragraph(&t->page, "Warning", INDENT, RESULTS_YELLOW, &text);
+    }
+}
+
 static void tell_warnings(struct teller *t)
 {
     const struct recommendation *r = t->r;
@@ -704,6 +718,7 @@ void recommend_text(const struct recommendation *r, const struct results_style *
     }
     tell_findings(&t);
     tell_unmeasured_goal(&t);
+    tell_cut_off(&t);
     tell_warnings(&t);
     tell_tables(&t);
     if (style->verbose) {

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/cut_off.h"
+
+#include <inttypes.h>
+
+bool results_is_cut_early(enum model_root_cause cause, int64_t duration_ns, int64_t faultless_ns)
+{
+    bool is_cut_off = cause == MODEL_ROOT_STOP_AT || cause == MODEL_ROOT_EVENTS_MAX;
+
+    return is_cut_off && (faultless_ns <= 0 || duration_ns / 2 < faultless_ns);
+}
+
+bool results_record_is_cut_early(const struct results_record *record)
+{
+    const struct results_value *values = record->facts.values;
+
+    return results_is_cut_early(record->facts.diagnosis.root,
+                                values[RESULTS_COLUMN_job_makespan_ns].value,
+                                values[RESULTS_COLUMN_job_faultless_makespan_ns].value);
+}
+
+struct results_outcomes results_outcomes_of_run(const struct results_run *run)
+{
+    enum model_root_cause cause = run->result->diagnosis.root;
+    int64_t faultless_ns = run->faultless_known ? run->faultless_makespan_ns : 0;
+    struct results_outcomes outcomes = {0};
+
+    results_outcomes_add(&outcomes, results_run_outcome(run), cause);
+    outcomes.has_early_cut = results_is_cut_early(cause, run->result->makespan_ns, faultless_ns);
+    return outcomes;
+}
+
+uint32_t results_cut_off_count(const struct results_outcomes *outcomes)
+{
+    return outcomes->causes.runs[MODEL_ROOT_STOP_AT] + outcomes->causes.runs[MODEL_ROOT_EVENTS_MAX];
+}
+
+static const char *name_limits(const struct results_causes *causes)
+{
+    if (causes->runs[MODEL_ROOT_EVENTS_MAX] == 0) {
+        return "stop-at";
+    }
+    return causes->runs[MODEL_ROOT_STOP_AT] == 0 ? "events-max" : "stop-at and events-max";
+}
+
+void results_cut_off_describe(const struct results_outcomes *outcomes, const char *runs,
+                              struct results_text *text)
+{
+    uint32_t count = results_cut_off_count(outcomes);
+    bool is_single = outcomes->runs == 1;
+
+    if (count == 0) {
+        return;
+    }
+    if (text->size > 0 && text->data[text->size - 1] != ' ' && text->data[text->size - 1] != '\n') {
+        results_text_char(text, ' ');
+    }
+    results_text_format(text, "The %s are %s: ", is_single ? "costs" : "means",
+                        outcomes->has_early_cut ? "not reliable" : "lower bounds");
+    if (is_single) {
+        results_text_add(text, "the run was");
+    } else if (runs != NULL) {
+        results_text_format(text, "%s were", runs);
+    } else {
+        results_text_format(text, "%" PRIu32 " %s", count, count == 1 ? "run was" : "runs were");
+    }
+    results_text_format(text, " cut off while the job was still running. Raise %s in the scenario.",
+                        name_limits(&outcomes->causes));
+}
+
+void results_cut_off_json(const struct results_outcomes *outcomes, struct results_json *json)
+{
+    if (results_cut_off_count(outcomes) == 0) {
+        return;
+    }
+    results_json_put_object(json, "cut_off");
+    results_json_put_u64(json, "runs", results_cut_off_count(outcomes));
+    results_json_put_bool(json, "lower_bounds", !outcomes->has_early_cut);
+    results_json_end_object(json);
+}
