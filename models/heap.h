@@ -7,7 +7,7 @@
 //   the queue    the events that wait for the storage
 //   the reports  the size of each subpartition that the TaskManagers kept
 //
-// master/heap.c follows these through a run. heap_estimate.c computes them without one.
+// master/heap.c follows these through a run. master/heap_estimate.c computes them without one.
 #ifndef RECOUP_MODELS_HEAP_H
 #define RECOUP_MODELS_HEAP_H
 
@@ -22,7 +22,7 @@
 #define HEAP_REPORT_BYTES 2655u // of a report without partitions
 #define MODEL_FRAME_DEFAULT_BYTES (UINT64_C(10) << 20)
 
-// --- without a run (heap_estimate.c) -------------------------------------------------------------
+// --- without a run (master/heap_estimate.c) ------------------------------------------------------
 
 struct model_heap_estimate { // of a run without faults
     uint64_t log_bytes;
