@@ -47,7 +47,6 @@ void results_cut_off_describe(const struct results_outcomes *outcomes, const cha
                               struct results_text *text)
 {
     uint32_t count = results_cut_off_count(outcomes);
-    bool is_single = outcomes->runs == 1;
 
     if (count == 0) {
         return;
@@ -55,9 +54,11 @@ void results_cut_off_describe(const struct results_outcomes *outcomes, const cha
     if (text->size > 0 && text->data[text->size - 1] != ' ' && text->data[text->size - 1] != '\n') {
         results_text_char(text, ' ');
     }
-    results_text_format(text, "The %s are %s: ", is_single ? "costs" : "means",
-                        outcomes->has_early_cut ? "not reliable" : "lower bounds");
-    if (is_single) {
+    // All work of an unfinished job counts as lost, although the job might have kept some.
+    results_text_add(text, outcomes->has_early_cut
+                               ? "Delay, lost work and I/O are not reliable: "
+                               : "Delay and I/O are lower bounds, and lost work is uncertain: ");
+    if (outcomes->runs == 1) {
         results_text_add(text, "the run was");
     } else if (runs != NULL) {
         results_text_format(text, "%s were", runs);
