@@ -52,6 +52,8 @@ recoup_test(cli.check_rates IN release PYTHON test_check_rates.py ${recoup})
 recoup_test(cli.changed_code IN quick
     COMMAND ${CMAKE_COMMAND} -E env CMAKE=${CMAKE_COMMAND} ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_changed_code.py ${recoup})
+recoup_test(cli.metrics IN quick sanitized PYTHON test_metrics.py ${recoup})
+recoup_test(cli.cut_off IN quick sanitized PYTHON test_cut_off.py ${recoup})
 recoup_test(cli.misreports PYTHON test_misreports.py ${recoup})
 recoup_test(cli.answers IN quick PYTHON test_answers.py ${recoup})
 recoup_test(cli.labels IN quick sanitized PYTHON test_labels.py ${recoup})
