@@ -33,7 +33,7 @@ static void find_effects(struct tradeoff *t)
             if (other->n_runs == 0 || survey_distance(survey, center, other) != 1) {
                 continue;
             }
-            survey_compare(center, other, 0, SELECTION_ALL_RUNS, &change);
+            survey_compare(center, other, 0, UINT32_MAX, &change);
             while (center->values[axis] == other->values[axis]) {
                 axis++;
             }
@@ -153,10 +153,10 @@ void tradeoff_measure(struct tradeoff *t)
         return;
     }
     if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
-        survey_compare(&survey->points[survey->fixed], balanced, 0, SELECTION_ALL_RUNS, &t->change);
+        survey_compare(&survey->points[survey->fixed], balanced, 0, UINT32_MAX, &t->change);
     }
     if (survey->current != SURVEY_NONE && tradeoff_recommends_fixes(t)) {
-        survey_compare(&survey->points[survey->current], balanced, 0, SELECTION_ALL_RUNS,
+        survey_compare(&survey->points[survey->current], balanced, 0, UINT32_MAX,
                        &t->overall);
     }
     find_effects(t);

@@ -12,7 +12,8 @@ WAVE = ('{name: scan, parallelism: 60, duration: {lognormal: {median: 4 min, sig
 class Answers(Workspace):
     def setUp(self):
         super().setUp()
-        self.recoup('examples', '.')
+        self.recoup('examples', 'examples')
+        self.folder /= 'examples'
 
     def describe(self, stage, more=''):
         self.write('job.yaml', f'version: 1\nname: job\nbase: daily.yaml\n'

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "results/recommend/text/parts.h"
+#include "results/run/cut_off.h"
 #include "util/shown.h"
 
 #define COST_COLUMNS 5u
@@ -56,15 +57,17 @@ void table_add_losses(const struct table_builder *b, struct row row, struct swee
 {
     static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY};
     struct results_outcomes outcomes = table_count_outcomes(row);
+    bool is_lower_bound = results_cut_off_count(&outcomes) > 0 && !outcomes.has_early_cut;
+    results_outcomes_merge(&table->outcomes, &outcomes);
     util_table_format(&table->cells, "%" PRIu32 "/%" PRIu32, outcomes.bad, outcomes.runs);
     for (size_t m = 0; m < sizeof(metrics) / sizeof(metrics[0]); m++) {
         struct survey_estimate e = estimate_of(row, metrics[m]);
         double margin = b->omits_margins[table->kind] ? (double)NAN : (e.high - e.low) / 2;
-        util_table_add(&table->cells,
-                       util_estimate(b->style,
-                                     metrics[m] == SURVEY_DELAY ? b->delay_unit : b->work_unit,
-                                     e.n > 0 ? e.mean : (double)NAN, margin)
-                           .text);
+        bool is_delay = metrics[m] == SURVEY_DELAY;
+        util_table_format(&table->cells, "%s%s", is_delay && is_lower_bound && e.n > 0 ? ">" : "",
+                          util_estimate(b->style, is_delay ? b->delay_unit : b->work_unit,
+                                        e.n > 0 ? e.mean : (double)NAN, margin)
+                              .text);
         if (table->kind == SWEEP_TABLE_CHANGES && metrics[m] == SURVEY_LOST_WORK) {
             add_change(b, row, table);
         }

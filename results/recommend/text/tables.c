@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "results/recommend/text/parts.h"
+#include "results/run/cut_off.h"
 #include "util/allocate.h"
 #include "util/shown.h"
 
@@ -95,15 +96,17 @@ static void add_conditions(struct table_builder *b)
     }
 }
 
-// The word is explained where it first appears.
-static void explain_same(struct sweep_tables *tables)
+// "Same" is explained only where it first appears.
+static void explain_cells(struct sweep_tables *tables)
 {
+    bool is_explained = false;
     for (struct sweep_table *table = tables->tables; table < tables->tables + tables->n; table++) {
-        if (table->has_same) {
+        if (table->has_same && !is_explained) {
             table_begin_sentence(&table->notes);
             results_text_add(&table->notes, "Same: no run differed in its lost work.");
-            return;
+            is_explained = true;
         }
+        results_cut_off_describe(&table->outcomes, NULL, &table->notes);
     }
 }
 
@@ -127,7 +130,7 @@ static bool build(struct table_builder *b)
         enter_condition(b, study->shown, false);
         table_add_sensitivities(b);
     }
-    explain_same(b->out);
+    explain_cells(b->out);
     return b->code == SQLITE_OK;
 }
 

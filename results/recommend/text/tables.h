@@ -30,6 +30,7 @@ struct sweep_table { // must not be moved
     char sides[2][48];
     struct util_table cells; // the first row has the headings
     const char *units[UTIL_TABLE_COLUMNS_MAX]; // that the headings lack; or NULL
+    struct results_outcomes outcomes;          // of all rows
     bool has_same; // a row has the same lost work as the current one in every run
     char alignment[UTIL_TABLE_COLUMNS_MAX + 1];
     struct results_text notes; // sentences after it; may be empty
