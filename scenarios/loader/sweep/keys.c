@@ -38,7 +38,7 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
           "Changes to the scenario at every point: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
-           "Adds the current value to each axis, and confirms the choice with as many new seeds. "
+           "Adds the current value to each axis, and doubles the runs of a grid. "
            "Each condition gets its own current settings."),
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
