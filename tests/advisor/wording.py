@@ -16,7 +16,7 @@ SCRIPT = pathlib.Path(sys.argv[0]).resolve()
 FOLDER = pathlib.Path(__file__).resolve().parents[1] / 'wording'
 PATH = FOLDER / f'{SCRIPT.parent.name}.{SCRIPT.stem.removeprefix("test_")}.txt'
 UPDATES = os.environ.get('RECOUP_UPDATE') == '1'
-TABLE_ROW = re.compile(r'(?m)^.*\S  +\S.*  +\S.*\n')
+TABLE_ROW = re.compile(r'(?m)^(.*\S  +\S.*  +\S.*|   +slot-\w+ .*)\n')
 OPTIONS = re.compile(r'(?m)^(Add|Replace|Change|Create|Set|Also set) .*:\n(.+\n)+')
 
 

@@ -15,7 +15,7 @@ import tempfile
 import unittest
 
 import databases
-from test_report import HOSTILE, Page
+from test_report import HOSTILE, Page, with_units_in_headings
 
 # The first condition loses least and writes least, whatever the pause. Under each condition, a
 # longer pause loses more and writes less.
@@ -152,7 +152,7 @@ class Conditions(unittest.TestCase):
 
     def test_the_report_has_every_line_of_recommend(self):
         path = self.sizes()
-        lines = self.call('recommend', path).splitlines()
+        lines = with_units_in_headings(self.call('recommend', path)).splitlines()
         self.assertGreater(len(lines), 20)
         for report in Page(self.page(path)).text(), self.call('report', path, '--format', 'md'):
             for line in lines:

@@ -65,6 +65,14 @@ def content(path):
         return stream.read()
 
 
+def with_units_in_headings(screen):
+    """Moves each unit from the line below a table's headings to where a report has it."""
+    screen = re.sub(r'Lost +Change +Delay(.*)\n +(slot-\w+) +(95% CI) +(\w+)',
+                    r'Lost \2 Change \3 Delay \4\1', screen)
+    return re.sub(r'Lost +Delay( +.*)Lost +Delay\n +(slot-\w+) +(\w+).*',
+                  r'Lost  \2 Delay \3\1Lost \2 Delay \3', screen)
+
+
 class Page(html.parser.HTMLParser):
     """Checks that elements nest, and collects what tests ask for."""
 
@@ -322,7 +330,7 @@ class Report(unittest.TestCase):
         self.change(path, 'UPDATE run SET job_delay_ns = 0, io_event_store_bytes = 1000,'
                           ' job_lost_work_ns = 1000000000 * (seed + 10 * ((12 - point_id) % 3))')
         page, text = self.page(path)
-        self.assertRegex(page.text(), r'flush-interval: (No clear effect|Equally good)')
+        self.assertRegex(page.text(), r'flush-interval: (No clear effect|About the same lost work)')
         self.assertEqual(re.findall(r'<h3>(\S+)', text), ['min-pause'])
         self.assertNotIn('flush-interval', text[text.index('<h3>'):text.index('id="comparisons"')])
 
@@ -435,10 +443,10 @@ class Report(unittest.TestCase):
 
     def assert_agrees_with_recommend(self, path):
         """Every line of the terminal's answer is in the page and in the Markdown."""
-        lines = self.call('recommend', path).stdout.decode().splitlines()
+        lines = with_units_in_headings(self.call('recommend', path).stdout.decode()).splitlines()
         self.assertGreater(len(lines), 10)
         markdown = self.call('report', path, '--format', 'md').stdout.decode()
-        # The terminal prints the column headings of its timeout tables only once.
+        # The two failure types of a timeout's table are looked for separately.
         heading = re.compile('  (JobManager|Node|TaskManager) ')
         lines = [cell for line in lines
                  for cell in (re.split('  +', line) if heading.search(line) else [line])]
