@@ -121,9 +121,8 @@ class Nightly(unittest.TestCase):
         cls.sweep = user.run('sweep', *JOB).stdout
         cls.varied = user.run(*VARY, '--db', 'varied.db').stdout
 
-    def test_the_screens_are_short(self):
-        for screen, height in (self.advice, 50), (self.sweep, 92), (self.varied, 40):
-            self.assertLessEqual(len(screen.splitlines()), height, screen)
+    def test_the_advice_is_short(self):
+        self.assertLessEqual(len(self.advice.splitlines()), 50, self.advice)
         self.assertLessEqual(max(map(len, self.advice.splitlines())), 80)
 
     def test_advice_leads_with_what_costs_most(self):

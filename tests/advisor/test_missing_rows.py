@@ -80,9 +80,8 @@ class Advice(Case):
             screen = self.user.run(*command.split(), 'a.yaml').stdout
             self.assertIn('can lose rows (OVERWRITE)', unwrapped(screen), command)
 
-    def test_only_a_job_without_a_source_is_tuned_to_no_pause(self):
-        for name, source, pause_s in (('a', '', 0),
-                                      ('b', ', source: {connector: filesystem}', 180)):
+    def test_no_job_is_tuned_to_no_pause(self):
+        for name, source in ('a', ''), ('b', ', source: {connector: filesystem}'):
             self.user.write(f'{name}.yaml', f"""version: 1
 name: {name}
 cluster: {{workers: 2, slots: 2}}
@@ -92,7 +91,7 @@ job:
             self.user.run('sweep', f'{name}.yaml', '--config=fixed.yaml',
                           '--vary=min-pause=0s,3min')
             self.assertEqual(self.user.sql(f'{name}.db', 'SELECT min_pause_s FROM v_setting '
-                                                         'WHERE is_recommended'), [(pause_s,)])
+                                                         'WHERE is_recommended'), [(180,)])
 
     def test_the_drill_aims_at_the_sink_and_compares_the_output(self):
         screen = self.user.run('advise', '--drill', 'forward.yaml', '--config=fixed.yaml').stdout

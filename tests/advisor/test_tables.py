@@ -50,9 +50,9 @@ KUBERNETES = {**{key: value for key, value in SAFE.items() if 'zookeeper' not in
 
 
 def table(screen, heading):
-    """The rows below a heading, as lists of cells."""
-    lines = re.search(rf'(?m)^{re.escape(heading)}  .*\n((?:\d.*\n)+)', screen)[1].splitlines()
-    return [re.split('  +', line) for line in lines]
+    """The rows below a heading and its units, as lists of cells."""
+    rows = re.search(rf'(?m)^{re.escape(heading)}  .*\n(?: +slot-.*\n)?((?:\d.*\n)+)', screen)[1]
+    return [re.split('  +', line) for line in rows.splitlines()]
 
 
 def quantity(text):
@@ -72,7 +72,7 @@ class StoredSweep:
             database, "SELECT metric, point_id, (high_95 - low_95) / 2e9 FROM summary"
             " WHERE given = 'all'")}
         self.work_s, self.delay_s = (UNITS[unit] for unit in re.search(
-            r'ost work in (\S+), delay in (\w+)', screen).groups())
+            r'(?m)^ +(slot-\w+) +95% CI +(\w+)$', screen).groups())
         self.unseen = {each['point_id'] for each in self.points
                        if not each['sweep'].endswith('/confirmation')}
 
@@ -101,7 +101,7 @@ class StoredSweep:
         if cell == 'too few runs':
             self.case.assertIsNone(high)
             return
-        ends = ['0'] if cell == '-' else cell.split(' to ')
+        ends = ['0'] if cell in ('-', 'same') else cell.split(' to ')
         self.same(ends[0], low)
         self.same(ends[-1], high)
 
@@ -261,7 +261,8 @@ class Tables(Case):
     def test_the_current_value_stays_while_it_is_among_the_equally_good(self):
         self.sweep(SAFE, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)
         first, *_, last = self.equally_good('min-pause')
-        self.assertEqual((first, self.recommended('min-pause')), ('1 ms', last))
+        # At the same I/O, less lost work decides.
+        self.assertEqual((first, last, self.recommended('min-pause')), ('1 ms', '1 s', '1 ms'))
         for current in '1 ms', last:
             options = {**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': current}
             self.sweep(options, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)

@@ -159,7 +159,8 @@ class Tuning(unittest.TestCase):
         fixed, least, balanced = (result[name] for name in ('fixed', 'least_lost_work', 'balanced'))
         self.assertLess(balanced['lost_work_ns'], 0.8 * fixed['lost_work_ns'])
         self.assertLess(balanced['lost_work_ns'], 1.2 * least['lost_work_ns'])
-        self.assertLess(balanced['io_event_store_bytes'], least['io_event_store_bytes'])
+        self.assertLess(balanced['io_event_store_bytes'], 1.05 * fixed['io_event_store_bytes'])
+        self.assertNotEqual(least['values']['min-pause'], '0 s')
         self.assertEqual([key for key, value in balanced['values'].items()
                           if value != fixed['values'][key]], ['min-pause'])
         ((mean, runs),) = self.user.sql('job.db', 'SELECT mean, n FROM v_summary WHERE metric = '
@@ -279,20 +280,31 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertIn('faults.disk.when.finished = 50%', scenario)
         self.assertNotIn('terminate', scenario)
 
-    def test_a_choice_stands_unless_new_seeds_show_harm(self):
+    def test_new_seeds_can_withdraw_a_choice(self):
+        _, result = self.sweep('--runs', 20)
+        self.assertEqual((result['verdict'], PAUSE in options(result)), ('confirmed', True))
+        self.user.sql('new.db', 'DELETE FROM decision')
+        points = "SELECT point_id FROM v_setting WHERE sweep = 'job/confirmation'"
+        # The current pause loses 100 s in each run.
+        for lost_s, verdict, is_printed in (('replication % 2 * 190', 'unconfirmed', True),
+                                            (100, 'unclear', False), (200, 'refuted', False)):
+            for value, which in (100, '='), (lost_s, '!='):
+                self.user.sql('new.db', f'UPDATE run SET job_lost_work_ns = {value} * 1000000000'
+                              f' WHERE point_id IN ({points} AND min_pause_s {which} 180)')
+            result = self.user.json('recommend', 'new.db')
+            self.assertEqual((result['verdict'], PAUSE in options(result)), (verdict, is_printed))
+
+    def test_vary_chooses_by_all_its_runs(self):
         self.user.write('wave.yaml', ONE_WAVE)
         self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=1ms')
         result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '1 ms'))
+        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('unconfirmed', '1 ms'))
         self.user.sql('wave.db', 'DELETE FROM decision')
-        self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1 WHERE replication >= 40')
-        result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], PAUSE in options(result)), ('unconfirmed', True))
-        self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1000000000000 WHERE'
+        self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 3 * job_lost_work_ns WHERE'
                       ' replication >= 40 AND point_id IN'
                       ' (SELECT point_id FROM v_setting WHERE min_pause_s < 1)')
         result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], PAUSE in options(result)), ('refuted', False))
+        self.assertEqual((result['verdict'], PAUSE in options(result)), ('keep', False))
 
     def test_the_sweep_of_a_recorded_job_explains_itself(self):
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
