@@ -137,7 +137,8 @@ static bool clearly_ends_worse(const struct judge *j, uint32_t row, uint32_t oth
 
 static bool repeats_pattern(const struct judge *j, uint32_t place)
 {
-    return place > 0 && j->scores[j->order[place]].pattern == j->scores[j->order[place - 1]].pattern;
+    return place > 0 &&
+           j->scores[j->order[place]].pattern == j->scores[j->order[place - 1]].pattern;
 }
 
 // Runs are compared in pairs, so a row can be clearly worse than another that is not the safest.

@@ -58,8 +58,8 @@ static void generate_runs(struct example *e, uint32_t row, double noise, bool ca
         const double size_ns = 100e9 * (0.5 + uniform_at(e, 1, i));
         const double luck = fails_with_others ? uniform_at(e, 2, i) : uniform(e);
         struct survey_run *run = &e->runs[row][i];
-        *run = (struct survey_run){
-            .seed = i, .replication = i, .outcome = luck < bad_share ? bad : MODEL_OUTCOME_FINISHED};
+        *run = (struct survey_run){.seed = i, .replication = i};
+        run->outcome = luck < bad_share ? bad : MODEL_OUTCOME_FINISHED;
         run->values[SURVEY_LOST_WORK] = round(size_ns * lost * (1 + noise * (uniform(e) - 0.5)));
         run->values[SURVEY_DELAY] = round(size_ns * delay * (1 + noise * (uniform(e) - 0.5)));
         run->values[SURVEY_BYTES] = round(1e6 * bytes);
