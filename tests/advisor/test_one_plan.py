@@ -128,7 +128,7 @@ class OnePlan(Case):
             screen = self.user.run('sweep', 'job.yaml', '--config', name, '--runs', runs,
                                    '--vary', 'min-pause=30s,3min', '--db', f'{runs}.db').stdout
             self.assertIn(f'\n{RECOVERY}: true\n', screen)
-            wording.check(f'Under 20 runs are too few for an interval: {runs} runs',
+            wording.check(f'Under 20 runs are too few for an interval: {2 * runs} runs per row',
                           wording.headline(screen))
 
     def test_a_name_that_yaml_reads_as_another_type(self):

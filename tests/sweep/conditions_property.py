@@ -103,7 +103,7 @@ def check_sweep(user, seed):
         for name, good in part['equally_good'].items():
             assert part['balanced']['values'][name] in good, (seed, values, part)
             n_ranges += 1
-        recommends = part['verdict'] in ('keep', 'confirmed', 'unconfirmed')
+        recommends = part['verdict'] in ('keep', 'confirmed', 'unconfirmed', 'unclear')
         assert set(part['equally_good']) == (set(settings) if recommends else set()), (seed, part)
     return n_ranges
 
