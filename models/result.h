@@ -68,6 +68,9 @@ struct model_failover {
     int64_t outage_ns;
     int64_t phase_ns[MODEL_PHASE_COUNT];
     enum model_failover_result result;
+    // The fingerprint covers neither flag.
+    bool is_open;       // the run ended before this failover did
+    bool is_superseded; // its master ended before recovering, and left the subtasks to the next one
     uint64_t events_replayed;
     uint64_t finished_recovered;
     uint64_t finished_forgotten;

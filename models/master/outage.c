@@ -92,6 +92,7 @@ void outage_begin(struct model_world *w, uint64_t held_as_finished)
             // Its master held nothing; whether it is forgotten for good the next one decides.
             held = outage->held_at_death;
             outage_last(w)->finished_forgotten = held;
+            outage_last(w)->is_superseded = true;
         }
         outage_close(w);
         outage_last(w)->result = MODEL_FAILOVER_FAILED;
@@ -151,6 +152,7 @@ void outage_end(struct model_world *w)
         w->ledger.finished_forgotten += w->outage.held_at_death;
     }
     if (w->outage.open) {
+        outage_last(w)->is_open = w->ended;
         outage_close(w);
     }
     SIM_ASSERT(!w->outage.open);

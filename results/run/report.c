@@ -137,12 +137,10 @@ static void report_recovered(struct results_page *page, const struct results_run
 
     for (uint32_t i = 0; i < r->n_failovers; i++) {
         const struct model_failover *f = &r->failovers[i];
-        // The next failover reports on the same subtasks.
-        bool is_superseded = f->result == MODEL_FAILOVER_FAILED && f->finished_recovered == 0 &&
-                             i + 1 < r->n_failovers;
 
         recovered += f->finished_recovered;
-        finished += is_superseded ? 0 : f->finished_recovered + f->finished_forgotten;
+        // The next failover reports on the same subtasks.
+        finished += f->is_superseded ? 0 : f->finished_recovered + f->finished_forgotten;
     }
     if (finished == 0) {
         results_text_add(words, "nothing, because no subtask had finished yet");
@@ -209,7 +207,7 @@ static uint32_t find_open_phase(const struct model_result *r)
         return open;
     }
     const struct model_failover *last = &r->failovers[r->n_failovers - 1];
-    if (last->at_ns + last->outage_ns == r->makespan_ns) {
+    if (last->is_open) {
         for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
             open = last->phase_ns[p] > 0 ? p : open;
         }
@@ -274,20 +272,8 @@ static void outage_bars(struct results_page *page, const struct outage *outage,
     idle_phases(page, outage, words);
 }
 
-// A master that ends before it has recovered leaves the finished subtasks to its successor.
-static bool is_left_to_next(const struct model_result *r, uint32_t i)
+static void failover_line(struct results_page *page, const struct model_failover *f, bool is_open)
 {
-    const struct model_failover *f = &r->failovers[i];
-
-    return i + 1 < r->n_failovers && f->result == MODEL_FAILOVER_FAILED &&
-           f->finished_recovered == 0 && f->finished_forgotten > 0 &&
-           f->finished_forgotten == f[1].finished_recovered + f[1].finished_forgotten;
-}
-
-static void failover_line(struct results_page *page, const struct model_result *r, uint32_t i,
-                          bool is_open)
-{
-    const struct model_failover *f = &r->failovers[i];
     char at[RESULTS_UNITS_SIZE];
     char time[RESULTS_UNITS_SIZE];
     char kept[RESULTS_UNITS_SIZE];
@@ -298,7 +284,7 @@ static void failover_line(struct results_page *page, const struct model_result *
     results_page_right(page, is_open ? "did not end" : results_duration(time, f->outage_ns), 13);
     results_text_format(page->text, "  %-10s ", model_failover_result_name(f->result));
     (void)results_count(forgotten, f->finished_forgotten);
-    if (is_left_to_next(r, i)) {
+    if (f->is_superseded && f->finished_forgotten > 0) {
         results_text_format(page->text, "%s left to the next failover", forgotten);
     } else {
         results_text_format(page->text, "%s kept, %s lost",
@@ -340,7 +326,7 @@ static void report_outage(struct results_page *page, const struct results_run *r
         outage_bars(page, &outage, words);
     }
     for (uint32_t i = 0; i < r->n_failovers && i < limits->failovers; i++) {
-        failover_line(page, r, i, is_open && i + 1 == r->n_failovers);
+        failover_line(page, &r->failovers[i], is_open && r->failovers[i].is_open);
     }
     if (r->n_failovers > limits->failovers) {
         results_text_format(page->text, "  and %" PRIu32 " more (--format json lists all)\n",

@@ -112,6 +112,10 @@ static void outages_never_overlap(void **state)
     assert_time_ns(f[2].outage_ns, 1);
     assert_int_equal(f[2].result, MODEL_FAILOVER_FAILED);
     assert_u64(f[2].finished_forgotten, 6); // nobody came
+    for (uint32_t i = 0; i < 3; i++) {
+        assert_int_equal(f[i].is_superseded, i == 0);
+        assert_int_equal(f[i].is_open, i == 2);
+    }
     assert_u64(b.w.ledger.finished_forgotten, 2 + 6);
     assert_time_ns(b.result.outage_ns, 16);
     drop(&b);

@@ -110,6 +110,7 @@ static void several_failovers(void **state)
         support_fail_over(&s, (500 + 60 * (int64_t)i) * SUPPORT_S,
                           i == 2 ? MODEL_FAILOVER_FAILED : MODEL_FAILOVER_RESTARTED, 0, 12345);
     }
+    s.result.failovers[3].is_superseded = true;
     s.run.is_verbose = true;
     assert_page(&s, &wide, "several-failovers");
 }
