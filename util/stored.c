@@ -71,6 +71,11 @@ bool stored_is(const char *text, const char *path, const char *value)
     return stored_find(text, path, &line) && stored_value_is(&line, value);
 }
 
+bool stored_path_is(const struct stored_line *line, const char *path)
+{
+    return (size_t)line->path_size == strlen(path) && stored_path_ends_with(line, path);
+}
+
 bool stored_path_ends_with(const struct stored_line *line, const char *suffix)
 {
     size_t length = strlen(suffix);

@@ -26,6 +26,8 @@ bool stored_find_same_path(const char *text, const struct stored_line *other,
 // Whether the text gives a path this value.
 bool stored_is(const char *text, const char *path, const char *value);
 
+// Whether a line has this path.
+bool stored_path_is(const struct stored_line *line, const char *path);
 // Whether the path of a line ends with `suffix`.
 bool stored_path_ends_with(const struct stored_line *line, const char *suffix);
 // Whether a line has this value.

@@ -85,32 +85,25 @@ static bool insert(struct sim_arena *arena, struct node *root, const char *path,
 
 // What is no input (the name, what was expected), what is given otherwise (the seed), and what the
 // reader takes from the rest.
-static bool is_left_out(const char *line, size_t size)
+static bool is_left_out(const struct stored_line *line)
 {
-    static const char *const starts[] = {"seed = ",
-                                         "name = ",
-                                         "about = ",
-                                         "expect.",
-                                         "storage.bandwidth = unlimited",
-                                         "config.high-availability.type = NONE"};
-
-    for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-        size_t length = strlen(starts[i]);
-
-        if (size >= length && memcmp(line, starts[i], length) == 0) {
-            return true;
-        }
+    if (stored_path_is(line, "storage.bandwidth")) {
+        return stored_value_is(line, "unlimited");
     }
-    return false;
+    if (stored_path_is(line, "config.high-availability.type")) {
+        return stored_value_is(line, "NONE");
+    }
+    return stored_path_is(line, "seed") || stored_path_is(line, "name") ||
+           stored_path_is(line, "about") || util_starts_with(line->path, "expect.");
 }
 
 // An override can give a scenario another storage than its directory has, which a file cannot.
-static bool contradicts_storage(const char *line, const char *canonical)
+static bool contradicts_storage(const struct stored_line *line, const char *canonical)
 {
-    static const char directory[] = "config.high-availability.storageDir = ";
     const struct scenario_storage_scheme *scheme =
-        util_starts_with(line, directory) ? scenario_storage_scheme_of(line + strlen(directory))
-                                          : NULL;
+        stored_path_is(line, "config.high-availability.storageDir")
+            ? scenario_storage_scheme_of(line->value)
+            : NULL;
 
     if (scheme == NULL || scheme->kind == MODEL_STORAGE_POSIX) {
         return scheme != NULL && !stored_is(canonical, "storage.profile", "posix") &&
@@ -124,8 +117,7 @@ static bool read_lines(struct sim_arena *arena, struct node *root, const char *c
     struct stored_line line;
 
     for (const char *at = canonical; stored_next(&at, "", &line);) {
-        if (is_left_out(line.path, (size_t)line.size) ||
-            contradicts_storage(line.path, canonical)) {
+        if (is_left_out(&line) || contradicts_storage(&line, canonical)) {
             continue;
         }
         if (line.path_size == line.size || !insert(arena, root, line.path, (size_t)line.path_size,
@@ -226,6 +218,18 @@ static bool run(const struct scenario *scenario, const char *fingerprint,
     return true;
 }
 
+static bool reads_trace(const char *canonical)
+{
+    struct stored_line line;
+
+    for (const char *at = canonical; stored_next(&at, "", &line);) {
+        if (!is_left_out(&line) && stored_value_contains(&line, "{trace: ")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool results_rerun(const char *canonical, uint64_t seed, const char *fingerprint,
                    const struct sim_trace *trace, struct model_result *result,
                    struct results_text *why)
@@ -237,7 +241,7 @@ bool results_rerun(const char *canonical, uint64_t seed, const char *fingerprint
 
     results_text_init(&yaml);
     memset(&scenario, 0, sizeof(scenario));
-    if (strstr(canonical, "{trace: ") != NULL) {
+    if (reads_trace(canonical)) {
         results_text_add(why, "The run cannot be simulated again, because its scenario reads a "
                               "file that is not in the database.");
     } else if (strlen(fingerprint) != 2 * sizeof(result->fingerprint) ||

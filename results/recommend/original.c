@@ -12,6 +12,7 @@
 #include "results/recommend/parts.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
+#include "util/names.h"
 #include "util/shown.h"
 #include "util/stored.h"
 
@@ -22,19 +23,55 @@ static bool is_regular_file(const char *path)
     return stat(path, &status) == 0 && S_ISREG(status.st_mode);
 }
 
-// The keys of 0.6.0 and earlier were computed before every scenario had this estimate.
-static bool has_key(const char *canonical, const char *stored_key)
+// Such a path leads to other content in each process, even if that is a regular file.
+static bool names_descriptor(const char *text)
 {
+    return strstr(text, "/dev/stdin") != NULL || strstr(text, "/dev/fd/") != NULL ||
+           strstr(text, "/proc/self/fd/") != NULL;
+}
+
+// An override can name one configuration file or a list of them.
+static bool can_read_again(const char *scenario_path, const struct hazard_overrides *sets)
+{
+    for (uint32_t i = 0; i < sets->n_sets; i++) {
+        if (util_starts_with(sets->sets[i], "config-file=") && names_descriptor(sets->sets[i])) {
+            return false;
+        }
+    }
+    return !names_descriptor(scenario_path) && is_regular_file(scenario_path);
+}
+
+// The defaults that a model added to every scenario. The keys of earlier models do not cover them.
+static const struct {
+    uint32_t model;
+    const char *path;
+} added_defaults[] = {
+    {9, "estimates.report-race-max"},
+};
+
+static bool was_added_after(uint32_t model, const struct stored_line *line)
+{
+    for (size_t i = 0; i < sizeof(added_defaults) / sizeof(added_defaults[0]); i++) {
+        if (added_defaults[i].model > model && stored_path_is(line, added_defaults[i].path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether `model` would have stored this key for the scenario.
+static bool has_key(const struct scenario *scenario, uint32_t model, const char *stored_key)
+{
+    struct results_text known = {0};
     struct stored_line line;
     char key[SCENARIO_SWEEP_KEY_SIZE];
-    scenario_point_key(canonical, key);
-    if (strcmp(key, stored_key) != 0 &&
-        stored_find(canonical, "estimates.report-race-max", &line)) {
-        char *earlier = util_format("%.*s%s", (int)(line.path - canonical), canonical,
-                                    line.path + line.size + 1);
-        scenario_point_key(earlier, key);
-        free(earlier);
+    for (const char *at = scenario->canonical; stored_next(&at, "", &line);) {
+        if (!was_added_after(model, &line)) {
+            results_text_format(&known, "%.*s\n", line.size, line.path);
+        }
     }
+    scenario_point_key(results_text_string(&known), key);
+    results_text_release(&known);
     return strcmp(key, stored_key) == 0;
 }
 
@@ -50,14 +87,14 @@ static int load(const struct survey *survey, struct scenario *scenario, bool *ha
     code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
     *has_changed = false;
     if (code == SQLITE_OK && names.n_sets == 2 && names.sets[1][0] != '\0' &&
-        is_regular_file(names.sets[0])) {
+        can_read_again(names.sets[0], &sets)) {
         results_import_scenario(names.sets[0], &imported, &errors);
         const struct scenario_overrides overrides = {
             .sets = sets.sets, .n_sets = sets.n_sets, .text = imported.size > 0 ? &imported : NULL};
         int status = scenario_load(scenario, names.sets[0], &overrides);
         code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
         if (status == SCENARIO_OK) {
-            *has_changed = !has_key(scenario->canonical, names.sets[1]);
+            *has_changed = !has_key(scenario, survey->model, names.sets[1]);
         } else {
             scenario_release(scenario);
         }
@@ -87,7 +124,7 @@ static bool has_sweep_of(const char *path, const char *name, const struct scenar
     struct hazard_overrides key = {0};
     bool matches = survey_read_one(&other, path, name) == SURVEY_OK &&
                    recommend_read_origin(&other, "$.origin.key", &key) == SQLITE_OK &&
-                   key.n_sets == 1 && has_key(scenario->canonical, key.sets[0]);
+                   key.n_sets == 1 && has_key(scenario, other.model, key.sets[0]);
     hazard_overrides_release(&key);
     survey_release(&other);
     return matches;
