@@ -6,6 +6,7 @@
 #include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
+#include "cli/stale.h"
 #include "results/database/parts.h"
 #include "results/recommend/recommend.h"
 #include "scenarios/loader/loader.h"
@@ -70,23 +71,11 @@ static void complain(struct survey *survey, const struct scenario_where *where)
     }
 }
 
-// It goes to standard error, so that a script which reads JSON shows it too.
-static void warn_if_stale(const struct survey *survey)
-{
-    struct results_text text = {0};
-
-    study_describe_staleness(survey, &text);
-    if (text.size > 0) {
-        cli_complain("%s: warning: %s", survey->database.path, results_text_string(&text));
-    }
-    results_text_release(&text);
-}
-
 static int print(const struct recommendation *r, const struct cli_arguments *arguments)
 {
     struct cli_screen screen;
 
-    warn_if_stale(r->survey);
+    cli_warn_if_stale(r->survey);
     cli_screen_open(&screen, arguments);
     if (screen.is_json) {
         recommend_json(r, &screen.text);
@@ -133,7 +122,7 @@ static int print_study(const struct cli_arguments *arguments, struct recommendat
     int error = study_read(&study, survey);
 
     error = error == 0 ? study_changes_init(&changes, &study, NULL, cli_today(today)) : error;
-    warn_if_stale(survey);
+    cli_warn_if_stale(survey);
     cli_screen_open(&screen, arguments);
     if (error != 0) {
         results_database_fail(&r->opened.database, error);

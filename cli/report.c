@@ -8,10 +8,10 @@
 
 #include "cli/lint_config.h"
 #include "cli/output.h"
+#include "cli/stale.h"
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "results/database/parts.h"
-#include "results/recommend/original.h"
 #include "results/report/overview.h"
 #include "scenarios/loader/loader.h"
 #include "util/names.h"
@@ -103,18 +103,6 @@ static int check(struct report_command *c)
                : CLI_USAGE;
 }
 
-// Data and single figures have no place for this warning.
-static void warn_of_changed_files(const struct survey *survey)
-{
-    struct results_text text = {0};
-
-    original_describe_change(survey, &text);
-    if (text.size > 0) {
-        cli_complain("%s: warning: %s", survey->database.path, results_text_string(&text));
-    }
-    results_text_release(&text);
-}
-
 static int read_database(struct report_command *c)
 {
     enum survey_status status =
@@ -128,7 +116,7 @@ static int read_database(struct report_command *c)
                      c->arguments->words[0], c->arguments->words[0]);
     }
     if (status == SURVEY_OK) {
-        warn_of_changed_files(&c->survey);
+        cli_warn_if_stale(&c->survey);
     }
     return status == SURVEY_OK ? CLI_DONE : status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
 }
