@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/secrets.h"
 
 struct walk {
     const struct config_document *document;
@@ -54,6 +55,17 @@ static bool walk_next(struct config_reader *reader, struct walk *walk, const cha
         walk->depth++;
     }
     return false;
+}
+
+// YAML reads a secret that ends in a colon as a key without a value, so only Flink's options are
+// named. `last` is the part of the dotted key that is on the line itself.
+static const char *empty_key_name(struct config_reader *reader, const char *key, const char *last)
+{
+    bool is_below_secret = scenario_secret_end(key, strlen(key) - strlen(last)) != NULL;
+    // It can also be a group of options, such as jobmanager.memory.
+    bool is_flink = config_key_is_flink(key) ||
+                    config_key_is_flink(scenario_print(reader->memory, "%s.member", key));
+    return is_flink && !is_below_secret ? key : "***";
 }
 
 static const char *value_text(struct config_reader *reader, const struct config_document *document,
@@ -136,11 +148,12 @@ void config_map_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
         }
         if (config_node_is_null(value)) {
             struct config *config = &reader->clusters[cluster].config;
+            const char *name = empty_key_name(reader, key, key_node->text);
             config_complain(reader, false, key_node->line, key_node->column,
-                            "key '%s' has no value and is skipped%s", key,
+                            "key '%s' has no value and is skipped%s", name,
                             strict ? "; Flink rejects such a file" : "");
             if (strict && config->empty_key == NULL) {
-                config->empty_key = key;
+                config->empty_key = name;
                 config->empty_line = key_node->line;
             }
             continue;

@@ -176,6 +176,9 @@ void scenario_error_take(struct scenario_loader *loader, const struct scenario_m
 void scenario_warning_take(struct scenario_loader *loader, const struct scenario_message *message);
 // `text` for a message: at most 60 bytes, no control characters.
 const char *scenario_quote(struct scenario_loader *loader, const char *text);
+// The same for a key without a value. It is masked if it may be a secret that ends in a colon.
+const char *scenario_quote_empty_key(struct scenario_loader *loader, struct scenario_place place,
+                                     const char *key);
 // Marks lines whose text must reach no message.
 void scenario_secret_add(struct scenario_loader *loader, const struct scenario_node *node);
 struct scenario_place scenario_no_place(void);

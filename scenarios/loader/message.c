@@ -17,6 +17,7 @@
 #define QUOTE_BYTES 60u
 #define SOURCE_BYTES_MAX 160u
 #define QUOTED_LINE_BYTES_MAX 65536u
+#define CONTINUATION_LINES_MAX 200u // that are searched for their key; more count as hidden
 
 struct scenario_place scenario_no_place(void)
 {
@@ -207,6 +208,64 @@ static bool begins_with_key(const char *text, size_t size)
            (end < size && text[end] == ':' && (end + 1 == size || text[end + 1] == ' '));
 }
 
+// Whether the next line with content is indented further.
+static bool opens_block(const struct scenario_file *file, uint32_t line)
+{
+    const char *text;
+    size_t size;
+    line_bounds(file, line, &text, &size);
+    size_t own = scenario_indentation(text, size);
+    for (uint32_t below = line + 1; below <= file->n_lines; below++) {
+        line_bounds(file, below, &text, &size);
+        size_t indent = scenario_indentation(text, size);
+        if (indent < size && text[indent] != '#') {
+            return indent > own;
+        }
+    }
+    return false;
+}
+
+static bool is_known_key(const char *key)
+{
+    for (uint32_t i = 0; i < scenario_options_count(); i++) {
+        if (strcmp(scenario_options_at(i)->key, key) == 0) {
+            return true;
+        }
+    }
+    return config_key_is_flink(key);
+}
+
+// Whether a line is an unknown key without a value, which is how YAML reads text before a colon.
+static bool is_unknown_empty_key(const struct scenario_file *file, uint32_t line)
+{
+    char key[128];
+    const char *text;
+    size_t size;
+    line_bounds(file, line, &text, &size);
+    size_t from = scenario_indentation(text, size);
+    size_t end = from;
+    for (size_t i = from; i < size && !util_starts_with(text + i, " #"); i++) {
+        end = isspace((unsigned char)text[i]) == 0 ? i : end;
+    }
+    if (end == from || text[end] != ':') {
+        return false;
+    }
+    (void)snprintf(key, sizeof(key), "%.*s", (int)(end - from), text + from);
+    return !is_known_key(key) && !opens_block(file, line);
+}
+
+// Whether the value of the key that begins a line is not shown.
+static bool hides_value(const struct scenario_file *file, uint32_t line)
+{
+    const char *text;
+    size_t size;
+    line_bounds(file, line, &text, &size);
+    bool in_config = file->is_config || below_config(file, line);
+    // The extra byte stands for a continuation, in case the line ends with its colon.
+    return harmless_size(file, text, size) < size ||
+           size_before_unused_value(text, size + 1, in_config) <= size;
+}
+
 // Whether a line without a key may continue a value that is not shown. After a syntax error, the
 // indentation does not tell.
 static bool continues_hidden_value(const struct scenario_file *file, uint32_t line)
@@ -215,15 +274,14 @@ static bool continues_hidden_value(const struct scenario_file *file, uint32_t li
         const char *text;
         size_t size;
         line_bounds(file, at, &text, &size);
-        if (at < line && scenario_secret_end(text, size) != NULL) {
+        bool has_key = begins_with_key(text, size);
+        if (at < line &&
+            (line - at > CONTINUATION_LINES_MAX || scenario_secret_end(text, size) != NULL ||
+             (has_key && hides_value(file, at)))) {
             return true;
         }
-        if (begins_with_key(text, size)) {
-            // The extra byte stands for the continuation, in case the line ends with its colon.
-            return at < line &&
-                   (harmless_size(file, text, size) < size ||
-                    size_before_unused_value(text, size + 1,
-                                             file->is_config || below_config(file, at)) <= size);
+        if (has_key && !is_unknown_empty_key(file, at)) {
+            return false;
         }
     }
     return false;
@@ -445,6 +503,16 @@ const char *scenario_quote(struct scenario_loader *loader, const char *text)
     }
     memcpy(copy + size, cut ? "..." : "", cut ? 4 : 1);
     return copy;
+}
+
+const char *scenario_quote_empty_key(struct scenario_loader *loader, struct scenario_place place,
+                                     const char *key)
+{
+    bool has_line = place.file != NULL && place.line > 0 && place.line <= place.file->n_lines;
+    if (has_line && !is_known_key(key) && continues_hidden_value(place.file, place.line)) {
+        return "***";
+    }
+    return scenario_quote(loader, key);
 }
 
 // --- printing ------------------------------------------------------------------------------------

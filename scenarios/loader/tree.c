@@ -426,7 +426,7 @@ static void refuse_null(struct reader *r, struct scenario_node *node)
 {
     if (r->depth > 0 && r->stack[r->depth - 1]->kind == SCENARIO_NODE_MAP) {
         scenario_error(r->loader, r->key_place, "key '%s' has no value%s",
-                       scenario_quote(r->loader, r->key),
+                       scenario_quote_empty_key(r->loader, r->key_place, r->key),
                        node->text[0] == '\0' && holds_more(r->key)
                            ? "; indent its content, or remove the key"
                            : "");
