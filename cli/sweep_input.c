@@ -18,11 +18,55 @@
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/json.h"
+#include "util/names.h"
 
 static int print_messages(const struct scenario_sweep *sweep, int status)
 {
     int code = cli_complain_sweep(sweep, status);
     cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
+    return code;
+}
+
+// Whether a line of the generated sweep file, counted from 1, belongs to its axes.
+static bool is_in_axes(const char *text, uint32_t line)
+{
+    bool is_inside = false;
+    for (; line > 0 && *text != '\0'; line--) {
+        if (*text != ' ' && *text != '#') {
+            is_inside = util_starts_with(text, "axes:");
+        }
+        text += strcspn(text, "\n");
+        text += *text == '\n' ? 1 : 0;
+    }
+    return is_inside;
+}
+
+// A copy of the messages in which those about an axis name --vary. The caller frees it.
+static struct scenario_message *attribute_to_vary(const struct scenario_message *messages,
+                                                  uint32_t count, const char *text)
+{
+    struct scenario_message *copy = util_calloc((size_t)count + 1, sizeof(*copy));
+    for (uint32_t i = 0; i < count; i++) {
+        copy[i] = messages[i];
+        if (copy[i].file != NULL && strcmp(copy[i].file, ADVICE_SWEEP_NAME) == 0 &&
+            is_in_axes(text, copy[i].line)) {
+            copy[i] = (struct scenario_message){.file = "recoup: --vary", .text = messages[i].text};
+        }
+    }
+    return copy;
+}
+
+// `text` is the sweep file that was generated from --vary.
+static int print_vary_messages(const struct scenario_sweep *sweep, int status, const char *text)
+{
+    struct scenario_message *errors = attribute_to_vary(sweep->errors, sweep->n_errors, text);
+    struct scenario_message *warnings = attribute_to_vary(sweep->warnings, sweep->n_warnings, text);
+    struct scenario_sweep shown = *sweep;
+    shown.errors = errors;
+    shown.warnings = warnings;
+    int code = print_messages(&shown, status);
+    free(errors);
+    free(warnings);
     return code;
 }
 
@@ -251,9 +295,11 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice *advice, struct sc
     }
     int code = write_default_sweep(advisor, advice, is_printed, &text);
     if (code == CLI_DONE) {
-        code =
-            print_messages(sweep, scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text,
-                                                        results_import_scenario, &arguments->held));
+        int status = scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario,
+                                           &arguments->held);
+        code = cli_arguments_value(arguments, "vary") != NULL
+                   ? print_vary_messages(sweep, status, results_text_string(&text))
+                   : print_messages(sweep, status);
     }
     // Such a failure is among the sweep's settings, where it looks like a fault of the scenario.
     if (code == CLI_DONE && advice->job.varies_failure) {

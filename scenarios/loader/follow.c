@@ -37,20 +37,22 @@ static bool is_restarted(const struct scenario_loader *loader, const struct scen
 static void follow_no_election(struct scenario_loader *loader, const struct scenario_node *config)
 {
     static const char key[] = "high-availability.type";
-    struct scenario_place place = config->place;
+    const struct scenario_node *type = scenario_config_node(config, key);
+    struct scenario_place place = type != NULL ? type->place : config->place;
+    const char *state = type != NULL ? "NONE" : "not set";
     if (config->cluster->mode == CONFIG_MODE_APPLICATION && is_restarted(loader, config)) {
         (void)follow(loader, "ha", "{detect: 0 s}", "config-file: no high-availability",
                      "the platform restarts an application's JobManager");
         loader->starts_over = true;
         scenario_warning(loader, place,
-                         "%s is not set, so the application restarts from the beginning after each "
+                         "%s is %s, so the application restarts from the beginning after each "
                          "JobManager failure",
-                         key);
+                         key, state);
     } else {
         (void)follow(loader, "ha", "none", "config-file: no high-availability",
                      "Flink's default, NONE");
-        scenario_warning(loader, place,
-                         "%s is not set, so a JobManager failure ends the job", key);
+        scenario_warning(loader, place, "%s is %s, so a JobManager failure ends the job", key,
+                         state);
     }
 }
 
