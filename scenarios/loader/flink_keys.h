@@ -52,6 +52,9 @@ struct scenario_flink_key {
     enum scenario_flink_version units_since;
     enum scenario_flink_version default_since; // earlier versions have `earlier_default`
     const char *earlier_default;
+    // Flink's default, if a resolved scenario omits the option unless it is set. Setting this value
+    // must not change a run.
+    const char *implied_default;
     const char *words; // its values, "a|b" in any case; the number of a value is its index
     // Reads a value whose type does not say how. Returns false if Flink rejects it.
     bool (*read)(const char *text, int64_t *number);
@@ -100,6 +103,10 @@ const char *scenario_flink_name(const char *key);
 // The default of an option in a version, as one would write it; NULL if it has none.
 const char *scenario_flink_default(const struct scenario_flink_key *key,
                                    enum scenario_flink_version version);
+// The value that acts like leaving an option out of the scenario with this canonical text. NULL if
+// the text has the option, or no such value is known.
+const char *scenario_flink_implied_default(const struct scenario_flink_key *key,
+                                           const char *canonical);
 // Whether a version takes this option only as a number of milliseconds, without a unit.
 bool scenario_flink_needs_ms(const struct scenario_flink_key *key,
                              enum scenario_flink_version version);

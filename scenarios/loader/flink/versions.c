@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
+#include "util/stored.h"
 
 static const char *const versions[FLINK_VERSIONS] = {
     [FLINK_OLDER] = "before 1.20", [FLINK_1_16] = "1.16", [FLINK_1_17] = "1.17",
@@ -108,6 +109,27 @@ const char *scenario_flink_default(const struct scenario_flink_key *key,
 {
     return version != FLINK_OLDER && version < key->default_since ? key->earlier_default
                                                                   : key->option.fallback;
+}
+
+const char *scenario_flink_implied_default(const struct scenario_flink_key *key,
+                                           const char *canonical)
+{
+    const char *name = key->option.key;
+    struct stored_line line;
+    char path[SCENARIO_CLAUSE_SIZE];
+    (void)snprintf(path, sizeof(path), "config.%s", name);
+    if (key->implied_default == NULL || stored_find(canonical, path, &line)) {
+        return NULL;
+    }
+    if (strcmp(name, "jobmanager.scheduler") == 0 &&
+        (stored_is(canonical, "job.dataset", "true") ||
+         stored_is(canonical, "job.pipelined", "true"))) {
+        return "Default";
+    }
+    if (strcmp(name, "yarn.application-attempts") == 0 && stored_is(canonical, "ha", "none")) {
+        return "1";
+    }
+    return key->implied_default;
 }
 
 bool scenario_flink_needs_ms(const struct scenario_flink_key *key,

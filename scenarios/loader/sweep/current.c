@@ -134,6 +134,36 @@ static const char *config_key_of(const char *path)
                                                 : NULL;
 }
 
+// The option of an axis that sets nothing else, or NULL.
+static const struct scenario_flink_key *option_of(const struct sweep_axis *axis)
+{
+    const char *key = scenario_flink_key_of_path(axis->path);
+    return key != NULL && sweep_axis_changes(axis) == 1 ? scenario_flink_keys_find(key) : NULL;
+}
+
+// Flink's default for the option of an axis, if the scenario leaves it implied; or NULL.
+static const char *implied_default(const struct scenario *scenario, const struct sweep_axis *axis)
+{
+    const struct scenario_flink_key *key = option_of(axis);
+    return key != NULL ? scenario_flink_implied_default(key, scenario->canonical) : NULL;
+}
+
+// The value of an axis that Flink reads like `text`, or NULL.
+static const struct sweep_value *find_equivalent(const struct sweep_axis *axis, const char *text)
+{
+    const struct scenario_flink_key *key = option_of(axis);
+    int64_t wanted = scenario_flink_value_parse(key->option.key, text).number;
+    for (uint32_t i = 0; i < axis->n_values; i++) {
+        const struct scenario_node *node = axis->values[i].node;
+        int64_t number = 0;
+        if (node->kind == SCENARIO_NODE_SCALAR && scenario_flink_read(key, node->text, &number) &&
+            number == wanted) {
+            return &axis->values[i];
+        }
+    }
+    return NULL;
+}
+
 // The scenario's value at the path of an axis, or NULL.
 static const struct scenario_node *current_value(struct sweep_reader *reader,
                                                  const struct scenario *scenario,
@@ -153,7 +183,12 @@ static const struct scenario_node *current_value(struct sweep_reader *reader,
             return value_node(reader, axis, value->value);
         }
     }
-    return NULL;
+    const char *implied = implied_default(scenario, axis);
+    if (implied == NULL) {
+        return NULL;
+    }
+    const struct sweep_value *listed = find_equivalent(axis, implied);
+    return value_node(reader, axis, listed != NULL ? listed->node->text : implied);
 }
 
 // Whether the selection leaves open which of several scenario files it means.
@@ -167,17 +202,46 @@ static bool lacks_file(const struct sweep_reader *reader, struct sweep_selection
     return false;
 }
 
+// Every point sets the options of all axes. So a scenario that leaves a default implied has the key
+// of a point only after that default is spelled out.
+static void spell_out_defaults(struct sweep_reader *reader, struct sweep_selection selection,
+                               const char *const *implied, struct sweep_start *start)
+{
+    const struct scenario_change *defaults[SCENARIO_SWEEP_AXES_MAX] = {NULL};
+    struct scenario scenario;
+    memcpy(start->point_key, start->key, sizeof(start->key));
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_value *value =
+            implied[a] != NULL ? find_equivalent(&reader->axes[a], implied[a]) : NULL;
+        if (value != NULL) {
+            defaults[a] = value->changes[0];
+            selection.defaults = defaults;
+        }
+    }
+    if (selection.defaults == NULL) {
+        return;
+    }
+    if (load(reader, selection, &scenario)) {
+        scenario_point_key(scenario.canonical, start->point_key);
+    }
+    finish(reader, &scenario);
+}
+
 // Loads the selected scenario for its key. With `adds_values`, it also adds that scenario's values:
 // to the setting axes if the selection is a condition, and otherwise to the condition axes.
 static void load_start(struct sweep_reader *reader, struct sweep_selection selection,
                        bool adds_values, struct sweep_start *start)
 {
     const struct scenario_node *nodes[SCENARIO_SWEEP_AXES_MAX] = {NULL};
+    const char *implied[SCENARIO_SWEEP_AXES_MAX] = {NULL};
     struct scenario scenario;
     bool is_valid = load(reader, selection, &scenario);
     start->is_loaded = true;
     if (is_valid && !lacks_file(reader, selection)) {
         scenario_point_key(scenario.canonical, start->key);
+        for (uint32_t a = 0; a < reader->n_axes; a++) {
+            implied[a] = implied_default(&scenario, &reader->axes[a]);
+        }
     }
     for (uint32_t a = 0; is_valid && adds_values && a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
@@ -194,6 +258,7 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
                            : nodes[a] != NULL ? sweep_value_find(reader, axis, nodes[a])
                                               : SWEEP_NO_VALUE;
     }
+    spell_out_defaults(reader, selection, implied, start);
 }
 
 // Loads the starts that the conditions still lack, without or with the fixes.
@@ -208,8 +273,9 @@ static void load_starts(struct sweep_reader *reader, bool with_fixes, bool adds_
         if (reader->fixes.count == 0 && at->fixed.is_loaded) {
             *start = at->fixed;
         } else {
-            load_start(reader, (struct sweep_selection){at->values, true, with_fixes}, adds_values,
-                       start);
+            const struct sweep_selection condition = {
+                .values = at->values, .only_conditions = true, .with_fixes = with_fixes};
+            load_start(reader, condition, adds_values, start);
         }
     }
 }
@@ -376,10 +442,10 @@ static void publish_conditions(struct sweep_reader *reader, uint32_t count)
     for (uint32_t i = 0; i < sweep->n_points; i++) {
         const struct scenario_point *point = &sweep->points[i];
         const struct sweep_condition *condition = sweep_condition_of(reader, point->values);
-        if (is_point || strcmp(point->key, condition->current.key) == 0) {
+        if (is_point || strcmp(point->key, condition->current.point_key) == 0) {
             conditions[point->condition].current_point = i;
         }
-        if (is_point || strcmp(point->key, condition->fixed.key) == 0) {
+        if (is_point || strcmp(point->key, condition->fixed.point_key) == 0) {
             conditions[point->condition].fixed_point = i;
         }
     }
@@ -490,12 +556,12 @@ void sweep_find_current(struct sweep_reader *reader, uint32_t n_conditions)
     sweep->n_fixes = reader->fixes.count;
     load_start(reader, (struct sweep_selection){0}, false, &start);
     memcpy(sweep->current_key, start.key, sizeof(start.key));
-    sweep->current_point = find_point(sweep, start.key);
+    sweep->current_point = find_point(sweep, start.point_key);
     if (sweep->n_fixes > 0) {
         start.key[0] = '\0';
         load_start(reader, (struct sweep_selection){.with_fixes = true}, false, &start);
     }
-    sweep->fixed_point = find_point(sweep, start.key);
+    sweep->fixed_point = find_point(sweep, start.point_key);
     publish_conditions(reader, n_conditions);
     sweep->own_condition = find_own_condition(reader);
     if (sweep->replications.is_stepwise) {

@@ -127,6 +127,11 @@ int sweep_load(const struct sweep_reader *reader, struct sweep_selection selecti
     struct change_list list;
     struct scenario_source source = source_of(reader, tree_of(reader, selection));
     list_changes(reader, selection, &list);
+    for (uint32_t a = 0; selection.defaults != NULL && a < reader->n_axes; a++) {
+        if (selection.defaults[a] != NULL) {
+            list_add(&list, selection.defaults[a], NULL);
+        }
+    }
     source.changes = list.changes;
     source.n_changes = list.count;
     source.last_set = failure_set;

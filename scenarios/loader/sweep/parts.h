@@ -157,6 +157,7 @@ struct sweep_explicit { // a map of `points`
 // The scenario of a condition before any setting axis changes it.
 struct sweep_start {
     char key[SCENARIO_SWEEP_KEY_SIZE]; // "" if that scenario is not valid
+    char point_key[SCENARIO_SWEEP_KEY_SIZE]; // the same with the implied defaults of the axes set
     // With `tune`: the point that has its values. An axis without one has SWEEP_NO_VALUE.
     uint32_t values[SCENARIO_SWEEP_AXES_MAX];
     bool is_loaded;
@@ -182,6 +183,8 @@ struct sweep_selection {
     const uint32_t *values; // the index of each axis's value; NULL: no axis applies
     bool only_conditions;   // the setting axes do not apply
     bool with_fixes;
+    // For each axis, a change that spells out an implied default, or NULL. May be NULL.
+    const struct scenario_change *const *defaults;
 };
 
 struct sweep_reader {
