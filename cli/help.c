@@ -279,7 +279,8 @@ const struct cli_command cli_help = {
     .usage = "[COMMAND | NAME | rules | exit-codes]",
     .summary = "Show help for a command or a lint rule",
     .about = "NAME is a rule, a metric, a cause of lost work, a Flink option, or an identifier "
-             "from --verbose or JSON output, such as W4, H34 or F2.\n\n",
+             "from --verbose or JSON output, such as W4, H34 or F2. Another class or option shows "
+             "the rules that mention it.\n\n",
     .options = help_options,
     .n_options = sizeof(help_options) / sizeof(help_options[0]),
     .words_max = 1,

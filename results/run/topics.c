@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/run/topics.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -27,6 +28,46 @@ static void print_hazards(const char *name, struct results_page *page)
             (topics != NULL && scenario_choice_index(topics, name, true) >= 0)) {
             results_text_add(page->text, page->text->size > 0 ? "\n" : "");
             hazard_print_help(hazard_at(i), page);
+        }
+    }
+}
+
+// Whether a name looks like a class, a constant or an option, and not like an ordinary word.
+static bool is_identifier(const char *name)
+{
+    if (isalpha((unsigned char)name[0]) == 0) {
+        return false;
+    }
+    for (const char *at = name; at[1] != '\0'; at++) {
+        if (*at == '.' || *at == '_' ||
+            (islower((unsigned char)at[0]) != 0 && isupper((unsigned char)at[1]) != 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether a text, which may be NULL, has the name as a whole word.
+static bool mentions(const char *text, const char *name)
+{
+    for (const char *at = text; at != NULL && (at = strstr(at, name)) != NULL; at++) {
+        if ((at == text || isalnum((unsigned char)at[-1]) == 0) &&
+            isalnum((unsigned char)at[strlen(name)]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void print_hazards_that_mention(const char *name, struct results_page *page)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        if (mentions(hazard->title, name) || mentions(hazard->description, name) ||
+            mentions(hazard->remedy, name) || mentions(hazard->caveat, name) ||
+            mentions(hazard->evidence, name)) {
+            results_text_add(page->text, page->text->size > 0 ? "\n" : "");
+            hazard_print_help(hazard, page);
         }
     }
 }
@@ -139,6 +180,9 @@ bool results_print_topic(const char *name, struct results_page *page)
     }
     if (key != NULL) {
         define(page, key->option.key, "Flink option", key->option.doc);
+    }
+    if (page->text->size == before && is_identifier(name)) {
+        print_hazards_that_mention(name, page);
     }
     return page->text->size > before;
 }
