@@ -7,8 +7,8 @@
 
 #include "campaigns/pool/pool.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/source_digest.h"
-#include "results/database/statement.h"
 
 #define COMMIT_NS INT64_C(250000000)
 // Increase this when the replies of workers change.
@@ -142,9 +142,7 @@ void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
 static void put_cache_keys(struct results_statement *s, const char *key,
                            const struct fleet_job *job)
 {
-    results_statement_text(s, key);
-    results_statement_text(s, job->name);
-    results_statement_text(s, job->facts.content_key);
+    RESULTS_BIND(s, key, job->name, job->facts.content_key);
 }
 
 static int64_t checksum(const void *bytes, size_t size)
@@ -180,7 +178,7 @@ void fleet_store_put(struct fleet_store *store, const char *key, const struct fl
     begin(store);
     prepare(store, &s, "INSERT OR REPLACE INTO fleet_runs VALUES(?, ?, ?, ?, ?)");
     put_cache_keys(&s, key, job);
-    results_statement_i64(&s, checksum(reply, size));
+    RESULTS_BIND(&s, checksum(reply, size));
     if (s.code == SQLITE_OK) {
         s.code = sqlite3_bind_blob64(s.statement, s.next++, reply, size, SQLITE_STATIC);
     }
@@ -188,22 +186,6 @@ void fleet_store_put(struct fleet_store *store, const char *key, const struct fl
 }
 
 // --- results -------------------------------------------------------------------------------------
-
-static void put_file(struct results_statement *s, const struct fleet_job *job)
-{
-    results_statement_text(s, job->name);
-    results_statement_u64(s, job->size);
-    results_statement_i64(s, job->modified_ns);
-}
-
-static void put_time(struct results_statement *s, int64_t time_ns)
-{
-    if (time_ns == FLEET_NO_TIME) {
-        results_statement_null(s);
-    } else {
-        results_statement_i64(s, time_ns);
-    }
-}
 
 static int64_t write_fleet(struct fleet_store *store, const struct advice *advice)
 {
@@ -213,10 +195,8 @@ static int64_t write_fleet(struct fleet_store *store, const struct advice *advic
     prepare(store, &s,
             "INSERT INTO fleet(fleet_key, recoup, config, runs) VALUES(?, ?, ?, ?)"
             " ON CONFLICT(fleet_key) DO UPDATE SET runs = excluded.runs RETURNING id");
-    results_statement_text(&s, key);
-    results_statement_text(&s, advice->job.input.version);
-    results_statement_text(&s, advice->job.context.config_path);
-    results_statement_i64(&s, advice->job.input.seeds);
+    RESULTS_BIND(&s, key, advice->job.input.version, advice->job.context.config_path,
+                 advice->job.input.seeds);
     return finish(store, &s);
 }
 
@@ -235,19 +215,14 @@ static int64_t write_job(struct fleet_store *store, int64_t fleet_id, const stru
             " slots = excluded.slots, start_ns = excluded.start_ns,"
             " end_ns = excluded.end_ns, makespan_ns = excluded.makespan_ns,"
             " message = excluded.message RETURNING id");
-    results_statement_i64(&s, fleet_id);
-    put_file(&s, job);
-    results_statement_text(&s, state_names[facts->state]);
-    results_statement_i64(&s, facts->stages);
-    results_statement_u64(&s, facts->subtasks);
-    results_statement_u64(&s, facts->slots);
-    put_time(&s, facts->start_ns);
-    put_time(&s, facts->end_ns);
-    results_statement_i64(&s, facts->makespan_ns);
-    results_statement_text(&s, facts->message);
+    RESULTS_BIND(&s, fleet_id, job->name, job->size, job->modified_ns, state_names[facts->state],
+                 facts->stages, facts->subtasks, facts->slots,
+                 results_optional(facts->start_ns != FLEET_NO_TIME, facts->start_ns),
+                 results_optional(facts->end_ns != FLEET_NO_TIME, facts->end_ns),
+                 facts->makespan_ns, facts->message);
     int64_t id = finish(store, &s);
     prepare(store, &s, "DELETE FROM fleet_case WHERE job_id = ?");
-    results_statement_i64(&s, id);
+    RESULTS_BIND(&s, id);
     (void)finish(store, &s);
     return id;
 }
@@ -258,21 +233,14 @@ static void write_cases(struct fleet_store *store, int64_t job_id, const struct 
     struct results_statement s;
     prepare(store, &s, "INSERT INTO fleet_case VALUES(?, ?, ? || ?, ?, ?, ?, ?, ?, ?, ?)");
     for (uint32_t n = 0; n < FLEET_WITHOUT + plan->n_findings; n++) {
-        results_statement_i64(&s, job_id);
-        results_statement_i64(&s, n);
-        results_statement_text(&s, n == FLEET_TODAY   ? "today"
-                                   : n == FLEET_LINES ? "all lines"
-                                                      : "without ");
-        results_statement_text(
-            &s, n >= FLEET_WITHOUT ? plan->findings[n - FLEET_WITHOUT].hazard->name : "");
-        results_statement_i64(&s, cases[n].runs);
-        results_statement_i64(&s, cases[n].unfinished);
-        results_statement_i64(&s, cases[n].faultless_ns);
-        results_statement_i64(&s, cases[n].delay_ns);
-        results_statement_i64(&s, cases[n].lost_ns);
-        results_statement_i64(&s, cases[n].later_ns);
-        results_statement_i64(&s, cases[n].later_sd_ns);
-        results_statement_execute(&s);
+        RESULTS_EXECUTE(&s, job_id, n,
+                        n == FLEET_TODAY   ? "today"
+                        : n == FLEET_LINES ? "all lines"
+                                           : "without ",
+                        n >= FLEET_WITHOUT ? plan->findings[n - FLEET_WITHOUT].hazard->name : "",
+                        cases[n].runs, cases[n].unfinished, cases[n].faultless_ns,
+                        cases[n].delay_ns, cases[n].lost_ns, cases[n].later_ns,
+                        cases[n].later_sd_ns);
     }
     check(store, results_statement_release(&s));
 }

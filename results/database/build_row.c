@@ -7,8 +7,8 @@
 
 #include "results/database/identity.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/source_digest.h"
-#include "results/database/statement.h"
 
 #if defined(__clang__)
 #define BUILD_COMPILER "clang " __clang_version__
@@ -38,7 +38,7 @@
 #error "RECOUP_VERSION is defined by the build"
 #endif
 
-int results_database_build(struct results_database *database, int64_t *build)
+int64_t results_database_build(struct results_database *database)
 {
     char hash[24];
     const char *const parts[] = {
@@ -46,28 +46,19 @@ int results_database_build(struct results_database *database, int64_t *build)
         sqlite3_libversion(), hash,           gsl_version,  results_source_digest()};
     const size_t n_parts = sizeof(parts) / sizeof(parts[0]);
     char key[RESULTS_KEY_SIZE];
-    struct results_statement s;
-    int code;
 
     (void)snprintf(hash, sizeof(hash), "%u", XXH_versionNumber());
     results_key(parts, n_parts, key);
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO build(build_key, recoup, compiler, target, optimized,"
-                           " sqlite, xxhash, gsl, source_digest) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?)"
-                           " ON CONFLICT DO NOTHING");
-    results_statement_text(&s, key);
+    struct results_statement s =
+        RESULTS_PREPARE(database,
+                        "INSERT INTO build(build_key, recoup, compiler, target, optimized,"
+                        " sqlite, xxhash, gsl, source_digest) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?)"
+                        " ON CONFLICT DO NOTHING",
+                        key);
     for (size_t i = 0; i < n_parts; i++) {
-        results_statement_text(&s, parts[i]);
+        RESULTS_BIND(&s, parts[i]);
     }
     results_statement_execute(&s);
-    code = results_statement_release(&s);
-    if (code != SQLITE_OK) {
-        return code;
-    }
-    results_statement_init(&s, database->connection, "SELECT id FROM build WHERE build_key = ?");
-    results_statement_text(&s, key);
-    if (results_statement_row(&s)) {
-        *build = sqlite3_column_int64(s.statement, 0);
-    }
-    return results_statement_release(&s);
+    results_statement_release(&s);
+    return RESULTS_QUERY(database, "SELECT id FROM build WHERE build_key = ?", key);
 }

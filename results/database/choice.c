@@ -6,7 +6,7 @@
 
 #include "results/database/definition.h"
 #include "results/database/parts.h"
-#include "results/database/statement.h"
+#include "results/database/query.h"
 
 #define KEY_PREFIX_MIN 4u // of a sweep's key, so that a short name is no key by chance
 #define KEY_SHOWN 8
@@ -40,12 +40,10 @@ static void list_sweep(struct results_text *list, struct results_statement *s)
 static int look(struct results_database *database, const char *sweep, struct candidates *found,
                 struct results_text *list)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "SELECT id, kind, name, sweep_key, (SELECT count(*) FROM point"
-                           " WHERE sweep_id = sweep.id), " RESULTS_SWEEP_PARENT_SQL " IS NULL"
-                           " FROM sweep ORDER BY kind DESC, name, id");
+    struct results_statement s = RESULTS_PREPARE(
+        database, "SELECT id, kind, name, sweep_key, (SELECT count(*) FROM point"
+                  " WHERE sweep_id = sweep.id), " RESULTS_SWEEP_PARENT_SQL " IS NULL"
+                  " FROM sweep ORDER BY kind DESC, name, id");
     while (results_statement_row(&s)) {
         const char *kind = results_column_text(s.statement, 1);
         bool single = kind != NULL && strcmp(kind, "run") == 0;

@@ -5,7 +5,7 @@
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/plan.h"
-#include "results/database/statement.h"
+#include "results/database/query.h"
 #include "util/label.h"
 
 static const char *role_name(bool is_condition)
@@ -15,76 +15,60 @@ static const char *role_name(bool is_condition)
 
 // --- from a loaded sweep -------------------------------------------------------------------------
 
-static int write_roles(const struct results_plan *plan, struct results_database *database)
+static void write_roles(const struct results_plan *plan, struct results_database *database)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "UPDATE axis SET role = ? WHERE sweep_id = ? AND n = ?");
     for (uint32_t a = 0; a < plan->sweep->n_axes; a++) {
-        results_statement_text(&s, role_name(plan->sweep->axes[a].is_condition));
-        results_statement_i64(&s, plan->sweep_id);
-        results_statement_i64(&s, a);
-        results_statement_execute(&s);
+        RESULTS_QUERY(database, "UPDATE axis SET role = ? WHERE sweep_id = ? AND n = ?",
+                      role_name(plan->sweep->axes[a].is_condition), plan->sweep_id, a);
     }
-    return results_statement_release(&s);
 }
 
-static int write_origins(const struct results_plan *plan, struct results_database *database)
+static void write_origins(const struct results_plan *plan, struct results_database *database)
 {
     const struct scenario_sweep *sweep = plan->sweep;
-    struct results_statement s;
 
-    results_statement_init(&s, database->connection,
-                           "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL)");
+    struct results_statement s =
+        RESULTS_PREPARE(database, "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL)");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         uint32_t condition = sweep->points[p].condition;
 
         if (plan->point_ids[p] != 0) {
-            results_statement_i64(&s, plan->point_ids[p]);
-            results_statement_i64(&s, p == sweep->conditions[condition].current_point);
-            results_statement_i64(&s, p == sweep->conditions[condition].fixed_point);
-            results_statement_i64(&s, condition == sweep->own_condition);
-            results_statement_execute(&s);
+            RESULTS_EXECUTE(&s, plan->point_ids[p], p == sweep->conditions[condition].current_point,
+                            p == sweep->conditions[condition].fixed_point,
+                            condition == sweep->own_condition);
         }
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-static int write_with(const struct results_plan *plan, struct results_database *database,
-                      uint32_t a)
+static void write_with(const struct results_plan *plan, struct results_database *database,
+                       uint32_t a)
 {
     const struct scenario_sweep *sweep = plan->sweep;
     const struct scenario_axis *axis = &sweep->axes[a];
-    struct results_statement s;
 
-    results_statement_init(&s, database->connection,
-                           "INSERT OR REPLACE INTO axis_with SELECT ?, id, ?, ?, ? FROM axis"
-                           " WHERE sweep_id = ? AND n = ?");
+    struct results_statement s =
+        RESULTS_PREPARE(database, "INSERT OR REPLACE INTO axis_with SELECT ?, id, ?, ?, ? FROM axis"
+                                  " WHERE sweep_id = ? AND n = ?");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         for (uint32_t i = 0; plan->point_ids[p] != 0 && i < axis->n_with; i++) {
-            results_statement_i64(&s, plan->point_ids[p]);
-            results_statement_i64(&s, i);
-            results_statement_text(&s, axis->with_paths[i]);
-            results_statement_text(&s, axis->values[sweep->points[p].values[a]].with_texts[i]);
-            results_statement_i64(&s, plan->sweep_id);
-            results_statement_i64(&s, a);
-            results_statement_execute(&s);
+            RESULTS_EXECUTE(&s, plan->point_ids[p], i, axis->with_paths[i],
+                            axis->values[sweep->points[p].values[a]].with_texts[i], plan->sweep_id,
+                            a);
         }
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-int results_database_write_conditions(struct results_database *database,
-                                      const struct results_plan *plan)
+void results_database_write_conditions(struct results_database *database,
+                                       const struct results_plan *plan)
 {
-    int code = write_roles(plan, database);
-
-    for (uint32_t a = 0; code == SQLITE_OK && a < plan->sweep->n_axes; a++) {
-        code = write_with(plan, database, a);
+    write_roles(plan, database);
+    for (uint32_t a = 0; a < plan->sweep->n_axes; a++) {
+        write_with(plan, database, a);
     }
-    code = code == SQLITE_OK ? write_origins(plan, database) : code;
-    return code == SQLITE_OK ? results_database_label_conditions(database) : code;
+    write_origins(plan, database);
+    results_database_label_conditions(database);
 }
 
 // --- from the stored points ----------------------------------------------------------------------
@@ -116,30 +100,27 @@ static void label_value(sqlite3_context *context, int n_arguments, sqlite3_value
 }
 
 // Creating a function again would fail while any statement is running.
-static int add_functions(struct results_database *database)
+static void add_functions(struct results_database *database)
 {
-    if (results_database_execute(database, "SELECT default_role(''), label_value('', '')") ==
-        SQLITE_OK) {
-        return SQLITE_OK;
+    if (database->code != SQLITE_OK ||
+        results_database_execute(database, "SELECT default_role(''), label_value('', '')") ==
+            SQLITE_OK) {
+        return;
     }
-    int code = sqlite3_create_function(database->connection, "default_role", 1, SQLITE_UTF8, NULL,
-                                       default_role, NULL, NULL);
-
-    return code == SQLITE_OK ? sqlite3_create_function(database->connection, "label_value", 2,
-                                                       SQLITE_UTF8, NULL, label_value, NULL, NULL)
-                             : code;
+    results_define_function(database, "default_role", 1, default_role);
+    results_define_function(database, "label_value", 2, label_value);
 }
 
-int results_database_label_conditions(struct results_database *database)
+void results_database_label_conditions(struct results_database *database)
 {
     static const char sql[] =
         "UPDATE point_origin SET condition_label = coalesce((SELECT group_concat(part, ', ') FROM"
         " (SELECT name || '=' || label_value(label, name) AS part FROM point JOIN axis"
         "  USING (sweep_id) WHERE point.id = point_id AND role = 'condition' ORDER BY axis.n)), '')"
         " WHERE condition_label IS NULL";
-    int code = add_functions(database);
 
-    return code == SQLITE_OK ? results_database_execute(database, sql) : code;
+    add_functions(database);
+    results_script(database, sql);
 }
 
 // A point's values on the axes of one role. Only their labels distinguish two values that differ
@@ -151,7 +132,7 @@ int results_database_label_conditions(struct results_database *database)
 #define SETTINGS_SQL VALUES_SQL("setting")
 #define CONDITIONS_SQL VALUES_SQL("condition")
 
-int results_database_derive_conditions(struct results_database *database)
+void results_database_derive_conditions(struct results_database *database)
 {
     static const char sql[] =
         "UPDATE axis SET role = default_role(path);"
@@ -173,7 +154,7 @@ int results_database_derive_conditions(struct results_database *database)
         " FROM place AS p JOIN start ON start.id = p.sweep_id"
         " LEFT JOIN place AS c ON c.id = current_id LEFT JOIN place AS f ON f.id = fixed_id;"
         "DROP TABLE temp.place;";
-    int code = add_functions(database);
 
-    return code == SQLITE_OK ? results_database_execute(database, sql) : code;
+    add_functions(database);
+    results_script(database, sql);
 }

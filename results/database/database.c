@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/schema.h"
-#include "results/database/statement.h"
 #include "scenarios/loader/metrics.h"
 
 // Where SQLite may not create a file it tries to read it, and then tells only that there is none:
@@ -56,6 +56,7 @@ void results_database_fail(struct results_database *database, int code)
 {
     struct results_text *message = &database->message;
 
+    database->code = SQLITE_OK;
     results_text_clear(message);
     results_text_format(message, "%s: ", database->path);
     switch (code & 0xff) {
@@ -96,7 +97,10 @@ void results_database_fail(struct results_database *database, int code)
         results_text_add(message, "out of memory");
         break;
     default:
-        results_text_format(message, "%s", sqlite3_errmsg(database->connection));
+        // Releasing another statement can have cleared the details.
+        results_text_add(message, sqlite3_errcode(database->connection) != SQLITE_OK
+                                      ? sqlite3_errmsg(database->connection)
+                                      : sqlite3_errstr(code));
         break;
     }
 }
@@ -104,14 +108,6 @@ void results_database_fail(struct results_database *database, int code)
 int results_database_execute(struct results_database *database, const char *sql)
 {
     return sqlite3_exec(database->connection, sql, NULL, NULL, NULL);
-}
-
-int results_database_execute_text(struct results_database *database, struct results_text *sql)
-{
-    int code = results_database_execute(database, results_text_string(sql));
-
-    results_text_release(sql);
-    return code;
 }
 
 int results_database_number(struct results_database *database, const char *sql, int64_t *value)
@@ -125,39 +121,30 @@ int results_database_number(struct results_database *database, const char *sql, 
     return results_statement_release(&s);
 }
 
-int results_database_metrics(struct results_database *database)
+void results_database_metrics(struct results_database *database)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO metric VALUES(?, ?, ?, ?, ?) ON CONFLICT(name) DO UPDATE"
-                           " SET column_name = excluded.column_name, unit = excluded.unit,"
-                           " better = excluded.better, definition = excluded.definition");
+    struct results_statement s = RESULTS_PREPARE(
+        database, "INSERT INTO metric VALUES(?, ?, ?, ?, ?) ON CONFLICT(name) DO UPDATE"
+                  " SET column_name = excluded.column_name, unit = excluded.unit,"
+                  " better = excluded.better, definition = excluded.definition");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
 
-        results_statement_text(&s, metric->name);
-        results_statement_text(&s, metric->column);
-        results_statement_text(&s, metric->unit);
-        results_statement_text(&s, metric->better);
-        results_statement_text(&s, metric->definition);
-        results_statement_execute(&s);
+        RESULTS_EXECUTE(&s, metric->name, metric->column, metric->unit, metric->better,
+                        metric->definition);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-static int create_tables(struct results_database *database)
+static void create_tables(struct results_database *database)
 {
     struct results_text sql;
-    int code;
 
     results_text_init(&sql);
     results_schema(&sql);
-    code = results_database_execute_text(database, &sql);
-    if (code == SQLITE_OK) {
-        code = results_database_views(database);
-    }
-    return code == SQLITE_OK ? results_database_metrics(database) : code;
+    results_script_text(database, &sql);
+    results_database_views(database);
+    results_database_metrics(database);
 }
 
 static bool refuse(struct results_database *database, int64_t application, int64_t version)
@@ -193,14 +180,11 @@ bool results_database_has_tables(struct results_database *database, int64_t vers
                                 : sizeof(tables) / sizeof(tables[0]);
 
     for (uint32_t i = 0; i < n; i++) {
-        struct results_statement s;
-        bool present;
+        int64_t count = RESULTS_QUERY(
+            database, "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = ?",
+            tables[i]);
 
-        results_statement_init(&s, database->connection,
-                               "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ?");
-        results_statement_text(&s, tables[i]);
-        present = results_statement_row(&s);
-        if (results_statement_release(&s) == SQLITE_OK && !present) {
+        if (database->code == SQLITE_OK && count == 0) {
             database->refused = true;
             results_text_format(&database->message,
                                 "%s: the database lacks the table '%s', so it is damaged or not a "
@@ -212,59 +196,45 @@ bool results_database_has_tables(struct results_database *database, int64_t vers
     return true;
 }
 
-// Within a transaction: whose file it is. Creates the tables in an empty one.
+// Within a transaction: whose file it is. Creates the tables in an empty one. Returns false if the
+// file is refused; an error is left in the handle.
 static bool identify(struct results_database *database)
 {
-    int64_t application = 0;
-    int64_t version = 0;
-    int64_t objects = 0;
-    int code = results_database_number(database, "PRAGMA application_id", &application);
+    int64_t application = RESULTS_QUERY(database, "PRAGMA application_id");
+    int64_t version = RESULTS_QUERY(database, "PRAGMA user_version");
+    int64_t objects = RESULTS_QUERY(database, "SELECT count(*) FROM sqlite_master");
 
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "PRAGMA user_version", &version);
+    if (database->code != SQLITE_OK) {
+        return true;
     }
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "SELECT count(*) FROM sqlite_master", &objects);
-    }
-    if (code == SQLITE_OK && version == 0 && objects == 0 &&
+    if (version == 0 && objects == 0 &&
         (application == 0 || application == RESULTS_DATABASE_APPLICATION_ID)) {
-        code = create_tables(database);
-    } else if (code == SQLITE_OK && (application != RESULTS_DATABASE_APPLICATION_ID ||
-                                     version < 1 || version > RESULTS_DATABASE_VERSION)) {
+        create_tables(database);
+        return true;
+    }
+    if (application != RESULTS_DATABASE_APPLICATION_ID || version < 1 ||
+        version > RESULTS_DATABASE_VERSION) {
         return refuse(database, application, version);
-    } else if (code == SQLITE_OK && !results_database_has_tables(database, version)) {
-        return false;
     }
-    if (code != SQLITE_OK) {
-        results_database_fail(database, code);
-    }
-    return code == SQLITE_OK;
+    return results_database_has_tables(database, version);
 }
 
 static bool open_or_create(struct results_database *database, const char *path, uint32_t wait_ms)
 {
-    int code = sqlite3_open_v2(path, &database->connection,
-                           SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX, NULL);
-    if (code == SQLITE_OK) {
-        code = sqlite3_busy_timeout(database->connection, (int)wait_ms);
-    }
-    if (code == SQLITE_OK) {
-        code = results_database_execute(database, "PRAGMA foreign_keys = ON; BEGIN IMMEDIATE");
-    }
+    int code =
+        sqlite3_open_v2(path, &database->connection,
+                        SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX, NULL);
     if (code != SQLITE_OK) {
         results_database_fail(database, code);
         return false;
     }
+    results_database_check(database, sqlite3_busy_timeout(database->connection, (int)wait_ms));
+    results_script(database, "PRAGMA foreign_keys = ON; BEGIN IMMEDIATE");
     if (!identify(database)) {
         (void)results_database_execute(database, "ROLLBACK");
         return false;
     }
-    code = results_database_execute(database, "COMMIT");
-    if (code != SQLITE_OK) {
-        results_database_fail(database, code);
-        (void)results_database_execute(database, "ROLLBACK");
-    }
-    return code == SQLITE_OK;
+    return results_database_commit(database);
 }
 
 bool results_database_open(struct results_database *database, const char *path, uint32_t wait_ms)

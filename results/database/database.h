@@ -30,6 +30,7 @@ struct results_record;
 struct results_database {
     struct sqlite3 *connection;
     const char *path;            // borrowed
+    int code;                    // the first error that has not been reported; see query.h
     struct results_text message; // what went wrong and what to do
     struct results_text reason;  // why results_plan_match refused: no path, and no advice
     bool refused;                // another program's or a later version's: not what was meant

@@ -7,7 +7,7 @@
 #include <xxhash.h>
 
 #include "results/database/parts.h"
-#include "results/database/statement.h"
+#include "results/database/query.h"
 #include "sim/fingerprint.h"
 
 static void feed_u64(XXH3_state_t *state, uint64_t value)
@@ -41,12 +41,11 @@ static void feed_value(XXH3_state_t *state, sqlite3_stmt *statement, int column)
     }
 }
 
-static int feed_rows(struct results_database *database, XXH3_state_t *state, const char *sql)
+static void feed_rows(struct results_database *database, XXH3_state_t *state, const char *sql)
 {
-    struct results_statement s;
     uint64_t rows = 0;
 
-    results_statement_init(&s, database->connection, sql);
+    struct results_statement s = RESULTS_PREPARE(database, sql);
     while (results_statement_row(&s)) {
         int columns = sqlite3_column_count(s.statement);
 
@@ -56,18 +55,17 @@ static int feed_rows(struct results_database *database, XXH3_state_t *state, con
         rows++;
     }
     feed_u64(state, rows);
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // Whether no run has a value there: a metric that is newer than the runs.
-static bool is_empty(struct results_database *database, const char *column, int *code)
+static bool is_empty(struct results_database *database, const char *column)
 {
     struct results_text sql;
-    int64_t values = 0;
 
     results_text_init(&sql);
     results_text_format(&sql, "SELECT EXISTS (SELECT 1 FROM run WHERE \"%s\" IS NOT NULL)", column);
-    *code = results_database_number(database, results_text_string(&sql), &values);
+    int64_t values = RESULTS_QUERY(database, results_text_string(&sql));
     results_text_release(&sql);
     return values == 0;
 }
@@ -75,23 +73,20 @@ static bool is_empty(struct results_database *database, const char *column, int 
 // All columns of `run` but the row numbers, by name: a migrated file has them in another order. The
 // same runs have the same hash in every release: of the program that made them only its model
 // counts, and a metric that they lack does not.
-static int feed_runs(struct results_database *database, XXH3_state_t *state)
+static void feed_runs(struct results_database *database, XXH3_state_t *state)
 {
-    struct results_statement s;
     struct results_text sql;
-    int code = SQLITE_OK;
-    int released;
 
     results_text_init(&sql);
     results_text_add(&sql, "SELECT point_key");
-    results_statement_init(&s, database->connection,
-                           "SELECT name, \"notnull\" OR name IN ('job_faultless_makespan_ns',"
-                           " 'job_delay_ns') FROM pragma_table_info('run') WHERE name NOT IN"
-                           " ('id', 'point_id', 'model', 'source_digest') ORDER BY name");
-    while (code == SQLITE_OK && results_statement_row(&s)) {
+    struct results_statement s = RESULTS_PREPARE(
+        database, "SELECT name, \"notnull\" OR name IN ('job_faultless_makespan_ns',"
+                  " 'job_delay_ns') FROM pragma_table_info('run') WHERE name NOT IN"
+                  " ('id', 'point_id', 'model', 'source_digest') ORDER BY name");
+    while (results_statement_row(&s)) {
         const char *name = results_column_text(s.statement, 0);
 
-        if (sqlite3_column_int(s.statement, 1) == 0 && is_empty(database, name, &code)) {
+        if (sqlite3_column_int(s.statement, 1) == 0 && is_empty(database, name)) {
             continue;
         }
         if (strcmp(name, "recoup") == 0) {
@@ -101,27 +96,20 @@ static int feed_runs(struct results_database *database, XXH3_state_t *state)
         }
         feed_text(state, name, strlen(name));
     }
-    released = results_statement_release(&s);
-    code = code != SQLITE_OK ? code : released;
+    results_statement_release(&s);
     results_text_add(&sql, " FROM run JOIN point ON point.id = run.point_id ORDER BY run_key");
-    if (code == SQLITE_OK) {
-        code = feed_rows(database, state, results_text_string(&sql));
-    }
+    feed_rows(database, state, results_text_string(&sql));
     results_text_release(&sql);
-    return code;
 }
 
 // Runs of earlier releases have no such rows, and keep their hash.
-static int feed_faults(struct results_database *database, XXH3_state_t *state)
+static void feed_faults(struct results_database *database, XXH3_state_t *state)
 {
-    int64_t has_rows = 0;
-    int code = results_database_number(database, "SELECT EXISTS (SELECT 1 FROM fault)", &has_rows);
-
-    return code != SQLITE_OK || has_rows == 0
-               ? code
-               : feed_rows(database, state,
-                           "SELECT run_key, n, name, injections, at_ns, operations FROM fault"
-                           " JOIN run ON run.id = run_id ORDER BY run_key, n");
+    if (RESULTS_QUERY(database, "SELECT EXISTS (SELECT 1 FROM fault)") != 0) {
+        feed_rows(database, state,
+                  "SELECT run_key, n, name, injections, at_ns, operations FROM fault"
+                  " JOIN run ON run.id = run_id ORDER BY run_key, n");
+    }
 }
 
 bool results_content_hash(struct results_database *database, char hash[RESULTS_KEY_SIZE])
@@ -147,17 +135,16 @@ bool results_content_hash(struct results_database *database, char hash[RESULTS_K
         " JOIN run ON run.id = run_id ORDER BY run_key, n"};
     XXH128_canonical_t digest;
     XXH3_state_t state;
-    int code;
 
     XXH3_INITSTATE(&state);
     (void)XXH3_128bits_reset(&state);
-    code = feed_runs(database, &state);
-    for (size_t i = 0; code == SQLITE_OK && i < sizeof(queries) / sizeof(queries[0]); i++) {
-        code = feed_rows(database, &state, queries[i]);
+    feed_runs(database, &state);
+    for (size_t i = 0; i < sizeof(queries) / sizeof(queries[0]); i++) {
+        feed_rows(database, &state, queries[i]);
     }
-    code = code == SQLITE_OK ? feed_faults(database, &state) : code;
-    if (code != SQLITE_OK) {
-        results_database_fail(database, code);
+    feed_faults(database, &state);
+    if (database->code != SQLITE_OK) {
+        results_database_fail(database, database->code);
         return false;
     }
     XXH128_canonicalFromHash(&digest, XXH3_128bits_digest(&state));

@@ -2,7 +2,7 @@
 #include "results/database/merge.h"
 
 #include "results/database/parts.h"
-#include "results/database/statement.h"
+#include "results/database/query.h"
 
 // Rows are matched by their keys; row numbers are given anew. `point_map`, `run_map`: row of the
 // source, row here.
@@ -86,33 +86,27 @@ static const char *const copy_details[] = {
     " > (SELECT rank FROM state_rank WHERE state = plan.state)",
     "DROP TABLE temp.state_rank", "DROP TABLE temp.run_map", "DROP TABLE temp.point_map"};
 
-static int execute_all(struct results_database *database, const char *const *sql, size_t n)
+static void execute_all(struct results_database *database, const char *const *sql, size_t n)
 {
-    int code = SQLITE_OK;
-
-    for (size_t i = 0; code == SQLITE_OK && i < n; i++) {
-        code = results_database_execute(database, sql[i]);
+    for (size_t i = 0; i < n; i++) {
+        results_script(database, sql[i]);
     }
-    return code;
 }
 
-static int copy_runs(struct results_database *database, struct results_merge_counts *counts)
+static void copy_runs(struct results_database *database, struct results_merge_counts *counts)
 {
-    struct results_statement s;
     struct results_text columns;
     struct results_text sql;
-    int64_t present = 0;
-    int code;
 
     results_text_init(&columns);
     results_text_init(&sql);
-    results_statement_init(&s, database->connection,
-                           "SELECT name FROM pragma_table_info('run') WHERE name NOT IN ('id',"
-                           " 'point_id') ORDER BY cid");
+    struct results_statement s = RESULTS_PREPARE(
+        database, "SELECT name FROM pragma_table_info('run') WHERE name NOT IN ('id',"
+                  " 'point_id') ORDER BY cid");
     while (results_statement_row(&s)) {
         results_text_format(&columns, ", \"%s\"", results_column_text(s.statement, 0));
     }
-    code = results_statement_release(&s);
+    results_statement_release(&s);
     results_text_format(&sql,
                         "CREATE TEMP TABLE run_map AS SELECT 0 AS here, id AS there, run_key"
                         " FROM source.run WHERE run_key NOT IN (SELECT run_key FROM main.run);"
@@ -123,36 +117,18 @@ static int copy_runs(struct results_database *database, struct results_merge_cou
                         " WHERE main.run.run_key = run_map.run_key);",
                         results_text_string(&columns), results_text_string(&columns));
     results_text_release(&columns);
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "SELECT count(*) FROM source.run", &present);
-    }
-    if (code != SQLITE_OK) {
-        results_text_release(&sql);
-        return code;
-    }
-    code = results_database_execute_text(database, &sql);
-    if (code == SQLITE_OK) {
-        code =
-            results_database_number(database, "SELECT count(*) FROM run_map", &counts->runs_added);
-    }
+    int64_t present = RESULTS_QUERY(database, "SELECT count(*) FROM source.run");
+    results_script_text(database, &sql);
+    counts->runs_added = RESULTS_QUERY(database, "SELECT count(*) FROM run_map");
     counts->runs_present = present - counts->runs_added;
-    return code;
 }
 
-static int copy_all(struct results_database *database, struct results_merge_counts *counts)
+static void copy_all(struct results_database *database, struct results_merge_counts *counts)
 {
-    int code = execute_all(database, copy_origin, sizeof(copy_origin) / sizeof(copy_origin[0]));
-
-    if (code == SQLITE_OK) {
-        code = execute_all(database, copy_conditions,
-                           sizeof(copy_conditions) / sizeof(copy_conditions[0]));
-    }
-    if (code == SQLITE_OK) {
-        code = copy_runs(database, counts);
-    }
-    return code == SQLITE_OK
-               ? execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]))
-               : code;
+    execute_all(database, copy_origin, sizeof(copy_origin) / sizeof(copy_origin[0]));
+    execute_all(database, copy_conditions, sizeof(copy_conditions) / sizeof(copy_conditions[0]));
+    copy_runs(database, counts);
+    execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]));
 }
 
 // The sweeps of the same name: `h` is here, and `o` is in the other file.
@@ -201,74 +177,55 @@ static const struct {
 
 #define CONFLICTS_COUNT (sizeof(conflicts) / sizeof(conflicts[0]))
 
-// A text that names a conflict, or nothing. `sql` yields one text and how many there are.
-static int find_conflict(struct results_database *database, const char *sql, const char *path,
-                         const char *sentence, bool *found)
+// Returns true with a message on a conflict. `sql` yields one text and how many there are.
+static bool find_conflict(struct results_database *database, const char *sql, const char *path,
+                          const char *sentence)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection, sql);
-    *found = results_statement_row(&s) && sqlite3_column_int64(s.statement, 1) > 0;
-    if (*found) {
+    struct results_statement s = RESULTS_PREPARE(database, sql);
+    bool found = results_statement_row(&s) && sqlite3_column_int64(s.statement, 1) > 0;
+    if (found) {
         results_text_format(&database->message, "%s and %s contain %s %s", database->path, path,
                             results_column_text(s.statement, 0), sentence);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
+    return found;
 }
 
-static enum results_merge_status merge_in_transaction(struct results_database *database,
-                                                      const char *path,
-                                                      struct results_merge_counts *counts,
-                                                      int *code)
+// Returns RESULTS_MERGE_DONE unless the files conflict.
+static enum results_merge_status check_conflicts(struct results_database *database,
+                                                 const char *path)
 {
-    bool found = false;
-
-    *code = find_conflict(database,
-                          "SELECT 'run ' || min(o.run_key), count(*) FROM source.run AS o"
-                          " JOIN main.run AS h ON h.run_key = o.run_key"
-                          " WHERE h.fingerprint <> o.fingerprint",
-                          path,
-                          "with different fingerprints, so they come from different builds or the "
-                          "simulation is not deterministic; nothing was changed",
-                          &found);
-    if (found) {
+    if (find_conflict(database,
+                      "SELECT 'run ' || min(o.run_key), count(*) FROM source.run AS o"
+                      " JOIN main.run AS h ON h.run_key = o.run_key"
+                      " WHERE h.fingerprint <> o.fingerprint",
+                      path,
+                      "with different fingerprints, so they come from different builds or the "
+                      "simulation is not deterministic; nothing was changed")) {
         return RESULTS_MERGE_DIFFERS;
     }
-    for (size_t i = 0; *code == SQLITE_OK && !found && i < CONFLICTS_COUNT; i++) {
-        *code = find_conflict(database, conflicts[i].sql, path, conflicts[i].sentence, &found);
+    for (size_t i = 0; i < CONFLICTS_COUNT; i++) {
+        if (find_conflict(database, conflicts[i].sql, path, conflicts[i].sentence)) {
+            return RESULTS_MERGE_REFUSED;
+        }
     }
-    if (found) {
-        return RESULTS_MERGE_REFUSED;
-    }
-    if (*code == SQLITE_OK) {
-        *code = copy_all(database, counts);
-    }
-    return *code == SQLITE_OK ? RESULTS_MERGE_DONE : RESULTS_MERGE_FAILED;
+    return RESULTS_MERGE_DONE;
 }
 
 // Puts what stands in the file at `path` beside the database, as `source`. A copy, since the file
 // may be of an earlier version, half-written or on a medium that cannot be written; it stays as it
 // is.
-static enum results_merge_status attach(struct results_database *database, const char *path,
-                                        int *code)
+static enum results_merge_status attach(struct results_database *database, const char *path)
 {
     struct results_database source;
     enum results_reading reading = results_database_open_reading(&source, path);
-    sqlite3_backup *backup = NULL;
 
     if (reading == RESULTS_READING && !results_database_has_its_log(&source)) {
         reading = RESULTS_READING_REFUSED;
     }
     if (reading == RESULTS_READING) {
-        *code = results_database_execute(database, "ATTACH DATABASE '' AS source");
-        backup = *code == SQLITE_OK ? sqlite3_backup_init(database->connection, "source",
-                                                          source.connection, "main")
-                                    : NULL;
-        if (backup != NULL) {
-            (void)sqlite3_backup_step(backup, -1);
-            (void)sqlite3_backup_finish(backup);
-        }
-        *code = *code == SQLITE_OK ? sqlite3_extended_errcode(database->connection) : *code;
+        results_script(database, "ATTACH DATABASE '' AS source");
+        results_database_copy(database, "source", source.connection);
     } else {
         results_text_add(&database->message, results_text_string(&source.message));
     }
@@ -281,28 +238,18 @@ static enum results_merge_status attach(struct results_database *database, const
 enum results_merge_status results_merge(struct results_database *database, const char *path,
                                         struct results_merge_counts *counts)
 {
-    enum results_merge_status status;
-    int code = SQLITE_OK;
-
     results_text_clear(&database->message);
-    status = attach(database, path, &code);
+    enum results_merge_status status = attach(database, path);
+
     if (status != RESULTS_MERGE_DONE) {
         return status;
     }
-    if (code == SQLITE_OK) {
-        code = results_database_begin(database);
-    }
-    if (code == SQLITE_OK) {
-        status = merge_in_transaction(database, path, counts, &code);
-    }
-    if (code == SQLITE_OK && status == RESULTS_MERGE_DONE) {
-        code = results_database_execute(database, "COMMIT");
-    }
-    if (code != SQLITE_OK) {
-        status = RESULTS_MERGE_FAILED;
-        results_database_fail(database, code);
-    }
-    if (status != RESULTS_MERGE_DONE) {
+    results_database_begin(database);
+    status = check_conflicts(database, path);
+    if (status == RESULTS_MERGE_DONE) {
+        copy_all(database, counts);
+        status = results_database_commit(database) ? status : RESULTS_MERGE_FAILED;
+    } else {
         (void)results_database_execute(database, "ROLLBACK");
     }
     (void)results_database_execute(database, "DETACH DATABASE source");
@@ -311,28 +258,11 @@ enum results_merge_status results_merge(struct results_database *database, const
 
 bool results_merge_finish(struct results_database *database)
 {
-    int64_t version = 0;
-    int code = results_database_execute(database, "BEGIN IMMEDIATE");
-
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "PRAGMA user_version", &version);
+    results_script(database, "BEGIN IMMEDIATE");
+    // If the file still has an earlier version, nothing was merged into it, and it stays as it is.
+    if (RESULTS_QUERY(database, "PRAGMA user_version") >= RESULTS_DATABASE_VERSION) {
+        results_database_views(database);
+        results_database_summarize_all(database);
     }
-    if (code == SQLITE_OK && version < RESULTS_DATABASE_VERSION) {
-        // Nothing was merged into this file of an earlier version, which thus stays one.
-        return results_database_execute(database, "ROLLBACK") == SQLITE_OK;
-    }
-    if (code == SQLITE_OK) {
-        code = results_database_views(database);
-    }
-    if (code == SQLITE_OK) {
-        code = results_database_summarize_all(database);
-    }
-    if (code == SQLITE_OK) {
-        code = results_database_execute(database, "COMMIT");
-    }
-    if (code != SQLITE_OK) {
-        results_database_fail(database, code);
-        (void)results_database_execute(database, "ROLLBACK");
-    }
-    return code == SQLITE_OK;
+    return results_database_commit(database);
 }

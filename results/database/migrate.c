@@ -8,54 +8,40 @@
 
 #include "results/database/definition.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/schema.h"
-#include "results/database/statement.h"
 #include "results/run/columns.h"
 #include "util/allocate.h"
 #include "util/secrets.h"
 
 // A metric that the earlier version did not know stays null in its runs.
-static int add_missing_columns(struct results_database *database)
+static void add_missing_columns(struct results_database *database)
 {
-    int code = SQLITE_OK;
-
-    for (uint32_t i = 0; code == SQLITE_OK && i < RESULTS_COLUMN_COUNT; i++) {
+    for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
         const char *name = results_column(i)->name;
-        struct results_statement s;
-        bool present;
 
-        results_statement_init(&s, database->connection,
-                               "SELECT 1 FROM pragma_table_info('run') WHERE name = ?");
-        results_statement_text(&s, name);
-        present = results_statement_row(&s);
-        code = results_statement_release(&s);
-        if (code == SQLITE_OK && !present) {
+        if (RESULTS_QUERY(database, "SELECT 1 FROM pragma_table_info('run') WHERE name = ?",
+                          name) == 0) {
             struct results_text sql;
 
             results_text_init(&sql);
             results_text_format(&sql, "ALTER TABLE run ADD COLUMN %s INTEGER", name);
-            code = results_database_execute_text(database, &sql);
+            results_script_text(database, &sql);
         }
     }
-    return code;
 }
 
-int results_database_summarize_all(struct results_database *database)
+void results_database_summarize_all(struct results_database *database)
 {
-    struct results_statement s;
-    int code = SQLITE_OK;
-    int released;
-
-    results_statement_init(&s, database->connection, "SELECT id FROM point");
-    while (code == SQLITE_OK && results_statement_row(&s)) {
-        code = results_database_summarize(database, sqlite3_column_int64(s.statement, 0));
+    struct results_statement s = RESULTS_PREPARE(database, "SELECT id FROM point");
+    while (results_statement_row(&s)) {
+        results_database_summarize(database, sqlite3_column_int64(s.statement, 0));
     }
-    released = results_statement_release(&s);
-    return code != SQLITE_OK ? code : released;
+    results_statement_release(&s);
 }
 
 // Version 1 knew single runs only.
-static int from_version_1(struct results_database *database)
+static void from_version_1(struct results_database *database)
 {
     struct results_text sql;
 
@@ -74,75 +60,64 @@ static int from_version_1(struct results_database *database)
                      "  WHERE instr(scenario, char(10) || 'seed = ') > 0;");
     results_schema_sweep(&sql);
     results_schema_summary(&sql);
-    return results_database_execute_text(database, &sql);
+    results_script_text(database, &sql);
 }
 
 // Until version 2 there was one version of the model.
-static int from_version_2(struct results_database *database)
+static void from_version_2(struct results_database *database)
 {
-    return results_database_execute(
-        database, "ALTER TABLE sweep ADD COLUMN model INTEGER;"
-                  "UPDATE sweep SET model = 1 WHERE kind = 'sweep';"
-                  "ALTER TABLE run ADD COLUMN model INTEGER NOT NULL DEFAULT 1;");
+    results_script(database, "ALTER TABLE sweep ADD COLUMN model INTEGER;"
+                             "UPDATE sweep SET model = 1 WHERE kind = 'sweep';"
+                             "ALTER TABLE run ADD COLUMN model INTEGER NOT NULL DEFAULT 1;");
 }
 
 // The outcomes of version 4 ignored missing rows. A generated column cannot be redefined.
 // writable_schema lets a user's view that names one of them outlast the moment without it.
-static int drop_outcomes(struct results_database *database)
+static void drop_outcomes(struct results_database *database)
 {
-    int code = results_database_drop_views(database);
-
-    return code != SQLITE_OK
-               ? code
-               : results_database_execute(database,
-                                          "PRAGMA writable_schema = ON;"
-                                          "ALTER TABLE run DROP COLUMN job_effective_delay_ns;"
-                                          "ALTER TABLE run DROP COLUMN effective_delay_ns;"
-                                          "ALTER TABLE run DROP COLUMN job_outcome;"
-                                          "PRAGMA writable_schema = OFF;");
+    results_database_drop_views(database);
+    results_script(database, "PRAGMA writable_schema = ON;"
+                             "ALTER TABLE run DROP COLUMN job_effective_delay_ns;"
+                             "ALTER TABLE run DROP COLUMN effective_delay_ns;"
+                             "ALTER TABLE run DROP COLUMN job_outcome;"
+                             "PRAGMA writable_schema = OFF;");
 }
 
 // Version 3 had no outcomes and no effective delay, and version 4 no causes.
-static int from_version_3(struct results_database *database)
+static void from_version_3(struct results_database *database)
 {
     struct results_text sql;
-    int code = add_missing_columns(database);
 
-    if (code != SQLITE_OK) {
-        return code;
-    }
+    add_missing_columns(database);
     results_text_init(&sql);
     results_schema_outcomes(&sql);
     results_schema_causes(&sql);
-    return results_database_execute_text(database, &sql);
+    results_script_text(database, &sql);
 }
 
 // Version 5 had no v_setting and no peak of shuffle bytes. The next sweep or merge fills in the
 // roles of the points.
-static int from_version_5(struct results_database *database)
+static void from_version_5(struct results_database *database)
 {
     struct results_text sql = {0};
 
     results_schema_roles(&sql);
-    return results_database_execute_text(database, &sql);
+    results_script_text(database, &sql);
 }
 
 // Version 6 had no changes in lost work, which the next sweep or merge fills in as well.
-static int from_version_6(struct results_database *database)
+static void from_version_6(struct results_database *database)
 {
     struct results_text sql = {0};
-    int code = add_missing_columns(database);
 
-    if (code != SQLITE_OK) {
-        return code;
-    }
+    add_missing_columns(database);
     results_schema_changes(&sql);
     results_text_add(&sql, "ALTER TABLE sweep ADD COLUMN resume_command TEXT;");
-    return results_database_execute_text(database, &sql);
+    results_script_text(database, &sql);
 }
 
 // Version 7 had no conditions, and only a tuning sweep recorded its rule, from the second one on.
-static int from_version_7(struct results_database *database)
+static void from_version_7(struct results_database *database)
 {
     struct results_text sql = {0};
 
@@ -150,9 +125,8 @@ static int from_version_7(struct results_database *database)
     results_text_add(&sql, "UPDATE sweep SET selection = iif(" RESULTS_SWEEP_TUNING_SQL
                            " > 0 AND " RESULTS_SWEEP_DEFINITION_SQL
                            " ->> '$.replications.selection' IS NULL, 1, 2);");
-    int code = results_database_execute_text(database, &sql);
-
-    return code == SQLITE_OK ? results_database_derive_conditions(database) : code;
+    results_script_text(database, &sql);
+    results_database_derive_conditions(database);
 }
 
 // The SQL function masked(text).
@@ -168,15 +142,11 @@ static void mask_urls(sqlite3_context *context, int n_arguments, sqlite3_value *
 
 // Version 8 did not record the faults of a run, so its runs have no rows there. Its commands could
 // have the credentials of a swept URL. The next sweep or merge stores its decisions.
-static int from_version_8(struct results_database *database)
+static void from_version_8(struct results_database *database)
 {
     struct results_text sql = {0};
-    int code = sqlite3_create_function(database->connection, "masked", 1, SQLITE_UTF8, NULL,
-                                       mask_urls, NULL, NULL);
 
-    if (code != SQLITE_OK) {
-        return code;
-    }
+    results_define_function(database, "masked", 1, mask_urls);
     results_schema_faults(&sql);
     results_schema_decisions(&sql);
     results_schema_digests(&sql);
@@ -185,54 +155,51 @@ static int from_version_8(struct results_database *database)
                            "  WHERE instr(resume_command, '://');");
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
-    code = results_database_execute_text(database, &sql);
-    return code == SQLITE_OK ? results_database_label_conditions(database) : code;
+    results_script_text(database, &sql);
+    results_database_label_conditions(database);
 }
 
-int results_database_migrate(struct results_database *database, int64_t version)
+void results_database_migrate(struct results_database *database, int64_t version)
 {
-    int code = version == 1 ? from_version_1(database) : SQLITE_OK;
-
-    if (code == SQLITE_OK && version <= 2) {
-        code = from_version_2(database);
+    if (version == 1) {
+        from_version_1(database);
     }
-    if (code == SQLITE_OK && version == 4) {
-        code = drop_outcomes(database);
+    if (version <= 2) {
+        from_version_2(database);
     }
-    if (code == SQLITE_OK && version <= 4) {
-        code = from_version_3(database);
+    if (version == 4) {
+        drop_outcomes(database);
     }
-    if (code == SQLITE_OK && version <= 5) {
-        code = from_version_5(database);
+    if (version <= 4) {
+        from_version_3(database);
     }
-    if (code == SQLITE_OK && version <= 6) {
-        code = from_version_6(database);
+    if (version <= 5) {
+        from_version_5(database);
     }
-    if (code == SQLITE_OK && version <= 7) {
-        code = from_version_7(database);
+    if (version <= 6) {
+        from_version_6(database);
     }
-    if (code == SQLITE_OK && version <= 8) {
-        code = from_version_8(database);
+    if (version <= 7) {
+        from_version_7(database);
     }
-    if (code == SQLITE_OK) {
-        code = results_database_metrics(database);
+    if (version <= 8) {
+        from_version_8(database);
     }
-    if (code == SQLITE_OK) {
-        code = results_database_views(database);
-    }
+    results_database_metrics(database);
+    results_database_views(database);
     // The summaries of version 7 are still valid, and computing them reads every run.
-    return code == SQLITE_OK && version < 7 ? results_database_summarize_all(database) : code;
+    if (version < 7) {
+        results_database_summarize_all(database);
+    }
 }
 
 int results_database_begin(struct results_database *database)
 {
-    int64_t version = 0;
-    int code = results_database_execute(database, "BEGIN IMMEDIATE");
+    results_script(database, "BEGIN IMMEDIATE");
+    int64_t version = RESULTS_QUERY(database, "PRAGMA user_version");
 
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "PRAGMA user_version", &version);
+    if (database->code == SQLITE_OK && version < RESULTS_DATABASE_VERSION) {
+        results_database_migrate(database, version);
     }
-    return code == SQLITE_OK && version < RESULTS_DATABASE_VERSION
-               ? results_database_migrate(database, version)
-               : code;
+    return database->code;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What the files of the result database share. Internal to results/ and campaigns/.
+// Unless stated otherwise, the functions keep their first error in the handle, as in query.h.
 #ifndef RECOUP_RESULTS_DATABASE_PARTS_H
 #define RECOUP_RESULTS_DATABASE_PARTS_H
 
@@ -8,11 +9,12 @@
 
 struct results_plan;
 
-// Puts a SQLite error code into words for the user.
+// Puts a SQLite error code into words for the user, and clears the error in the handle.
 void results_database_fail(struct results_database *database, int code);
-// Executes statements without results. Returns a SQLite code.
+// Executes statements without results, even after an error. Returns a SQLite code, which the handle
+// does not keep.
 int results_database_execute(struct results_database *database, const char *sql);
-// The first column of the first row. Returns a SQLite code.
+// The same for a query, of which it reads the first column of the first row.
 int results_database_number(struct results_database *database, const char *sql, int64_t *value);
 // Computes the rows of table `summary` of one point anew, over all its runs and over those that a
 // failure of a master hit; reads its runs once. Returns a SQLite code.
@@ -20,30 +22,30 @@ int results_database_summarize(struct results_database *database, int64_t point)
 // Drops and creates all views: v_point, and with it v_run and v_summary, have one column for each
 // name of an axis. Returns a SQLite code.
 int results_database_views(struct results_database *database);
-// Only drops them. Returns a SQLite code.
-int results_database_drop_views(struct results_database *database);
+// Only drops them.
+void results_database_drop_views(struct results_database *database);
 // Whether a file of ours of that version has its tables. Else the message says what is missing.
 bool results_database_has_tables(struct results_database *database, int64_t version);
-// The rows of table `metric`, as this program knows the metrics. Returns a SQLite code.
-int results_database_metrics(struct results_database *database);
-// Within a transaction: brings a file of an earlier version up to date. Returns a SQLite code.
-int results_database_migrate(struct results_database *database, int64_t version);
+// The rows of table `metric`, as this program knows the metrics.
+void results_database_metrics(struct results_database *database);
+// Within a transaction: brings a file of an earlier version up to date.
+void results_database_migrate(struct results_database *database, int64_t version);
 // Begins a transaction that adds something, with a file of an earlier version brought up to date in
 // it. Returns a SQLite code; the transaction may then be open.
 int results_database_begin(struct results_database *database);
-// Executes what was built. Releases it.
-int results_database_execute_text(struct results_database *database, struct results_text *sql);
-// The same for all points.
-int results_database_summarize_all(struct results_database *database);
-// The row of table `build` for this program, created if missing. Returns a SQLite code.
-int results_database_build(struct results_database *database, int64_t *build);
-// Writes axis.role, point_origin and axis_with for the stored points of a plan. Returns a SQLite
-// code.
-int results_database_write_conditions(struct results_database *database,
-                                      const struct results_plan *plan);
-// Fills in point_origin.condition_label where it is missing. Returns a SQLite code.
-int results_database_label_conditions(struct results_database *database);
-// Derives axis.role and point_origin for the sweeps of an earlier version. Returns a SQLite code.
-int results_database_derive_conditions(struct results_database *database);
+// Replaces a schema, such as "main", with a copy of another database.
+void results_database_copy(struct results_database *database, const char *schema,
+                           struct sqlite3 *source);
+// Computes the summaries of all points.
+void results_database_summarize_all(struct results_database *database);
+// The row of table `build` for this program, created if missing.
+int64_t results_database_build(struct results_database *database);
+// Writes axis.role, point_origin and axis_with for the stored points of a plan.
+void results_database_write_conditions(struct results_database *database,
+                                       const struct results_plan *plan);
+// Fills in point_origin.condition_label where it is missing.
+void results_database_label_conditions(struct results_database *database);
+// Derives axis.role and point_origin for the sweeps of an earlier version.
+void results_database_derive_conditions(struct results_database *database);
 
 #endif

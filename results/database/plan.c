@@ -9,8 +9,8 @@
 #include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/source_digest.h"
-#include "results/database/statement.h"
 #include "util/allocate.h"
 
 static const char *const state_names[RESULTS_PLAN_STATES] = {
@@ -93,126 +93,79 @@ void results_plan_release(struct results_plan *plan)
 
 // --- the sweep and its axes ----------------------------------------------------------------------
 
-// A statement with one number and no rows.
-static int with_number(struct results_database *database, const char *sql, int64_t number)
-{
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection, sql);
-    results_statement_i64(&s, number);
-    results_statement_execute(&s);
-    return results_statement_release(&s);
-}
-
 // `*changed`: the definition is not the one that the database holds.
-static int write_sweep(struct results_plan *plan, struct results_database *database, bool *changed)
+static void write_sweep(struct results_plan *plan, struct results_database *database, bool *changed)
 {
     const struct scenario_sweep *sweep = plan->sweep;
     const char *const parts[] = {"sweep", sweep->name};
     char key[RESULTS_KEY_SIZE];
     struct results_text definition;
-    struct results_statement s;
-    int code;
 
     results_key(parts, 2, key);
     results_text_init(&definition);
     results_sweep_definition(sweep, &definition);
-    results_statement_init(
-        &s, database->connection,
-        "INSERT INTO sweep(sweep_key, kind, name, about, definition,"
-        " model, selection, source_digest) VALUES(?1, 'sweep', ?2, ?3, ?4, ?5, ?6, ?7)"
-        " ON CONFLICT(sweep_key)"
-        " DO UPDATE SET about = ?3, definition = ?4, selection = ?6, source_digest = ?7"
-        " WHERE about <> ?3 OR definition <> ?4 OR selection IS NOT ?6"
-        " OR source_digest IS NOT ?7");
-    results_statement_text(&s, key);
-    results_statement_text(&s, sweep->name);
-    results_statement_text(&s, sweep->about);
-    results_statement_text(&s, results_text_string(&definition));
-    results_statement_i64(&s, plan->options.model);
-    results_statement_i64(&s, RESULTS_SELECTION_VERSION);
-    results_statement_text(&s, results_source_digest());
-    results_statement_execute(&s);
+    RESULTS_QUERY(database,
+                  "INSERT INTO sweep(sweep_key, kind, name, about, definition,"
+                  " model, selection, source_digest) VALUES(?1, 'sweep', ?2, ?3, ?4, ?5, ?6, ?7)"
+                  " ON CONFLICT(sweep_key)"
+                  " DO UPDATE SET about = ?3, definition = ?4, selection = ?6, source_digest = ?7"
+                  " WHERE about <> ?3 OR definition <> ?4 OR selection IS NOT ?6"
+                  " OR source_digest IS NOT ?7",
+                  key, sweep->name, sweep->about, results_text_string(&definition),
+                  plan->options.model, RESULTS_SELECTION_VERSION, results_source_digest());
     *changed = sqlite3_changes(database->connection) > 0;
-    code = results_statement_release(&s);
     results_text_release(&definition);
-    if (code != SQLITE_OK) {
-        return code;
-    }
-    results_statement_init(&s, database->connection, "SELECT id FROM sweep WHERE sweep_key = ?");
-    results_statement_text(&s, key);
-    plan->sweep_id = results_statement_row(&s) ? sqlite3_column_int64(s.statement, 0) : 0;
-    return results_statement_release(&s);
+    plan->sweep_id = RESULTS_QUERY(database, "SELECT id FROM sweep WHERE sweep_key = ?", key);
 }
 
-static int write_axis_values(struct results_plan *plan, struct results_database *database,
-                             const int64_t *axis_ids)
+static void write_axis_values(struct results_plan *plan, struct results_database *database,
+                              const int64_t *axis_ids)
 {
     const struct scenario_sweep *sweep = plan->sweep;
-    struct results_statement s;
 
-    results_statement_init(&s, database->connection, "INSERT INTO axis_value VALUES(?, ?, ?, ?)");
+    struct results_statement s =
+        RESULTS_PREPARE(database, "INSERT INTO axis_value VALUES(?, ?, ?, ?)");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         for (uint32_t a = 0; plan->point_ids[p] != 0 && a < sweep->n_axes; a++) {
             const struct scenario_axis *axis = &sweep->axes[a];
             const struct scenario_axis_value *value = &axis->values[sweep->points[p].values[a]];
 
-            results_statement_i64(&s, plan->point_ids[p]);
-            results_statement_i64(&s, axis_ids[a]);
-            results_statement_text(&s, value->text);
-            if (axis->kind == SCENARIO_AXIS_TEXT) {
-                results_statement_null(&s);
-            } else {
-                results_statement_i64(&s, value->number);
-            }
-            results_statement_execute(&s);
+            RESULTS_EXECUTE(&s, plan->point_ids[p], axis_ids[a], value->text,
+                            results_optional(axis->kind != SCENARIO_AXIS_TEXT, value->number));
         }
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // Anew: a sweep that has grown may have other axes.
-static int write_axes(struct results_plan *plan, struct results_database *database)
+static void write_axes(struct results_plan *plan, struct results_database *database)
 {
     const struct scenario_sweep *sweep = plan->sweep;
     int64_t ids[SCENARIO_SWEEP_AXES_MAX] = {0};
-    struct results_statement s;
-    int code = with_number(database,
-                           "DELETE FROM axis_value WHERE axis_id IN"
-                           " (SELECT id FROM axis WHERE sweep_id = ?)",
-                           plan->sweep_id);
+    RESULTS_QUERY(database,
+                  "DELETE FROM axis_value WHERE axis_id IN"
+                  " (SELECT id FROM axis WHERE sweep_id = ?)",
+                  plan->sweep_id);
 
-    if (code == SQLITE_OK) {
-        code = with_number(database, "DELETE FROM axis WHERE sweep_id = ?", plan->sweep_id);
-    }
-    if (code != SQLITE_OK) {
-        return code;
-    }
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO axis(sweep_id, n, name, path, kind, unit)"
-                           " VALUES(?, ?, ?, ?, ?, ?)");
+    RESULTS_QUERY(database, "DELETE FROM axis WHERE sweep_id = ?", plan->sweep_id);
+    struct results_statement s =
+        RESULTS_PREPARE(database, "INSERT INTO axis(sweep_id, n, name, path, kind, unit)"
+                                  " VALUES(?, ?, ?, ?, ?, ?)");
     for (uint32_t a = 0; a < sweep->n_axes && a < SCENARIO_SWEEP_AXES_MAX; a++) {
-        results_statement_i64(&s, plan->sweep_id);
-        results_statement_i64(&s, a);
-        results_statement_text(&s, sweep->axes[a].name);
-        results_statement_text(&s, sweep->axes[a].path);
-        results_statement_text(&s, results_axis_kind_name(sweep->axes[a].kind));
-        results_statement_text(&s, sweep->axes[a].unit);
-        results_statement_execute(&s);
+        RESULTS_EXECUTE(&s, plan->sweep_id, a, sweep->axes[a].name, sweep->axes[a].path,
+                        results_axis_kind_name(sweep->axes[a].kind), sweep->axes[a].unit);
         ids[a] = sqlite3_last_insert_rowid(database->connection);
     }
-    code = results_statement_release(&s);
-    if (code == SQLITE_OK) {
-        code = write_axis_values(plan, database, ids);
-    }
-    return code == SQLITE_OK ? results_database_views(database) : code;
+    results_statement_release(&s);
+    write_axis_values(plan, database, ids);
+    results_database_views(database);
 }
 
 // --- points --------------------------------------------------------------------------------------
 
 // A new point is loaded once more for its canonical text, which alone says what it is.
-static int insert_point(struct results_plan *plan, struct results_database *database,
-                        struct results_statement *s, uint32_t i)
+static void insert_point(struct results_plan *plan, struct results_database *database,
+                         struct results_statement *s, uint32_t i)
 {
     const struct scenario_point *point = &plan->sweep->points[i];
     struct scenario scenario;
@@ -235,52 +188,36 @@ static int insert_point(struct results_plan *plan, struct results_database *data
         command[0] = '\0';
     }
     if (error == SCENARIO_OK) {
-        results_statement_text(s, plan->point_keys[i]);
-        results_statement_i64(s, plan->sweep_id);
-        results_statement_text(s, point->label);
-        results_statement_text(s, results_scenario_profile(&scenario));
-        results_statement_text(s, text);
-        results_statement_i64(s, i);
-        results_statement_text(s, command);
-        results_statement_execute(s);
+        RESULTS_EXECUTE(s, plan->point_keys[i], plan->sweep_id, point->label,
+                        results_scenario_profile(&scenario), text, i, command);
     } else if (scenario.n_errors > 0) {
         results_text_format(&database->message, "%s: %s", point->label, scenario.errors[0].text);
     }
     free(text);
     scenario_release(&scenario);
     plan->point_ids[i] = sqlite3_last_insert_rowid(database->connection);
-    return error == SCENARIO_OK ? s->code : SQLITE_NOMEM;
+    results_database_check(database, error == SCENARIO_OK ? SQLITE_OK : SQLITE_NOMEM);
 }
 
 // Sets `*has_grown` if a point is new.
-static int write_points(struct results_plan *plan, struct results_database *database,
-                        bool *has_grown)
+static void write_points(struct results_plan *plan, struct results_database *database,
+                         bool *has_grown)
 {
-    struct results_statement insert;
-    struct results_statement update;
-    int code = SQLITE_OK;
-    int released[2];
-
-    results_statement_init(&update, database->connection,
-                           "UPDATE point SET n = ?, label = ? WHERE id = ?");
-    results_statement_init(&insert, database->connection,
-                           "INSERT INTO point(point_key, sweep_id, label, profile, scenario, n,"
-                           " command) VALUES(?, ?, ?, ?, ?, ?, ?)");
-    for (uint32_t i = 0; code == SQLITE_OK && i < plan->sweep->n_points; i++) {
+    struct results_statement update =
+        RESULTS_PREPARE(database, "UPDATE point SET n = ?, label = ? WHERE id = ?");
+    struct results_statement insert = RESULTS_PREPARE(
+        database, "INSERT INTO point(point_key, sweep_id, label, profile, scenario, n,"
+                  " command) VALUES(?, ?, ?, ?, ?, ?, ?)");
+    for (uint32_t i = 0; database->code == SQLITE_OK && i < plan->sweep->n_points; i++) {
         if (plan->point_ids[i] != 0) {
-            results_statement_i64(&update, i);
-            results_statement_text(&update, plan->sweep->points[i].label);
-            results_statement_i64(&update, plan->point_ids[i]);
-            results_statement_execute(&update);
+            RESULTS_EXECUTE(&update, i, plan->sweep->points[i].label, plan->point_ids[i]);
         } else if (plan->options.wanted == NULL || plan->options.wanted[i]) {
-            code = insert_point(plan, database, &insert, i);
+            insert_point(plan, database, &insert, i);
             *has_grown = true;
         }
     }
-    released[0] = results_statement_release(&update);
-    released[1] = results_statement_release(&insert);
-    code = code != SQLITE_OK ? code : released[0];
-    return code != SQLITE_OK ? code : released[1];
+    results_statement_release(&update);
+    results_statement_release(&insert);
 }
 
 // --- runs ----------------------------------------------------------------------------------------
@@ -288,11 +225,9 @@ static int write_points(struct results_plan *plan, struct results_database *data
 int results_plan_add(const struct results_plan *plan, struct results_database *database,
                      uint32_t point, uint32_t from, uint32_t to)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO plan(run_key, point_id, replication, seed, state)"
-                           " VALUES(?, ?, ?, ?, 'planned') ON CONFLICT DO NOTHING");
+    struct results_statement s =
+        RESULTS_PREPARE(database, "INSERT INTO plan(run_key, point_id, replication, seed, state)"
+                                  " VALUES(?, ?, ?, ?, 'planned') ON CONFLICT DO NOTHING");
     for (uint32_t r = from; r < to; r++) {
         uint64_t seed = scenario_replication_seed(plan->sweep, &plan->sweep->points[point], r);
         char key[RESULTS_KEY_SIZE];
@@ -301,18 +236,14 @@ int results_plan_add(const struct results_plan *plan, struct results_database *d
         if (!results_plan_is_mine(plan, point, key)) {
             continue;
         }
-        results_statement_text(&s, key);
-        results_statement_i64(&s, plan->point_ids[point]);
-        results_statement_i64(&s, r);
-        results_statement_u64(&s, seed);
-        results_statement_execute(&s);
+        RESULTS_EXECUTE(&s, key, plan->point_ids[point], r, seed);
     }
     return results_statement_release(&s);
 }
 
 // What an earlier program left: runs that it had begun, and replications that the file no longer
 // has, or has again.
-static int settle_rows(struct results_plan *plan, struct results_database *database)
+static void settle_rows(struct results_plan *plan, struct results_database *database)
 {
     const struct scenario_replications *replications = &plan->sweep->replications;
     static const char *const changes[] = {
@@ -322,96 +253,63 @@ static int settle_rows(struct results_plan *plan, struct results_database *datab
         " point_id IN (SELECT id FROM point WHERE sweep_id = ?1)",
         "UPDATE plan SET state = 'planned' WHERE state = 'skipped' AND replication < ?2 AND"
         " point_id IN (SELECT id FROM point WHERE sweep_id = ?1)"};
-    int code = SQLITE_OK;
 
-    for (size_t i = 0; code == SQLITE_OK && i < sizeof(changes) / sizeof(changes[0]); i++) {
-        struct results_statement s;
-
-        results_statement_init(&s, database->connection, changes[i]);
-        results_statement_i64(&s, plan->sweep_id);
-        results_statement_i64(&s, replications->at_most);
-        results_statement_execute(&s);
-        code = results_statement_release(&s);
+    for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++) {
+        RESULTS_QUERY(database, changes[i], plan->sweep_id, replications->at_most);
     }
-    return code;
 }
 
 int results_plan_set_resume_command(struct results_database *database, int64_t sweep_id,
                                     const char *command)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "UPDATE sweep SET resume_command = nullif(?, '') WHERE id = ?");
-    results_statement_text(&s, command);
-    results_statement_i64(&s, sweep_id);
-    results_statement_execute(&s);
-    return results_statement_release(&s);
+    RESULTS_QUERY(database, "UPDATE sweep SET resume_command = nullif(?, '') WHERE id = ?", command,
+                  sweep_id);
+    return database->code;
 }
 
-// Returns false with a message where the database has other points, else a code.
-static bool write_all(struct results_plan *plan, struct results_database *database, int *code)
+static void write_all(struct results_plan *plan, struct results_database *database)
 {
     bool changed = false;
 
-    if (!results_plan_match(plan, database, code)) {
-        return false;
-    }
-    if (*code == SQLITE_OK) {
-        *code = write_sweep(plan, database, &changed);
-    }
-    if (*code == SQLITE_OK) {
-        *code = write_points(plan, database, &changed);
-    }
+    write_sweep(plan, database, &changed);
+    write_points(plan, database, &changed);
     // The file can change `role` and `with` without changing the definition or any point.
-    if (*code == SQLITE_OK) {
-        *code = with_number(database,
-                            "DELETE FROM axis_with WHERE axis_id IN"
-                            " (SELECT id FROM axis WHERE sweep_id = ?)",
-                            plan->sweep_id);
+    RESULTS_QUERY(database,
+                  "DELETE FROM axis_with WHERE axis_id IN"
+                  " (SELECT id FROM axis WHERE sweep_id = ?)",
+                  plan->sweep_id);
+    if (changed) {
+        write_axes(plan, database);
     }
-    if (*code == SQLITE_OK && changed) {
-        *code = write_axes(plan, database);
-    }
-    if (*code == SQLITE_OK) {
-        *code = results_database_write_conditions(database, plan);
-    }
-    for (uint32_t i = 0; *code == SQLITE_OK && i < plan->sweep->n_points; i++) {
+    results_database_write_conditions(database, plan);
+    for (uint32_t i = 0; i < plan->sweep->n_points; i++) {
         if (plan->point_ids[i] != 0) {
-            *code = results_plan_add(plan, database, i, 0, plan->sweep->replications.at_least);
+            results_plan_add(plan, database, i, 0, plan->sweep->replications.at_least);
         }
     }
-    if (*code == SQLITE_OK) {
-        *code = settle_rows(plan, database);
+    settle_rows(plan, database);
+    if (plan->options.command != NULL) {
+        results_plan_set_resume_command(database, plan->sweep_id, plan->options.command);
     }
-    if (*code == SQLITE_OK && plan->options.command != NULL) {
-        *code = results_plan_set_resume_command(database, plan->sweep_id, plan->options.command);
-    }
-    return true;
 }
 
 bool results_plan_write(struct results_plan *plan, struct results_database *database,
                         const struct scenario_sweep *sweep,
                         const struct results_plan_options *options)
 {
-    bool possible = true;
-
     results_text_clear(&database->message);
     results_plan_keys(plan, sweep, options);
     int code = results_database_begin(database);
-    if (code == SQLITE_OK) {
-        possible = write_all(plan, database, &code);
-        if (possible && code == SQLITE_OK) {
-            code = results_database_execute(database, "COMMIT");
-        }
+
+    plan->refused = !results_plan_match(plan, database, &code);
+    if (!plan->refused) {
+        write_all(plan, database);
     }
-    if (code == SQLITE_OK && possible) {
-        return true;
+    // A refusal and a point that no longer loads have their own messages.
+    if (database->message.size > 0) {
+        database->code = SQLITE_OK;
+        (void)results_database_execute(database, "ROLLBACK");
+        return false;
     }
-    if (possible && database->message.size == 0) {
-        results_database_fail(database, code);
-    }
-    plan->refused = !possible;
-    (void)results_database_execute(database, "ROLLBACK");
-    return false;
+    return results_database_commit(database);
 }

@@ -11,8 +11,8 @@
 #include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/source_digest.h"
-#include "results/database/statement.h"
 #include "util/stored.h"
 
 // What the database holds under the sweep's name.
@@ -25,16 +25,15 @@ struct held {
     int64_t points; // that the sweep has not, as far as is known
 };
 
-static int read_held(struct results_database *database, const char *name, struct held *held)
+static void read_held(struct results_database *database, const char *name, struct held *held)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "SELECT id, model, definition ->> '$.random_numbers',"
-                           " definition ->> '$.seed',"
-                           " (SELECT count(*) FROM point WHERE sweep_id = sweep.id), source_digest"
-                           " FROM sweep WHERE kind = 'sweep' AND name = ?");
-    results_statement_text(&s, name);
+    struct results_statement s =
+        RESULTS_PREPARE(database,
+                        "SELECT id, model, definition ->> '$.random_numbers',"
+                        " definition ->> '$.seed',"
+                        " (SELECT count(*) FROM point WHERE sweep_id = sweep.id), source_digest"
+                        " FROM sweep WHERE kind = 'sweep' AND name = ?",
+                        name);
     if (results_statement_row(&s)) {
         held->sweep_id = sqlite3_column_int64(s.statement, 0);
         held->model = (uint32_t)sqlite3_column_int64(s.statement, 1);
@@ -45,27 +44,24 @@ static int read_held(struct results_database *database, const char *name, struct
         (void)snprintf(held->source_digest, sizeof(held->source_digest), "%s",
                        results_column_text(s.statement, 5));
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // Finds the row of each of the sweep's points by its key.
-static int match_keys(struct results_plan *plan, struct results_database *database,
-                      struct held *held)
+static void match_keys(struct results_plan *plan, struct results_database *database,
+                       struct held *held)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "SELECT id FROM point WHERE point_key = ? AND sweep_id = ?");
-    for (uint32_t i = 0; i < plan->sweep->n_points && s.code == SQLITE_OK; i++) {
-        results_statement_text(&s, plan->point_keys[i]);
-        results_statement_i64(&s, held->sweep_id);
+    struct results_statement s =
+        RESULTS_PREPARE(database, "SELECT id FROM point WHERE point_key = ? AND sweep_id = ?");
+    for (uint32_t i = 0; i < plan->sweep->n_points; i++) {
+        RESULTS_BIND(&s, plan->point_keys[i], held->sweep_id);
         if (results_statement_row(&s)) {
             plan->point_ids[i] = sqlite3_column_int64(s.statement, 0);
             held->points--;
         }
         results_statement_again(&s);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // --- scenarios of another release ----------------------------------------------------------------
@@ -119,8 +115,7 @@ static int match_label(struct results_plan *plan, struct results_statement *find
     char *now = NULL;
     int code = SQLITE_OK;
 
-    results_statement_i64(find, held->sweep_id);
-    results_statement_text(find, point->label);
+    RESULTS_BIND(find, held->sweep_id, point->label);
     if (!results_statement_row(find)) {
         results_statement_again(find);
         return find->code;
@@ -149,61 +144,54 @@ static int match_label(struct results_plan *plan, struct results_statement *find
 
 // A later release may know more keys, so that the same point has another key there. Seeds that come
 // from a point's content would be others, too.
-static int match_labels(struct results_plan *plan, struct results_database *database,
-                        struct held *held, struct results_text *difference)
+static void match_labels(struct results_plan *plan, struct results_database *database,
+                         struct held *held, struct results_text *difference)
 {
-    struct results_statement find;
-    int code = SQLITE_OK;
-    int released;
-
-    results_statement_init(&find, database->connection,
-                           "SELECT id, scenario, point_key FROM point WHERE sweep_id = ? AND"
-                           " label = ?");
-    for (uint32_t i = 0; code == SQLITE_OK && held->points > 0 && difference->size == 0 &&
-                         i < plan->sweep->n_points;
+    struct results_statement find =
+        RESULTS_PREPARE(database, "SELECT id, scenario, point_key FROM point WHERE sweep_id = ? AND"
+                                  " label = ?");
+    for (uint32_t i = 0; held->points > 0 && difference->size == 0 && i < plan->sweep->n_points;
          i++) {
         if (plan->point_ids[i] == 0) {
-            code = match_label(plan, &find, i, held, difference);
+            results_database_check(database, match_label(plan, &find, i, held, difference));
         }
     }
-    released = results_statement_release(&find);
-    return code != SQLITE_OK ? code : released;
+    results_statement_release(&find);
 }
 
 // --- why not -------------------------------------------------------------------------------------
 
 // The program that made the sweep's last run, or else the file.
-static int read_program(struct results_database *database, int64_t sweep,
-                        struct results_text *program)
+static void read_program(struct results_database *database, int64_t sweep,
+                         struct results_text *program)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "SELECT coalesce((SELECT run.recoup FROM run JOIN point"
-                           " ON point.id = point_id WHERE sweep_id = ? ORDER BY run.id DESC"
-                           " LIMIT 1), (SELECT recoup FROM info))");
-    results_statement_i64(&s, sweep);
+    struct results_statement s =
+        RESULTS_PREPARE(database,
+                        "SELECT coalesce((SELECT run.recoup FROM run JOIN point"
+                        " ON point.id = point_id WHERE sweep_id = ? ORDER BY run.id DESC"
+                        " LIMIT 1), (SELECT recoup FROM info))",
+                        sweep);
     if (results_statement_row(&s)) {
         results_text_add(program, results_column_text(s.statement, 0));
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // The sweep's axes then and now; nothing where they are the same.
-static int compare_axes(const struct results_plan *plan, struct results_database *database,
-                        int64_t sweep, struct results_text *difference)
+static void compare_axes(const struct results_plan *plan, struct results_database *database,
+                         int64_t sweep, struct results_text *difference)
 {
     struct results_text now;
-    struct results_statement s;
 
     results_text_init(&now);
     for (uint32_t a = 0; a < plan->sweep->n_axes; a++) {
         results_text_format(&now, "%s%s", a > 0 ? ", " : "", plan->sweep->axes[a].name);
     }
-    results_statement_init(&s, database->connection,
-                           "SELECT group_concat(name, ', ') FROM"
-                           " (SELECT name FROM axis WHERE sweep_id = ? ORDER BY n)");
-    results_statement_i64(&s, sweep);
+    struct results_statement s =
+        RESULTS_PREPARE(database,
+                        "SELECT group_concat(name, ', ') FROM"
+                        " (SELECT name FROM axis WHERE sweep_id = ? ORDER BY n)",
+                        sweep);
     if (results_statement_row(&s)) {
         const char *then = results_column_text(s.statement, 0);
 
@@ -213,37 +201,29 @@ static int compare_axes(const struct results_plan *plan, struct results_database
         }
     }
     results_text_release(&now);
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // Whether the sweep, or a sweep that belongs to it, has runs left to do.
-static int read_unfinished(struct results_database *database, const char *name, bool *is_unfinished)
+static bool has_runs_left(struct results_database *database, const char *name)
 {
-    struct results_statement s;
-
-    results_statement_init(
-        &s, database->connection,
-        "SELECT 1 FROM sweep WHERE kind = 'sweep' AND ? IN (name, " RESULTS_SWEEP_PARENT_SQL
-        ") AND (resume_command IS NOT NULL OR EXISTS"
-        " (SELECT 1 FROM plan JOIN point ON point.id = point_id"
-        " WHERE sweep_id = sweep.id AND state IN ('planned', 'running')))");
-    results_statement_text(&s, name);
-    *is_unfinished = results_statement_row(&s);
-    return results_statement_release(&s);
+    return RESULTS_QUERY(
+               database,
+               "SELECT 1 FROM sweep WHERE kind = 'sweep' AND ? IN (name, " RESULTS_SWEEP_PARENT_SQL
+               ") AND (resume_command IS NOT NULL OR EXISTS"
+               " (SELECT 1 FROM plan JOIN point ON point.id = point_id"
+               " WHERE sweep_id = sweep.id AND state IN ('planned', 'running')))",
+               name) != 0;
 }
 
-static int refuse_program(const struct results_plan *plan, struct results_database *database,
-                          const struct held *held)
+static void refuse_program(const struct results_plan *plan, struct results_database *database,
+                           const struct held *held)
 {
-    bool is_unfinished = false;
+    bool is_unfinished = has_runs_left(database, plan->sweep->name);
     struct results_text program;
-    int code;
 
     results_text_init(&program);
-    code = read_program(database, held->sweep_id, &program);
-    if (code == SQLITE_OK) {
-        code = read_unfinished(database, plan->sweep->name, &is_unfinished);
-    }
+    read_program(database, held->sweep_id, &program);
     // Two releases print 0.2.0, and differ in their model.
     if (held->model == 3 && strcmp(results_text_string(&program), "0.2.0") == 0) {
         results_text_add(&program, " (commit 93cd809)");
@@ -275,7 +255,6 @@ static int refuse_program(const struct results_plan *plan, struct results_databa
     }
     results_text_add(&database->message, " it again with another database or sweep name");
     results_text_release(&program);
-    return code;
 }
 
 static void refuse_points(const struct results_plan *plan, struct results_database *database,
@@ -308,37 +287,49 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
                         database->path, results_text_string(reason));
 }
 
-bool results_plan_match(struct results_plan *plan, struct results_database *database, int *code)
+static bool match(struct results_plan *plan, struct results_database *database)
 {
     struct held held = {0};
     struct results_text difference;
     struct results_text axes;
 
     results_text_clear(&database->reason);
-    *code = read_held(database, plan->sweep->name, &held);
-    if (*code != SQLITE_OK || held.sweep_id == 0) {
+    read_held(database, plan->sweep->name, &held);
+    if (held.sweep_id == 0) {
         return true;
     }
     if (held.points > 0 &&
         (held.model != plan->options.model || results_sources_differ(held.source_digest))) {
-        *code = refuse_program(plan, database, &held);
-        return *code != SQLITE_OK;
+        refuse_program(plan, database, &held);
+        return false;
     }
     results_text_init(&difference);
     results_text_init(&axes);
-    *code = match_keys(plan, database, &held);
-    if (*code == SQLITE_OK && held.points > 0 && plan->sweep->common &&
+    match_keys(plan, database, &held);
+    if (held.points > 0 && plan->sweep->common &&
         strcmp(held.random_numbers, scenario_sweep_random_numbers(plan->sweep)) == 0 &&
         held.seed == plan->sweep->seed) {
-        *code = match_labels(plan, database, &held, &difference);
+        match_labels(plan, database, &held, &difference);
     }
-    if (*code == SQLITE_OK && held.points > 0) {
-        *code = compare_axes(plan, database, held.sweep_id, &axes);
-    }
-    if (*code == SQLITE_OK && held.points > 0) {
+    if (held.points > 0) {
+        compare_axes(plan, database, held.sweep_id, &axes);
         refuse_points(plan, database, &held, &difference, &axes);
     }
     results_text_release(&axes);
     results_text_release(&difference);
-    return *code != SQLITE_OK || held.points == 0;
+    return held.points == 0;
+}
+
+bool results_plan_match(struct results_plan *plan, struct results_database *database, int *code)
+{
+    bool matches = match(plan, database);
+
+    *code = database->code;
+    if (*code == SQLITE_OK) {
+        return matches;
+    }
+    // A refusal would rest on rows that could not be read.
+    results_text_clear(&database->reason);
+    results_text_clear(&database->message);
+    return true;
 }

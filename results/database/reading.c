@@ -10,6 +10,7 @@
 #include <sqlite3.h>
 
 #include "results/database/parts.h"
+#include "results/database/query.h"
 
 // SQLite would say "unable to open" of all of these.
 static bool is_file(struct results_database *database)
@@ -65,38 +66,23 @@ struct facts {
     int64_t objects;
 };
 
-static int read_facts(struct results_database *database, struct facts *facts)
-{
-    int code = results_database_number(database, "PRAGMA application_id", &facts->application);
-
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "PRAGMA user_version", &facts->version);
-    }
-    if (code == SQLITE_OK) {
-        code = results_database_number(database, "SELECT count(*) FROM sqlite_master",
-                                       &facts->objects);
-    }
-    return code;
-}
-
 // --- ways to open a file -------------------------------------------------------------------------
 
 // SQLite says nothing of a file that was opened read-only before it reads.
 static int open_with(struct results_database *database, const char *name, int flags,
                      const char *vfs, const char *pragma, struct facts *facts)
 {
-    int code;
-
     (void)sqlite3_close(database->connection);
-    database->connection = NULL;
-    code = sqlite3_open_v2(name, &database->connection, flags, vfs);
-    if (code == SQLITE_OK) {
-        code = sqlite3_busy_timeout(database->connection, RESULTS_DATABASE_WAIT_MS);
+    // This also forgets the error of an earlier attempt.
+    database->code = sqlite3_open_v2(name, &database->connection, flags, vfs);
+    if (database->code == SQLITE_OK) {
+        database->code = sqlite3_busy_timeout(database->connection, RESULTS_DATABASE_WAIT_MS);
     }
-    if (code == SQLITE_OK) {
-        code = results_database_execute(database, pragma);
-    }
-    return code == SQLITE_OK ? read_facts(database, facts) : code;
+    results_script(database, pragma);
+    facts->application = RESULTS_QUERY(database, "PRAGMA application_id");
+    facts->version = RESULTS_QUERY(database, "PRAGMA user_version");
+    facts->objects = RESULTS_QUERY(database, "SELECT count(*) FROM sqlite_master");
+    return database->code;
 }
 
 // As a file that nobody changes, which needs no lock and no file beside it.
@@ -190,32 +176,34 @@ static enum results_reading fail(struct results_database *database, int code)
     return database->refused ? RESULTS_READING_REFUSED : RESULTS_READING_FAILED;
 }
 
-// Puts a copy that ends with the connection in the place of a file of an earlier version, and
-// brings that up to date: the file itself stays as it is.
-static int read_as_current(struct results_database *database, int64_t version)
+void results_database_copy(struct results_database *database, const char *schema, sqlite3 *source)
 {
-    sqlite3 *file = database->connection;
-    sqlite3_backup *backup;
-    int code;
+    if (database->code != SQLITE_OK) {
+        return;
+    }
+    sqlite3_backup *backup = sqlite3_backup_init(database->connection, schema, source, "main");
 
-    database->connection = NULL;
-    code = sqlite3_open_v2("", &database->connection, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE,
-                           NULL);
-    backup =
-        code == SQLITE_OK ? sqlite3_backup_init(database->connection, "main", file, "main") : NULL;
     if (backup != NULL) {
         (void)sqlite3_backup_step(backup, -1);
         (void)sqlite3_backup_finish(backup);
-        code = sqlite3_extended_errcode(database->connection);
     }
+    database->code = sqlite3_extended_errcode(database->connection);
+}
+
+// Puts a copy that ends with the connection in the place of a file of an earlier version, and
+// brings that up to date: the file itself stays as it is.
+static void read_as_current(struct results_database *database, int64_t version)
+{
+    sqlite3 *file = database->connection;
+
+    results_database_check(database,
+                           sqlite3_open_v2("", &database->connection,
+                                           SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, NULL));
+    results_database_copy(database, "main", file);
     (void)sqlite3_close(file);
-    if (code == SQLITE_OK) {
-        code = results_database_execute(database, "BEGIN");
-    }
-    if (code == SQLITE_OK) {
-        code = results_database_migrate(database, version);
-    }
-    return code == SQLITE_OK ? results_database_execute(database, "COMMIT") : code;
+    results_script(database, "BEGIN");
+    results_database_migrate(database, version);
+    results_script(database, "COMMIT");
 }
 
 enum results_reading results_database_open_reading(struct results_database *database,
@@ -240,9 +228,9 @@ enum results_reading results_database_open_reading(struct results_database *data
         return RESULTS_READING_REFUSED;
     }
     if (reading == RESULTS_READING && facts.version < RESULTS_DATABASE_VERSION) {
-        code = read_as_current(database, facts.version);
+        read_as_current(database, facts.version);
     }
-    return code == SQLITE_OK ? reading : fail(database, code);
+    return database->code == SQLITE_OK ? reading : fail(database, database->code);
 }
 
 bool results_database_has_its_log(struct results_database *database)

@@ -7,43 +7,22 @@
 #include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
-#include "results/database/statement.h"
+#include "results/database/query.h"
 #include "results/database/writer.h"
 #include "scenarios/config/config.h"
 
-// The id of the row whose key column has this value; `*id` stays 0 where there is none.
-static int find_id(struct results_database *database, const char *sql, const char *key, int64_t *id)
-{
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection, sql);
-    results_statement_text(&s, key);
-    if (results_statement_row(&s)) {
-        *id = sqlite3_column_int64(s.statement, 0);
-    }
-    return results_statement_release(&s);
-}
-
 // Single runs of one scenario are the points of one sweep of kind 'run'.
-static int upsert_sweep(struct results_database *database, const struct results_run *run,
-                        int64_t *id)
+static int64_t upsert_sweep(struct results_database *database, const struct results_run *run)
 {
-    struct results_statement s;
     char key[RESULTS_KEY_SIZE];
 
     results_single_runs_key(run->scenario->name, key);
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO sweep(sweep_key, kind, name, about, definition, selection)"
-                           " VALUES(?, 'run', ?, 'Single runs of this scenario.', '', ?)"
-                           " ON CONFLICT DO NOTHING");
-    results_statement_text(&s, key);
-    results_statement_text(&s, run->scenario->name);
-    results_statement_i64(&s, RESULTS_SELECTION_VERSION);
-    results_statement_execute(&s);
-    if (results_statement_release(&s) != SQLITE_OK) {
-        return sqlite3_extended_errcode(database->connection);
-    }
-    return find_id(database, "SELECT id FROM sweep WHERE sweep_key = ?", key, id);
+    RESULTS_QUERY(database,
+                  "INSERT INTO sweep(sweep_key, kind, name, about, definition, selection)"
+                  " VALUES(?, 'run', ?, 'Single runs of this scenario.', '', ?)"
+                  " ON CONFLICT DO NOTHING",
+                  key, run->scenario->name, RESULTS_SELECTION_VERSION);
+    return RESULTS_QUERY(database, "SELECT id FROM sweep WHERE sweep_key = ?", key);
 }
 
 // What distinguishes the point for people: the values that the command line set.
@@ -62,49 +41,37 @@ static void point_label(const struct scenario *scenario, struct results_text *la
     }
 }
 
-static int upsert_point(struct results_database *database, const struct results_run *run,
-                        int64_t sweep, int64_t *id)
+static int64_t upsert_point(struct results_database *database, const struct results_run *run,
+                            int64_t sweep)
 {
-    struct results_statement s;
     struct results_text label;
     char key[RESULTS_KEY_SIZE];
     char *text = results_without_seed(run->scenario->canonical);
-    int code;
 
     results_point_key(run, key);
     results_text_init(&label);
     point_label(run->scenario, &label);
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO point(point_key, sweep_id, label, profile, scenario,"
-                           " command) VALUES(?, ?, ?, ?, ?, ?) ON CONFLICT(point_key) DO UPDATE SET"
-                           " command = excluded.command WHERE command = ''");
-    results_statement_text(&s, key);
-    results_statement_i64(&s, sweep);
-    results_statement_text(&s, results_text_string(&label));
-    results_statement_text(&s, results_scenario_profile(run->scenario));
-    results_statement_text(&s, text);
-    results_statement_text(&s, run->words != NULL ? run->words : "");
-    results_statement_execute(&s);
-    code = results_statement_release(&s);
+    RESULTS_QUERY(database,
+                  "INSERT INTO point(point_key, sweep_id, label, profile, scenario,"
+                  " command) VALUES(?, ?, ?, ?, ?, ?) ON CONFLICT(point_key) DO UPDATE SET"
+                  " command = excluded.command WHERE command = ''",
+                  key, sweep, results_text_string(&label), results_scenario_profile(run->scenario),
+                  text, run->words != NULL ? run->words : "");
     results_text_release(&label);
     free(text);
-    return code != SQLITE_OK
-               ? code
-               : find_id(database, "SELECT id FROM point WHERE point_key = ?", key, id);
+    return RESULTS_QUERY(database, "SELECT id FROM point WHERE point_key = ?", key);
 }
 
 // A run of this key that the file holds already: is it the same?
-static int find_run(struct results_database *database, const struct results_record *record,
-                    const char *key, enum results_database_status *status)
+static void find_run(struct results_database *database, const struct results_record *record,
+                     const char *key, enum results_database_status *status)
 {
-    struct results_statement s;
     struct results_text hex;
 
     results_text_init(&hex);
     results_text_hex(&hex, record->facts.fingerprint, sizeof(record->facts.fingerprint));
-    results_statement_init(&s, database->connection,
-                           "SELECT fingerprint FROM run WHERE run_key = ?");
-    results_statement_text(&s, key);
+    struct results_statement s =
+        RESULTS_PREPARE(database, "SELECT fingerprint FROM run WHERE run_key = ?", key);
     *status = RESULTS_DATABASE_ADDED;
     if (results_statement_row(&s)) {
         const char *held = results_column_text(s.statement, 0);
@@ -121,90 +88,64 @@ static int find_run(struct results_database *database, const struct results_reco
         }
     }
     results_text_release(&hex);
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-static int write_run(struct results_database *database, const struct results_run *run,
-                     const struct results_record *record, const struct results_execution *execution,
-                     const char *key, int64_t point)
+static void write_run(struct results_database *database, const struct results_run *run,
+                      const struct results_record *record,
+                      const struct results_execution *execution, const char *key, int64_t point)
 {
     struct results_place place = {key, point, 0, run->scenario->config.seed};
     struct results_writer writer;
-    int code = results_writer_init(&writer, database, run->version);
-    int released;
 
-    if (code == SQLITE_OK) {
-        code = results_writer_add(&writer, record, &place, execution);
-    }
-    released = results_writer_release(&writer);
-    return code != SQLITE_OK ? code : released;
-}
-
-// The rows that the run stands under; made where they are missing.
-static int find_place(struct results_database *database, const struct results_run *run,
-                      int64_t *point)
-{
-    int64_t sweep = 0;
-    int code = upsert_sweep(database, run, &sweep);
-
-    return code == SQLITE_OK ? upsert_point(database, run, sweep, point) : code;
+    results_writer_init(&writer, database, run->version);
+    results_writer_add(&writer, record, &place, execution);
+    results_writer_release(&writer);
 }
 
 // One run within the caller's transaction. The point is looked for once.
-static int append_record(struct results_database *database, const struct results_run *run,
-                         const struct results_record *record,
-                         const struct results_execution *execution, int64_t *point,
-                         enum results_database_status *status)
+static void append_record(struct results_database *database, const struct results_run *run,
+                          const struct results_record *record,
+                          const struct results_execution *execution, int64_t *point,
+                          enum results_database_status *status)
 {
     char key[RESULTS_KEY_SIZE];
-    int code;
 
     results_run_key(run, key);
-    code = find_run(database, record, key, status);
-    if (code == SQLITE_OK && *status == RESULTS_DATABASE_ADDED && *point == 0) {
-        code = find_place(database, run, point);
+    find_run(database, record, key, status);
+    if (*status == RESULTS_DATABASE_ADDED && *point == 0) {
+        *point = upsert_point(database, run, upsert_sweep(database, run));
     }
-    if (code == SQLITE_OK && *status == RESULTS_DATABASE_ADDED) {
-        code = write_run(database, run, record, execution, key, *point);
+    if (*status == RESULTS_DATABASE_ADDED) {
+        write_run(database, run, record, execution, key, *point);
         results_text_format(&database->message, "%s: run %s was added", database->path, key);
     }
-    return code;
 }
 
 // Unlike a sweep, single runs reuse no stored result, so other code may add to their point.
-static int warn_of_mixed_sources(struct results_database *database, int64_t point)
+static void warn_of_mixed_sources(struct results_database *database, int64_t point)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "SELECT count(DISTINCT source_digest) FROM run WHERE point_id = ?");
-    results_statement_i64(&s, point);
-    if (results_statement_row(&s) && sqlite3_column_int64(s.statement, 0) > 1) {
+    if (RESULTS_QUERY(database, "SELECT count(DISTINCT source_digest) FROM run WHERE point_id = ?",
+                      point) > 1) {
         results_text_format(&database->message,
                             "%swarning: the means in %s now mix builds with different source "
                             "digests; use one database per build",
                             database->message.size > 0 ? "; " : "", database->path);
     }
-    return results_statement_release(&s);
 }
 
 // Ends the transaction. False: nothing was changed, and the message says why.
-static bool finish(struct results_database *database, int code, int64_t point)
+static bool finish(struct results_database *database, int64_t point)
 {
-    if (code == SQLITE_OK && point != 0) {
-        code = results_database_summarize(database, point);
-        code = code == SQLITE_OK ? warn_of_mixed_sources(database, point) : code;
+    if (point != 0) {
+        results_database_summarize(database, point);
+        warn_of_mixed_sources(database, point);
     }
-    if (code == SQLITE_OK) {
-        code = results_database_execute(database, "COMMIT");
-    }
-    if (code != SQLITE_OK) {
-        results_text_clear(&database->message);
-        results_database_fail(database, code);
-        (void)results_database_execute(database, "ROLLBACK");
+    if (!results_database_commit(database)) {
         results_database_discard(database);
+        return false;
     }
-    return code == SQLITE_OK;
+    return true;
 }
 
 enum results_database_status results_database_append(struct results_database *database,
@@ -226,12 +167,10 @@ enum results_database_status results_database_append(struct results_database *da
         results_database_fail(database, code);
         return RESULTS_DATABASE_FAILED;
     }
-    code = results_database_begin(database);
-    if (code == SQLITE_OK) {
-        code = append_record(database, run, &record, execution, &point, &status);
-    }
+    results_database_begin(database);
+    append_record(database, run, &record, execution, &point, &status);
     results_record_release(&record);
-    return finish(database, code, point) ? status : RESULTS_DATABASE_FAILED;
+    return finish(database, point) ? status : RESULTS_DATABASE_FAILED;
 }
 
 bool results_database_append_runs(struct results_database *database, struct scenario *scenario,
@@ -241,22 +180,21 @@ bool results_database_append_runs(struct results_database *database, struct scen
     struct results_run run = *like;
     struct results_text differs;
     int64_t point = 0;
-    int code = results_database_begin(database);
-    bool done;
 
+    results_database_begin(database);
     run.scenario = scenario;
     memset(counts, 0, RESULTS_DATABASE_FAILED * sizeof(*counts));
     results_text_init(&differs);
-    for (uint32_t i = 0; i < n && code == SQLITE_OK; i++) {
+    for (uint32_t i = 0; i < n && database->code == SQLITE_OK; i++) {
         enum results_database_status status = RESULTS_DATABASE_ADDED;
 
         results_text_clear(&database->message);
         if (scenario_reseed(scenario, runs[i].seed) != SCENARIO_OK) {
-            code = SQLITE_NOMEM;
+            results_database_check(database, SQLITE_NOMEM);
             break;
         }
-        code = append_record(database, &run, runs[i].record, &runs[i].execution, &point, &status);
-        counts[status] += code == SQLITE_OK && status != RESULTS_DATABASE_FAILED ? 1 : 0;
+        append_record(database, &run, runs[i].record, &runs[i].execution, &point, &status);
+        counts[status] += database->code == SQLITE_OK && status != RESULTS_DATABASE_FAILED ? 1 : 0;
         if (status == RESULTS_DATABASE_DIFFERS && differs.size == 0) {
             results_text_add(&differs, results_text_string(&database->message));
         }
@@ -264,6 +202,5 @@ bool results_database_append_runs(struct results_database *database, struct scen
     results_text_clear(&database->message);
     results_text_add(&database->message, results_text_string(&differs));
     results_text_release(&differs);
-    done = finish(database, code, point);
-    return done;
+    return finish(database, point);
 }

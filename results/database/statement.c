@@ -24,17 +24,29 @@ void results_metric_sql(const struct scenario_metric *metric, struct results_tex
 
 void results_statement_init(struct results_statement *s, sqlite3 *connection, const char *sql)
 {
-    s->statement = NULL;
-    s->next = 1;
+    *s = (struct results_statement){.next = 1};
     s->code = sqlite3_prepare_v2(connection, sql, -1, &s->statement, NULL);
+}
+
+static void keep_error(struct results_statement *s, int code)
+{
+    if (s->code == SQLITE_OK) {
+        s->code = code;
+    }
+    if (s->shared_code != NULL && *s->shared_code == SQLITE_OK) {
+        *s->shared_code = code;
+    }
+}
+
+bool results_statement_is_usable(const struct results_statement *s)
+{
+    return s->code == SQLITE_OK && (s->shared_code == NULL || *s->shared_code == SQLITE_OK);
 }
 
 static void statement_bound(struct results_statement *s, int code)
 {
     s->next++;
-    if (s->code == SQLITE_OK) {
-        s->code = code;
-    }
+    keep_error(s, code);
 }
 
 void results_statement_i64(struct results_statement *s, int64_t value)
@@ -78,10 +90,10 @@ void results_statement_null(struct results_statement *s)
 
 bool results_statement_row(struct results_statement *s)
 {
-    int code = s->code == SQLITE_OK ? sqlite3_step(s->statement) : SQLITE_DONE;
+    int code = results_statement_is_usable(s) ? sqlite3_step(s->statement) : s->code;
 
     if (code != SQLITE_ROW && code != SQLITE_DONE) {
-        s->code = code;
+        keep_error(s, code);
     }
     return code == SQLITE_ROW;
 }
@@ -105,17 +117,14 @@ void results_statement_execute(struct results_statement *s)
 void results_statement_again(struct results_statement *s)
 {
     if (s->statement != NULL) {
-        int code = sqlite3_reset(s->statement);
-
-        s->code = s->code == SQLITE_OK ? code : s->code;
+        keep_error(s, sqlite3_reset(s->statement));
     }
     s->next = 1;
 }
 
 int results_statement_release(struct results_statement *s)
 {
-    int code = sqlite3_finalize(s->statement);
-
+    keep_error(s, sqlite3_finalize(s->statement));
     s->statement = NULL;
-    return s->code == SQLITE_OK ? code : s->code;
+    return s->code == SQLITE_OK && s->shared_code != NULL ? *s->shared_code : s->code;
 }

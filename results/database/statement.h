@@ -20,6 +20,7 @@ struct results_statement {
     sqlite3_stmt *statement;
     int next; // parameter to be bound
     int code; // SQLITE_OK, or the first error
+    int *shared_code; // the first error of its database (query.h), or NULL
 };
 
 void results_statement_init(struct results_statement *s, sqlite3 *connection, const char *sql);
@@ -30,6 +31,8 @@ void results_statement_text(struct results_statement *s, const char *value); // 
 void results_statement_hex(struct results_statement *s, const uint8_t *bytes, uint32_t size);
 void results_statement_null(struct results_statement *s);
 
+// Whether neither the statement nor its database has an error.
+bool results_statement_is_usable(const struct results_statement *s);
 // True while there is a row to be read.
 bool results_statement_row(struct results_statement *s);
 // A text of the row; "" where it is null, as it may be in a file that another program wrote. Valid

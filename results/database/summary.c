@@ -10,7 +10,7 @@
 #include "models/strata.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
-#include "results/database/statement.h"
+#include "results/database/query.h"
 #include "results/statistics/compare.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/metrics.h"
@@ -29,8 +29,8 @@ struct matrix {
     size_t n_runs;
     struct matrix_run *runs;     // ascending by id
     struct results_value *cells; // [run * n_metrics + metric]
-    int64_t *picked; // one metric of some runs
-    uint32_t *positions; // of those runs
+    int64_t *picked;             // one metric of some runs
+    uint32_t *positions;         // of those runs
     size_t runs_capacity, cells_capacity, picked_capacity, positions_capacity;
 };
 
@@ -56,8 +56,8 @@ static void matrix_release(struct matrix *m)
 static void runs_query(struct results_text *sql)
 {
     results_text_add(sql, "SELECT id, job_failovers > 0, state = 'TIMEOUT', (SELECT seed FROM sweep"
-                          " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1) AND "
-                          RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
+                          " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1) "
+                          "AND " RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
 
@@ -97,20 +97,18 @@ static void add_run(struct matrix *m, sqlite3_stmt *row)
     m->n_runs++;
 }
 
-static int read_runs(struct results_database *database, int64_t point, struct matrix *m)
+static void read_runs(struct results_database *database, int64_t point, struct matrix *m)
 {
-    struct results_statement s;
     struct results_text sql;
 
     results_text_init(&sql);
     runs_query(&sql);
-    results_statement_init(&s, database->connection, results_text_string(&sql));
+    struct results_statement s = RESULTS_PREPARE(database, results_text_string(&sql), point);
     results_text_release(&sql);
-    results_statement_i64(&s, point);
     while (results_statement_row(&s)) {
         add_run(m, s.statement);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 static void add_cause(struct matrix *m, size_t run, const char *cause, int64_t ns)
@@ -126,15 +124,15 @@ static void add_cause(struct matrix *m, size_t run, const char *cause, int64_t n
 }
 
 // Both queries are in the order of the runs' ids, so one walk over both finds each run.
-static int read_causes(struct results_database *database, int64_t point, struct matrix *m)
+static void read_causes(struct results_database *database, int64_t point, struct matrix *m)
 {
-    struct results_statement s;
     size_t run = 0;
 
-    results_statement_init(&s, database->connection,
-                           "SELECT run_id, cause, ns FROM lost_work WHERE run_id IN"
-                           " (SELECT id FROM run WHERE point_id = ?1) ORDER BY run_id");
-    results_statement_i64(&s, point);
+    struct results_statement s =
+        RESULTS_PREPARE(database,
+                        "SELECT run_id, cause, ns FROM lost_work WHERE run_id IN"
+                        " (SELECT id FROM run WHERE point_id = ?1) ORDER BY run_id",
+                        point);
     while (results_statement_row(&s)) {
         int64_t id = sqlite3_column_int64(s.statement, 0);
 
@@ -146,16 +144,7 @@ static int read_causes(struct results_database *database, int64_t point, struct 
                       sqlite3_column_int64(s.statement, 2));
         }
     }
-    return results_statement_release(&s);
-}
-
-static void bind_known(struct results_statement *s, double value)
-{
-    if (isnan(value)) {
-        results_statement_null(s);
-    } else {
-        results_statement_real(s, value);
-    }
+    results_statement_release(&s);
 }
 
 static void bind_statistics(struct results_statement *s, const struct results_sample *sample)
@@ -163,15 +152,8 @@ static void bind_statistics(struct results_statement *s, const struct results_sa
     struct results_spread spread;
 
     results_sample_spread(sample, &spread);
-    results_statement_real(s, spread.mean);
-    bind_known(s, spread.sd);
-    bind_known(s, spread.low_95);
-    bind_known(s, spread.high_95);
-    results_statement_real(s, spread.p50);
-    results_statement_real(s, spread.p95);
-    results_statement_real(s, spread.p99);
-    results_statement_i64(s, spread.min);
-    results_statement_i64(s, spread.max);
+    RESULTS_BIND(s, spread.mean, spread.sd, spread.low_95, spread.high_95, spread.p50, spread.p95,
+                 spread.p99, spread.min, spread.max);
 }
 
 static void bind_warnings(struct results_statement *s, unsigned warnings)
@@ -180,7 +162,7 @@ static void bind_warnings(struct results_statement *s, unsigned warnings)
 
     results_text_init(&text);
     results_warnings_add(&text, warnings);
-    results_statement_text(s, results_text_string(&text));
+    RESULTS_BIND(s, results_text_string(&text));
     results_text_release(&text);
 }
 
@@ -210,58 +192,36 @@ static void insert_row(struct results_statement *s, struct matrix *m, int64_t po
     results_sample_init(&sample, m->picked, n);
     sample.positions = m->positions[0] != 0 ? m->positions : NULL;
     warnings |= results_sample_warnings(&sample) | (censored ? RESULTS_WARNING_CENSORED : 0);
-    results_statement_i64(s, point);
-    results_statement_text(s, scenario_metric_at(metric)->name);
-    results_statement_text(s, failover ? "failover" : "all");
-    results_statement_u64(s, n);
-    results_statement_text(s, censored ? "censored" : "finite");
+    RESULTS_BIND(s, point, scenario_metric_at(metric)->name, failover ? "failover" : "all", n,
+                 censored ? "censored" : "finite");
     bind_statistics(s, &sample);
     bind_warnings(s, warnings);
     results_statement_execute(s);
     results_sample_release(&sample);
 }
 
-static int insert_rows(struct results_database *database, int64_t point, struct matrix *m)
+static void insert_rows(struct results_database *database, int64_t point, struct matrix *m)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection,
-                           "INSERT INTO summary VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
-                           " ?)");
+    struct results_statement s = RESULTS_PREPARE(
+        database, "INSERT INTO summary VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
+                  " ?)");
     for (uint32_t i = 0; i < m->n_metrics; i++) {
         insert_row(&s, m, point, i, false);
         insert_row(&s, m, point, i, true);
     }
-    return results_statement_release(&s);
-}
-
-static int remove_rows(struct results_database *database, int64_t point)
-{
-    struct results_statement s;
-
-    results_statement_init(&s, database->connection, "DELETE FROM summary WHERE point_id = ?");
-    results_statement_i64(&s, point);
-    results_statement_execute(&s);
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 int results_database_summarize(struct results_database *database, int64_t point)
 {
     struct matrix m;
-    int code;
 
     memset(&m, 0, sizeof(m));
     m.n_metrics = scenario_metric_count();
-    code = remove_rows(database, point);
-    if (code == SQLITE_OK) {
-        code = read_runs(database, point, &m);
-    }
-    if (code == SQLITE_OK) {
-        code = read_causes(database, point, &m);
-    }
-    if (code == SQLITE_OK) {
-        code = insert_rows(database, point, &m);
-    }
+    RESULTS_QUERY(database, "DELETE FROM summary WHERE point_id = ?", point);
+    read_runs(database, point, &m);
+    read_causes(database, point, &m);
+    insert_rows(database, point, &m);
     matrix_release(&m);
-    return code;
+    return database->code;
 }

@@ -7,8 +7,8 @@
 
 #include "results/database/definition.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/schema.h"
-#include "results/database/statement.h"
 
 static const char *const view_names[] = {
     "v_pareto", "v_summary_failover", "v_summary", "v_run", "v_fault", "v_point", "v_setting"};
@@ -41,13 +41,11 @@ static void add_literal(struct results_text *sql, const char *text)
 
 // One column per name of an axis: its number, or its text where it has none. An axis that is named
 // like a column of these views gets "axis_" before its name.
-static int add_axes(struct results_database *database, struct results_text *columns,
-                    struct results_text *names)
+static void add_axes(struct results_database *database, struct results_text *columns,
+                     struct results_text *names)
 {
-    struct results_statement s;
-
-    results_statement_init(
-        &s, database->connection,
+    struct results_statement s = RESULTS_PREPARE(
+        database,
         "SELECT name, lower(name) IN (SELECT lower(name) FROM pragma_table_xinfo('run')"
         "  UNION SELECT lower(name) FROM pragma_table_info('summary')"
         "  UNION VALUES ('sweep'), ('point'), ('profile'), ('point_id'), ('job_state'), ('unit'),"
@@ -68,7 +66,7 @@ static int add_axes(struct results_database *database, struct results_text *colu
         results_text_add(names, ", v_point.");
         add_identifier(names, prefix, name);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // The SQL function setting_column(name, path, kind, unit): the column of an axis in v_setting,
@@ -99,17 +97,11 @@ static void name_setting(sqlite3_context *context, int n_arguments, sqlite3_valu
 
 // Axes of different sweeps share a column if it has the same name. The axis `failure` needs
 // none, because every row has its failure type.
-static int add_settings(struct results_database *database, struct results_text *columns)
+static void add_settings(struct results_database *database, struct results_text *columns)
 {
-    struct results_statement s;
-    int code = sqlite3_create_function(database->connection, "setting_column", 4, SQLITE_UTF8, NULL,
-                                       name_setting, NULL, NULL);
-
-    if (code != SQLITE_OK) {
-        return code;
-    }
-    results_statement_init(
-        &s, database->connection,
+    results_define_function(database, "setting_column", 4, name_setting);
+    struct results_statement s = RESULTS_PREPARE(
+        database,
         "WITH named AS (SELECT *, setting_column(name, path, kind, unit) AS title FROM axis"
         "  WHERE name <> 'failure' OR path NOT IN ('faults', 'failure')),"
         " ranked AS (SELECT *, row_number() OVER (PARTITION BY sweep_id, title ORDER BY n) AS k"
@@ -129,7 +121,7 @@ static int add_settings(struct results_database *database, struct results_text *
             results_column_text(s.statement, 1));
         add_identifier(columns, "", results_column_text(s.statement, 0));
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 static void add_drops(struct results_text *sql)
@@ -139,13 +131,13 @@ static void add_drops(struct results_text *sql)
     }
 }
 
-int results_database_drop_views(struct results_database *database)
+void results_database_drop_views(struct results_database *database)
 {
     struct results_text sql;
 
     results_text_init(&sql);
     add_drops(&sql);
-    return results_database_execute_text(database, &sql);
+    results_script_text(database, &sql);
 }
 
 int results_database_views(struct results_database *database)
@@ -153,22 +145,18 @@ int results_database_views(struct results_database *database)
     struct results_text sql;
     struct results_text columns;
     struct results_text names;
-    int code;
 
     results_text_init(&sql);
     results_text_init(&columns);
     results_text_init(&names);
-    code = add_axes(database, &columns, &names);
+    add_axes(database, &columns, &names);
     add_drops(&sql);
     results_schema_views(&sql, results_text_string(&columns), results_text_string(&names));
     results_text_clear(&columns);
-    code = code == SQLITE_OK ? add_settings(database, &columns) : code;
+    add_settings(database, &columns);
     results_schema_settings(&sql, results_text_string(&columns));
     results_text_release(&columns);
     results_text_release(&names);
-    if (code != SQLITE_OK) {
-        results_text_release(&sql);
-        return code;
-    }
-    return results_database_execute_text(database, &sql);
+    results_script_text(database, &sql);
+    return database->code;
 }
