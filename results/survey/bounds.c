@@ -73,9 +73,9 @@ static int test_point(struct survey *survey, struct survey_point *point, const c
 {
     struct scenario scenario;
     int status = scenario_or_exit(load_expectations(canonical, &scenario));
-    struct results_bound *bounds = SIM_ARENA_NEW(&survey->arena, struct results_bound,
-                                                 (uint64_t)scenario.n_statistical_bounds + 1);
-    int code = status != SCENARIO_OK ? SQLITE_CORRUPT : bounds == NULL ? SQLITE_NOMEM : SQLITE_OK;
+    struct results_bound *bounds =
+        SURVEY_NEW(survey, struct results_bound, (uint64_t)scenario.n_statistical_bounds + 1);
+    int code = status != SCENARIO_OK ? SQLITE_CORRUPT : SQLITE_OK;
     point->bounds = bounds;
     for (uint32_t i = 0; code == SQLITE_OK && i < scenario.n_statistical_bounds; i++) {
         code = test(survey, point, &scenario.statistical_bounds[i], &bounds[point->n_bounds++]);

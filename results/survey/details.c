@@ -47,10 +47,7 @@ static int load_axis_names(struct survey *survey)
 {
     struct results_statement s;
 
-    survey->axes = SIM_ARENA_NEW(&survey->arena, struct survey_axis, SURVEY_AXES_MAX);
-    if (survey->axes == NULL) {
-        return SQLITE_NOMEM;
-    }
+    survey->axes = SURVEY_NEW(survey, struct survey_axis, SURVEY_AXES_MAX);
     survey_statement(survey, &s,
                      "SELECT id, name, path, kind, unit, role = 'condition' FROM axis"
                      " WHERE sweep_id IN (SELECT point.sweep_id FROM point WHERE %s)"
@@ -187,7 +184,6 @@ static int read_axis_values(struct survey *survey, const struct survey_axis *axi
             survey->points[value->point].settings[axis - survey->axes] = (struct survey_setting){
                 .text = value->text, .number = sqlite3_column_int64(s.statement, 2)};
             value->text = value_label(survey, axis, survey->points[value->point].label, value);
-            s.code = value->text == NULL ? SQLITE_NOMEM : s.code;
             *n += 1;
         }
     }
@@ -239,21 +235,18 @@ const char *survey_stored_value(const struct survey *survey, uint32_t axis, uint
     return survey->points[i].settings[axis].text;
 }
 
-bool survey_group_values(struct survey *survey, struct survey_axis *axis)
+void survey_group_values(struct survey *survey, struct survey_axis *axis)
 {
     uint32_t n = axis->n_values;
     uint32_t groups = n <= SURVEY_GROUPS_MAX ? n : axis->numeric ? SURVEY_GROUPS : 0;
-    uint32_t *of = SIM_ARENA_NEW(&survey->arena, uint32_t, (uint64_t)n + 1);
-    const char **texts = SIM_ARENA_NEW(&survey->arena, const char *, (uint64_t)groups + 1);
-    double *numbers = SIM_ARENA_NEW(&survey->arena, double, (uint64_t)groups + 1);
+    uint32_t *of = SURVEY_NEW(survey, uint32_t, (uint64_t)n + 1);
+    const char **texts = SURVEY_NEW(survey, const char *, (uint64_t)groups + 1);
+    double *numbers = SURVEY_NEW(survey, double, (uint64_t)groups + 1);
 
     axis->group_of = of;
     axis->group_texts = texts;
     axis->group_numbers = numbers;
     axis->n_groups = groups;
-    if (of == NULL || texts == NULL || numbers == NULL) {
-        return false;
-    }
     for (uint32_t g = 0; g < groups; g++) {
         uint32_t from = (uint32_t)((uint64_t)n * g / groups);
         uint32_t to = (uint32_t)((uint64_t)n * (g + 1) / groups);
@@ -270,40 +263,33 @@ bool survey_group_values(struct survey *survey, struct survey_axis *axis)
         texts[g] = survey_copy(survey, results_text_string(&text));
         results_text_release(&text);
         numbers[g] = axis->numbers[from + (to - from) / 2];
-        if (texts[g] == NULL) {
-            return false;
-        }
     }
-    return true;
 }
 
 static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *point_values)
 {
     struct survey_axis *axis = &survey->axes[index];
     struct axis_value *values = util_malloc(((size_t)survey->n_points + 1) * sizeof(*values));
-    double *numbers = SIM_ARENA_NEW(&survey->arena, double, (uint64_t)survey->n_points + 1);
+    double *numbers = SURVEY_NEW(survey, double, (uint64_t)survey->n_points + 1);
     uint32_t n = 0;
-    int code = SQLITE_NOMEM;
 
-    axis->texts = SIM_ARENA_NEW(&survey->arena, const char *, (uint64_t)survey->n_points + 1);
+    axis->texts = SURVEY_NEW(survey, const char *, (uint64_t)survey->n_points + 1);
     axis->numbers = numbers;
     axis->numeric = true;
-    if (numbers != NULL && axis->texts != NULL) {
-        code = read_axis_values(survey, axis, values, &n);
-    }
+    int code = read_axis_values(survey, axis, values, &n);
     for (uint32_t i = 0; code == SQLITE_OK && i < n; i++) {
         axis->numeric = axis->numeric && isfinite(values[i].number);
     }
     if (code == SQLITE_OK) {
         index_values(axis, numbers, values, n, index, point_values);
         axis->is_varied = axis->n_values > 1;
-        code = survey_group_values(survey, axis) ? SQLITE_OK : SQLITE_NOMEM;
+        survey_group_values(survey, axis);
     }
     free(values);
     return code;
 }
 
-int survey_label_point(struct survey *survey, struct survey_point *point)
+void survey_label_point(struct survey *survey, struct survey_point *point)
 {
     struct results_text label;
 
@@ -323,17 +309,6 @@ int survey_label_point(struct survey *survey, struct survey_point *point)
         point->label = survey_copy(survey, results_text_string(&label));
     }
     results_text_release(&label);
-    return point->label != NULL ? SQLITE_OK : SQLITE_NOMEM;
-}
-
-static int label_points(struct survey *survey)
-{
-    int code = SQLITE_OK;
-
-    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
-        code = survey_label_point(survey, &survey->points[i]);
-    }
-    return code;
 }
 
 int survey_load_axes(struct survey *survey)
@@ -342,17 +317,14 @@ int survey_load_axes(struct survey *survey)
     int code;
 
     code = load_axis_names(survey);
-    values = SIM_ARENA_NEW(&survey->arena, uint32_t *, (uint64_t)survey->n_points + 1);
-    if (code != SQLITE_OK || values == NULL) {
-        return code != SQLITE_OK ? code : SQLITE_NOMEM;
+    values = SURVEY_NEW(survey, uint32_t *, (uint64_t)survey->n_points + 1);
+    if (code != SQLITE_OK) {
+        return code;
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        values[i] = SIM_ARENA_NEW(&survey->arena, uint32_t, (uint64_t)survey->n_axes + 1);
+        values[i] = SURVEY_NEW(survey, uint32_t, (uint64_t)survey->n_axes + 1);
         survey->points[i].settings =
-            SIM_ARENA_NEW(&survey->arena, struct survey_setting, (uint64_t)survey->n_axes + 1);
-        if (values[i] == NULL || survey->points[i].settings == NULL) {
-            return SQLITE_NOMEM;
-        }
+            SURVEY_NEW(survey, struct survey_setting, (uint64_t)survey->n_axes + 1);
         for (uint32_t a = 0; a < survey->n_axes; a++) {
             values[i][a] = SURVEY_NONE;
         }
@@ -361,7 +333,10 @@ int survey_load_axes(struct survey *survey)
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code = load_axis(survey, a, values);
     }
-    return code == SQLITE_OK ? label_points(survey) : code;
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+        survey_label_point(survey, &survey->points[i]);
+    }
+    return code;
 }
 
 // --- causes, phases, crashes, findings -----------------------------------------------------------
@@ -424,10 +399,7 @@ static int load_crashes(struct survey *survey)
     for (uint32_t i = 0; i < survey->n_points; i++) {
         room += survey->points[i].n_failover;
     }
-    survey->crashes = SIM_ARENA_NEW(&survey->arena, struct survey_crash, room + 1);
-    if (survey->crashes == NULL) {
-        return SQLITE_NOMEM;
-    }
+    survey->crashes = SURVEY_NEW(survey, struct survey_crash, room + 1);
     survey_statement(survey, &s,
                      "SELECT run.point_id, failover.at_ns, effective_delay_ns,"
                      " run.job_lost_work_ns, run.job_failovers FROM failover"
@@ -488,10 +460,6 @@ static int join_rows(struct survey *survey, const char *sql, const char *separat
     }
     *joined = survey_copy(survey, results_text_string(&list));
     results_text_release(&list);
-    if (*joined == NULL) {
-        s.code = SQLITE_NOMEM;
-        *joined = "";
-    }
     return results_statement_release(&s);
 }
 

@@ -23,12 +23,8 @@ static int load_faults(struct survey *survey)
         }
         struct results_fault_counts *counts = &survey->points[index].faults;
         if (counts->list == NULL) {
-            counts->list = SIM_ARENA_NEW(&survey->arena, struct results_fault_count,
-                                         (uint64_t)sqlite3_column_int64(s.statement, 6));
-        }
-        if (counts->list == NULL) {
-            s.code = SQLITE_NOMEM;
-            break;
+            counts->list = SURVEY_NEW(survey, struct results_fault_count,
+                                      (uint64_t)sqlite3_column_int64(s.statement, 6));
         }
         struct results_fault_count *count = &counts->list[counts->n++];
         (void)snprintf(count->name, sizeof(count->name), "%s", results_column_text(s.statement, 1));
@@ -57,7 +53,6 @@ static int find_unused(struct survey *survey, struct survey_axis *axis)
         results_text_format(&text, "%s does not use %s; vary %s.", unused.user, unused.name,
                             unused.instead);
         axis->unused = survey_copy(survey, results_text_string(&text));
-        code = axis->unused != NULL ? code : SQLITE_NOMEM;
     }
     results_text_release(&text);
     return code;

@@ -66,12 +66,12 @@ static int load_with(struct survey *survey, uint32_t axis)
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
         if (index != previous) {
-            with = SIM_ARENA_NEW(&survey->arena, struct survey_with,
-                                 (uint64_t)sqlite3_column_int64(s.statement, 3));
+            with = SURVEY_NEW(survey, struct survey_with,
+                              (uint64_t)sqlite3_column_int64(s.statement, 3));
             previous = index;
         }
         if (with == NULL || index == SURVEY_NONE) {
-            s.code = SQLITE_NOMEM;
+            s.code = SQLITE_CORRUPT;
             break;
         }
         struct survey_setting *setting = &survey->points[index].settings[axis];
@@ -124,10 +124,7 @@ static int note(const struct survey *survey, const char *path, const char *text)
     results_statement_init(
         &s, survey->database.connection,
         "UPDATE sweep SET definition = json_set(definition, ?, ?) WHERE sweep_key = ?");
-    results_statement_text(&s, path);
-    results_statement_text(&s, text);
-    results_statement_text(&s, survey->key);
-    results_statement_execute(&s);
+    RESULTS_EXECUTE(&s, path, text, survey->key);
     return results_statement_release(&s);
 }
 

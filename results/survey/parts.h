@@ -4,11 +4,17 @@
 #ifndef RECOUP_RESULTS_SURVEY_PARTS_H
 #define RECOUP_RESULTS_SURVEY_PARTS_H
 
-#include "results/database/statement.h"
+#include "results/database/query.h"
 #include "results/survey/survey.h"
 
 // ids are row numbers and mean nothing; this is the order of the plan.
 #define SURVEY_POINT_ORDER "point.sweep_id, point.n, point.id"
+
+// A zeroed array in the survey's memory. Exits when out of memory.
+#define SURVEY_NEW(survey, type, count)                                                            \
+    ((type *)survey_allocated(SIM_ARENA_NEW(&(survey)->arena, type, count)))
+// Returns `memory`, or exits if it is NULL.
+void *survey_allocated(void *memory);
 
 // The loaders return SQLite codes.
 int survey_load(struct survey *survey);          // everything
@@ -27,18 +33,18 @@ int survey_split(struct survey *survey);
 // Does what survey_where describes, for at least one selected point. Returns a SQLite code.
 int survey_select(struct survey *survey, const bool *is_selected);
 // Makes `part` the survey of n > 0 points of `whole`, without its digest and without crashes. Its
-// memory is that of `owner`. Returns false when out of memory.
-bool survey_take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
+// memory is that of `owner`.
+void survey_take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
                         uint32_t n, struct survey *part);
-// Labels a point by the axes that have several values, if there are any. Returns a SQLite code.
-int survey_label_point(struct survey *survey, struct survey_point *point);
+// Labels a point by the axes that have several values, if there are any.
+void survey_label_point(struct survey *survey, struct survey_point *point);
 // Gives a pooled point the known issues that its members have so far.
 void survey_pool_flags(const struct survey *pooled, struct survey_point *point);
 // Does what survey_read_metric describes, for a pooled point.
 int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
                        const struct scenario_metric *metric, struct results_value *values);
-// Sets the groups of an axis from its values. Returns false when out of memory.
-bool survey_group_values(struct survey *survey, struct survey_axis *axis);
+// Sets the groups of an axis from its values.
+void survey_group_values(struct survey *survey, struct survey_axis *axis);
 
 // Prepares `format` with the survey's condition on `point` in place of its %s.
 void survey_statement(struct survey *survey, struct results_statement *s, const char *format);

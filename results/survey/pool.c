@@ -173,31 +173,28 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     add_worst(point, member);
 }
 
-// Appends the point of n members. Returns false when out of memory.
-static bool add_point(struct survey *pooled, const struct survey_point *const *members, uint32_t n)
+// Appends the point of n members.
+static void add_point(struct survey *pooled, const struct survey_point *const *members, uint32_t n)
 {
     const struct survey *source = pooled->source;
     const struct survey_point *first = members[0];
     struct survey_point *point = &pooled->points[pooled->n_points];
-    uint32_t *values = SIM_ARENA_NEW(&pooled->arena, uint32_t, source->n_axes);
-    struct survey_run *runs = SIM_ARENA_NEW(&pooled->arena, struct survey_run, first->n_runs);
-    *point = (struct survey_point){
-        .id = first->id,
-        .label = "all",
-        .short_name = first->short_name,
-        .profile = first->profile,
-        .scenario = first->scenario,
-        .command = "",
-        .values = values,
-        .is_current = true,
-        .settings = SIM_ARENA_NEW(&pooled->arena, struct survey_setting, source->n_axes),
-        .is_fixed = true,
-        .members = members,
-        .n_members = n,
-        .method = first->method};
-    if (values == NULL || runs == NULL || point->settings == NULL) {
-        return false;
-    }
+    uint32_t *values = SURVEY_NEW(pooled, uint32_t, source->n_axes);
+    struct survey_run *runs = SURVEY_NEW(pooled, struct survey_run, first->n_runs);
+    *point =
+        (struct survey_point){.id = first->id,
+                              .label = "all",
+                              .short_name = first->short_name,
+                              .profile = first->profile,
+                              .scenario = first->scenario,
+                              .command = "",
+                              .values = values,
+                              .is_current = true,
+                              .settings = SURVEY_NEW(pooled, struct survey_setting, source->n_axes),
+                              .is_fixed = true,
+                              .members = members,
+                              .n_members = n,
+                              .method = first->method};
     for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
         if (!survey_pools_axis(pooled, &source->axes[a])) {
             values[own] = first->values[a];
@@ -218,7 +215,6 @@ static bool add_point(struct survey *pooled, const struct survey_point *const *m
         survey_estimate_runs(point, metric, SURVEY_WITH_FAILOVER, &point->hit[metric]);
     }
     pooled->n_points += point->n_runs > 0 ? 1 : 0;
-    return true;
 }
 
 // --- the survey ----------------------------------------------------------------------------------
@@ -250,45 +246,43 @@ static bool comes_first(const void *left, const void *right, const void *context
     return order != 0 ? order < 0 : a->condition < b->condition;
 }
 
-// Pools the n points of one remaining condition. Returns false when out of memory.
-static bool add_points(struct survey *pooled, const struct grouping *g,
+// Pools the n points of one remaining condition.
+static void add_points(struct survey *pooled, const struct grouping *g,
                        const struct survey_point *const *points, uint32_t n, bool *is_seen)
 {
     uint32_t n_conditions = 0;
-    bool ok = true;
     for (uint32_t i = 0; i < n; i++) {
         n_conditions += is_seen[points[i]->condition] ? 0 : 1;
         is_seen[points[i]->condition] = true;
     }
-    for (uint32_t from = 0, to = 0; ok && from < n; from = to) {
+    for (uint32_t from = 0, to = 0; from < n; from = to) {
         while (to < n && compare_values(g, points[from], points[to], false) == 0) {
             to++;
         }
-        ok = to - from != n_conditions || add_point(pooled, points + from, to - from);
+        if (to - from == n_conditions) {
+            add_point(pooled, points + from, to - from);
+        }
     }
-    return ok;
 }
 
-static bool add_all_points(struct survey *pooled, const struct grouping *g)
+static void add_all_points(struct survey *pooled, const struct grouping *g)
 {
     const struct survey *source = g->source;
     const struct survey_point **points =
-        SIM_ARENA_NEW(&pooled->arena, const struct survey_point *, source->n_points);
-    bool *is_seen = SIM_ARENA_NEW(&pooled->arena, bool, source->n_conditions);
-    bool ok = points != NULL && is_seen != NULL;
+        SURVEY_NEW(pooled, const struct survey_point *, source->n_points);
+    bool *is_seen = SURVEY_NEW(pooled, bool, source->n_conditions);
     uint32_t n = 0;
-    for (uint32_t i = 0; ok && i < source->n_points; i++) {
+    for (uint32_t i = 0; i < source->n_points; i++) {
         points[n] = &source->points[i];
         n += source->points[i].n_runs > 0 ? 1 : 0;
     }
     util_sort((void *)points, n, sizeof(const struct survey_point *), comes_first, g);
-    for (uint32_t from = 0, to = 0; ok && from < n; from = to) {
+    for (uint32_t from = 0, to = 0; from < n; from = to) {
         while (to < n && compare_values(g, points[from], points[to], true) == 0) {
             to++;
         }
-        ok = add_points(pooled, g, points + from, to - from, is_seen);
+        add_points(pooled, g, points + from, to - from, is_seen);
     }
-    return ok;
 }
 
 // Narrows the axes to the values that are left, and finds the conditions again.
@@ -299,14 +293,13 @@ static int finish(struct survey *pooled)
     for (uint32_t i = 0; i < whole.n_points; i++) {
         all[i] = i;
     }
-    int code =
-        survey_take_points(pooled, &whole, all, whole.n_points, pooled) ? SQLITE_OK : SQLITE_NOMEM;
+    survey_take_points(pooled, &whole, all, whole.n_points, pooled);
     free(all);
-    for (uint32_t i = 0; code == SQLITE_OK && i < pooled->n_points; i++) {
-        code = survey_label_point(pooled, &pooled->points[i]);
+    for (uint32_t i = 0; i < pooled->n_points; i++) {
+        survey_label_point(pooled, &pooled->points[i]);
         pooled->points[i].stored_label = pooled->points[i].label;
     }
-    return code == SQLITE_OK ? survey_split(pooled) : code;
+    return survey_split(pooled);
 }
 
 int survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled)
@@ -322,19 +315,14 @@ int survey_pool(struct survey *pooled, const struct survey *source, const bool *
     pooled->confirmation = NULL;
     pooled->n_sensitivities = pooled->n_axes = pooled->n_points = 0;
     pooled->rejected = SURVEY_NONE;
-    pooled->axes = SIM_ARENA_NEW(&pooled->arena, struct survey_axis, source->n_axes);
-    pooled->points = SIM_ARENA_NEW(&pooled->arena, struct survey_point, source->n_points);
-    if (pooled->axes == NULL || pooled->points == NULL) {
-        return SQLITE_NOMEM;
-    }
+    pooled->axes = SURVEY_NEW(pooled, struct survey_axis, source->n_axes);
+    pooled->points = SURVEY_NEW(pooled, struct survey_point, source->n_points);
     for (uint32_t a = 0; a < source->n_axes; a++) {
         if (!is_pooled[a]) {
             pooled->axes[pooled->n_axes++] = source->axes[a];
         }
     }
-    if (!add_all_points(pooled, &(struct grouping){source, is_pooled})) {
-        return SQLITE_NOMEM;
-    }
+    add_all_points(pooled, &(struct grouping){source, is_pooled});
     return pooled->n_points > 0 ? finish(pooled) : SQLITE_OK;
 }
 

@@ -24,7 +24,7 @@ static uint32_t find_value(const int64_t *sorted, uint32_t n, uint32_t value)
 }
 
 // Keeps the values of an axis that the points of `part` have. `values` has a row for each point.
-static bool narrow_axis(struct survey *owner, struct survey *part, uint32_t a, uint32_t *values)
+static void narrow_axis(struct survey *owner, struct survey *part, uint32_t a, uint32_t *values)
 {
     struct survey_axis *axis = &part->axes[a];
     int64_t *used = util_calloc((size_t)part->n_points + 1, sizeof(*used));
@@ -40,9 +40,9 @@ static bool narrow_axis(struct survey *owner, struct survey *part, uint32_t a, u
             used[n++] = used[i];
         }
     }
-    const char **texts = SIM_ARENA_NEW(&owner->arena, const char *, (uint64_t)n + 1);
-    double *numbers = SIM_ARENA_NEW(&owner->arena, double, (uint64_t)n + 1);
-    for (uint32_t v = 0; texts != NULL && numbers != NULL && v < n; v++) {
+    const char **texts = SURVEY_NEW(owner, const char *, (uint64_t)n + 1);
+    double *numbers = SURVEY_NEW(owner, double, (uint64_t)n + 1);
+    for (uint32_t v = 0; v < n; v++) {
         texts[v] = axis->texts[used[v]];
         numbers[v] = axis->numbers[used[v]];
     }
@@ -54,7 +54,7 @@ static bool narrow_axis(struct survey *owner, struct survey *part, uint32_t a, u
     axis->texts = texts;
     axis->numbers = numbers;
     axis->n_values = n;
-    return texts != NULL && numbers != NULL && survey_group_values(owner, axis);
+    survey_group_values(owner, axis);
 }
 
 static bool has_lower_id(const void *a, const void *b, const void *context)
@@ -89,17 +89,13 @@ static const char *select_in_sql(struct survey *owner, const struct survey *part
     return copy;
 }
 
-bool survey_take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
+void survey_take_points(struct survey *owner, const struct survey *whole, const uint32_t *points,
                         uint32_t n, struct survey *part)
 {
-    struct sim_arena *arena = &owner->arena;
-    uint32_t *values = SIM_ARENA_NEW(arena, uint32_t, (uint64_t)n * whole->n_axes + 1);
-    part->axes = SIM_ARENA_NEW(arena, struct survey_axis, (uint64_t)whole->n_axes + 1);
-    part->points = SIM_ARENA_NEW(arena, struct survey_point, n);
-    part->ids = SIM_ARENA_NEW(arena, struct survey_id, n);
-    if (values == NULL || part->axes == NULL || part->points == NULL || part->ids == NULL) {
-        return false;
-    }
+    uint32_t *values = SURVEY_NEW(owner, uint32_t, (uint64_t)n * whole->n_axes + 1);
+    part->axes = SURVEY_NEW(owner, struct survey_axis, (uint64_t)whole->n_axes + 1);
+    part->points = SURVEY_NEW(owner, struct survey_point, n);
+    part->ids = SURVEY_NEW(owner, struct survey_id, n);
     memcpy(part->axes, whole->axes, whole->n_axes * sizeof(*part->axes));
     memset(&part->outcomes, 0, sizeof(part->outcomes));
     memset(part->n_broken, 0, sizeof(part->n_broken));
@@ -113,11 +109,10 @@ bool survey_take_points(struct survey *owner, const struct survey *whole, const 
         part->points[i].values = row;
     }
     util_sort(part->ids, n, sizeof(*part->ids), has_lower_id, NULL);
-    bool ok = (part->where = select_in_sql(owner, part)) != NULL;
-    for (uint32_t a = 0; ok && a < part->n_axes; a++) {
-        ok = narrow_axis(owner, part, a, values);
+    part->where = select_in_sql(owner, part);
+    for (uint32_t a = 0; a < part->n_axes; a++) {
+        narrow_axis(owner, part, a, values);
     }
-    return ok;
 }
 
 // With `is_own_only`, the points of other conditions do not count.
@@ -166,14 +161,11 @@ static const char *name_condition(struct survey *survey, const struct survey_poi
     return copy;
 }
 
-static bool list_conditions(struct survey *survey)
+static void list_conditions(struct survey *survey)
 {
     uint32_t n = survey->n_points;
-    uint32_t *order = SIM_ARENA_NEW(&survey->arena, uint32_t, (uint64_t)n + 1);
-    survey->conditions = SIM_ARENA_NEW(&survey->arena, struct survey_condition, (uint64_t)n + 1);
-    if (order == NULL || survey->conditions == NULL) {
-        return false;
-    }
+    uint32_t *order = SURVEY_NEW(survey, uint32_t, (uint64_t)n + 1);
+    survey->conditions = SURVEY_NEW(survey, struct survey_condition, (uint64_t)n + 1);
     for (uint32_t i = 0; i < n; i++) {
         order[i] = i;
     }
@@ -191,27 +183,18 @@ static bool list_conditions(struct survey *survey)
             condition->label = name_condition(survey, point);
         }
         condition->is_own = condition->is_own || point->has_own_condition;
-        if (condition->label == NULL) {
-            return false;
-        }
     }
-    return true;
 }
 
 static int make_part(struct survey *whole, struct survey_condition *condition)
 {
-    struct survey *part = condition->survey = SIM_ARENA_NEW(&whole->arena, struct survey, 1);
-    if (part == NULL) {
-        return SQLITE_NOMEM;
-    }
+    struct survey *part = condition->survey = SURVEY_NEW(whole, struct survey, 1);
     *part = *whole;
     // It owns nothing, and is never released.
     memset(&part->arena, 0, sizeof(part->arena));
     part->conditions = NULL;
     part->n_conditions = part->n_sensitivities = 0;
-    if (!survey_take_points(whole, whole, condition->points, condition->n_points, part)) {
-        return SQLITE_NOMEM;
-    }
+    survey_take_points(whole, whole, condition->points, condition->n_points, part);
     find_current(part, false);
     // Checking a point is slow, and a sample can have thousands that have no alternative.
     part->points[0].pending = part->points[0].pending && part->n_points > 1;
@@ -226,9 +209,7 @@ static int make_part(struct survey *whole, struct survey_condition *condition)
 
 int survey_split(struct survey *survey)
 {
-    if (!list_conditions(survey)) {
-        return SQLITE_NOMEM;
-    }
+    list_conditions(survey);
     find_current(survey, survey->n_conditions > 1);
     survey->conditions[0].survey = survey;
     int code = survey_digest(survey);
@@ -284,11 +265,11 @@ int survey_select(struct survey *survey, const bool *is_selected)
         has_own = has_own || (is_kept[i] && survey->points[i].has_own_condition);
     }
     const struct survey whole = *survey;
-    bool ok = survey_take_points(survey, &whole, points, n, survey);
+    survey_take_points(survey, &whole, points, n, survey);
     free(is_kept);
     free(points);
     // They were simulated under the scenario's own condition.
     survey->hides_sensitivities = !has_own;
     survey->is_selection = true;
-    return ok ? survey_split(survey) : SQLITE_NOMEM;
+    return survey_split(survey);
 }

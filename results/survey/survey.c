@@ -13,29 +13,27 @@
 #include "results/database/parts.h"
 #include "results/survey/parts.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/names.h"
+
+void *survey_allocated(void *memory)
+{
+    if (memory == NULL) {
+        util_out_of_memory();
+    }
+    return memory;
+}
 
 const char *survey_copy(struct survey *survey, const char *string)
 {
     size_t size = strlen(string) + 1;
-    char *copy = sim_arena_alloc(&survey->arena, size, 1);
 
-    if (copy != NULL) {
-        memcpy(copy, string, size);
-    }
-    return copy;
+    return memcpy(SURVEY_NEW(survey, char, size), string, size);
 }
 
 const char *survey_column(struct survey *survey, struct results_statement *s, int column)
 {
-    const char *text = results_column_text(s->statement, column);
-    const char *copy = survey_copy(survey, text);
-
-    if (copy == NULL) {
-        s->code = SQLITE_NOMEM;
-        return "";
-    }
-    return copy;
+    return survey_copy(survey, results_column_text(s->statement, column));
 }
 
 void survey_statement(struct survey *survey, struct results_statement *s, const char *format)
@@ -90,7 +88,7 @@ static int take_sweep(struct survey *survey, int64_t id)
                            " ->> '$.origin.held' IS NOT NULL, source_digest"
                            " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
-    if (survey->where != NULL && results_statement_row(&s)) {
+    if (results_statement_row(&s)) {
         survey->name = survey_column(survey, &s, 0);
         survey->about = survey_column(survey, &s, 1);
         survey->key = survey_column(survey, &s, 2);
@@ -220,15 +218,13 @@ static int read_sensitivities(struct survey *survey)
 {
     struct results_statement s;
 
-    survey->sensitivities =
-        SIM_ARENA_NEW(&survey->arena, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX + 1);
+    survey->sensitivities = SURVEY_NEW(survey, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX + 1);
     results_statement_init(&s, survey->database.connection,
                            "SELECT id, " RESULTS_SWEEP_IS_STEPWISE_SQL " FROM sweep"
                            " WHERE " RESULTS_SWEEP_PARENT_SQL " = ? AND EXISTS"
                            " (SELECT 1 FROM point JOIN run ON point_id = point.id"
                            "  WHERE sweep_id = sweep.id) ORDER BY name");
     results_statement_text(&s, survey->name);
-    s.code = survey->sensitivities == NULL ? SQLITE_NOMEM : s.code;
     while (results_statement_row(&s)) {
         struct survey *next = NULL;
 

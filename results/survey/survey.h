@@ -389,7 +389,7 @@ uint32_t survey_count_ended(const struct survey_point *point);
 // Whether runs are missing at random, as in a shard, so that the points have different seeds.
 bool survey_has_gaps(const struct survey *survey);
 
-// A copy in the survey's memory; NULL when out of memory.
+// A copy in the survey's memory.
 const char *survey_copy(struct survey *survey, const char *string);
 
 // mean and 95 % interval (Student's t) of values[0..n); NAN values are left out. Sorts them.
