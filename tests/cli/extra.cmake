@@ -59,6 +59,8 @@ recoup_test(cli.answers IN quick PYTHON test_answers.py ${recoup})
 recoup_test(cli.labels IN quick sanitized PYTHON test_labels.py ${recoup})
 recoup_test(cli.sweep_file IN release PYTHON test_sweep_file.py ${recoup})
 recoup_test(cli.front_door IN release PYTHON test_front_door.py ${recoup})
+recoup_test(cli.stated_values IN quick sanitized PYTHON test_stated_values.py ${recoup})
+recoup_test(cli.database_errors IN quick sanitized PYTHON test_database_errors.py ${recoup})
 recoup_test(cli.config_layers IN quick sanitized PYTHON test_config_layers.py ${recoup})
 recoup_test(cli.fuzz_patches_apply IN release
     PYTHON ${PROJECT_SOURCE_DIR}/scripts/fuzz-planted --check)

@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A database error is reported and commits nothing. Usage: test_database_errors.py RECOUP"""
+import contextlib
+import resource
+import shutil
+import sqlite3
+import subprocess
+
+from test_labels import SWEEP, Case
+from workspace import RECOUP, main
+
+OUTSIDE = 7
+RUN = ('run', 'job.yaml', '--runs', 3, '--db', 'to.db')
+PLAN = (*SWEEP, '--db', 'to.db')
+MERGE = ('merge', 'to.db', 'job.db')
+WRITERS = (RUN, PLAN, MERGE)
+
+
+class Errors(Case):
+    def setUp(self):
+        super().setUp()
+        self.recoup(*SWEEP)
+        self.recoup('run', 'job.yaml', '--set', 'name=other', '--db', 'to.db')
+        self.path = self.folder / 'to.db'
+
+    def dump(self):
+        with contextlib.closing(sqlite3.connect(self.path)) as connection:
+            return sorted(connection.iterdump())  # merge always creates the views again
+
+    def start(self, words, **options):
+        return subprocess.Popen([RECOUP, *map(str, words)], cwd=self.folder, text=True,
+                                stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, **options)
+
+    def assert_fails(self, process, pattern):
+        self.assertRegex(process.communicate()[1], pattern, process.args)
+        self.assertEqual(process.returncode, OUTSIDE, process.args)
+
+    def assert_nothing_is_written(self, words, pattern, **options):
+        before = self.dump()
+        self.assert_fails(self.start(words, **options), pattern)
+        self.assertEqual(self.dump(), before, words)
+
+    def test_an_error_at_each_step_of_a_transaction(self):
+        for words, tables in ((RUN, 'sweep point build run lost_work failover fault summary'),
+                              (PLAN, 'sweep point axis axis_value point_origin plan'),
+                              (MERGE, 'sweep point axis run failover execution plan')):
+            for table in tables.split():
+                with self.subTest(command=words[0], table=table):
+                    self.sql('to.db', 'DROP TRIGGER IF EXISTS refuse')
+                    self.sql('to.db', f'CREATE TRIGGER refuse BEFORE INSERT ON {table}'
+                                      " BEGIN SELECT raise(FAIL, 'refused'); END")
+                    self.assert_nothing_is_written(words, 'refused|constraint')
+
+    def test_locked(self):
+        before = self.dump()
+        with contextlib.closing(sqlite3.connect(self.path)) as holder:
+            holder.execute('BEGIN EXCLUSIVE')
+            # They wait for the lock at the same time.
+            for process in [self.start(words) for words in WRITERS]:
+                self.assert_fails(process, 'locked|another')
+        self.assertEqual(self.dump(), before)
+
+    def test_full(self):
+        def limit_files():
+            resource.setrlimit(resource.RLIMIT_FSIZE, (16384, 16384))
+
+        for words in WRITERS:
+            self.assert_nothing_is_written(words, 'full|cannot be written', preexec_fn=limit_files)
+
+    def test_read_only(self):
+        # Unlike permissions, an unknown write version in the header also stops root.
+        with open(self.path, 'r+b') as file:
+            file.seek(18)
+            file.write(b'\x03')
+        for words in WRITERS:
+            self.assert_nothing_is_written(words, 'read-only')
+
+    def damage(self, table):
+        [(size,)] = self.sql('to.db', 'PRAGMA page_size')
+        pages = self.sql('to.db', f"SELECT rootpage FROM sqlite_master WHERE tbl_name = '{table}'"
+                                  ' AND rootpage > 0')
+        with open(self.path, 'r+b') as file:
+            for (page,) in pages:
+                file.seek((page - 1) * size)
+                file.write(b'\xff' * size)
+
+    def test_damaged(self):
+        self.damage('point')
+        for words in WRITERS:
+            self.assert_fails(self.start(words), 'damaged')
+            self.assertEqual(self.sql('to.db', 'SELECT name FROM sweep'), [('other',)])
+
+    def test_nothing_is_reported_from_a_damaged_table(self):
+        for table in ('sweep', 'point', 'axis', 'axis_value', 'point_origin', 'run', 'plan'):
+            shutil.copy(self.folder / 'job.db', self.path)
+            self.damage(table)
+            for words in (('recommend', 'to.db'), ('report', 'to.db', '-o', '-')):
+                self.assertEqual(self.recoup(*words, codes=(OUTSIDE,)), '')
+                self.assertIn('damaged', self.errors)
+
+
+if __name__ == '__main__':
+    main()
