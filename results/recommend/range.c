@@ -22,19 +22,30 @@ static bool can_have_range(const struct tradeoff *tradeoff, uint32_t axis)
            !survey->is_sensitivity;
 }
 
+// A current value that stays for lack of evidence does not lose about as little as the best one.
+static bool has_guess(const struct tradeoff *t, uint32_t axis)
+{
+    for (uint32_t i = 0; i < t->survey->n_points; i++) {
+        if (t->rows[i].grade == TRADEOFF_BEST_GUESS &&
+            (!t->survey->is_stepwise || tradeoff_is_in_table(t, axis, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // Returns false if the axis has no equally good values.
 static bool grade(const struct tradeoff *tradeoff, uint32_t axis,
                   enum value_grade grades[SURVEY_GROUPS_MAX])
 {
     const struct survey *survey = tradeoff->survey;
-    if (!can_have_range(tradeoff, axis)) {
+    if (!can_have_range(tradeoff, axis) || has_guess(tradeoff, axis)) {
         return false;
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         uint32_t value = survey->points[i].values[axis];
         // The choice of a step has the grade of a later step.
         bool is_good = tradeoff->rows[i].grade == TRADEOFF_EQUALLY_GOOD ||
-                       tradeoff->rows[i].grade == TRADEOFF_BEST_GUESS ||
                        value == survey->points[tradeoff->balanced].values[axis];
         if (value != SURVEY_NONE && tradeoff_is_in_table(tradeoff, axis, i)) {
             grades[value] = is_good ? GOOD : POOR;

@@ -538,6 +538,10 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
             describe_briefly(delay, "less", "delay", text);
         }
         results_text_char(text, '.');
+    } else if (survey->fixed != survey->current && survey->fixed != SURVEY_NONE &&
+               tradeoff_recommends_fixes(tradeoff)) {
+        table_begin_sentence(text);
+        results_text_add(text, "Apply the fixes below.");
     }
     if (survey->fixed == SURVEY_NONE && tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
         table_begin_sentence(text);
@@ -546,7 +550,9 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
         results_text_char(text, '.');
     }
     describe_result(tradeoff, text);
+    size_t before_guesses = text->size;
     tradeoff_describe_guesses(tradeoff, text);
+    bool has_guess = text->size > before_guesses;
     if (tradeoff_recommends(tradeoff)) {
         describe_possible_choices(tradeoff, text);
     }
@@ -557,10 +563,8 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
     if (tradeoff->verdict != TRADEOFF_INCOMPLETE) {
         tradeoff_describe_gaps(tradeoff->survey, text);
     }
-    uint32_t runs = selection_is_earlier(survey) || tradeoff->verdict == TRADEOFF_INCOMPLETE
-                        ? survey->tuning
-                        : survey->points[tradeoff->balanced].n_runs;
-    if (survey->tuning > 0 && runs < RESULTS_CHOICE_RUNS) {
+    // A best guess has already asked for more runs.
+    if (survey->tuning > 0 && survey->tuning < RESULTS_CHOICE_RUNS && !has_guess) {
         results_text_format(text,
                             " These are too few runs to choose reliably; use --runs %u or more.",
                             RESULTS_CHOICE_RUNS);

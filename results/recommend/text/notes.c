@@ -274,23 +274,10 @@ static bool has_wide_range(const struct tradeoff *t, uint32_t axis)
     return most_ns > (1 + DECISION_LOST_WORK_MARGIN) * least_ns;
 }
 
-// A current value that stays for lack of evidence does not lose about as little as the best one.
-static bool has_guess(const struct tradeoff *t, uint32_t axis)
-{
-    for (uint32_t i = 0; i < t->survey->n_points; i++) {
-        if (t->rows[i].grade == TRADEOFF_BEST_GUESS &&
-            (!t->survey->is_stepwise || tradeoff_is_in_table(t, axis, i))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text)
 {
     struct results_text range = {0};
-    uint32_t n =
-        has_guess(b->tradeoff, axis) ? 0 : tradeoff_describe_range(b->tradeoff, axis, &range);
+    uint32_t n = tradeoff_describe_range(b->tradeoff, axis, &range);
     const char *values = results_text_string(&range);
     if (n > 0) {
         table_begin_sentence(text);
@@ -299,7 +286,7 @@ bool table_note_range(const struct table_builder *b, uint32_t axis, struct resul
         results_text_format(text, "No other value is as good as %s.", values);
     } else if (n > 1 && selection_rule_of(b->survey)->negligible_ns > 0 &&
                has_wide_range(b->tradeoff, axis)) {
-        results_text_format(text, "Lost work differs by less than the job does in %d s: %s.",
+        results_text_format(text, "About the same lost work (within %d s of the job): %s.",
                             DECISION_NEGLIGIBLE_S, values);
     } else if (n > 1) {
         results_text_format(text, "About the same lost work: %s.", values);
