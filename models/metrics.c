@@ -27,7 +27,7 @@
     ROW(MODEL_METRIC_FIRST_CAUSE + (int)(cause), "lost-work." name, NULL, SLOT_TIME, LOWER,        \
         ALWAYS, "Lost work with the cause " name ".")
 
-static const struct scenario_metric metrics[MODEL_METRIC_COUNT] = {
+static const struct model_metric metrics[MODEL_METRIC_COUNT] = {
     MODEL_STORED_METRICS(COLUMN_ROW)
     MODEL_CAUSES(CAUSE_ROW)
     MODEL_EXTRA_METRICS(COLUMN_ROW)
@@ -37,7 +37,7 @@ static const struct scenario_metric metrics[MODEL_METRIC_COUNT] = {
 };
 // clang-format on
 
-const struct scenario_metric *model_metric(uint32_t id)
+const struct model_metric *model_metric(uint32_t id)
 {
     SIM_ASSERT(id < MODEL_METRIC_COUNT);
     return &metrics[id];

@@ -177,7 +177,7 @@ enum { MODEL_STORED_METRICS(MODEL_METRIC_QUANTITY) };
 // The number of leading metrics that have a name.
 #define MODEL_METRIC_NAMED_COUNT ((uint32_t)MODEL_METRIC_finished_kept)
 
-struct scenario_metric {
+struct model_metric {
     enum model_metric_id id;
     const char *name;               // as in `expect`: "lost-work", "lost-work.not-recorded"
     const char *column;             // of the table `run`; NULL for a sum over another table
@@ -189,7 +189,7 @@ struct scenario_metric {
 };
 
 // Returns the row of a metric (id < MODEL_METRIC_COUNT).
-const struct scenario_metric *model_metric(uint32_t id);
+const struct model_metric *model_metric(uint32_t id);
 // Gets the value of a metric, clamped to INT64_MAX. If it is unknown, gets 0 and returns false.
 // `faultless_ns` is the fault-free duration, or negative if that is unknown.
 bool model_metric_value(enum model_metric_id id, const struct model_result *result,

@@ -18,7 +18,7 @@
 #define RESULTS_TURNED_WRONG "turned from right to wrong output"
 
 struct results_baseline_change {
-    const struct scenario_metric *metric;
+    const struct model_metric *metric;
     uint32_t metric_index; // for scenario_metric_at
     int64_t before;
     int64_t after;

@@ -128,7 +128,7 @@ static void put_tolerance(struct results_text *text, int64_t nano)
 }
 
 // Writes to an open file need not count as server requests.
-static bool counts_requests(const struct scenario_metric *metric)
+static bool counts_requests(const struct model_metric *metric)
 {
     return scenario_choice_index(
                "io-server-requests|io-requests-append|io-requests-flush|io-requests-sync",
@@ -138,7 +138,7 @@ static bool counts_requests(const struct scenario_metric *metric)
 // The gate and the source digest came in one release. A user who removed the gate of the bytes
 // does not want I/O to be checked.
 bool results_baseline_predates_gate(const struct scenario_baseline *old,
-                                    const struct scenario_metric *metric)
+                                    const struct model_metric *metric)
 {
     const struct scenario_baseline_metric *own = scenario_baseline_metric(old, metric->name);
     const struct scenario_baseline_metric *bytes =
@@ -149,7 +149,7 @@ bool results_baseline_predates_gate(const struct scenario_baseline *old,
 }
 
 // What a crash costs: gated from the first baseline on. The rest is shown when it changes.
-static bool is_cost(const struct scenario_metric *metric)
+static bool is_cost(const struct model_metric *metric)
 {
     static const char *const costs[] = {"makespan",
                                         "delay",
@@ -172,7 +172,7 @@ static bool is_cost(const struct scenario_metric *metric)
 static void put_metric(struct results_text *text, const struct results_baseline_new *baseline,
                        uint32_t index)
 {
-    const struct scenario_metric *metric = scenario_metric_at(index);
+    const struct model_metric *metric = scenario_metric_at(index);
     const struct scenario_baseline_metric *policy =
         baseline->old != NULL ? scenario_baseline_metric(baseline->old, metric->name) : NULL;
     bool has_gate = policy != NULL

@@ -41,6 +41,6 @@ bool results_baseline_why_is_good(const char *why, const char **problem);
 // Whether `metric` counts requests, and has no gate only because `old` is older than that default.
 // An update of the baseline adds the gate.
 bool results_baseline_predates_gate(const struct scenario_baseline *old,
-                                    const struct scenario_metric *metric);
+                                    const struct model_metric *metric);
 
 #endif

@@ -9,7 +9,7 @@
 #include "util/units.h"
 
 // Every digit of the value.
-static void exact_value(char buffer[RESULTS_METRIC_SIZE], const struct scenario_metric *metric,
+static void exact_value(char buffer[RESULTS_METRIC_SIZE], const struct model_metric *metric,
                         int64_t value)
 {
     const char *unit = strcmp(metric->unit, "bytes") == 0      ? " b"
@@ -24,7 +24,7 @@ static void exact_value(char buffer[RESULTS_METRIC_SIZE], const struct scenario_
 }
 
 const char *results_metric_value(char buffer[RESULTS_METRIC_SIZE],
-                                 const struct scenario_metric *metric, int64_t value)
+                                 const struct model_metric *metric, int64_t value)
 {
     char text[RESULTS_UNITS_SIZE];
 
@@ -46,7 +46,7 @@ int results_metric_direction(const char *better, int64_t before, int64_t after)
     return (after > before) == (strcmp(better, "lower") == 0) ? 1 : -1;
 }
 
-void results_metric_change(const struct scenario_metric *metric, int64_t before, int64_t after,
+void results_metric_change(const struct model_metric *metric, int64_t before, int64_t after,
                            struct results_text *text)
 {
     char a[RESULTS_METRIC_SIZE];

@@ -12,9 +12,9 @@
 // A value in its unit, times and sizes to three digits: "1 min 23 s", "1.5 kb", "12",
 // "4000 nano-usd".
 const char *results_metric_value(char buffer[RESULTS_METRIC_SIZE],
-                                 const struct scenario_metric *metric, int64_t value);
+                                 const struct model_metric *metric, int64_t value);
 // "lost-work: 12 s -> 14.5 s, +2.5 s (+20.8 %), worse"; values that would read the same are exact.
-void results_metric_change(const struct scenario_metric *metric, int64_t before, int64_t after,
+void results_metric_change(const struct model_metric *metric, int64_t before, int64_t after,
                            struct results_text *text);
 // 1: `after` is worse than `before`, -1: better, 0: equal, or the metric is neither.
 int results_metric_direction(const char *better, int64_t before, int64_t after);

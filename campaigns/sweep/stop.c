@@ -9,7 +9,7 @@
 #include "results/statistics/stopping.h"
 #include "util/allocate.h"
 
-static void query(const struct scenario_metric *metric, struct results_text *sql)
+static void query(const struct model_metric *metric, struct results_text *sql)
 {
     results_text_add(sql, "SELECT value FROM (SELECT replication, ");
     results_metric_sql(metric, sql);

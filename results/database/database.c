@@ -128,7 +128,7 @@ void results_database_metrics(struct results_database *database)
                   " SET column_name = excluded.column_name, unit = excluded.unit,"
                   " better = excluded.better, definition = excluded.definition");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
-        const struct scenario_metric *metric = scenario_metric_at(i);
+        const struct model_metric *metric = scenario_metric_at(i);
 
         RESULTS_EXECUTE(&s, metric->name, metric->column, metric->unit, metric->better,
                         metric->definition);

@@ -7,7 +7,7 @@
 #include "sim/assert.h"
 #include "util/text.h"
 
-void results_metric_sql(const struct scenario_metric *metric, struct results_text *sql)
+void results_metric_sql(const struct model_metric *metric, struct results_text *sql)
 {
     if (metric->column == NULL) {
         results_text_format(sql,

@@ -11,10 +11,10 @@
 #include <sqlite3.h>
 
 struct results_text;
-struct scenario_metric;
+struct model_metric;
 
 // The value of a metric in a query over table `run`.
-void results_metric_sql(const struct scenario_metric *metric, struct results_text *sql);
+void results_metric_sql(const struct model_metric *metric, struct results_text *sql);
 
 struct results_statement {
     sqlite3_stmt *statement;

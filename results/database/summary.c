@@ -59,7 +59,7 @@ static void runs_query(struct results_text *sql)
                           " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1) "
                           "AND " RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
-        const struct scenario_metric *metric = scenario_metric_at(i);
+        const struct model_metric *metric = scenario_metric_at(i);
 
         results_text_add(sql, ", ");
         if (strcmp(metric->name, "makespan") == 0 || strcmp(metric->name, "outage") == 0) {
@@ -87,7 +87,7 @@ static void add_run(struct matrix *m, sqlite3_stmt *row)
     m->runs[m->n_runs].failed_over = sqlite3_column_int(row, 1) != 0;
     m->runs[m->n_runs].censored = sqlite3_column_int(row, 2) != 0;
     for (uint32_t i = 0; i < m->n_metrics; i++) {
-        const struct scenario_metric *metric = scenario_metric_at(i);
+        const struct model_metric *metric = scenario_metric_at(i);
         int column = 4 + (int)i;
 
         // A cause that did not occur has no row: its lost work is 0.

@@ -54,9 +54,9 @@ static bool split(const char *text, bool operators, struct words *w)
     return true;
 }
 
-static const struct scenario_metric *find_metric(const char *name, struct results_text *message)
+static const struct model_metric *find_metric(const char *name, struct results_text *message)
 {
-    const struct scenario_metric *metric = scenario_metric_find(name);
+    const struct model_metric *metric = scenario_metric_find(name);
     struct scenario_nearest nearest;
 
     if (metric != NULL) {
@@ -69,7 +69,7 @@ static const struct scenario_metric *find_metric(const char *name, struct result
     return NULL;
 }
 
-static bool parse_limit(const struct scenario_metric *metric, const char *value, int64_t *limit,
+static bool parse_limit(const struct model_metric *metric, const char *value, int64_t *limit,
                         struct results_text *message)
 {
     if (scenario_units_quantity(value, metric->quantity, limit) == SCENARIO_UNITS_OK) {

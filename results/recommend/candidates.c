@@ -154,7 +154,7 @@ static int read_values(struct recommendation *r, struct recommend_runs *runs, ui
     int code = SQLITE_OK;
 
     for (uint32_t t = 0; code == SQLITE_OK && t < (is_goal ? q->goal.n_terms : 1); t++) {
-        const struct scenario_metric *metric =
+        const struct model_metric *metric =
             is_goal ? q->goal.terms[t].metric : q->bounds[index].metric;
         bool is_delay = strcmp(metric->name, "delay") == 0;
 

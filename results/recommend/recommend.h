@@ -27,14 +27,14 @@
 // --- what is asked (recommend_ask.c) -------------------------------------------------------------
 
 struct recommend_bound { // 'METRIC [mean|max|pN] VALUE'
-    const struct scenario_metric *metric;
+    const struct model_metric *metric;
     struct scenario_statistic statistic;
     int64_t limit;             // at most, in the metric's unit
     char text[RECOMMEND_TEXT]; // "delay p95"
 };
 
 struct recommend_term { // of a price: metric times nano-USD
-    const struct scenario_metric *metric;
+    const struct model_metric *metric;
     double nanousd; // per ns, byte, or piece
 };
 
@@ -130,7 +130,7 @@ struct recommendation {
     struct survey opened;   // by recommend(); its database has the error message
     struct survey pooled;   // across the conditions of the question, if it has some
     const struct survey *survey;               // one of these two
-    const struct scenario_metric *missing;     // asked for, but not measured
+    const struct model_metric *missing;        // asked for, but not measured
     const struct recommend_question *question; // borrowed
     bool common;                               // points share seeds: differences are paired
     uint32_t n_points; // with runs

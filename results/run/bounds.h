@@ -11,7 +11,7 @@
 enum results_bound_state { RESULTS_BOUND_MET, RESULTS_BOUND_MISSED, RESULTS_BOUND_UNTESTED };
 
 struct results_bound { // it outlives its scenario
-    const struct scenario_metric *metric;
+    const struct model_metric *metric;
     char name[SCENARIO_EXPECTATION_NAME_SIZE]; // "lost-work p95 at most 2 slot-h"
     enum results_bound_state state;
     bool only_warns; // it is untested, but does not fail a strict check

@@ -104,7 +104,7 @@ static bool is_member(uint32_t index, const struct metric_family *family)
 // Appends the row that starts with a metric. Returns the index of the next row's metric.
 static uint32_t add_metric_row(struct results_text *text, uint32_t first)
 {
-    const struct scenario_metric *metric = model_metric(first);
+    const struct model_metric *metric = model_metric(first);
 
     for (size_t f = 0; f < sizeof(families) / sizeof(families[0]); f++) {
         uint32_t i = first;

@@ -157,7 +157,7 @@ static void print_layer(const char *name, struct results_page *page)
 
 bool results_print_topic(const char *name, struct results_page *page)
 {
-    const struct scenario_metric *metric = scenario_metric_find(name);
+    const struct model_metric *metric = scenario_metric_find(name);
     const char *option = scenario_flink_key_of_path(name);
     const struct scenario_flink_key *key = option != NULL ? scenario_flink_keys_find(option) : NULL;
     size_t before = page->text->size;

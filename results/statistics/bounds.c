@@ -18,7 +18,7 @@
 static struct results_value read_metric(const struct results_record *record, const char *name,
                                         bool is_statistic)
 {
-    const struct scenario_metric *metric = scenario_metric_find(name);
+    const struct model_metric *metric = scenario_metric_find(name);
     bool has_failed = results_record_outcome(record) == MODEL_OUTCOME_FAILED;
 
     if (is_statistic && has_failed && metric->id == MODEL_METRIC_job_delay_ns) {
@@ -27,7 +27,7 @@ static struct results_value read_metric(const struct results_record *record, con
     return results_record_metric(record, metric->id);
 }
 
-struct results_value results_bound_value(const struct scenario_metric *metric,
+struct results_value results_bound_value(const struct model_metric *metric,
                                          enum model_outcome outcome, struct results_value stored)
 {
     bool has_ended = outcome != MODEL_OUTCOME_FAILED && outcome != MODEL_OUTCOME_HUNG;
@@ -40,7 +40,7 @@ struct results_value results_bound_value(const struct scenario_metric *metric,
 static struct results_value read_whole(const struct results_record *record,
                                        const struct scenario_expectation *expectation)
 {
-    const struct scenario_metric *metric = scenario_metric_find(expectation->metric);
+    const struct model_metric *metric = scenario_metric_find(expectation->metric);
 
     return expectation->is_share ? read_metric(record, scenario_metric_whole(metric), false)
                                  : (struct results_value){0};

@@ -11,7 +11,7 @@
 #define RESULTS_BOUND_ENDLESS (INT64_C(1) << 62)
 
 // Returns the value that a statistic takes for a run with this outcome and this stored value.
-struct results_value results_bound_value(const struct scenario_metric *metric,
+struct results_value results_bound_value(const struct model_metric *metric,
                                          enum model_outcome outcome, struct results_value stored);
 // Tests a statistical bound on the values of n runs. `wholes` are those of scenario_metric_whole,
 // and are read only if the bound is a percentage.

@@ -43,7 +43,7 @@ static bool has_own_faults(const struct survey *survey, const struct survey_poin
 static int test(const struct survey *survey, const struct survey_point *point,
                 const struct scenario_expectation *expectation, struct results_bound *bound)
 {
-    const struct scenario_metric *metric = scenario_metric_find(expectation->metric);
+    const struct model_metric *metric = scenario_metric_find(expectation->metric);
     const struct survey own = {.database = survey->database};
     struct results_value *values = util_calloc(2 * (size_t)point->n_runs, sizeof(*values));
     struct results_value *wholes = values + point->n_runs;

@@ -42,7 +42,7 @@ void survey_label_point(struct survey *survey, struct survey_point *point);
 void survey_pool_flags(const struct survey *pooled, struct survey_point *point);
 // Does what survey_read_metric describes, for a pooled point.
 int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
-                       const struct scenario_metric *metric, struct results_value *values);
+                       const struct model_metric *metric, struct results_value *values);
 // Sets the groups of an axis from its values.
 void survey_group_values(struct survey *survey, struct survey_axis *axis);
 

@@ -85,7 +85,7 @@ static void pool_runs(struct survey_point *point, struct survey_run *runs)
 }
 
 int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
-                       const struct scenario_metric *metric, struct results_value *values)
+                       const struct model_metric *metric, struct results_value *values)
 {
     uint32_t n = count_replications(point);
     struct results_value *read = util_calloc(n, sizeof(*read));

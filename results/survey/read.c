@@ -312,7 +312,7 @@ static int load_violations(struct survey *survey)
     return results_statement_release(&s);
 }
 
-bool survey_measures(const struct survey_point *point, const struct scenario_metric *metric)
+bool survey_measures(const struct survey_point *point, const struct model_metric *metric)
 {
     bool lacks_heap_model = point->lacks_heap_model;
 
@@ -322,7 +322,7 @@ bool survey_measures(const struct survey_point *point, const struct scenario_met
     return metric->known != MODEL_KNOWN_HEAP_MODEL || !lacks_heap_model;
 }
 
-static void add_metric_sql(const struct survey *survey, const struct scenario_metric *metric,
+static void add_metric_sql(const struct survey *survey, const struct model_metric *metric,
                            struct results_text *sql)
 {
     for (enum survey_metric m = 0; survey->has_usual_io && m < SURVEY_METRICS; m++) {
@@ -335,7 +335,7 @@ static void add_metric_sql(const struct survey *survey, const struct scenario_me
 }
 
 int survey_read_metric(const struct survey *survey, const struct survey_point *point,
-                       const struct scenario_metric *metric, struct results_value *values)
+                       const struct model_metric *metric, struct results_value *values)
 {
     struct results_statement s;
     struct results_text sql;

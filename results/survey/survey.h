@@ -322,7 +322,7 @@ const char *survey_metric_expression(const struct survey *survey, enum survey_me
 uint32_t survey_point_index(const struct survey *survey, int64_t id);
 // Reads any metric for the runs of a point, in their order. Returns a SQLite code.
 int survey_read_metric(const struct survey *survey, const struct survey_point *point,
-                       const struct scenario_metric *metric, struct results_value *values);
+                       const struct model_metric *metric, struct results_value *values);
 // Appends the resolved scenario of a point. Returns a SQLite code.
 int survey_read_scenario(const struct survey *survey, const struct survey_point *point,
                          struct results_text *canonical);
@@ -347,7 +347,7 @@ const struct survey *survey_unpooled(const struct survey *survey);
 // Whether a survey is pooled over this axis of its source.
 bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis);
 // Whether all runs of a point measure a metric. If not, the database has NULL or 0 for it.
-bool survey_measures(const struct survey_point *point, const struct scenario_metric *metric);
+bool survey_measures(const struct survey_point *point, const struct model_metric *metric);
 // Sets `is_interrupted` in a survey and its conditions.
 void survey_set_interrupted(struct survey *survey, bool is_interrupted);
 // Records in the survey and its database that fixes await a decision. Returns a SQLite code.

@@ -334,7 +334,7 @@ static void read_metrics(struct reader *r, const struct scenario_node *root)
     r->baseline->metrics = metrics;
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
         struct scenario_nearest nearest;
-        const struct scenario_metric *known = scenario_metric_find(node->key);
+        const struct model_metric *known = scenario_metric_find(node->key);
         if (known != NULL && known->id < scenario_metric_count() &&
             strcmp(known->name, node->key) == 0) {
             metrics[r->baseline->n_metrics].metric = known;

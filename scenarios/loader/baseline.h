@@ -84,7 +84,7 @@ struct scenario_baseline_run {
 };
 
 struct scenario_baseline_metric {
-    const struct scenario_metric *metric;
+    const struct model_metric *metric;
     const char *better;     // "lower", "higher" or "neither"
     int64_t tolerance_nano; // of the accepted value, in 1e-9
     bool gate;              // a change for the worse beyond the tolerance fails

@@ -150,7 +150,7 @@ static void bind_allow(struct scenario_loader *loader, const struct scenario_nod
 
 // --- bounds --------------------------------------------------------------------------------------
 
-static bool bound_value(struct scenario_loader *loader, const struct scenario_metric *metric,
+static bool bound_value(struct scenario_loader *loader, const struct model_metric *metric,
                         const struct scenario_node *node, int64_t *value, bool *is_share)
 {
     bool is_scalar = node->kind == SCENARIO_NODE_SCALAR;
@@ -172,7 +172,7 @@ static bool bound_value(struct scenario_loader *loader, const struct scenario_me
     return false;
 }
 
-static bool bound_pair(struct scenario_loader *loader, const struct scenario_metric *metric,
+static bool bound_pair(struct scenario_loader *loader, const struct model_metric *metric,
                        const struct scenario_node *node, struct scenario_expectation *out)
 {
     if (node->kind != SCENARIO_NODE_LIST || node->count != 2) {
@@ -203,7 +203,7 @@ struct bounds {
 };
 
 // `like` has the statistic.
-static void bind_bound(struct scenario_loader *loader, const struct scenario_metric *metric,
+static void bind_bound(struct scenario_loader *loader, const struct model_metric *metric,
                        const struct scenario_node *node, const struct scenario_expectation *like,
                        struct bounds *bounds)
 {
@@ -250,7 +250,7 @@ static void bind_statistic(struct scenario_loader *loader, const struct scenario
 static void bind_metric(struct scenario_loader *loader, const struct scenario_node *node,
                         struct bounds *plain, struct bounds *statistical)
 {
-    const struct scenario_metric *metric = scenario_metric_find(node->key);
+    const struct model_metric *metric = scenario_metric_find(node->key);
     if (metric == NULL) {
         char message[SCENARIO_METRIC_MESSAGE_SIZE];
         struct scenario_nearest nearest;
@@ -283,7 +283,7 @@ void scenario_expect_normalise(struct scenario_loader *loader, struct scenario_n
 {
     bool is_map = map != NULL && map->kind == SCENARIO_NODE_MAP;
     for (struct scenario_node *node = is_map ? map->first : NULL; node != NULL; node = node->next) {
-        const struct scenario_metric *metric = scenario_metric_find(node->key);
+        const struct model_metric *metric = scenario_metric_find(node->key);
         const struct scenario_node *same =
             metric != NULL ? scenario_node_find(map, metric->name) : NULL;
         if (same != NULL && same != node) {

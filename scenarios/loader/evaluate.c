@@ -13,13 +13,13 @@
 #include "sim/law.h"
 #include "util/units.h"
 
-static bool is_unit(const struct scenario_metric *metric, const char *unit)
+static bool is_unit(const struct model_metric *metric, const char *unit)
 {
     return strcmp(metric->unit, unit) == 0;
 }
 
 // As people are shown a value; exact where it has no unit of many digits.
-static void amount_text(const struct scenario_metric *metric, int64_t value,
+static void amount_text(const struct model_metric *metric, int64_t value,
                         char text[SCENARIO_UNITS_TEXT])
 {
     if (is_unit(metric, "ns")) {
@@ -34,7 +34,7 @@ static void amount_text(const struct scenario_metric *metric, int64_t value,
     }
 }
 
-static void exact_text(const struct scenario_metric *metric, int64_t value,
+static void exact_text(const struct model_metric *metric, int64_t value,
                        char text[SCENARIO_UNITS_TEXT])
 {
     if (is_unit(metric, "ns") && value >= 0) {
@@ -55,7 +55,7 @@ static void exact_text(const struct scenario_metric *metric, int64_t value,
 static void value_text(const struct scenario_expectation *expectation, int64_t value,
                        char text[SCENARIO_UNITS_TEXT])
 {
-    const struct scenario_metric *metric = scenario_metric_find(expectation->metric);
+    const struct model_metric *metric = scenario_metric_find(expectation->metric);
     const int64_t limits[] = {expectation->a, expectation->b};
     const size_t n = expectation->bound == SCENARIO_BETWEEN ? 2 : 1;
     amount_text(metric, value, text);

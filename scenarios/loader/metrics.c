@@ -14,17 +14,17 @@ uint32_t scenario_metric_count(void)
     return MODEL_METRIC_LAST_CAUSE + 1;
 }
 
-const struct scenario_metric *scenario_metric_at(uint32_t index)
+const struct model_metric *scenario_metric_at(uint32_t index)
 {
     SIM_ASSERT(index < scenario_metric_count());
     return model_metric(index);
 }
 
-const struct scenario_metric *scenario_metric_find(const char *name)
+const struct model_metric *scenario_metric_find(const char *name)
 {
     name = scenario_full_name(SCENARIO_NAMES_METRIC, name);
     for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
-        const struct scenario_metric *metric = model_metric(i);
+        const struct model_metric *metric = model_metric(i);
         if (scenario_name_matches(name, metric->name) ||
             (metric->column != NULL && scenario_name_matches(name, metric->column))) {
             return metric;
@@ -57,7 +57,7 @@ const char *scenario_metric_unknown(struct scenario_nearest *nearest, const char
     return message;
 }
 
-const char *scenario_metric_whole(const struct scenario_metric *metric)
+const char *scenario_metric_whole(const struct model_metric *metric)
 {
     if (metric->quantity == RESULTS_QUANTITY_SLOT_TIME) {
         return "busy";
@@ -70,7 +70,7 @@ const char *scenario_metric_whole(const struct scenario_metric *metric)
 int scenario_metric_value(const struct model_result *result, int64_t faultless_ns,
                           const char *metric, int64_t *value)
 {
-    const struct scenario_metric *found = scenario_metric_find(metric);
+    const struct model_metric *found = scenario_metric_find(metric);
     if (found == NULL) {
         return -1;
     }
@@ -79,7 +79,7 @@ int scenario_metric_value(const struct model_result *result, int64_t faultless_n
 
 bool scenario_metric_is_measured(const struct model_result *result, const char *metric)
 {
-    const struct scenario_metric *found = scenario_metric_find(metric);
+    const struct model_metric *found = scenario_metric_find(metric);
     int64_t value = 0;
     return found->known != MODEL_KNOWN_HEAP_MODEL ||
            model_metric_value(found->id, result, -1, &value);

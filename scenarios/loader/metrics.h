@@ -13,9 +13,9 @@
 
 // The metrics that baselines, trails and a database's summaries store: the first of the table.
 uint32_t scenario_metric_count(void);
-const struct scenario_metric *scenario_metric_at(uint32_t index);  // index < count
+const struct model_metric *scenario_metric_at(uint32_t index); // index < count
 // By name, short name or column, as scenario_name_matches compares them; NULL if there is none.
-const struct scenario_metric *scenario_metric_find(const char *name);
+const struct model_metric *scenario_metric_find(const char *name);
 
 #define SCENARIO_METRIC_MESSAGE_SIZE 200u
 struct scenario_nearest;
@@ -35,7 +35,7 @@ int scenario_metric_value(const struct model_result *result, int64_t faultless_n
 bool scenario_metric_is_measured(const struct model_result *result, const char *metric);
 
 // The metric of which screens show this one as a percentage; NULL if there is none.
-const char *scenario_metric_whole(const struct scenario_metric *metric);
+const char *scenario_metric_whole(const struct model_metric *metric);
 
 // Reads "mean", "max", or a percentile such as "p95" or "p99.9". Returns false for any other word.
 bool scenario_statistic_parse(const char *word, struct scenario_statistic *statistic);

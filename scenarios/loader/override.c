@@ -286,7 +286,7 @@ static bool path_check(struct path *path, const char *text, size_t size, const c
         return false;
     }
     if (path->count > 1 && strcmp(path->segments[0], "expect") == 0) {
-        const struct scenario_metric *metric = scenario_metric_find(path->segments[1]);
+        const struct model_metric *metric = scenario_metric_find(path->segments[1]);
         path->segments[1] = metric != NULL ? metric->name : path->segments[1];
     }
     if (path->count == 1 && strcmp(path->segments[0], "config") == 0) {

@@ -533,7 +533,7 @@ static void tell_unmeasured_goal(struct teller *t)
     const struct survey_point *answer = t->r->points[recommend_answer(t->r)].source;
 
     for (uint32_t i = 0; i < t->q->goal.n_terms; i++) {
-        const struct scenario_metric *metric = t->q->goal.terms[i].metric;
+        const struct model_metric *metric = t->q->goal.terms[i].metric;
 
         if (!survey_measures(answer, metric)) {
             say(t, "Warning", RESULTS_YELLOW,

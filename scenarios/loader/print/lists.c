@@ -179,7 +179,7 @@ static void metrics_text(struct scenario_loader *loader, FILE *out)
 {
     (void)loader;
     for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
-        const struct scenario_metric *metric = model_metric(i);
+        const struct model_metric *metric = model_metric(i);
         bool is_rated = metric->better[0] != '\0';
         const char *lead = " Also: ";
         fprintf(out, "%s (%s%s%s%s): %s", metric->name, metric->unit, is_rated ? ", " : "",
@@ -200,7 +200,7 @@ static void metrics_json(struct scenario_loader *loader, FILE *out)
     (void)loader;
     fputs("[", out);
     for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
-        const struct scenario_metric *metric = model_metric(i);
+        const struct model_metric *metric = model_metric(i);
         json_pair(out, i == 0 ? "\n{" : ",\n{", "name", metric->name);
         json_pair(out, ",", "column", metric->column);
         json_pair(out, ",", "unit", metric->unit);

@@ -171,7 +171,7 @@ static void read_scenario(struct sweep_reader *reader)
 static void read_half_width(struct sweep_reader *reader, const struct scenario_node *node)
 {
     struct scenario_replications *r = &reader->sweep->replications;
-    const struct scenario_metric *metric = r->metric;
+    const struct model_metric *metric = r->metric;
     if (node->kind != SCENARIO_NODE_SCALAR || metric == NULL) {
         if (metric != NULL) {
             scenario_error(&reader->loader, node->place,
@@ -193,13 +193,13 @@ static void read_half_width(struct sweep_reader *reader, const struct scenario_n
     }
 }
 
-static const struct scenario_metric *read_metric(struct sweep_reader *reader,
-                                                 const struct scenario_node *node)
+static const struct model_metric *read_metric(struct sweep_reader *reader,
+                                              const struct scenario_node *node)
 {
     struct scenario_loader *loader = &reader->loader;
     struct scenario_nearest nearest;
     const char *name = node->text;
-    const struct scenario_metric *metric = scenario_metric_find(name);
+    const struct model_metric *metric = scenario_metric_find(name);
     if (metric != NULL) {
         return metric;
     }

@@ -91,7 +91,7 @@ struct scenario_replications {
     uint32_t at_least;
     uint32_t at_most;
     uint32_t batch; // `until`: the interval is looked at after at_least runs, then every batch
-    const struct scenario_metric *metric; // `until`; else NULL
+    const struct model_metric *metric;    // `until`; else NULL
     bool relative;                        // half_width is a share of the mean
     int64_t half_width;                   // in 1e-9, or in the metric's unit
     int64_t confidence_nano;              // 950,000,000 for 95%

@@ -68,7 +68,7 @@ static int64_t limit_of(const char *name, const char *value)
 }
 
 // The name works in a file, in both forms of --set and in a bound of `recommend`.
-static void assert_metric_name(const char *name, const struct scenario_metric *metric)
+static void assert_metric_name(const char *name, const struct model_metric *metric)
 {
     char value[RESULTS_UNITS_SIZE];
     char old[200];
@@ -101,7 +101,7 @@ static void every_name_of_the_tables_works(void **state)
     const struct scenario_short_name *row;
     (void)state;
     for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
-        const struct scenario_metric *metric = model_metric(i);
+        const struct model_metric *metric = model_metric(i);
         assert_metric_name(metric->name, metric);
         assert_ptr_equal(metric->column != NULL ? scenario_metric_find(metric->column) : metric,
                          metric);
@@ -145,7 +145,7 @@ static void every_label_and_unit_of_a_screen_works(void **state)
             continue; // no metric counts recovered subtasks, or finished runs alone
         }
         const char *label = results_cost_label(cost);
-        const struct scenario_metric *metric = scenario_metric_find(label);
+        const struct model_metric *metric = scenario_metric_find(label);
         assert_non_null(metric);
         assert_metric_name(label, metric);
         // Screens round times to microseconds, and counts end in the millions.

@@ -63,7 +63,7 @@ static void EveryMetricHasAValue(void **state)
     r.jobmanager.heap_peak_bytes = 1;
     r.faultless_io.is_known = true;
     for (uint32_t i = 0; i < MODEL_METRIC_NAMED_COUNT; i++) {
-        const struct scenario_metric *metric = model_metric(i);
+        const struct model_metric *metric = model_metric(i);
         int64_t value;
         assert_int_equal(scenario_metric_value(&r, 0, metric->name, &value), 0);
         assert_ptr_equal(scenario_metric_find(metric->name), metric);
