@@ -30,6 +30,7 @@ struct sim_arena_block { // its head; the payload follows one cache line after i
     struct sim_arena_block *next;
     size_t payload_bytes;
     size_t filled_bytes; // of the payload, when another block took its place
+    size_t saved_bytes;  // the same when the arena was saved
     bool used;           // large blocks only
     bool kept;           // large blocks only: used when the arena was saved
 };

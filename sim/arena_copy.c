@@ -128,6 +128,7 @@ static bool add_blocks(struct sim_arena *arena, const struct sim_arena_idle *idl
         if (last) {
             break;
         }
+        block->saved_bytes = block->filled_bytes;
     }
     for (struct sim_arena_block *block = arena->large; block != NULL; block = block->next) {
         block->kept = block->used;
@@ -213,6 +214,11 @@ bool sim_arena_restore(struct sim_arena *arena)
     }
     for (struct sim_arena_block *block = arena->large; block != NULL; block = block->next) {
         block->used = block->kept;
+    }
+    // A run in between may have filled the blocks differently, and the next save goes by that.
+    for (struct sim_arena_block *block = arena->first;
+         copy->current != NULL && block != copy->current; block = block->next) {
+        block->filled_bytes = block->saved_bytes;
     }
     arena->cursor = copy->cursor;
     arena->end = copy->end;

@@ -234,6 +234,27 @@ static void a_saved_arena_comes_back(void **state)
     sim_arena_release(&arena);
 }
 
+static void a_restored_arena_is_saved_whole(void **state)
+{
+    const size_t size = SIM_ARENA_BLOCK_MIN / 4 * 3;
+    struct sim_arena arena;
+
+    (void)state;
+    sim_arena_init(&arena, 0);
+    assert_non_null(sim_arena_alloc_zero(&arena, 1, size, 8));
+    assert_non_null(sim_arena_alloc_zero(&arena, 1, size, 8));
+    assert_int_equal(sim_arena_save(&arena, NULL, 0), 0);
+    uint64_t saved_bytes = sim_arena_saved_bytes(&arena);
+    // Another run leaves the first block half empty.
+    sim_arena_reset(&arena);
+    assert_non_null(sim_arena_alloc(&arena, size / 2, 8));
+    assert_non_null(sim_arena_alloc(&arena, size, 8));
+    assert_true(sim_arena_restore(&arena));
+    assert_int_equal(sim_arena_save(&arena, NULL, 0), 0);
+    assert_int_equal(sim_arena_saved_bytes(&arena), saved_bytes);
+    sim_arena_release(&arena);
+}
+
 static void a_few_bytes_come_back(void **state)
 {
     struct sim_arena arena;
@@ -305,6 +326,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(reset_keeps_the_blocks),
         cmocka_unit_test(limit_is_kept),
         cmocka_unit_test(a_saved_arena_comes_back),
+        cmocka_unit_test(a_restored_arena_is_saved_whole),
         cmocka_unit_test(a_few_bytes_come_back),
         cmocka_unit_test(what_is_idle_is_not_copied),
         cmocka_unit_test(the_room_of_a_chunk_is_idle),
