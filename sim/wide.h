@@ -70,6 +70,9 @@ static inline uint64_t sim_wide_quotient(struct sim_wide value, uint64_t divisor
     sim_u128 whole = (sim_u128)value.high << 64 | value.low;
 
     SIM_DEBUG_ASSERT(divisor > 0);
+    // The usual case needs no call, and for a constant divisor not even a division.
+    if (value.high == 0)
+        return value.low / divisor;
     return value.high >= divisor ? UINT64_MAX : (uint64_t)(whole / divisor);
 }
 
