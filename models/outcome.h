@@ -41,4 +41,8 @@ enum model_delay_rule model_outcome_delay_rule(enum model_outcome outcome);
 int64_t model_effective_delay_ns(enum model_outcome outcome, int64_t duration_ns,
                                  int64_t faultless_ns);
 
+// Whether the job has a source or a sink whose rows a single failover can lose or duplicate. Other
+// jobs need two failovers for that.
+bool model_has_fragile_output(const struct model_config *config);
+
 #endif

@@ -19,10 +19,11 @@ static enum scenario_failure_type find_harm(struct advice *advice,
     struct advise_job *job = &advice->job;
     bool was_choosing = job->is_choosing;
     job->is_choosing = true;
-    struct advise_trials before =
-        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, types);
     struct advise_trials after =
         advise_simulate(job, &(struct advise_variant){.plan = tuned}, types);
+    struct advise_trials before =
+        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan},
+                        advise_find_suspects(job, &after, harm));
     enum scenario_failure_type harmed = advise_find_harm(job, harm, &before, &after);
     job->is_choosing = was_choosing;
     return harmed;

@@ -161,8 +161,7 @@ static struct advise_trials simulate_block(struct advise_job *job, struct advise
     return advise_simulate(job, &variant, types);
 }
 
-// The types whose runs have the harm at all. The others need no baseline.
-static unsigned find_suspects(struct advise_job *job, const struct advise_trials *trials,
+unsigned advise_find_suspects(struct advise_job *job, const struct advise_trials *trials,
                               enum advise_harm harm)
 {
     unsigned types = 0;
@@ -176,6 +175,15 @@ static unsigned find_suspects(struct advise_job *job, const struct advise_trials
     return types;
 }
 
+// Runs without any wrong output never rule it out, so that test would always take all its blocks.
+// It is decided at once for a job that cannot have any. The first block is a check on that claim.
+static bool is_immune(const struct advise_job *job, const struct advise_test *test)
+{
+    return test->harm == ADVISE_HARM_WRONG_OUTPUT && job->fleet.simulate == NULL &&
+           !model_has_fragile_output(&job->scenario.config) &&
+           scenario_count_kept_faults(&job->scenario) == 0;
+}
+
 enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
 {
     struct tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
@@ -186,9 +194,10 @@ enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct
     double largest = 0;
     for (uint32_t block = 0; open != 0 && largest <= 0 && job->status == ADVISE_OK; block++) {
         struct advise_trials after = simulate_block(job, test->candidate, test, block, open);
-        unsigned suspect = find_suspects(job, &after, test->harm);
+        unsigned suspect = advise_find_suspects(job, &after, test->harm);
         struct advise_trials before = simulate_block(job, test->baseline, test, block, suspect);
-        bool is_last = block + 1 == BLOCKS_MAX;
+        bool is_last =
+            block + 1 == BLOCKS_MAX || (block == 0 && suspect == 0 && is_immune(job, test));
         for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
             if ((open & ADVISE_ONLY(type)) == 0) {
                 continue;

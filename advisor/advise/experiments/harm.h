@@ -32,7 +32,10 @@ enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct
 // Whether two trials show this harm, which is not one of wrong output.
 bool advise_does_harm(struct advise_job *job, enum advise_harm harm,
                       const struct advise_trial *baseline, const struct advise_trial *candidate);
-// The first failure type for which it does, or SCENARIO_FAILURE_COUNT.
+// The types whose runs have such a harm at all. The others need no baseline.
+unsigned advise_find_suspects(struct advise_job *job, const struct advise_trials *trials,
+                              enum advise_harm harm);
+// The first failure type with that harm, or SCENARIO_FAILURE_COUNT.
 enum scenario_failure_type advise_find_harm(struct advise_job *job, enum advise_harm harm,
                                             const struct advise_trials *baseline,
                                             const struct advise_trials *candidate);
