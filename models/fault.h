@@ -47,6 +47,7 @@ struct model_faults {
     // and the run with faults can go on from there (models/prefix.h).
     bool asleep;
     bool waking;             // their events are scheduled now, under the numbers taken then
+    bool is_triggered;       // an event has triggered a sleeping fault
     uint64_t number;         // waking: of the next event
     uint64_t first_number;   // taken when the run was set up
     uint64_t master_number;  // taken when its first master became alive

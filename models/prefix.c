@@ -43,7 +43,9 @@ struct model_world *world_restore(struct model_world *saved, struct sim_arena *a
     if (saved == NULL || !sim_arena_restore(arena))
         return NULL;
     SIM_ASSERT(saved->arena == arena && saved->config->n_faults == config->n_faults);
-    saved->config = config;
+    world_configure(saved, config);
+    if (saved->master.job != NULL && saved->master.incarnation == 1)
+        recoup__job_retime_wait(saved->master.job, &config->options);
     saved->options = options;
     saved->observer = options->observer;
     if (options->observer == NULL)
@@ -91,6 +93,7 @@ int prefix_begin(struct model_world *w)
 
     SIM_ASSERT(w->faults.asleep && prefix != NULL);
     prefix->world = NULL;
+    prefix->has_woken = false;
     prefix->at_ns = INT64_MAX;
     prefix->share_ns = prefix->expected_ns - prefix->expected_ns / 100 * EARLY_PERCENT;
     if (prefix->branches) {
@@ -155,6 +158,7 @@ void prefix_save(struct model_world *w)
     if (!w->faults.asleep || prefix->world != NULL || prefix->at_ns < sim_queue_now(&w->queue))
         return; // an earlier strike came first; or it is the run with faults that passes by
     prefix->events = w->events;
+    prefix->used_options = *w->used_options;
     prefix->scheduled = w->queue.sequence >> SIM_ORDER_SEQUENCE_SHIFT;
     prefix->watched = w->observer != NULL;
     if (world_save(w) == 0)
@@ -165,6 +169,7 @@ void prefix_save(struct model_world *w)
             sim_fingerprint_stop(&w->fingerprint); // of the run without faults nobody wants one
         return;
     }
+    prefix->has_woken = true;
     int error = faults_wake(w);
     if (error != 0)
         w->error = error;

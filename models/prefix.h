@@ -23,6 +23,7 @@ struct sim_arena;
 
 struct model_prefix {
     bool branches;
+    bool has_woken; // the last branch has reached its first fault
     // What a like run without faults took, to find a share of the makespan before it is known; 0:
     // not known. Kept from pair to pair by whoever makes many.
     int64_t expected_ns;
@@ -31,6 +32,7 @@ struct model_prefix {
     int64_t share_ns;          // the makespan that shares are taken of while it is not known
     uint64_t events;           // that had been handled when it was saved
     uint64_t scheduled;        // and that had been scheduled
+    uint32_t used_options;     // the tracked ones that had been used
     bool watched;              // an observer saw them
     // Of the pair: how long the run without faults took, or the time that it was given.
     int64_t makespan_ns;
@@ -40,7 +42,7 @@ struct model_prefix {
 // the run as it was.
 int world_save(struct model_world *w);
 // The world as it was saved, at its old address, for a run with these options; `config` is that of
-// the save, but for when its faults strike. NULL when none is saved.
+// the save, but for its faults and unused options (tracked.h). NULL when none is saved.
 struct model_world *world_restore(struct model_world *saved, struct sim_arena *arena,
                                   const struct model_config *config,
                                   const struct model_run_options *options);

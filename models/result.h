@@ -192,6 +192,7 @@ struct model_result {
     uint32_t n_findings; // kept
     uint64_t findings_total;
 
+    uint32_t used_options;       // the tracked ones (tracked.h); no part of the fingerprint
     uint64_t memory_bytes;       // of the run's arena
     uint64_t system_allocations; // made while the run was under way, after set-up
 };

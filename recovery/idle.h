@@ -10,5 +10,8 @@
 
 // Returns how many there are, at most RECOUP__IDLE_MAX.
 uint32_t recoup__job_idle(const struct recoup_job *job, struct recoup__idle *idle);
+// Takes the two timeouts of the wait for the workers from `options`, for a copy that continues with
+// another configuration.
+void recoup__job_retime_wait(struct recoup_job *job, const struct recoup_options *options);
 
 #endif

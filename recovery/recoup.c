@@ -222,6 +222,13 @@ uint32_t recoup__job_idle(const struct recoup_job *job, struct recoup__idle *idl
     return job->store != NULL ? recoup__store_idle(job->store, idle) : 0;
 }
 
+void recoup__job_retime_wait(struct recoup_job *job, const struct recoup_options *options)
+{
+    RECOUP_ASSERT(job->phase != RECOUP_PHASE_WAITING);
+    job->options.worker_recovery_timeout_ns = options->worker_recovery_timeout_ns;
+    job->options.worker_detection_ns = options->worker_detection_ns;
+}
+
 void recoup_destroy(struct recoup_job *job)
 {
     if (job == NULL) {

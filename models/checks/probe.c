@@ -138,6 +138,8 @@ void probe_run(struct probe *probe, enum probe_kind kind)
     struct recoup_config config = engine_config(w, w->master.incarnation, &graph);
     struct probe_host host = {.probe = probe};
 
+    options.worker_recovery_timeout_ns = world_option(w, MODEL_OPTION_WORKER_WAIT);
+    options.worker_detection_ns = world_option(w, MODEL_OPTION_WORKER_DETECTION);
     options.write_buffer_bytes = WRITE_BUFFER_BYTES;
     config.options = &options;
     config.allocator = (struct recoup_allocator){allocate, release, w};

@@ -91,9 +91,10 @@ void watch_check_waited(struct model_world *w, uint32_t attempt)
     const struct recoup_options *options = &w->config->options;
     const struct model_attempt *a = world_attempt(w, attempt);
     bool is_silent = w->invariants.own->workers[a->worker].heard_by != w->master.incarnation;
-    bool is_early = w->now_ns - writer->waiting_ns < options->worker_recovery_timeout_ns ||
-                    (options->policy[RECOUP_POLICY_WAIT] != 0 &&
-                     w->now_ns - writer->started_ns < options->worker_detection_ns);
+    bool is_early =
+        w->now_ns - writer->waiting_ns < world_option(w, MODEL_OPTION_WORKER_WAIT) ||
+        (options->policy[RECOUP_POLICY_WAIT] != 0 &&
+         w->now_ns - writer->started_ns < world_option(w, MODEL_OPTION_WORKER_DETECTION));
 
     if (is_silent && is_early && is_needed(w, a)) {
         invariants_report(w, "R5", NULL,

@@ -94,7 +94,6 @@ static void check_needed(struct model_world *w, bool is_over)
 static bool may_wait(const struct model_world *w, int64_t at_ns)
 {
     const struct model_invariant_private *own = w->invariants.own;
-    const struct recoup_options *options = &w->config->options;
     bool is_missing = false, is_silent = false;
 
     for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
@@ -108,8 +107,9 @@ static bool may_wait(const struct model_world *w, int64_t at_ns)
         }
     }
     return (is_missing &&
-            at_ns - own->watch.writer.waiting_ns < options->worker_recovery_timeout_ns) ||
-           (is_silent && at_ns - own->watch.writer.started_ns < options->worker_detection_ns);
+            at_ns - own->watch.writer.waiting_ns < world_option(w, MODEL_OPTION_WORKER_WAIT)) ||
+           (is_silent &&
+            at_ns - own->watch.writer.started_ns < world_option(w, MODEL_OPTION_WORKER_DETECTION));
 }
 
 void watch_audit_wait(struct model_world *w, const struct recoup_event *event)

@@ -49,21 +49,22 @@ static int64_t claim_ns(struct model_world *w, int64_t life_ns, int64_t period_n
 
 // A session lives from 2 to 20 ticks of the server, whatever was asked for
 // (ZooKeeperServer.processConnectRequest).
-static int64_t granted_session_ns(const struct model_ha *ha)
+static int64_t granted_session_ns(const struct model_world *w)
 {
-    int64_t max_ns = ha->session_granted_max_ns, min_ns = 2 * (max_ns / ZOOKEEPER_TICKS);
+    int64_t asked_ns = world_option(w, MODEL_OPTION_SESSION_TIMEOUT);
+    int64_t max_ns = w->config->ha.session_granted_max_ns, min_ns = 2 * (max_ns / ZOOKEEPER_TICKS);
 
-    SIM_ASSERT(ha->kind == MODEL_HA_ZOOKEEPER);
-    if (max_ns > 0 && ha->session_timeout_ns > max_ns) {
+    SIM_ASSERT(w->config->ha.kind == MODEL_HA_ZOOKEEPER);
+    if (max_ns > 0 && asked_ns > max_ns) {
         return max_ns;
     }
-    return ha->session_timeout_ns > min_ns ? ha->session_timeout_ns : min_ns;
+    return asked_ns > min_ns ? asked_ns : min_ns;
 }
 
 // A session ends with a tick (ExpiryQueue.roundToNextInterval).
 static int64_t session_end_ns(struct model_world *w, const struct model_ha *ha)
 {
-    int64_t session_ns = granted_session_ns(ha);
+    int64_t session_ns = granted_session_ns(w);
     int64_t end_ns = claim_ns(w, session_ns, session_ns / ZOOKEEPER_PINGS);
 
     SIM_ASSERT(end_ns >= 0);
@@ -93,7 +94,7 @@ static int64_t detection_ns(struct model_world *w)
                             w->election.incarnation);
     }
     if (ha->kind == MODEL_HA_KUBERNETES) {
-        return claim_ns(w, ha->lease_duration_ns, ha->retry_period_ns);
+        return claim_ns(w, world_option(w, MODEL_OPTION_LEASE_DURATION), ha->retry_period_ns);
     }
     SIM_ASSERT(ha->kind == MODEL_HA_ZOOKEEPER);
     return session_end_ns(w, ha);
@@ -158,7 +159,10 @@ static void count_attempt(struct model_world *w, uint32_t attempts)
 void election_process_ended(struct model_world *w, bool has_crashed)
 {
     struct model_election *e = &w->election;
-    uint32_t attempts = model_granted_attempts(&w->config->master);
+    const struct model_master asked = {.attempts =
+                                           (uint32_t)world_option(w, MODEL_OPTION_MASTER_ATTEMPTS),
+                                       .attempts_max = w->config->master.attempts_max};
+    uint32_t attempts = model_granted_attempts(&asked);
 
     SIM_ASSERT(!w->master.alive);
     // It may have been stepping down, but now it does not contend again.
@@ -332,8 +336,9 @@ void election_lost(struct model_world *w)
     SIM_ASSERT(w->now_ns >= e->died_ns);
     if (w->now_ns < e->down_until_ns && !e->suspended) {
         // A server that comes back gives each session its whole time again.
-        e->handle = world_push_cancellable(w, e->down_until_ns + w->config->ha.session_timeout_ns,
-                                           MODEL_EVENT_LEADERSHIP_LOST, 0, e->incarnation);
+        e->handle = world_push_cancellable(
+            w, e->down_until_ns + world_option(w, MODEL_OPTION_SESSION_TIMEOUT),
+            MODEL_EVENT_LEADERSHIP_LOST, 0, e->incarnation);
         return;
     }
     outage_enter(w, MODEL_PHASE_ELECT);
@@ -501,14 +506,15 @@ static int64_t patience_ns(struct model_world *w)
 
     SIM_ASSERT(ha->kind != MODEL_HA_NONE);
     if (ha->kind == MODEL_HA_KUBERNETES) {
-        return claim_ns(w, ha->renew_deadline_ns, ha->retry_period_ns);
+        return claim_ns(w, world_option(w, MODEL_OPTION_RENEW_DEADLINE), ha->retry_period_ns);
     }
     if (ha->kind == MODEL_HA_FIXED) {
         return election_claim_left_ns(w);
     }
-    int64_t session_ns = granted_session_ns(ha);
-    return ha->tolerates_suspended ? session_ns
-                                   : claim_ns(w, session_ns / 3 * 2, session_ns / ZOOKEEPER_PINGS);
+    int64_t session_ns = granted_session_ns(w);
+    return world_option(w, MODEL_OPTION_TOLERATES_SUSPENDED) != 0
+               ? session_ns
+               : claim_ns(w, session_ns / 3 * 2, session_ns / ZOOKEEPER_PINGS);
 }
 
 void election_unreachable(struct model_world *w, int64_t lasts_ns)
@@ -536,7 +542,7 @@ static bool exits_with_workers(struct model_world *w)
     }
     e->stops_workers = true;
     e->back_ns = 0;
-    master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
+    master_terminate(w, world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT));
     return true;
 }
 
@@ -555,7 +561,7 @@ void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_f
         e->suspended = w->config->ha.kind == MODEL_HA_KUBERNETES;
         e->held_until_ns = e->back_ns = w->now_ns + (e->suspended ? 0 : found_again_ns(w, 0));
     }
-    master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
+    master_terminate(w, world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT));
     SIM_ASSERT(SIM_ERGO(w->master.alive, e->leading));
 }
 
@@ -569,7 +575,8 @@ bool election_misses_renewal(struct model_world *w, int64_t lasts_ns)
         return true;
     }
     return (ha->kind == MODEL_HA_KUBERNETES ||
-            (ha->kind == MODEL_HA_ZOOKEEPER && !ha->tolerates_suspended)) &&
+            (ha->kind == MODEL_HA_ZOOKEEPER &&
+             world_option(w, MODEL_OPTION_TOLERATES_SUSPENDED) == 0)) &&
            patience_ns(w) < lasts_ns;
 }
 
@@ -597,7 +604,7 @@ void election_restarts(struct model_world *w, int64_t lasts_ns)
     if (!w->master.alive) {
         return;
     }
-    if (w->config->ha.tolerates_suspended) {
+    if (world_option(w, MODEL_OPTION_TOLERATES_SUSPENDED) != 0) {
         election_unreachable(w, lasts_ns);
         return;
     }
@@ -608,7 +615,7 @@ void election_restarts(struct model_world *w, int64_t lasts_ns)
     e->down_until_ns = w->now_ns + found_again_ns(w, lasts_ns);
     e->back_ns = e->down_until_ns;
     e->suspended = true;
-    master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
+    master_terminate(w, world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT));
     SIM_ASSERT(SIM_ERGO(w->master.alive, w->election.leading));
 }
 

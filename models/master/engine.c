@@ -96,7 +96,7 @@ struct recoup_config engine_config(struct model_world *w, uint32_t incarnation,
     if (w->config->engine.changes_plan)
         sim_fingerprint_put(graph->digest + 8, incarnation, 8);
     return (struct recoup_config){.graph = graph,
-                                  .options = &w->config->options,
+                                  .options = &w->library_options,
                                   .storage = capabilities_of(w),
                                   .allocator = {allocate, release, w},
                                   .limits = limits_of(w->config)};
@@ -107,6 +107,11 @@ int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job
     struct recoup_graph graph;
     struct recoup_config config = engine_config(w, incarnation, &graph);
 
+    // The library reads these when it waits for the workers of an earlier master.
+    if (incarnation > 1) {
+        (void)world_option(w, MODEL_OPTION_WORKER_WAIT);
+        (void)world_option(w, MODEL_OPTION_WORKER_DETECTION);
+    }
     w->engine.may_fail_allocation = true;
     int error = recoup_create(&config, job);
     w->engine.may_fail_allocation = false;

@@ -319,7 +319,7 @@ void master_attempt_failed(struct model_world *w, uint32_t index, uint64_t missi
 void master_call_waits(struct model_world *w, uint32_t index, int64_t asked_ns,
                        enum model_incident incident)
 {
-    int64_t timeout_ns = asked_ns + w->config->timeouts.ask_timeout_ns;
+    int64_t timeout_ns = asked_ns + world_option(w, MODEL_OPTION_ASK_TIMEOUT);
 
     if (timeout_ns < w->master.thaws_ns)
         world_push(w, timeout_ns > w->now_ns ? timeout_ns : w->now_ns, MODEL_EVENT_ASK_TIMEOUT,
@@ -348,7 +348,7 @@ void master_attempt_refused(struct model_world *w, uint32_t index)
     struct model_diagnosis why = w->workers.list[attempt->worker].disruption;
     // A host that has vanished refuses nothing, so the call times out.
     int64_t after_ns = why.incident == MODEL_INCIDENT_TASKMANAGER_VANISHED
-                           ? w->config->timeouts.ask_timeout_ns
+                           ? world_option(w, MODEL_OPTION_ASK_TIMEOUT)
                            : w->config->cluster.refused_ns;
     incident_mark(w, index, why);
     world_push(w, w->now_ns + after_ns, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);

@@ -96,9 +96,9 @@ bool report_race_loses(struct model_world *w, const struct recoup_event *report)
 
     SIM_ASSERT(report->type == RECOUP_EVENT_WORKER_REPORT);
     if (w->config->profile != RECOUP_PROFILE_FLINK_1_20 ||
-        w->config->master.has_one_remote_thread || m->race.has_occurred || m->job == NULL ||
-        recoup_phase(m->job) != RECOUP_PHASE_WAITING || report->worker_report.n_partitions == 0 ||
-        !collides(w, report)) {
+        world_option(w, MODEL_OPTION_ONE_REMOTE_THREAD) != 0 || m->race.has_occurred ||
+        m->job == NULL || recoup_phase(m->job) != RECOUP_PHASE_WAITING ||
+        report->worker_report.n_partitions == 0 || !collides(w, report)) {
         return false;
     }
     const struct symptom *symptom = draw_symptom(w);

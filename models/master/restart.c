@@ -83,10 +83,25 @@ static bool allowed_by_backoff(struct model_world *w, const struct model_restart
     return rule->attempts == 0 || m->restarts <= rule->attempts;
 }
 
+static struct model_restart read_strategy(const struct model_world *w)
+{
+    int64_t kind = world_option(w, MODEL_OPTION_RESTART_KIND);
+
+    return (struct model_restart){
+        .kind = (enum model_restart_kind)kind,
+        .attempts = (uint32_t)world_option(w, MODEL_OPTION_RESTART_ATTEMPTS),
+        .delay_ns = world_option(w, MODEL_OPTION_RESTART_DELAY),
+        .interval_ns = world_option(w, MODEL_OPTION_RESTART_INTERVAL),
+        .delay_max_ns = world_option(w, MODEL_OPTION_RESTART_DELAY_MAX),
+        .backoff_multiplier_nano = world_option(w, MODEL_OPTION_RESTART_MULTIPLIER),
+        .reset_threshold_ns = world_option(w, MODEL_OPTION_RESTART_RESET)};
+}
+
 static bool allowed_by_strategy(struct model_world *w)
 {
     struct model_master_state *m = &w->master;
-    const struct model_restart *rule = &w->config->restart;
+    const struct model_restart strategy = read_strategy(w);
+    const struct model_restart *rule = &strategy;
 
     SIM_ASSERT(m->alive);
     m->restart_delay_ns = rule->delay_ns;

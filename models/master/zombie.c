@@ -300,11 +300,10 @@ static void initialize_stages(struct model_world *w, struct model_zombie *z,
 // Then it times out its workers before it reads their reports, and has failed their tasks.
 static bool missed_heartbeats(const struct model_world *w, const struct model_zombie *z)
 {
-    const struct model_timeouts *timeouts = &w->config->timeouts;
-
     SIM_ASSERT(z->wakes_ns >= z->since_ns);
-    return timeouts->heartbeat_interval_ns > 0 && timeouts->heartbeat_timeout_ns > 0 &&
-           z->wakes_ns - z->since_ns > timeouts->heartbeat_timeout_ns;
+    return world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) > 0 &&
+           world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) > 0 &&
+           z->wakes_ns - z->since_ns > world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
 }
 
 bool zombie_reported(struct model_world *w, uint32_t attempt)

@@ -58,7 +58,7 @@ void worker_notices_loss(struct model_world *w, uint32_t worker)
 static int64_t heartbeat_from(struct model_world *w, uint32_t worker, int64_t at_ns)
 {
     const struct model_worker *self = worker_of(w, worker);
-    int64_t interval_ns = w->config->timeouts.heartbeat_interval_ns;
+    int64_t interval_ns = world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL);
     struct sim_law phase;
     int64_t first_ns;
 
@@ -77,7 +77,7 @@ static int64_t heartbeat_from(struct model_world *w, uint32_t worker, int64_t at
 static int64_t heartbeat_before(const struct model_world *w, const struct model_worker *self,
                                 int64_t next_ns)
 {
-    int64_t last_ns = next_ns - w->config->timeouts.heartbeat_interval_ns;
+    int64_t last_ns = next_ns - world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL);
 
     SIM_ASSERT(next_ns >= self->connected_ns);
     return last_ns > self->connected_ns ? last_ns : self->connected_ns;
@@ -113,8 +113,6 @@ static void forget(struct model_world *w, uint32_t worker)
 
 void workers_master_killed(struct model_world *w)
 {
-    const struct model_timeouts *timeouts = &w->config->timeouts;
-
     SIM_ASSERT(!w->master.alive);
     w->workers.published = 0;
     for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
@@ -122,19 +120,19 @@ void workers_master_killed(struct model_world *w)
         int64_t last_ns;
 
         forget(w, i);
-        if (!counts_on(w, self) || timeouts->heartbeat_timeout_ns <= 0 ||
-            timeouts->heartbeat_interval_ns <= 0) {
+        if (!counts_on(w, self) || world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) <= 0 ||
+            world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) <= 0) {
             continue;
         }
         last_ns = heartbeat_before(w, self, heartbeat_from(w, i, w->now_ns));
         if (last_ns > self->connected_ns) {
             last_ns += worker_latency_to_worker(w, i);
         }
-        if (last_ns + timeouts->heartbeat_timeout_ns < w->now_ns) {
-            last_ns = w->now_ns - timeouts->heartbeat_timeout_ns;
+        if (last_ns + world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) < w->now_ns) {
+            last_ns = w->now_ns - world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
         }
-        world_push(w, last_ns + timeouts->heartbeat_timeout_ns, MODEL_EVENT_WORKER_NOTICE, i,
-                   worker_life(self));
+        world_push(w, last_ns + world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT),
+                   MODEL_EVENT_WORKER_NOTICE, i, worker_life(self));
     }
 }
 
@@ -147,15 +145,14 @@ static int64_t master_silent_ns(struct model_world *w, uint32_t worker)
 
     SIM_ASSERT(w->master.thaws_ns >= w->now_ns);
     return heartbeat_before(w, self, heartbeat_from(w, worker, since_ns)) +
-           w->config->timeouts.heartbeat_timeout_ns;
+           world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
 }
 
 void workers_master_frozen(struct model_world *w)
 {
-    const struct model_timeouts *timeouts = &w->config->timeouts;
-
     SIM_ASSERT(w->master.alive);
-    if (timeouts->heartbeat_timeout_ns <= 0 || timeouts->heartbeat_interval_ns <= 0) {
+    if (world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) <= 0 ||
+        world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) <= 0) {
         return;
     }
     for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
@@ -316,7 +313,7 @@ static uint32_t registrations_sent(struct model_world *w, int64_t answered_ns)
 {
     const struct model_timeouts *timeouts = &w->config->timeouts;
     const struct sim_law share = {.kind = SIM_LAW_UNIFORM, .a = 1, .b = 1000};
-    int64_t timeout_ns = timeouts->registration_initial_timeout_ns, sent_ns = 0;
+    int64_t timeout_ns = world_option(w, MODEL_OPTION_FIRST_REGISTRATION), sent_ns = 0;
     uint32_t sent = 1;
 
     if (w->config->cluster.asked != MODEL_ASKED_BY_TIME || timeout_ns <= 0) {
@@ -376,8 +373,9 @@ int64_t worker_finds_master_ns(struct model_world *w, uint32_t worker, int64_t t
 {
     struct model_worker *self = worker_of(w, worker);
     const struct model_timeouts *timeouts = &w->config->timeouts;
-    int64_t period_ns = timeouts->ask_timeout_ns + timeouts->registration_error_delay_ns;
-    int64_t late_ns = thaws_ns - self->seen_ns - timeouts->ask_timeout_ns;
+    int64_t period_ns =
+        world_option(w, MODEL_OPTION_ASK_TIMEOUT) + timeouts->registration_error_delay_ns;
+    int64_t late_ns = thaws_ns - self->seen_ns - world_option(w, MODEL_OPTION_ASK_TIMEOUT);
     int64_t tried_ns = self->seen_ns;
 
     SIM_ASSERT(thaws_ns > w->now_ns && period_ns > 0);
@@ -394,8 +392,8 @@ int64_t worker_takes_refusal_ns(struct model_world *w, uint32_t worker)
 {
     const struct model_timeouts *timeouts = &w->config->timeouts;
     struct model_worker *self = worker_of(w, worker);
-    bool refused = self->thaws_ns - w->now_ns > timeouts->ask_timeout_ns;
-    bool waits = self->thaws_ns - self->seen_ns < timeouts->registration_initial_timeout_ns;
+    bool refused = self->thaws_ns - w->now_ns > world_option(w, MODEL_OPTION_ASK_TIMEOUT);
+    bool waits = self->thaws_ns - self->seen_ns < world_option(w, MODEL_OPTION_FIRST_REGISTRATION);
 
     SIM_ASSERT(self->frozen && self->thaws_ns >= w->now_ns);
     if (!refused || !waits) {
@@ -482,7 +480,7 @@ static bool is_asked_too_late(struct model_world *w, uint32_t worker)
 static bool has_forgotten_job(struct model_world *w, struct model_worker *self)
 {
     return !self->connected && self->in_cleanup &&
-           self->seen_ns - self->disconnected_ns > w->config->timeouts.slot_timeout_ns &&
+           self->seen_ns - self->disconnected_ns > world_option(w, MODEL_OPTION_SLOT_TIMEOUT) &&
            worker_reserve_report(w, self->listed) &&
            held_list(w, self, w->workers.report_attempts) == 0;
 }
@@ -521,8 +519,9 @@ void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
         worker_drop(w, worker);
     }
     if (still_registered(w, self)) {
-        offer_slots(w, worker, !fresh && w->now_ns - self->disconnected_ns <=
-                                             w->config->timeouts.slot_timeout_ns);
+        offer_slots(w, worker,
+                    !fresh && w->now_ns - self->disconnected_ns <=
+                                  world_option(w, MODEL_OPTION_SLOT_TIMEOUT));
     }
 }
 
@@ -543,23 +542,22 @@ void worker_slots_ready(struct model_world *w, uint32_t worker, uint64_t life)
 // or after a whole heartbeat timeout without an answer.
 static int64_t silence_noticed(struct model_world *w, uint32_t worker, bool is_refused)
 {
-    const struct model_timeouts *timeouts = &w->config->timeouts;
     int64_t next_ns, by_timeout_ns, by_failures_ns;
 
-    if (timeouts->heartbeat_interval_ns <= 0) {
+    if (world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) <= 0) {
         return w->now_ns;  // no heartbeats are modelled: the broken connection tells
     }
     next_ns = heartbeat_from(w, worker, w->now_ns);
     by_timeout_ns = heartbeat_before(w, worker_of(w, worker), next_ns) +
-                    timeouts->heartbeat_timeout_ns;
+                    world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
     if (by_timeout_ns < w->now_ns) {
         by_timeout_ns = w->now_ns;
     }
-    if (timeouts->heartbeat_rpc_failures <= 0 || !is_refused) {
+    if (world_option(w, MODEL_OPTION_HEARTBEAT_FAILURES) <= 0 || !is_refused) {
         return by_timeout_ns;
     }
-    by_failures_ns = next_ns + (timeouts->heartbeat_rpc_failures - 1) *
-                                   timeouts->heartbeat_interval_ns;
+    by_failures_ns = next_ns + (world_option(w, MODEL_OPTION_HEARTBEAT_FAILURES) - 1) *
+                                   world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL);
     SIM_ASSERT(by_failures_ns >= w->now_ns);
     return by_failures_ns < by_timeout_ns ? by_failures_ns : by_timeout_ns;
 }
@@ -568,14 +566,14 @@ static int64_t silence_noticed(struct model_world *w, uint32_t worker, bool is_r
 void worker_silence_unnoticed(struct model_world *w, uint32_t worker)
 {
     const struct model_worker *self = worker_of(w, worker);
-    const struct model_timeouts *timeouts = &w->config->timeouts;
 
     SIM_ASSERT(self->frozen);
-    if (!w->master.alive || !counts_on(w, self) || timeouts->heartbeat_interval_ns <= 0) {
+    if (!w->master.alive || !counts_on(w, self) ||
+        world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) <= 0) {
         return;
     }
     int64_t lost_ns = heartbeat_before(w, self, heartbeat_from(w, worker, w->now_ns)) +
-                      timeouts->heartbeat_timeout_ns;
+                      world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
     if (lost_ns < self->thaws_ns) {
         world_push(w, lost_ns > w->now_ns ? lost_ns : w->now_ns, MODEL_EVENT_WORKER_DEAD_NOTICED,
                    worker, self->registrations);

@@ -357,7 +357,7 @@ void worker_kill(struct model_world *w, uint32_t worker, enum model_worker_end e
     self->awaits_request = cluster->is_on_demand && !w->master.running;
     if (!self->awaits_request) {
         // Nobody orders a replacement before the silence is noticed.
-        replace(w, worker, vanishes ? w->config->timeouts.heartbeat_timeout_ns : 0);
+        replace(w, worker, vanishes ? world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) : 0);
     }
     SIM_ASSERT(self->listed == 0 || w->error != 0);
 }
@@ -394,7 +394,6 @@ void worker_back(struct model_world *w, uint32_t worker)
 void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions,
                        struct model_diagnosis why)
 {
-    const struct model_timeouts *timeouts = &w->config->timeouts;
     struct model_worker *self = worker_of(w, worker);
 
     SIM_ASSERT(self->alive);
@@ -420,8 +419,8 @@ void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partiti
         return;
     }
     self->in_cleanup = true;
-    if (timeouts->worker_registration_timeout_ns > 0) {
-        world_push(w, w->now_ns + timeouts->worker_registration_timeout_ns,
+    if (world_option(w, MODEL_OPTION_RETENTION) > 0) {
+        world_push(w, w->now_ns + world_option(w, MODEL_OPTION_RETENTION),
                    MODEL_EVENT_WORKER_RETENTION, worker, worker_life(self));
     }
 }
@@ -509,7 +508,7 @@ void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t l
     }
     self->in_cleanup = false;
     int64_t alone_ns = self->connected ? 0 : w->now_ns - self->disconnected_ns;
-    if (!self->connected && alone_ns >= w->config->timeouts.worker_registration_timeout_ns) {
+    if (!self->connected && alone_ns >= world_option(w, MODEL_OPTION_RETENTION)) {
         self->expired_ns = w->now_ns;
         drop_all(w, worker, MODEL_DROP_EXPIRED, timer_incident(w));
         return;

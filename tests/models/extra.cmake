@@ -11,3 +11,4 @@ recoup_test(models.storage_clients IN quick sanitized PYTHON test_storage_client
 recoup_test(models.leadership IN quick sanitized PYTHON test_leadership.py)
 recoup_test(models.engine IN quick sanitized PYTHON test_engine.py ${recoup})
 recoup_label_test(models.test_properties IN sanitized release COST 30)
+recoup_test(models.digest IN quick PYTHON test_digest.py)

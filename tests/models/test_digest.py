@@ -1,0 +1,29 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The digest of a configuration follows every pointer in it.
+
+An address says nothing about its content, so runs could otherwise be shared wrongly.
+"""
+import collections
+import pathlib
+import re
+import unittest
+
+MODELS = pathlib.Path(__file__).resolve().parents[2] / 'models'
+
+
+class Digest(unittest.TestCase):
+    def test_every_distribution_and_pointer_is_handled(self):
+        header = (MODELS / 'config.h').read_text()
+        source = (MODELS / 'tracked.c').read_text()
+        members = re.sub(r'//.*', '', ''.join(re.findall(r'^struct \w+ {.*?^};', header,
+                                                         re.MULTILINE | re.DOTALL)))
+        laws = re.findall(r'\w+(?=[,;\[])', ''.join(re.findall(r'struct sim_law (.*;)', members)))
+        taken = re.findall(r'take_law\(&?digest, &[\w.]+\.(\w+)', source)
+        self.assertEqual(collections.Counter(laws), collections.Counter(taken))
+        self.assertCountEqual(re.findall(r'\*(\w+)', members),
+                              re.findall(r'\.(\w+) = NULL;', source))
+
+
+if __name__ == '__main__':
+    unittest.main()
