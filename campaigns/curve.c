@@ -39,8 +39,8 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
         scenario_units_duration_text(crash_time_ns(result, i), at);
         failure.at = at;
         timed.failure = &failure;
-        curve->crashes.runs[i].twin = (struct campaign_twin){
-            .is_known = true, .has_finished = true, .makespan_ns = result->faultless_ns};
+        curve->crashes.runs[i].twin =
+            (struct campaign_twin){.is_known = true, .makespan_ns = result->faultless_ns};
         if (scenario_or_exit(scenario_load(&crash->scenario, path, &timed)) != SCENARIO_OK) {
             curve->invalid = &crash->scenario;
             return false;

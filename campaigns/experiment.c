@@ -67,8 +67,8 @@ static int load_sequences(struct campaign_many *many, const struct campaign_expe
         lend(&many->lender, &experiment->trials[0].failure, &experiment->sequences[i],
              &many->cases[i]);
         int64_t faultless_ns = experiment->sequences[i].faultless_ns;
-        many->runs[i].twin = (struct campaign_twin){
-            .is_known = faultless_ns > 0, .has_finished = true, .makespan_ns = faultless_ns};
+        many->runs[i].twin =
+            (struct campaign_twin){.is_known = faultless_ns > 0, .makespan_ns = faultless_ns};
     }
     return status;
 }
@@ -119,7 +119,6 @@ void campaign_experiment_reuse(struct campaign_many *many, const struct results_
         const int64_t *costs = usual[i].costs;
         many->runs[i].twin =
             (struct campaign_twin){.is_known = usual[i].has_cost[RESULTS_COST_FAULTLESS],
-                                   .has_finished = true,
                                    .makespan_ns = costs[RESULTS_COST_FAULTLESS],
                                    .io = {.is_known = true,
                                           .bytes = (uint64_t)costs[RESULTS_COST_BYTES],

@@ -27,8 +27,8 @@ struct execution {
 };
 
 struct worker {
-    struct sim_arena arena;
-    struct model_prefix *prefixes; // by case: the time before its first fault; or one for all
+    struct campaign_trunk trunk;
+    int64_t *expected_ns; // by case
     struct results_text bytes;
 };
 
@@ -88,9 +88,15 @@ static bool worker_start(void *context, void **out)
 {
     const struct execution *e = context;
     struct worker *worker = util_calloc(1, sizeof(*worker));
+    const struct campaign_trunk_options options = {
+        .invariants = e->many->invariants_on ? MODEL_INVARIANTS_ON : MODEL_INVARIANTS_OFF,
+        .omits_fingerprints = e->many->omits_fingerprints,
+        .version = e->many->version,
+        .memory_bytes = e->memory_bytes,
+        .cache = e->many->cache};
 
-    sim_arena_init(&worker->arena, e->memory_bytes);
-    worker->prefixes = util_calloc(e->many->n_cases, sizeof(*worker->prefixes));
+    campaign_trunk_init(&worker->trunk, &options);
+    worker->expected_ns = util_calloc(e->many->n_cases, sizeof(*worker->expected_ns));
     *out = worker;
     return true;
 }
@@ -100,20 +106,17 @@ static void worker_end(void *context, void *out)
     struct worker *worker = out;
 
     (void)context;
-    sim_arena_release(&worker->arena);
+    campaign_trunk_release(&worker->trunk);
     results_text_release(&worker->bytes);
-    free(worker->prefixes);
+    free(worker->expected_ns);
     free(worker);
 }
 
 // Appends the number of the case, the kind of its answer, and its record or error message.
-static void answer_case(struct worker *worker, const struct campaign_many *many, uint32_t number,
-                        struct campaign_trunk *trunk, struct campaign_reply *reply)
+static void answer_case(struct worker *worker, uint32_t number,
+                        const struct campaign_request *request, struct campaign_reply *reply)
 {
-    if (many->cases[number].has_own_faults) {
-        campaign_trunk_forget_state(trunk);
-    }
-    int error = campaign_trunk_record(trunk, &many->cases[number].scenario, &worker->bytes);
+    int error = campaign_trunk_record(&worker->trunk, request, &worker->bytes);
 
     campaign_reply_u32(reply, number);
     if (error == 0) {
@@ -135,22 +138,18 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
     struct worker *worker = out;
     uint32_t first = (uint32_t)(number / many->n_seeds);
     uint32_t end = group_end(many, first);
-    struct campaign_trunk trunk = {
-        .use = many->branches    ? CAMPAIGN_TRUNK_BRANCHES
-               : end - first > 1 ? CAMPAIGN_TRUNK_SHARED
-                                 : CAMPAIGN_TRUNK_ONCE,
-        .invariants = many->invariants_on ? MODEL_INVARIANTS_ON : MODEL_INVARIANTS_OFF,
-        .omits_fingerprints = many->omits_fingerprints,
-        .version = many->version,
-        .arena = &worker->arena,
+    uint32_t last_with_faults = first;
+    struct campaign_request request = {
+        .twin = many->runs[number].twin,
         // Cases of one scenario share what is known about its duration.
-        .prefix =
-            &worker->prefixes[many->branches || many->cases[first].faults != NULL ? 0 : first],
-        .twin = many->runs[number].twin};
+        .expected_ns = &worker->expected_ns[many->cases[first].faults != NULL ? 0 : first]};
 
     for (uint32_t i = first; i < end && !reply->failed; i++) {
-        if (trunk.with_faults == NULL && many->cases[i].scenario.config.n_faults > 0) {
-            trunk.with_faults = &many->cases[i].scenario.config;
+        const struct model_config *config = &many->cases[i].scenario.config;
+
+        if (config->n_faults > 0) {
+            request.with_faults = request.with_faults != NULL ? request.with_faults : config;
+            last_with_faults = i;
         }
         reply->failed = many->cases[i].faults == NULL &&
                         scenario_reseed(&many->cases[i].scenario,
@@ -160,11 +159,13 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
     for (int with_faults = 0; with_faults <= 1; with_faults++) {
         for (uint32_t i = first; i < end && !reply->failed; i++) {
             if ((many->cases[i].scenario.config.n_faults > 0) == with_faults) {
-                answer_case(worker, many, i, &trunk, reply);
+                request.scenario = &many->cases[i].scenario;
+                request.has_successors = many->branches || i < last_with_faults;
+                request.waives_fingerprint = many->cases[i].is_usual_run && many->cache != NULL;
+                answer_case(worker, i, &request, reply);
             }
         }
     }
-    campaign_trunk_release(&trunk);
 }
 
 // --- the parent's side ---------------------------------------------------------------------------

@@ -35,7 +35,7 @@ struct campaign_many_case {
     // Or NULL. With these, `scenario` is a copy of the campaign's lender that has other faults and
     // a seed of its own. Its texts are still those of the lender.
     struct model_fault *faults;
-    bool has_own_faults; // they need not start where those of the other cases do
+    bool has_own_faults; // a trial of an experiment that has those of its scenario
     bool is_usual_run; // a trial of an experiment that has no failure
 };
 
@@ -52,6 +52,8 @@ struct campaign_many {
     // twin is known.
     bool branches;
     const char *version;
+    // Of the runs of other campaigns; may be NULL. Usual runs then have no fingerprints.
+    struct campaign_cache *cache;
     struct campaign_many_run *runs; // case * n_seeds + seed
     uint64_t ended;                 // runs that have ended, well or not
     char message[256];              // after OUTSIDE: what to do

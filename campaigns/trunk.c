@@ -1,119 +1,270 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "campaigns/trunk.h"
 
-#include <string.h>
-
+#include "models/outcome.h"
 #include "sim/assert.h"
 #include "sim/error.h"
-#include "util/allocate.h"
 
-static struct model_finding *copy_findings(const struct model_finding *findings, uint32_t n)
+#define RECENT_BYTES (UINT32_C(1) << 20)
+
+struct run {
+    struct campaign_trunk *trunk;
+    const struct campaign_request *request;
+    struct model_tracked options;
+};
+
+void campaign_trunk_init(struct campaign_trunk *trunk, const struct campaign_trunk_options *options)
 {
-    return n > 0 ? memcpy(util_calloc(n, sizeof(*findings)), findings, n * sizeof(*findings))
-                 : NULL;
+    *trunk =
+        (struct campaign_trunk){.options = *options, .recent = campaign_cache_create(RECENT_BYTES)};
+    sim_arena_init(&trunk->arena, options->memory_bytes);
 }
 
-static struct model_run_options options_of(const struct campaign_trunk *trunk,
-                                           struct model_prefix *prefix)
+void campaign_trunk_release(struct campaign_trunk *trunk)
 {
-    return (struct model_run_options){.invariants = trunk->invariants,
-                                      .omits_fingerprint = trunk->omits_fingerprints,
-                                      .prefix = prefix};
+    campaign_cache_destroy(trunk->recent);
+    sim_arena_release(&trunk->arena);
 }
 
-static int run_twin(struct campaign_trunk *trunk, const struct model_config *scenario_config,
-                    struct model_result *result)
+void campaign_trunk_forget(struct campaign_trunk *trunk)
 {
-    // A twin that saves its state for other scenarios gives up its fingerprint. It can therefore be
-    // the run of a scenario without faults only if nobody needs that.
-    bool stands_in =
-        scenario_config->n_faults == 0 && trunk->omits_fingerprints && trunk->with_faults != NULL;
-    const struct model_config *config = stands_in ? trunk->with_faults : scenario_config;
-    struct model_run_options options =
-        options_of(trunk, config->n_faults > 0 ? trunk->prefix : NULL);
+    trunk->prefix.world = NULL;
+    trunk->saved.faults = trunk->saved.times = (struct model_digest){0, 0};
+}
+
+// --- earlier results -----------------------------------------------------------------------------
+
+static void enter_family(struct campaign_trunk *trunk, const struct model_config *config)
+{
+    const uint64_t numbers[] = {config->seed, trunk->options.omits_fingerprints};
+    struct model_digest family = model_digest_setup(config);
+
+    model_digest_add(&family, numbers, sizeof(numbers));
+    if (!model_digest_equals(family, trunk->family)) {
+        campaign_cache_clear(trunk->recent);
+        trunk->family = family;
+    }
+}
+
+static bool is_checked(const struct campaign_trunk *trunk)
+{
+    return trunk->options.invariants == MODEL_INVARIANTS_ON;
+}
+
+static bool recall(const struct run *run, struct model_digest key, struct model_result *result)
+{
+    const struct campaign_trunk *trunk = run->trunk;
+
+    return !run->request->is_repetition &&
+           (campaign_cache_find(trunk->recent, key, &run->options, result) ||
+            (!is_checked(trunk) &&
+             campaign_cache_find(trunk->options.cache, key, &run->options, result)));
+}
+
+// The shared cache has runs without checks. Checks add only their findings to a run that ends well,
+// whereas they can refine the diagnosis of another.
+static void remember(const struct run *run, struct model_digest key,
+                     const struct model_result *result)
+{
+    struct campaign_trunk *trunk = run->trunk;
+    struct model_result unchecked = *result;
+
+    if (run->request->is_repetition) {
+        return;
+    }
+    campaign_cache_add(trunk->recent, key, &run->options, result);
+    if (!is_checked(trunk) || model_result_outcome(result) == MODEL_OUTCOME_FINISHED) {
+        unchecked.n_findings = 0;
+        unchecked.findings_total = 0;
+        campaign_cache_add(trunk->options.cache, key, &run->options, &unchecked);
+    }
+}
+
+// The key of a twin is the family. A twin that the caller supplies may lack some of its figures.
+static struct model_digest key_of_whole(const struct run *run, const struct model_result *twin)
+{
+    const uint64_t numbers[] = {run->request->twin.is_known, (uint64_t)twin->makespan_ns,
+                                twin->faultless_io.is_known};
+    struct model_digest key = run->trunk->family;
+
+    model_digest_add(&key, numbers, sizeof(numbers));
+    model_digest_faults(&key, &run->request->scenario->config);
+    return key;
+}
+
+// --- the saved state -----------------------------------------------------------------------------
+
+static struct model_digest key_of_state(const struct run *run, const struct model_config *config)
+{
+    struct model_digest key = run->trunk->family;
+
+    model_digest_sleeping_faults(&key, config);
+    return key;
+}
+
+static struct model_digest key_of_times(const struct model_config *config)
+{
+    struct model_digest key = {0, 0};
+
+    model_digest_fault_times(&key, config);
+    return key;
+}
+
+static void note_state(const struct run *run, const struct model_config *config, bool is_exact)
+{
+    run->trunk->saved.options = run->options;
+    run->trunk->saved.faults = key_of_state(run, config);
+    run->trunk->saved.times = is_exact ? key_of_times(config) : (struct model_digest){0, 0};
+}
+
+static bool fits_state(const struct run *run)
+{
+    const struct campaign_trunk *trunk = run->trunk;
+
+    return model_digest_equals(trunk->saved.faults,
+                               key_of_state(run, &run->request->scenario->config)) &&
+           model_tracked_agree(&trunk->saved.options, &run->options, trunk->prefix.used_options);
+}
+
+// --- simulating ----------------------------------------------------------------------------------
+
+static struct model_run_options options_of(const struct run *run)
+{
+    return (struct model_run_options){.invariants = run->trunk->options.invariants,
+                                      .omits_fingerprint = run->trunk->options.omits_fingerprints};
+}
+
+// On its way, the twin saves its state before the first of the faults of `config`.
+static int simulate_twin(const struct run *run, const struct model_config *config,
+                         struct model_result *twin)
+{
+    struct campaign_trunk *trunk = run->trunk;
+    struct model_run_options options = options_of(run);
+
     options.without_faults = true;
-    campaign_trunk_release(trunk);
-    trunk->prefix->world = NULL;
-    int error = model_run(config, &options, trunk->arena, result);
-    trunk->twin = (struct campaign_twin){.is_known = error == 0,
-                                         .has_finished = result->state == MODEL_JOB_FINISHED,
-                                         .makespan_ns = result->makespan_ns,
-                                         .io = result->faultless_io};
-    trunk->findings = copy_findings(result->findings, result->n_findings);
-    trunk->n_findings = result->n_findings;
-    trunk->n_saved_faults = config->n_faults;
-    result->n_fired = stands_in ? 0 : result->n_fired;
+    options.prefix = config->n_faults > 0 ? &trunk->prefix : NULL;
+    campaign_trunk_forget(trunk);
+    trunk->prefix.expected_ns = *run->request->expected_ns;
+    trunk->n_simulations++;
+    int error = model_run(config, &options, &trunk->arena, twin);
+    if (error != 0) {
+        return error;
+    }
+    *run->request->expected_ns = trunk->prefix.expected_ns;
+    twin->n_fired = 0;
+    remember(run, trunk->family, twin);
+    // It could only guess the time of a fault at a share of its own duration.
+    note_state(run, config, !model_needs_makespan(config) || trunk->prefix.at_ns == 0);
+    return 0;
+}
+
+static int find_twin(const struct run *run, struct model_result *twin)
+{
+    const struct campaign_twin *given = &run->request->twin;
+
+    if (given->is_known) {
+        *twin = (struct model_result){.state = MODEL_JOB_FINISHED,
+                                      .makespan_ns = given->makespan_ns,
+                                      .faultless_io = given->io};
+        return 0;
+    }
+    return recall(run, run->trunk->family, twin)
+               ? 0
+               : simulate_twin(run, &run->request->scenario->config, twin);
+}
+
+// `result` has the twin, and receives the run. If successors need it, the run saves its state at
+// the exact time of its first fault.
+static int simulate_faults(const struct run *run, struct model_result *result)
+{
+    struct campaign_trunk *trunk = run->trunk;
+    const struct model_config *config = &run->request->scenario->config;
+    struct model_run_options options = options_of(run);
+
+    if (!fits_state(run)) {
+        campaign_trunk_forget(trunk);
+    }
+    bool saves = run->request->has_successors &&
+                 !model_digest_equals(trunk->saved.times, key_of_times(config));
+    options.prefix = &trunk->prefix;
+    trunk->prefix.branches = saves;
+    trunk->n_simulations++;
+    trunk->n_continued += trunk->prefix.world != NULL ? 1 : 0;
+    int error = model_run_beside(config, &options, &trunk->arena, result);
+    trunk->prefix.branches = false;
+    if (saves) {
+        note_state(run, config, true);
+    }
     return error;
 }
 
-// `prefix` is NULL for a run from the start.
-static int run_beside(struct campaign_trunk *trunk, const struct model_config *config,
-                      struct model_prefix *prefix, struct model_result *result)
+static int find_with_faults(const struct run *run, struct model_result *result,
+                            int64_t *faultless_ns)
 {
-    const struct model_run_options options = options_of(trunk, prefix);
-    model_result_release(result);
-    *result = (struct model_result){.makespan_ns = trunk->twin.makespan_ns,
-                                    .faultless_io = trunk->twin.io,
-                                    .findings = copy_findings(trunk->findings, trunk->n_findings),
-                                    .n_findings = trunk->n_findings};
-    return model_run_beside(config, &options, trunk->arena, result);
-}
-
-// The twin's duration gives the exact time of the failure, so this run saves the state there.
-static int run_and_save(struct campaign_trunk *trunk, const struct model_config *config,
-                        struct model_result *result)
-{
-    trunk->prefix->branches = true;
-    int error = run_beside(trunk, config, trunk->prefix, result);
-    trunk->prefix->branches = false;
-    trunk->n_saved_faults = config->n_faults;
-    // Nothing is saved before a failure at time 0, and a branch wakes its faults only at the save.
-    return error == 0 && trunk->prefix->at_ns == 0 ? run_beside(trunk, config, NULL, result)
-                                                   : error;
-}
-
-static int simulate(struct campaign_trunk *trunk, const struct model_config *config,
-                    struct model_result *result)
-{
-    const struct model_run_options options = options_of(trunk, NULL);
-    uint64_t limit_bytes = trunk->arena->bytes_limit;
-
-    if (trunk->use == CAMPAIGN_TRUNK_ALONE) {
-        return model_run(config, &options, trunk->arena, result);
+    struct model_result known;
+    int error = find_twin(run, result);
+    if (error != 0) {
+        return error;
     }
+    const struct model_digest key = key_of_whole(run, result);
+
+    *faultless_ns =
+        result->state == MODEL_JOB_FINISHED ? result->makespan_ns : MODEL_MAKESPAN_UNKNOWN;
+    if (recall(run, key, &known)) {
+        model_result_release(result);
+        *result = known;
+        return 0;
+    }
+    error = simulate_faults(run, result);
+    if (error == 0) {
+        remember(run, key, result);
+    }
+    return error;
+}
+
+// A twin that saves its state gives up its fingerprint. So any twin can be this run only if nobody
+// needs that.
+static int find_without_faults(const struct run *run, struct model_result *result)
+{
+    const struct campaign_request *request = run->request;
+    const struct model_config *config = &request->scenario->config;
+
+    if (request->waives_fingerprint || run->trunk->options.omits_fingerprints) {
+        config = request->with_faults != NULL ? request->with_faults : config;
+        return recall(run, run->trunk->family, result) ? 0 : simulate_twin(run, config, result);
+    }
+    const struct model_digest key = key_of_whole(run, &(struct model_result){0});
+    if (recall(run, key, result)) {
+        return 0;
+    }
+    int error = simulate_twin(run, config, result);
+    if (error == 0) {
+        remember(run, key, result);
+    }
+    return error;
+}
+
+static int find_result(const struct run *run, struct model_result *result, int64_t *faultless_ns)
+{
+    const struct model_config *config = &run->request->scenario->config;
+    const struct model_run_options options = options_of(run);
+    uint64_t limit_bytes = run->trunk->options.memory_bytes;
+
     // Failing now spares a run that would fill the memory first.
     if (limit_bytes != 0 && model_run_memory_floor(config, &options) > limit_bytes) {
         return SIM_ENOMEM;
     }
-    if (!trunk->twin.is_known || config->n_faults == 0) {
-        SIM_ASSERT(trunk->use != CAMPAIGN_TRUNK_BRANCHES);
-        int error = run_twin(trunk, config, result);
-        if (error != 0 || config->n_faults == 0) {
-            return error;
-        }
+    if (config->n_faults > 0) {
+        return find_with_faults(run, result, faultless_ns);
     }
-    if (trunk->use == CAMPAIGN_TRUNK_BRANCHES) {
-        return run_and_save(trunk, config, result); // from where the previous one saved
-    }
-    if (trunk->use == CAMPAIGN_TRUNK_SHARED && trunk->n_saved_faults == 0 &&
-        config->n_faults == 1) {
-        trunk->prefix->world = NULL; // that of another seed
-        return run_and_save(trunk, config, result);
-    }
-    // The saved state has room for its own number of faults only.
-    return run_beside(trunk, config,
-                      config->n_faults == trunk->n_saved_faults ? trunk->prefix : NULL, result);
+    int error = find_without_faults(run, result);
+    bool has_duration = result->state == MODEL_JOB_FINISHED ||
+                        (run->request->is_own_twin && result->state != MODEL_JOB_FAILED);
+    *faultless_ns = has_duration ? result->makespan_ns : MODEL_MAKESPAN_UNKNOWN;
+    return error;
 }
 
-static int64_t faultless_ns_of(const struct campaign_trunk *trunk,
-                               const struct model_config *config, const struct model_result *result)
-{
-    if (trunk->use == CAMPAIGN_TRUNK_ALONE) {
-        return config->n_faults == 0 && result->state != MODEL_JOB_FAILED ? result->makespan_ns
-                                                                          : MODEL_MAKESPAN_UNKNOWN;
-    }
-    return trunk->twin.has_finished ? trunk->twin.makespan_ns : MODEL_MAKESPAN_UNKNOWN;
-}
+// --- records -------------------------------------------------------------------------------------
 
 int campaign_evaluate(struct results_run *run, const struct model_result *result,
                       int64_t faultless_ns, struct scenario_verdict *verdict)
@@ -127,48 +278,37 @@ int campaign_evaluate(struct results_run *run, const struct model_result *result
                : SIM_ENOMEM;
 }
 
-int campaign_trunk_record(struct campaign_trunk *trunk, const struct scenario *scenario,
+int campaign_trunk_record(struct campaign_trunk *trunk, const struct campaign_request *request,
                           struct results_text *record)
 {
-    const struct model_config *config = &scenario->config;
-    struct results_run run = {.scenario = scenario,
-                              .invariants_on = trunk->invariants == MODEL_INVARIANTS_ON,
-                              .version = trunk->version};
+    struct run run = {.trunk = trunk, .request = request};
+    struct results_run evaluated = {.scenario = request->scenario,
+                                    .invariants_on =
+                                        trunk->options.invariants == MODEL_INVARIANTS_ON,
+                                    .version = trunk->options.version};
     struct model_result result = {0};
     struct scenario_verdict verdict;
-    int error = simulate(trunk, config, &result);
+    int64_t faultless_ns = MODEL_MAKESPAN_UNKNOWN;
 
+    model_tracked_read(&run.options, &request->scenario->config);
+    enter_family(trunk, &request->scenario->config);
+    int error = find_result(&run, &result, &faultless_ns);
     // Earlier runs leave blocks in the arena. Whether a run fits must not depend on them.
     if (error == SIM_ENOMEM) {
-        sim_arena_release(trunk->arena);
-        trunk->prefix->world = NULL;
-        error = simulate(trunk, config, &result);
+        sim_arena_release(&trunk->arena);
+        campaign_trunk_forget(trunk);
+        error = find_result(&run, &result, &faultless_ns);
     }
     if (error == 0) {
-        error = campaign_evaluate(&run, &result, faultless_ns_of(trunk, config, &result), &verdict);
+        error = campaign_evaluate(&evaluated, &result, faultless_ns, &verdict);
     }
     if (error == 0) {
         results_text_clear(record);
-        results_record_write(&run, record);
+        results_record_write(&evaluated, record);
         scenario_verdict_release(&verdict);
+    } else {
+        campaign_trunk_forget(trunk);
     }
     model_result_release(&result);
     return error;
-}
-
-void campaign_trunk_forget_state(struct campaign_trunk *trunk)
-{
-    trunk->n_saved_faults = UINT32_MAX; // no scenario has so many
-}
-
-struct campaign_twin campaign_trunk_twin(const struct campaign_trunk *trunk)
-{
-    return trunk->n_findings == 0 ? trunk->twin : (struct campaign_twin){.is_known = false};
-}
-
-void campaign_trunk_release(struct campaign_trunk *trunk)
-{
-    free(trunk->findings);
-    trunk->findings = NULL;
-    trunk->n_findings = 0;
 }

@@ -1,56 +1,69 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The way from a scenario to the record of its run. Scenarios that have the same seed and differ
-// only in their failure (scenarios/loader/failure.h) share a trunk: the fault-free run, and the
-// state that was saved before the first failure. Each has the result and the fingerprint of
-// model_run_pair.
+// The way from a scenario to the record of its run, by one rule: a run stands for every
+// configuration that differs only in options which it has not used so far (models/tracked.h).
+//
+// That applies to the fault-free run (the twin), to the state before the first fault, and to a
+// whole run. Each record is that of model_run_pair, whatever was shared. A trunk keeps only one
+// state, so runs with the same seed and setup should follow each other.
 #ifndef RECOUP_CAMPAIGNS_TRUNK_H
 #define RECOUP_CAMPAIGNS_TRUNK_H
 
+#include "campaigns/cache.h"
 #include "models/run.h"
 #include "results/run/record.h"
 
-// What a run with faults needs from its fault-free run. It is plain data.
+// What a run with faults needs from a fault-free run that has finished. It is plain data.
 struct campaign_twin {
     bool is_known;
-    bool has_finished;
-    int64_t makespan_ns; // or the time that it was given
+    int64_t makespan_ns;
     struct model_usual_io io;
 };
 
-enum campaign_trunk_use {
-    CAMPAIGN_TRUNK_ONCE,     // by one scenario
-    CAMPAIGN_TRUNK_SHARED,   // by several, whose first faults strike at the same time
-    CAMPAIGN_TRUNK_BRANCHES, // by several whose faults differ only in time; the twin is known
-    CAMPAIGN_TRUNK_ALONE     // by one scenario that needs no twin
-};
-
-struct campaign_trunk {
-    // Set by the caller, who zeroes the rest. Only this trunk may use them until it is released.
-    enum campaign_trunk_use use;
+struct campaign_trunk_options {
     enum model_invariants invariants;
     bool omits_fingerprints;
     const char *version;
-    const struct model_config *with_faults; // of one of its scenarios that has some; may be NULL
-    struct sim_arena *arena;
-    struct model_prefix *prefix; // may be kept from seed to seed, which improves its estimate
-    struct campaign_twin twin;   // may be that of an earlier trunk; otherwise it is simulated
-
-    struct model_finding *findings; // of the twin
-    uint32_t n_findings;
-    uint32_t n_saved_faults; // of the scenarios that can use the saved state; 0: none is saved
+    uint64_t memory_bytes;        // that a run may take; 0: no limit
+    struct campaign_cache *cache; // shared with other processes and campaigns; may be NULL
 };
 
-// Simulates a scenario and replaces `record` by the bytes of its record. Returns the codes of
-// model_run. A scenario without faults should come first, because its run then serves as the twin.
-int campaign_trunk_record(struct campaign_trunk *trunk, const struct scenario *scenario,
-                          struct results_text *record);
-// Makes the next run start from the beginning, because its faults can precede the saved state.
-void campaign_trunk_forget_state(struct campaign_trunk *trunk);
-// The twin for a later trunk. It is unknown if it has findings, which each run must report.
-struct campaign_twin campaign_trunk_twin(const struct campaign_trunk *trunk);
-// Frees the findings of the twin.
+struct campaign_request {
+    const struct scenario *scenario; // must outlive the trunk, or its next campaign_trunk_forget
+    bool waives_fingerprint;         // without faults, it may then have none
+    bool has_successors;             // further runs can continue from its state before the fault
+    bool is_repetition;              // as a check, which takes nothing from other runs
+    bool is_own_twin; // without faults, it gives the fault-free duration even if it does not finish
+    // Of a successor, if the scenario has no faults itself. May be NULL.
+    const struct model_config *with_faults;
+    struct campaign_twin twin; // if it is known from another process
+    int64_t *expected_ns;      // as in struct model_prefix; the caller keeps it from seed to seed
+};
+
+struct campaign_trunk { // of one process; must not be moved
+    struct campaign_trunk_options options;
+    struct sim_arena arena;
+    struct model_digest family;    // the setup and the seed of the last run
+    struct campaign_cache *recent; // the results of that family
+    struct model_prefix prefix;
+    struct { // of the run that saved the state
+        struct model_tracked options;
+        struct model_digest faults; // with everything else that the state depends on
+        struct model_digest times;  // of the faults, if it was saved exactly before them
+    } saved;
+    uint64_t n_simulations, n_continued; // all, and those that began at a saved state
+};
+
+// Starts a trunk, which is to be released.
+void campaign_trunk_init(struct campaign_trunk *trunk,
+                         const struct campaign_trunk_options *options);
+// Frees its memory.
 void campaign_trunk_release(struct campaign_trunk *trunk);
+// Drops the saved state, which points into the scenarios of earlier requests.
+void campaign_trunk_forget(struct campaign_trunk *trunk);
+// Replaces `record` by the bytes of the record of a run. Returns the codes of model_run.
+int campaign_trunk_record(struct campaign_trunk *trunk, const struct campaign_request *request,
+                          struct results_text *record);
 
 // Tests a result against the expectations of run->scenario, and completes `run`, which borrows the
 // result and the verdict. `faultless_ns` is as in model_run_pair. Returns 0 or SIM_ENOMEM.

@@ -267,6 +267,7 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     input.n_vary = vary.n_sets;
     input.sweep = NULL;
     input.keeps_profile = true;
+    input.needs_only_plan = true;
     input.stores_records = vary.n_sets == 0 && !is_printed;
     if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK) {
         code = check_failure(&advice->job, input.chooses_failure ? NULL : &input.failure);

@@ -34,12 +34,6 @@ static int finish(void *context, struct survey *survey, struct study *study)
     return sweeper->finished(sweeper->finished_context, survey, study);
 }
 
-static const struct results_record *find_run(void *context, const char *key, uint64_t seed)
-{
-    const struct cli_sweeper *sweeper = context;
-    return sweeper->job != NULL ? advise_find_run(sweeper->job, key, seed) : NULL;
-}
-
 void cli_sweeper_init(struct cli_sweeper *sweeper, struct cli_many *shared,
                       const struct scenario_sweep *sweep)
 {
@@ -53,13 +47,13 @@ void cli_sweeper_init(struct cli_sweeper *sweeper, struct cli_many *shared,
                                                 .progress = show_progress,
                                                 .remark = show_remark,
                                                 .finished = finish,
-                                                .find_run = find_run,
                                                 .context = sweeper}};
 }
 
 bool cli_sweeper_run(struct cli_sweeper *sweeper)
 {
     sweeper->shared->said_ns = campaign_clock_ns();
+    sweeper->options.cache = sweeper->job != NULL ? sweeper->job->cache : NULL;
     campaign_sweep_outcome_release(&sweeper->outcome);
     bool succeeded = campaign_sweep_run(&sweeper->options, &sweeper->outcome);
     cli_many_close_line(sweeper->shared);

@@ -293,7 +293,9 @@ void advice_choose_plan(struct advice *advice)
         c.current.extra = &c.rejection.fix;
     }
     // Together, the types share their fault-free runs. An interruption then leaves a result, too.
-    (void)advise_simulate(job, &(struct advise_variant){0}, advise_usual_types(job));
+    if (!job->input.needs_only_plan) {
+        (void)advise_simulate(job, &(struct advise_variant){0}, advise_usual_types(job));
+    }
     job->is_choosing = true;
     propose(&c);
     for (unsigned harm = HAZARD_HARM_SLOWER; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {

@@ -268,6 +268,13 @@ static void send_items(const struct pool_worker *worker, const uint64_t *items, 
     }
 }
 
+static bool wants_item(const struct pool *pool, const struct pool_worker *worker, uint64_t last)
+{
+    bool is_chained = (last & pool->options->chain_bit) != 0;
+
+    return worker->n_hand < (is_chained ? CAMPAIGN_AHEAD_MAX : ahead(pool));
+}
+
 static void hand_out(struct pool *pool, struct pool_worker *worker)
 {
     uint64_t items[CAMPAIGN_AHEAD_MAX];
@@ -286,7 +293,7 @@ static void hand_out(struct pool *pool, struct pool_worker *worker)
             return;
         }
     }
-    while (worker->n_hand < most && take_item(pool, &items[n])) {
+    while (wants_item(pool, worker, n > 0 ? items[n - 1] : 0) && take_item(pool, &items[n])) {
         worker->hand[(worker->answered + worker->n_hand) % CAMPAIGN_AHEAD_MAX] = items[n];
         worker->n_hand++;
         n++;
@@ -301,6 +308,7 @@ static uint64_t hand_out_all(struct pool *pool)
     bool alive = false;
 
     for (uint32_t i = 0; i < pool->options->workers; i++) {
+        atomic_store(&pool->progress[i].is_draining, pool->draining);
         hand_out(pool, &pool->workers[i]);
         in_hand += pool->workers[i].n_hand;
         alive = alive || pool->workers[i].process > 0;
@@ -342,9 +350,14 @@ static bool deliver_frame(struct pool *pool, struct pool_worker *worker,
         worker->ready = true;
         return true;
     }
-    if (worker->n_hand == 0 || frame->kind > POOL_FRAME_FAILED ||
+    if (worker->n_hand == 0 || frame->kind > POOL_FRAME_SKIPPED ||
         frame->item != worker->hand[worker->answered % CAMPAIGN_AHEAD_MAX]) {
         return false;
+    }
+    if (frame->kind == POOL_FRAME_SKIPPED) {
+        worker->answered++;
+        worker->n_hand--;
+        return true;
     }
     pool->deaths = 0;
     learn_time(pool, frame->wall_ns);

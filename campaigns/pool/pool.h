@@ -75,6 +75,7 @@ struct campaign_pool_options {
     uint32_t ahead;            // items in one worker's hands; 0: as many as it does in about 20 ms
     int64_t item_wall_ns;      // 0: no limit
     uint64_t memory_bytes;     // address space of a worker; 0: no limit
+    uint64_t chain_bit;        // after an item with this bit, the next goes to the same worker
     int (*fork_process)(void); // tests: instead of fork(); NULL: fork()
 };
 

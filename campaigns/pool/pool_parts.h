@@ -13,7 +13,7 @@
 #define POOL_EXIT_START 97 // start() returned false
 #define POOL_EXIT_PIPE 98  // the parent is gone, or a pipe failed
 
-enum pool_frame_kind { POOL_FRAME_READY, POOL_FRAME_ANSWER, POOL_FRAME_FAILED };
+enum pool_frame_kind { POOL_FRAME_READY, POOL_FRAME_ANSWER, POOL_FRAME_FAILED, POOL_FRAME_SKIPPED };
 
 // Before the bytes of an answer. Both sides are the same program, so it travels as it lies.
 struct pool_frame {
@@ -29,6 +29,7 @@ struct pool_progress {
     _Atomic uint64_t begun;    // items since the worker's start
     _Atomic uint64_t finished; // of these
     _Atomic int64_t begun_at_ns;
+    _Atomic bool is_draining; // set by the parent
 };
 
 struct pool_worker_setup {

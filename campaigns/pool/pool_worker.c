@@ -21,6 +21,7 @@ struct worker {
     void *kept; // what start() made
     struct campaign_reply reply;
     struct campaign_reply out; // frames not yet written
+    bool is_in_chain;          // the last item had the chain bit
     int64_t written_at_ns;
 };
 
@@ -105,6 +106,7 @@ static void answer(struct worker *worker, const struct pool_frame *frame, const 
 
 static void do_item(struct worker *worker, uint64_t item)
 {
+    const struct campaign_tasks *tasks = worker->setup->tasks;
     struct pool_progress *progress = worker->setup->progress;
     struct pool_frame frame = {POOL_FRAME_ANSWER, item, 0, 0};
     int64_t begun = campaign_clock_ns();
@@ -114,10 +116,16 @@ static void do_item(struct worker *worker, uint64_t item)
     (void)atomic_fetch_add(&progress->begun, 1);
     worker->reply.size = 0;
     worker->reply.failed = false;
-    worker->setup->tasks->work(worker->setup->tasks->context, worker->kept, item, &worker->reply);
+    // A chain can take long, so a drain does not wait for its end.
+    if (worker->is_in_chain && atomic_load(&progress->is_draining)) {
+        frame.kind = POOL_FRAME_SKIPPED;
+    } else {
+        tasks->work(tasks->context, worker->kept, item, &worker->reply);
+    }
+    worker->is_in_chain = (item & worker->setup->options->chain_bit) != 0;
     ended = campaign_clock_ns();
     frame.wall_ns = ended - begun;
-    frame.kind = worker->reply.failed ? POOL_FRAME_FAILED : POOL_FRAME_ANSWER;
+    frame.kind = worker->reply.failed ? POOL_FRAME_FAILED : frame.kind;
     frame.size = worker->reply.failed ? 0 : worker->reply.size;
     answer(worker, &frame, worker->reply.bytes);
     (void)atomic_fetch_add(&progress->finished, 1);

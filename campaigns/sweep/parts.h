@@ -12,6 +12,8 @@
 #include "results/database/writer.h"
 
 #define SWEEP_REPEAT (UINT64_C(1) << 63)
+#define SWEEP_CONTINUED (UINT64_C(1) << 62) // the next item has the same seed and setup
+#define SWEEP_GROUP_MAX 32u                 // items that follow each other in that way
 #define SWEEP_SAMPLE_ONE_IN 100u
 
 enum sweep_answer { SWEEP_ANSWER_RECORD, SWEEP_ANSWER_ERROR }; // first number of a worker's reply
@@ -86,7 +88,7 @@ static inline uint64_t sweep_item(uint32_t point, uint32_t replication)
 
 static inline uint32_t sweep_item_point(uint64_t item)
 {
-    return (uint32_t)((item & ~SWEEP_REPEAT) >> 32);
+    return (uint32_t)((item & ~(SWEEP_REPEAT | SWEEP_CONTINUED)) >> 32);
 }
 
 static inline uint32_t sweep_item_replication(uint64_t item)
@@ -133,8 +135,6 @@ bool sweep_record_prepare(struct sweep_campaign *campaign);
 bool sweep_record_running(struct sweep_campaign *campaign, uint64_t item);
 bool sweep_record_end(struct sweep_campaign *campaign, uint64_t item,
                       const struct campaign_outcome *outcome);
-// Stores the wanted runs that options->find_run knows.
-bool sweep_record_known(struct sweep_campaign *campaign);
 bool sweep_record_commit(struct sweep_campaign *campaign);
 // The same where the transaction is old enough.
 bool sweep_record_commit_due(struct sweep_campaign *campaign);
@@ -145,8 +145,6 @@ bool sweep_failed_with(struct sweep_campaign *campaign, const char *message);
 
 // sweep_work.c: the worker's side; the context of the tasks is the campaign.
 bool sweep_work_start(void *context, void **worker);
-// Whether the runs are made without invariant checks.
-bool sweep_work_is_unchecked(const struct sweep_campaign *campaign);
 void sweep_work_run(void *context, void *worker, uint64_t item, struct campaign_reply *reply);
 void sweep_work_end(void *context, void *worker);
 

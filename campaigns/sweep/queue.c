@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The plan in memory, and the order in which it is worked off: blocks of a few runs of one point
-// (whose scenario is then loaded once), the blocks in an order that looks random, so that a sweep
-// that is ended early says something about all points.
+// The plan in memory, and the order in which it is worked off.
+//
+// A group is a few points whose runs can share their beginning (campaigns/trunk.h). A block is a
+// few seeds of one group, whose scenarios are then loaded once, and it goes seed by seed. The
+// blocks have an order that looks random, so that a sweep that is ended early covers all points.
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +14,7 @@
 #include "util/array.h"
 
 #define QUEUE_BLOCK 8u
+#define GROUPS_PER_WORKER 4u // at least, so that no worker idles for long
 
 struct ordered {
     uint64_t hash;
@@ -80,17 +83,50 @@ static int compare(const void *a, const void *b)
     if (x->hash != y->hash) {
         return x->hash < y->hash ? -1 : 1;
     }
+    if (sweep_item_replication(x->item) != sweep_item_replication(y->item)) {
+        return sweep_item_replication(x->item) < sweep_item_replication(y->item) ? -1 : 1;
+    }
     return x->item < y->item ? -1 : x->item > y->item;
 }
 
-static size_t collect(const struct sweep_campaign *campaign, struct ordered *out)
+static uint64_t seed_of(const struct sweep_campaign *campaign, uint64_t item)
 {
+    const struct scenario_sweep *sweep = campaign->sweep;
+
+    return scenario_replication_seed(sweep, &sweep->points[sweep_item_point(item)],
+                                     sweep_item_replication(item));
+}
+
+static uint64_t find_group_size(const struct sweep_campaign *campaign, uint64_t n_runs)
+{
+    uint64_t workers = campaign->options->workers != 0 ? campaign->options->workers
+                                                       : campaign_pool_default_workers();
+    uint64_t size = n_runs / (GROUPS_PER_WORKER * workers);
+
+    return size < 1 ? 1 : size > SWEEP_GROUP_MAX ? SWEEP_GROUP_MAX : size;
+}
+
+static size_t collect(const struct sweep_campaign *campaign, uint64_t group_size,
+                      struct ordered *out)
+{
+    struct ordered *points = util_calloc((size_t)campaign->sweep->n_points + 1, sizeof(*points));
+    uint32_t n_points = 0;
     size_t n = 0;
 
     for (uint32_t p = 0; p < campaign->sweep->n_points; p++) {
+        if (campaign->points[p].wanted > 0) {
+            points[n_points++] =
+                (struct ordered){campaign->sweep->points[p].setup, sweep_item(p, 0)};
+        }
+    }
+    qsort(points, n_points, sizeof(*points), compare);
+    for (uint32_t i = 0, first = 0; i < n_points; i++) {
+        const uint32_t p = sweep_item_point(points[i].item);
         const struct sweep_point_runs *point = &campaign->points[p];
-        uint64_t key = results_key_bits(campaign->plan.point_keys[p]);
 
+        first = points[i].hash == points[first].hash && i - first < group_size ? first : i;
+        uint64_t key =
+            results_key_bits(campaign->plan.point_keys[sweep_item_point(points[first].item)]);
         for (uint32_t r = 0; r < point->n; r++) {
             if (point->runs[r].wanted) {
                 out[n].hash = scramble(key + (r / QUEUE_BLOCK + 1) * UINT64_C(0x9e3779b97f4a7c15));
@@ -99,6 +135,7 @@ static size_t collect(const struct sweep_campaign *campaign, struct ordered *out
             }
         }
     }
+    free(points);
     return n;
 }
 
@@ -112,10 +149,13 @@ static void put_in_order(struct sweep_campaign *campaign)
     }
     all = util_malloc((size_t)wanted * sizeof(*all) + 1);
     UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, (size_t)wanted + 1);
-    campaign->n_order = collect(campaign, all);
+    campaign->n_order = collect(campaign, find_group_size(campaign, wanted), all);
     qsort(all, campaign->n_order, sizeof(*all), compare);
     for (size_t i = 0; i < campaign->n_order; i++) {
-        campaign->order[i] = all[i].item;
+        bool is_continued = i + 1 < campaign->n_order && all[i + 1].hash == all[i].hash &&
+                            seed_of(campaign, all[i + 1].item) == seed_of(campaign, all[i].item);
+
+        campaign->order[i] = all[i].item | (is_continued ? SWEEP_CONTINUED : 0);
     }
     campaign->total = campaign->n_order;
     free(all);
@@ -213,17 +253,14 @@ void sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t r
 void sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item)
 {
     UTIL_ARRAY_RESERVE(campaign->repeats, campaign->repeats_capacity, campaign->n_repeats + 1);
-    campaign->repeats[campaign->n_repeats++] = item | SWEEP_REPEAT;
+    campaign->repeats[campaign->n_repeats++] = (item & ~SWEEP_CONTINUED) | SWEEP_REPEAT;
 }
 
 bool sweep_queue_next(struct sweep_campaign *campaign, uint64_t *item)
 {
-    while (campaign->next < campaign->n_order) {
+    if (campaign->next < campaign->n_order) {
         *item = campaign->order[campaign->next++];
-        // Otherwise it was known, and has been stored without a worker.
-        if (campaign->points[sweep_item_point(*item)].runs[sweep_item_replication(*item)].wanted) {
-            return true;
-        }
+        return true;
     }
     if (campaign->n_repeats > 0) {
         *item = campaign->repeats[--campaign->n_repeats];

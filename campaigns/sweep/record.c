@@ -395,23 +395,3 @@ bool sweep_record_end(struct sweep_campaign *campaign, uint64_t item,
     ok = ok && ((item & SWEEP_REPEAT) != 0 || count_ended(campaign, item, outcome->wall_ns));
     return ok && sweep_record_commit_due(campaign);
 }
-
-bool sweep_record_known(struct sweep_campaign *campaign)
-{
-    static const struct campaign_outcome no_time = {.end = CAMPAIGN_ANSWERED};
-    const struct campaign_sweep_options *options = campaign->options;
-    bool ok = true;
-
-    for (size_t i = campaign->next; ok && options->find_run != NULL && i < campaign->n_order; i++) {
-        uint64_t item = campaign->order[i];
-        const struct scenario_point *point = &campaign->sweep->points[sweep_item_point(item)];
-        const struct results_record *record = options->find_run(
-            options->context, point->key,
-            scenario_replication_seed(campaign->sweep, point, sweep_item_replication(item)));
-
-        ok = record == NULL ||
-             (sweep_record_running(campaign, item) &&
-              end_with_record(campaign, item, record, &no_time) && count_ended(campaign, item, 0));
-    }
-    return ok;
-}

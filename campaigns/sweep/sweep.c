@@ -54,7 +54,8 @@ static void said(void *context, uint64_t process, const char *text)
 
 static bool work_off(struct sweep_campaign *campaign)
 {
-    struct campaign_pool_options options = {.item_wall_ns = campaign->sweep->wall_time_ns};
+    struct campaign_pool_options options = {.item_wall_ns = campaign->sweep->wall_time_ns,
+                                            .chain_bit = SWEEP_CONTINUED};
     struct campaign_tasks tasks = {.context = campaign,
                                    .start = sweep_work_start,
                                    .work = sweep_work_run,
@@ -67,9 +68,6 @@ static bool work_off(struct sweep_campaign *campaign)
     char message[512];
     enum campaign_result result;
 
-    if (sweep_work_is_unchecked(campaign) && !sweep_record_known(campaign)) {
-        return false;
-    }
     sweep_work_workers(campaign, campaign->options->workers);
     options.workers = campaign->workers;
     result = campaign_pool_run(&options, &tasks, message, sizeof(message));

@@ -6,6 +6,7 @@
 #ifndef RECOUP_CAMPAIGNS_SWEEP_SWEEP_H
 #define RECOUP_CAMPAIGNS_SWEEP_SWEEP_H
 
+#include "campaigns/cache.h"
 #include "results/database/plan.h"
 #include "results/recommend/study.h"
 #include "util/page.h"
@@ -31,10 +32,7 @@ struct campaign_sweep_options {
     // reject a point, or set `is_interrupted` if it could not finish its own work, and must then
     // decide again. Returns a SQLite code. May be NULL.
     int (*finished)(void *context, struct survey *survey, struct study *study);
-    // Returns a run that the caller has already made without invariant checks, or NULL. `key` is
-    // that of the point's scenario. Sensitivity sweeps and those in memory store such runs as they
-    // are. May be NULL.
-    const struct results_record *(*find_run)(void *context, const char *key, uint64_t seed);
+    struct campaign_cache *cache; // of the runs that the caller has made; may be NULL
     void *context;
 };
 

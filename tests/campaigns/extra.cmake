@@ -9,3 +9,4 @@ target_link_options(campaigns_test_policies_off PRIVATE LINKER:--wrap=recoup_cre
 target_compile_options(campaigns_test_policies_off PRIVATE
     $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
 recoup_label_test(campaigns.test_coverage IN release COST 50)
+recoup_label_test(campaigns.test_sharing IN quick release COST 15)

@@ -14,6 +14,8 @@
 #include "util/json.h"
 #include "util/names.h"
 
+#define CACHE_BYTES (UINT32_C(32) << 20) // about 20,000 runs
+
 // --- loading -------------------------------------------------------------------------------------
 
 void advise_config_overrides(const struct config *config, const char *path,
@@ -193,6 +195,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         .input = *input, .context = hazard_context_of_config(input->config), .fleet.n_jobs = 1};
     if (input->path != NULL) {
         struct scenario original = {0};
+        job->cache = campaign_cache_create(CACHE_BYTES);
         load_original(job, &original);
         find_base(job, &original);
         if (check_loaded(job, load(job, &job->scenario), &job->scenario)) {
@@ -213,6 +216,8 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
 void advise_job_release(struct advise_job *job)
 {
     advise_trials_release(job);
+    campaign_cache_destroy(job->cache);
+    job->cache = NULL;
     hazard_overrides_release(&job->base);
     scenario_release(&job->scenario);
     scenario_release(&job->rejected);
@@ -323,6 +328,7 @@ bool advise_job_run(struct advise_job *job, const struct advise_variant *variant
         campaign_experiment_reuse(campaign, request->usual->runs, request->usual->n);
     }
     if (ok) {
+        campaign->cache = request->sequences == NULL ? job->cache : NULL; // those never repeat
         campaign->omits_fingerprints = !job->input.stores_records;
         job->status = job->input.execute(job->input.execute_context, campaign);
     }

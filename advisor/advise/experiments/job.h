@@ -39,6 +39,7 @@ struct advise_input { // everything is borrowed
     const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes
     uint32_t n_vary;
     bool tunes;
+    bool needs_only_plan; // and not the effect of each failure type
     bool stores_records; // a database will take them from all trials, so they need fingerprints
     bool keeps_profile; // a hardened scenario is not replaced by Flink
     const char *version;
@@ -112,6 +113,7 @@ struct advise_job {
     struct scenario rejected;
     struct advise_fleet fleet;   // n_jobs is 1 and `simulate` is NULL for a single job
     struct advise_trial *trials; // all that were made, as a list
+    struct campaign_cache *cache; // of their runs; may be NULL
 };
 
 // Appends the overrides that put a configuration into a scenario, with the profile of its Flink

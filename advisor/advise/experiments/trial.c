@@ -65,7 +65,6 @@ static void keep_records(struct campaign_many *campaign, uint32_t index, struct 
 {
     trial->records = util_calloc(campaign->n_seeds, sizeof(*trial->records));
     trial->durable_at = campaign->cases[index].scenario.config.storage.durable_at;
-    scenario_point_key(campaign->cases[index].scenario.canonical, trial->scenario_key);
     for (uint32_t i = 0, n = 0; i < campaign->n_seeds; i++) {
         struct campaign_many_run *run = &campaign->runs[(uint64_t)index * campaign->n_seeds + i];
         if (run->ended) {
@@ -73,20 +72,6 @@ static void keep_records(struct campaign_many *campaign, uint32_t index, struct 
             run->record = (struct results_record){0};
         }
     }
-}
-
-const struct results_record *advise_find_run(const struct advise_job *job, const char *key,
-                                             uint64_t seed)
-{
-    for (const struct advise_trial *trial = job->trials; trial != NULL; trial = trial->next) {
-        bool is_same = trial->records != NULL && strcmp(trial->scenario_key, key) == 0;
-        for (uint64_t i = 0; is_same && i < trial->jobs[0]->n; i++) {
-            if (trial->jobs[0]->runs[i].seed == seed) {
-                return &trial->records[i];
-            }
-        }
-    }
-    return NULL;
 }
 
 static void simulate_job(struct advise_job *job, const struct advise_variant *variant,
@@ -98,18 +83,16 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
         failures[i] = (struct scenario_failure){
             .type = trials[i]->type, .pause_ns = job->input.failure.pause_ns, .at = variant->at};
     }
-    const struct advise_runs *usual =
-        variant->usual != NULL ? variant->usual : advise_trial_runs(trials[0]->usual, 0);
-    const struct advise_request request = {.failures = failures, .n_failures = n, .usual = usual};
+    const struct advise_request request = {
+        .failures = failures, .n_failures = n, .usual = variant->usual};
     bool has_runs = advise_job_run(job, variant, &request, &campaign);
     for (uint32_t i = 0; has_runs && i < n; i++) {
         struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
         runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
         trials[i]->jobs[0] = runs;
-        // The tuning takes the runs of its type. The advice reads lost work, disk use and faults.
+        // The advice reads lost work, disk use and faults.
         if (variant->at == NULL &&
-            (job->input.stores_records || trials[i]->type == job->input.failure.type ||
-             trials[i]->type == SCENARIO_FAILURE_KILLED ||
+            (trials[i]->type == SCENARIO_FAILURE_KILLED ||
              trials[i]->type == SCENARIO_FAILURE_SCENARIO ||
              (trials[i]->type == SCENARIO_FAILURE_NONE && variant->set != NULL) ||
              trials[i]->type == SCENARIO_FAILURE_WORKER_LOST)) {

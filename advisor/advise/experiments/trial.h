@@ -21,8 +21,7 @@ struct advise_trial {
     const struct advise_trial *usual; // the variant's earlier trial without a failure, or NULL
     // The record of each run of a single job, or NULL. Crashes always have them.
     struct results_record *records;
-    char scenario_key[SCENARIO_SWEEP_KEY_SIZE]; // with the records
-    enum recoup_durable_at durable_at;          // of its storage; with the records
+    enum recoup_durable_at durable_at; // of its storage; with the records
     struct advise_trial *next;
 };
 
@@ -33,9 +32,6 @@ struct advise_trials {
 // Returns the trials of a variant for a set of types, and simulates those that are missing.
 struct advise_trials advise_simulate(struct advise_job *job, const struct advise_variant *variant,
                                      unsigned types);
-// Returns the kept record of the run with this scenario (by scenario_point_key) and seed, or NULL.
-const struct results_record *advise_find_run(const struct advise_job *job, const char *key,
-                                             uint64_t seed);
 // Frees the trials of a job.
 void advise_trials_release(struct advise_job *job);
 // Appends a text that identifies the runs of a variant.

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/tracked.h"
 #include "scenarios/loader/sweep/parts.h"
 
 #define CHANGES_MAX                                                                                \
@@ -423,6 +424,7 @@ static void resolve(struct combinations *c, struct scenario_point *point)
     if (status == SCENARIO_OK) {
         c->has_faults = c->has_faults || scenario.config.n_faults > 0;
         scenario_point_key(scenario.canonical, point->key);
+        point->setup = model_digest_setup(&scenario.config).low;
         forget_file_names(scenario.canonical);
         scenario_point_key(scenario.canonical, point->content);
     } else {

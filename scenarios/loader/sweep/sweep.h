@@ -77,6 +77,7 @@ struct scenario_point {
                                        // an excluded point, which is never resolved
     char content[SCENARIO_SWEEP_KEY_SIZE]; // the same, with traces by what they hold and not by
                                            // their names: equal ones run the same
+    uint64_t setup;     // equal for points whose runs can share their beginning; not stored
     uint32_t condition; // the index in the sweep's `conditions`; 0 for an excluded point
 };
 
