@@ -12,8 +12,9 @@ labels     For the same jobs and seeds, against the same sweep with 800 runs of 
            the range of possible choices has its choice, whether a printed change gains nothing
            there, and whether a change is printed where its choice gains a fifth or more.
 again      For ten jobs with a configuration file: the options that `advise` changes after --write.
-cost       CPU time and memory for daily.yaml, and for 1,600 and 20,000 subtasks, in turns with the
-           program of --beside.
+cost       CPU time and memory of `sweep` and `advise` for daily.yaml and each --job 'FILE OPTIONS',
+           in turns with the program of --beside, and the speed relative to one worker.
+large      The same for the sweep of 20,000 subtasks.
 """
 import argparse
 import collections
@@ -22,6 +23,7 @@ import itertools
 import json
 import pathlib
 import re
+import shlex
 import sqlite3
 import statistics
 import subprocess
@@ -52,9 +54,9 @@ class Bench:
         return subprocess.run([self.given.recoup, *arguments], check=True, text=True,
                               stdout=subprocess.PIPE).stdout
 
-    def sweep(self, path: str, *options: str, program: str = '') -> dict[str, float]:
+    def sweep(self, path: str, *options: str) -> dict[str, float]:
         pathlib.Path(f'{path}.db').unlink(missing_ok=True)
-        return time_command([program or self.given.recoup, 'sweep', path, '--db', f'{path}.db',
+        return time_command([self.given.recoup, 'sweep', path, '--db', f'{path}.db',
                              '-j', str(self.given.workers), *options], self.given.workers)
 
     def choose(self, job: str, seed: int) -> dict[str, str]:
@@ -153,25 +155,42 @@ class Bench:
         return self.write(f'sized-{subtasks}.yaml', SCENARIO % {
             'wide': subtasks * 2 // 5, 'narrow': subtasks // 5, 'workers': max(1, subtasks // 40)})
 
-    def job_cost(self, job: str) -> dict[str, float]:
-        programs = [self.given.recoup, self.given.beside or self.given.recoup]
+    def command_cost(self, command: str, job: list[str], program: str,
+                     workers: int) -> dict[str, float]:
+        database = self.folder / 'cost.db'
+        database.unlink(missing_ok=True)
+        options = ['--db', str(database)] if command == 'sweep' else []
+        return time_command([program, command, *job, *options, '-j', str(workers), *self.few],
+                            workers)
+
+    def job_cost(self, command: str, *job: str) -> dict[str, Any]:
+        workers = self.given.workers
+        turns = [(self.given.recoup, workers), (self.given.beside or self.given.recoup, workers),
+                 (self.given.recoup, 1)]
         rounds = []
-        for i in range(1 if self.given.quick else 3):
-            order = (0, 1) if i % 2 == 0 else (1, 0)
-            results = {k: self.sweep(job, *self.few, program=programs[k]) for k in order}
-            rounds.append((results[0], results[1]))
-        return {'cpu_s': statistics.median(ours['cpu_s'] for ours, _ in rounds),
-                'memory_mb': max(ours['memory_mb'] for ours, _ in rounds),
-                'beside_memory_mb': max(theirs['memory_mb'] for _, theirs in rounds),
-                'cpu_ratio': round(statistics.median(ours['cpu_s'] / theirs['cpu_s']
-                                                     for ours, theirs in rounds), 2)}
+        for i in range(1 if self.given.quick else self.given.rounds):
+            order = (0, 1, 2) if i % 2 == 0 else (2, 1, 0)
+            results = {k: self.command_cost(command, list(job), *turns[k]) for k in order}
+            rounds.append((results[0], results[1], results[2]))
+        return {'cpu_s': statistics.median(ours['cpu_s'] for ours, _, _ in rounds),
+                'memory_mb': max(ours['memory_mb'] for ours, _, _ in rounds),
+                'beside_memory_mb': max(theirs['memory_mb'] for _, theirs, _ in rounds),
+                'cpu_ratios': [round(ours['cpu_s'] / theirs['cpu_s'], 2)
+                               for ours, theirs, _ in rounds],
+                'speedups': [round(alone['wall_s'] / ours['wall_s'], 2)
+                             for ours, _, alone in rounds]}
 
     def cost(self) -> dict[str, Any]:
         if self.given.quick:
-            return {'20': self.job_cost(self.sized_job(20))}
+            return {'20': self.job_cost('sweep', self.sized_job(20))}
         self.output('examples', str(self.folder / 'examples'))
-        return {'daily': self.job_cost(str(self.folder / 'examples' / 'daily.yaml')),
-                **{str(n): self.job_cost(self.sized_job(n)) for n in (1600, 20000)}}
+        jobs = {'daily': [str(self.folder / 'examples' / 'daily.yaml')],
+                **{job: shlex.split(job) for job in self.given.job}}
+        return {f'{command} {name}': self.job_cost(command, *job)
+                for name, job in jobs.items() for command in ('sweep', 'advise')}
+
+    def large(self) -> dict[str, Any]:
+        return self.job_cost('sweep', self.sized_job(20 if self.given.quick else 20000))
 
 
 def query(database: str, sql: str) -> list[Any]:
@@ -185,8 +204,10 @@ def main() -> None:
     parser.add_argument('--beside')
     parser.add_argument('--first-job', type=int, default=101)
     parser.add_argument('--workers', type=int, default=2)
+    parser.add_argument('--rounds', type=int, default=3)
+    parser.add_argument('--job', action='append', default=[])
     parser.add_argument('--quick', action='store_true')
-    parser.add_argument('parts', nargs='*', default=['quality', 'labels', 'again', 'cost'])
+    parser.add_argument('parts', nargs='*', default=['quality', 'labels', 'again', 'cost', 'large'])
     given = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(given, pathlib.Path(folder))
