@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Between workers and masters: who notices the other's end, and when; registration with the next
-// master (flink-recovery.md 4.14, 5.1, 5.5; contract.md "Failover").
+// How workers and masters detect each other's failure, and how workers register with the next
+// master. See K8S-RACE, REG-TWICE and WORKER-TIMER in docs/flink-hazards.md.
 #include "models/world.h"
 
 #include "sim/banned.h"

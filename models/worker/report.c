@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Asking workers for the partitions they hold (flink-recovery.md 4.7, 5.3).
+// Asking workers for the partitions they hold. See the steps of a recovery in docs/concepts.md.
 #include "models/world.h"
 
 #include "sim/banned.h"
