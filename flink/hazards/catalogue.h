@@ -46,6 +46,20 @@ enum hazard_harm {
     HAZARD_HARM_SECOND_COMMIT = 32 // a run that continues instead of failing commits rows twice
 };
 
+// The worst that an issue can do, from the most to the least harmful. Every entry must state it.
+enum hazard_impact {
+    HAZARD_WRONG_OUTPUT = 1,
+    HAZARD_FAILED_JOB,
+    HAZARD_LOST_WORK,
+    HAZARD_MISCONFIGURATION
+};
+
+enum hazard_basis {
+    HAZARD_WAS_READ, // in Flink's source or documentation
+    HAZARD_WAS_RUN,  // on Flink, as far as `evidence` says
+    HAZARD_IS_OWN    // it describes Recoup, and not Flink
+};
+
 struct hazard_check;
 
 struct hazard {
@@ -53,6 +67,9 @@ struct hazard {
     const char *numbers; // the H-numbers of invariant violations, such as "H35 H31"; may be NULL
     const char *topics;  // other words ("a|b") for which `recoup help` prints it; may be NULL
     const char *option;  // whose value decides how much work is lost; may be NULL
+    const char *ticket;  // a related one in Apache's Jira; may be NULL
+    enum hazard_impact impact;
+    enum hazard_basis basis;
     enum hazard_severity severity;
     enum scenario_failure_type failure; // that shows the effect of the fix; by default a crash
     const char *title;       // a clause without a full stop

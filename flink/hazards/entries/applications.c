@@ -62,6 +62,9 @@ static bool runs_again_applies(struct hazard_check *check)
 
 static const struct hazard runs_again = {
     .name = "RUNS-AGAIN",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_READ,
+    .ticket = "FLINK-41262",
     .severity = HAZARD_WARNING,
     .title = "a finished job is started again",
     .description = "An application's JobManager runs the job whenever it starts, unless it finds "
@@ -91,6 +94,8 @@ static bool job_name_applies(struct hazard_check *check)
 
 static const struct hazard job_name = {
     .name = "JOB-NAME",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
     .title = "a job whose name changes is not recovered",
     .description = "In application mode, a new JobManager runs main() again. Flink 2.3 finds the "
@@ -252,6 +257,8 @@ static const char *job_id_doubt(struct hazard_check *check)
 
 static const struct hazard job_id = {
     .name = "JOB-ID",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
     .title = "every run has the same job ID, so a sink can drop its rows",
     .description =
@@ -326,6 +333,9 @@ static const char *one_execute_doubt(struct hazard_check *check)
 
 static const struct hazard one_execute = {
     .name = "ONE-EXECUTE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
+    .ticket = "FLINK-32423",
     .severity = HAZARD_NOTE,
     .title = "a program that submits several jobs fails",
     .description = "An application with high availability or a configured job ID fails at its "

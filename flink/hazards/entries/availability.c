@@ -104,6 +104,8 @@ static void storage_dir_fix(struct hazard_check *check)
 
 static const struct hazard storage_dir = {
     .name = "STORAGE-DIR",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "no job can start",
     .benefit = "Gives high availability its storage, so that jobs can start.",
@@ -139,6 +141,8 @@ static void quorum_fix(struct hazard_check *check)
 
 static const struct hazard quorum = {
     .name = "ZK-QUORUM",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "the JobManager cannot start",
     .benefit = "Lets the JobManager find ZooKeeper, so that it can start.",
@@ -182,6 +186,8 @@ static void cluster_id_fix(struct hazard_check *check)
 
 static const struct hazard cluster_id = {
     .name = "CLUSTER-ID",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_WARNING,
     .title = "the JobManager cannot start",
     .benefit = "Names the cluster, so that the JobManager can start.",
@@ -243,6 +249,8 @@ static void no_ha_fix(struct hazard_check *check)
 
 static const struct hazard no_ha = {
     .name = "NO-HA",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_ERROR,
     .title = "a JobManager crash ends or restarts the job",
     .benefit = "Lets a new JobManager take over the job after a crash.",
@@ -307,6 +315,8 @@ static bool workers_ha_applies(struct hazard_check *check)
 
 static const struct hazard workers_ha = {
     .name = "WORKERS-HA",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_ERROR,
     .title = "the TaskManagers cannot find the JobManager",
     .benefit = "Lets the TaskManagers find the JobManager.",
@@ -381,6 +391,8 @@ static void yarn_once_fix(struct hazard_check *check)
 
 static const struct hazard yarn_once = {
     .name = "YARN-ONCE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "YARN starts no further JobManager, so a crash ends the job",
     .benefit = "Lets YARN start a new JobManager after a crash.",
@@ -431,6 +443,9 @@ static bool leader_latch_applies(struct hazard_check *check)
 
 static const struct hazard leader_latch = {
     .name = "LEADER-LATCH",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
+    .ticket = "CURATOR-724",
     .topics = "CURATOR-724",
     .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
@@ -492,6 +507,8 @@ static bool no_successor_applies(struct hazard_check *check)
 
 static const struct hazard no_successor = {
     .name = "NO-SUCCESSOR",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_WARNING,
     .title = "the job stays suspended after a JobManager crash",
     .description =
@@ -516,6 +533,8 @@ static bool local_disk_applies(struct hazard_check *check)
 
 static const struct hazard local_disk = {
     .name = "LOCAL-DISK",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_WARNING,
     .title = "the next JobManager may find nothing to recover",
     .description = "A path without a scheme, or with file:, is on the JobManager's host. A "

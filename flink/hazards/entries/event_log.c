@@ -135,6 +135,8 @@ static void store_hang_fix(struct hazard_check *check)
 
 static const struct hazard store_hang = {
     .name = "STORE-HANG",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H24 H7 H18",
     .severity = HAZARD_ERROR,
     .title = "the job can hang after a failover",
@@ -176,6 +178,8 @@ static bool no_parallelism_applies(struct hazard_check *check)
 
 static const struct hazard no_parallelism = {
     .name = "NO-PARALLELISM",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_WARNING,
     .title = "stages run with a single subtask",
     .benefit = "Keeps stages from running with a single subtask.",
@@ -222,6 +226,8 @@ static void flush_long_fix(struct hazard_check *check)
 
 static const struct hazard flush_long = {
     .name = "FLUSH-LONG",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H24 H7 H18",
     .severity = HAZARD_ERROR,
     .title = "a long flush interval can hang the job",
@@ -256,6 +262,8 @@ static void shorter_flush_fix(struct hazard_check *check)
 
 static const struct hazard first_second = {
     .name = "FIRST-SECOND",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H24 H7 H18",
     .severity = HAZARD_NOTE,
     .title = "a crash just after the start of a job or stage hangs the job",
@@ -289,6 +297,8 @@ static void not_flushed_fix(struct hazard_check *check)
 
 static const struct hazard not_flushed = {
     .name = "NOT-FLUSHED",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .option = KEY_FLUSH_INTERVAL,
     .numbers = "H23 H14",
     .severity = HAZARD_NOTE,
@@ -316,6 +326,8 @@ static const struct hazard not_flushed = {
 
 static const struct hazard snapshot_pause = {
     .name = "SNAPSHOT-PAUSE",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .option = KEY_MIN_PAUSE,
     .numbers = "H22",
     .severity = HAZARD_NOTE,
@@ -331,6 +343,8 @@ static const struct hazard snapshot_pause = {
 
 static const struct hazard open_file = {
     .name = "OPEN-FILE",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H6",
     .severity = HAZARD_NOTE,
     .title = "on an object store, the finished subtasks of a running stage run again",
@@ -344,6 +358,8 @@ static const struct hazard open_file = {
 
 static const struct hazard write_error = {
     .name = "WRITE-ERROR",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H1 H2 H3 H4",
     .severity = HAZARD_WARNING,
     .title = "event logging stops at the first error",
@@ -358,6 +374,8 @@ static const struct hazard write_error = {
 
 static const struct hazard storage_down = {
     .name = "STORAGE-DOWN",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
     .title = "a storage outage can stop a JobManager, or run a finished job again",
     .description =
@@ -380,6 +398,8 @@ static const struct hazard storage_down = {
 
 static const struct hazard log_damage = {
     .name = "LOG-DAMAGE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H5 H8 H9 H10 H11 H12 H13 H16 H21 H25 H26 H27",
     .severity = HAZARD_WARNING,
     .title = "the event log is incomplete, damaged or has two writers",
@@ -396,6 +416,8 @@ static const struct hazard log_damage = {
 
 static const struct hazard log_growth = {
     .name = "LOG-GROWTH",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_READ,
     .numbers = "H15",
     .severity = HAZARD_NOTE,
     .title = "replay takes longer as the job proceeds",
@@ -408,6 +430,8 @@ static const struct hazard log_growth = {
 // The simulation selects the values, so the entry has no condition and no fix.
 static const struct hazard tuning = {
     .name = "TUNING",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_IS_OWN,
     .severity = HAZARD_NOTE,
     .title = "the job loses more work or writes more than necessary",
     .benefit = "Balances lost work against I/O.",
@@ -423,6 +447,8 @@ static const struct hazard tuning = {
 
 static const struct hazard timeouts = {
     .name = "TIMEOUTS",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
     .title = "a GC pause counts as a failure, or a failover takes longer than necessary",

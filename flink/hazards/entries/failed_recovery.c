@@ -28,6 +28,8 @@ static void report_race_fix(struct hazard_check *check)
 
 static const struct hazard report_race = {
     .name = "REPORT-RACE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H43",
     .severity = HAZARD_WARNING,
     .title = "simultaneous partition reports can fail a recovery",
@@ -60,6 +62,8 @@ static const struct hazard report_race = {
 
 static const struct hazard next_recovery = {
     .name = "NEXT-RECOVERY",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H44",
     .severity = HAZARD_NOTE,
     .title = "after a failed recovery, the next one fails or hangs the job",

@@ -168,6 +168,8 @@ static bool bad_value_applies(struct hazard_check *check)
 
 static const struct hazard bad_value = {
     .name = "BAD-VALUE",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "Flink rejects a value",
     .description =
@@ -195,6 +197,8 @@ static bool unknown_key_applies_to(struct hazard_check *check, const struct conf
 
 static const struct hazard unknown_key = {
     .name = "UNKNOWN-KEY",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_WARNING,
     .title = "Flink ignores an option",
     .description = "Flink ignores a misspelled option without a message, and one that its version "
@@ -221,6 +225,8 @@ static bool old_file_applies(struct hazard_check *check)
 
 static const struct hazard old_file = {
     .name = "OLD-FILE",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_ERROR,
     .title = "Flink does not read this file",
     .description = "Flink 2.0 and later read only config.yaml, and do not start without it.",
@@ -250,6 +256,8 @@ static bool template_applies(struct hazard_check *check)
 
 static const struct hazard unrendered = {
     .name = "TEMPLATE",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_IS_OWN,
     .severity = HAZARD_ERROR,
     .title = "an option that affects recovery has an unknown value",
     .description =
@@ -276,6 +284,8 @@ static bool streaming_applies(struct hazard_check *check)
 
 static const struct hazard streaming = {
     .name = "STREAMING",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_NOTE,
     .title = "this looks like a streaming configuration",
     .description =

@@ -17,6 +17,8 @@ static bool output_format_applies(struct hazard_check *check)
 
 static const struct hazard output_format = {
     .name = "OUTPUT-FORMAT",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H47",
     .severity = HAZARD_ERROR,
     .title = "a recovery loses the rows of an OutputFormat",
@@ -79,6 +81,8 @@ static void overwrite_fix(struct hazard_check *check)
 
 static const struct hazard overwrite = {
     .name = "OVERWRITE",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H46",
     .severity = HAZARD_WARNING,
     .title = "a crash while INSERT OVERWRITE publishes loses rows",
@@ -153,6 +157,8 @@ static void forward_edge_fix(struct hazard_check *check)
 
 static const struct hazard forward_edge = {
     .name = "FORWARD-EDGE",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H45",
     .severity = HAZARD_ERROR,
     .title = "on Flink 1.20, a recovered job can finish with missing rows",

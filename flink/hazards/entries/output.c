@@ -72,6 +72,8 @@ void hazard_disable_recovery(struct hazard_check *check)
 
 static const struct hazard input_twice = {
     .name = "INPUT-TWICE",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H39",
     .severity = HAZARD_ERROR,
     .title = "a recovered job can finish with duplicate rows",
@@ -151,6 +153,8 @@ static void sink_twice_fix(struct hazard_check *check)
 
 static const struct hazard sink_twice = {
     .name = "SINK-TWICE",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H38",
     .severity = HAZARD_WARNING,
     .title = "a sink can commit rows twice",

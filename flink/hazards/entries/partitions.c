@@ -78,6 +78,8 @@ static void race_fix(struct hazard_check *check)
 
 static const struct hazard race = {
     .name = "K8S-RACE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H35",
     .severity = HAZARD_ERROR,
     .title = "a JobManager crash can fail the job",
@@ -137,6 +139,8 @@ static void registration_fix(struct hazard_check *check)
 
 static const struct hazard registration = {
     .name = "REG-TWICE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H30",
     .severity = HAZARD_ERROR,
     .title = "recovered partitions can be deleted",
@@ -225,6 +229,8 @@ static void timer_fix(struct hazard_check *check)
 
 static const struct hazard timer = {
     .name = "WORKER-TIMER",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H36",
     .severity = HAZARD_ERROR,
     .title = "the job can fail after it has recovered",
@@ -262,6 +268,8 @@ static bool stuck_worker_applies(struct hazard_check *check)
 
 static const struct hazard stuck_worker = {
     .name = "STUCK-WORKER",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_WARNING,
     .title = "a TaskManager that fails to start is replaced late",
     .benefit = "Replaces a TaskManager that fails to start sooner.",
@@ -316,6 +324,8 @@ static void wait_fix(struct hazard_check *check)
 
 static const struct hazard wait_short = {
     .name = "WAIT-SHORT",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .option = KEY_WORKER_WAIT,
     .numbers = "H32",
     .severity = HAZARD_WARNING,
@@ -338,6 +348,8 @@ static const struct hazard wait_short = {
 
 static const struct hazard master_wakes = {
     .name = "MASTER-WAKES",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H35",
     .severity = HAZARD_WARNING,
     .title = "a frozen JobManager resumes and disrupts its successor",
@@ -354,6 +366,8 @@ static const struct hazard master_wakes = {
 
 static const struct hazard leader_first = {
     .name = "LEADER-FIRST",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_READ,
     .numbers = "H35",
     .severity = HAZARD_NOTE,
     .title = "a TaskManager that missed the loss of leadership releases its partitions",
@@ -435,6 +449,8 @@ static void gc_pause_fix(struct hazard_check *check)
 
 static const struct hazard gc_pause = {
     .name = "GC-PAUSE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
     .title = "a GC pause can fail a TaskManager or the whole job",
     .benefit = "Keeps a GC pause from counting as a failure.",
@@ -487,6 +503,8 @@ static void zookeeper_break_fix(struct hazard_check *check)
 
 static const struct hazard zookeeper_break = {
     .name = "ZOOKEEPER-BREAK",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
     .title = "a short ZooKeeper outage ends the JobManager's leadership",
@@ -513,6 +531,8 @@ static const struct hazard zookeeper_break = {
 
 static const struct hazard left_overs = {
     .name = "LEFT-OVERS",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H33 H34 H31",
     .severity = HAZARD_NOTE,
     .title = "unused partitions stay on disk until the job ends",

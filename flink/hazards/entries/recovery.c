@@ -65,6 +65,8 @@ static const char *recovery_off_exemption(const struct hazard_job *job)
 
 static const struct hazard recovery_off = {
     .name = "RECOVERY-OFF",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_WARNING,
     .title = "a JobManager crash loses all finished work",
     .benefit = "Keeps finished work when the JobManager crashes.",
@@ -121,6 +123,8 @@ static void workers_off_fix(struct hazard_check *check)
 
 static const struct hazard workers_off = {
     .name = "WORKERS-OFF",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .numbers = "H37",
     .severity = HAZARD_ERROR,
     .title = "the TaskManagers do not keep their partitions",
@@ -163,6 +167,9 @@ static void client_off_fix(struct hazard_check *check)
 
 static const struct hazard client_off = {
     .name = "CLIENT-OFF",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
+    .ticket = "FLINK-37082",
     .severity = HAZARD_ERROR,
     .title = "SQL joins fail unless the client enables job recovery too",
     .benefit = "Keeps SQL joins from failing with job recovery.",
@@ -215,6 +222,8 @@ static void scheduler_fix(struct hazard_check *check)
 
 static const struct hazard scheduler = {
     .name = "SCHEDULER",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "this scheduler does not support job recovery",
     .benefit = "Selects a scheduler that supports job recovery.",
@@ -308,6 +317,9 @@ static void shuffle_fix(struct hazard_check *check)
 
 static const struct hazard shuffle = {
     .name = "SHUFFLE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
+    .ticket = "FLINK-36880",
     .numbers = "H40",
     .severity = HAZARD_ERROR,
     .title = "this shuffle mode does not work with job recovery or the scheduler",
@@ -349,6 +361,9 @@ static bool remote_shuffle_applies(struct hazard_check *check)
 
 static const struct hazard remote_shuffle = {
     .name = "REMOTE-SHUFFLE",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_READ,
+    .ticket = "FLINK-36873",
     .severity = HAZARD_WARNING,
     .title = "this shuffle service does not support job recovery",
     .description =
@@ -369,6 +384,8 @@ static const struct hazard remote_shuffle = {
 
 static const struct hazard twice = {
     .name = "TWICE",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H19 H20 H29",
     .severity = HAZARD_ERROR,
     .title = "after two failures, the job can finish with wrong output",
@@ -384,6 +401,8 @@ static const struct hazard twice = {
 
 static const struct hazard accumulator = {
     .name = "ACCUMULATOR",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "a custom accumulator class makes every recovery fail",
     .description = "Flink replays the event log without the job's jar. If the log contains an "
@@ -397,6 +416,9 @@ static const struct hazard accumulator = {
 
 static const struct hazard source_restart = {
     .name = "SOURCE-RESTART",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
+    .ticket = "FLINK-33984",
     .numbers = "H28",
     .severity = HAZARD_NOTE,
     .title = "a source without batch snapshots restarts from the beginning",

@@ -86,6 +86,8 @@ static void heap_fix(struct hazard_check *check)
 
 static const struct hazard heap = {
     .name = "HEAP",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H41",
     .severity = HAZARD_ERROR,
     .title = "the JobManager can run out of heap",
@@ -162,6 +164,8 @@ static void frame_size_fix(struct hazard_check *check)
 
 static const struct hazard frame_size = {
     .name = "FRAME-SIZE",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H42",
     .severity = HAZARD_WARNING,
     .title = "a partition report is too large, so finished work runs again",

@@ -242,6 +242,8 @@ static void no_restart_fix(struct hazard_check *check)
 
 static const struct hazard no_restart = {
     .name = "NO-RESTART",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_WORKER_LOST,
     .severity = HAZARD_WARNING,
     .title = "a lost TaskManager or partition fails the job",
@@ -283,6 +285,8 @@ static bool restart_limit_applies(struct hazard_check *check)
 
 static const struct hazard restart_limit = {
     .name = "RESTART-LIMIT",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
     .severity = HAZARD_NOTE,
     .title = "a job with a permanent error never ends",
     .benefit = "Ends a job that has a permanent error.",
@@ -341,6 +345,8 @@ static void restart_delay_fix(struct hazard_check *check)
 
 static const struct hazard restart_delay = {
     .name = "RESTART-DELAY",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_WORKER_LOST,
     .severity = HAZARD_NOTE,
     .title = "an early restart reruns lost producers one after the other",

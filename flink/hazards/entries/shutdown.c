@@ -122,6 +122,8 @@ static void stop_fix(struct hazard_check *check)
 
 static const struct hazard stop = {
     .name = "STOP",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_STOPPED,
     .numbers = "H35 H17",
     .severity = HAZARD_WARNING,

@@ -13,6 +13,8 @@ static bool pruning_lost_applies(struct hazard_check *check)
 
 static const struct hazard pruning_lost = {
     .name = "PRUNING-LOST",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H48",
     .severity = HAZARD_WARNING,
     .title = "a recovery disables dynamic partition pruning",
@@ -38,6 +40,8 @@ static bool hybrid_source_applies(struct hazard_check *check)
 
 static const struct hazard hybrid_source = {
     .name = "HYBRID-SOURCE",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H49",
     .severity = HAZARD_WARNING,
     .title = "a recovered HybridSource restarts the whole job",
@@ -63,6 +67,8 @@ static bool cache_hang_applies(struct hazard_check *check)
 
 static const struct hazard cache_hang = {
     .name = "CACHE-HANG",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_ERROR,
     .title = "a recovered job that caches a result can hang",
     .benefit = "Keeps a job that calls cache() from hanging after a crash.",
@@ -83,6 +89,8 @@ static const struct hazard cache_hang = {
 
 static const struct hazard zero_pause = {
     .name = "ZERO-PAUSE",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
     .title = "a snapshot pause of 0 s can stop event logging",
     .description = "A source's snapshot fails if an event for one of its readers was not "

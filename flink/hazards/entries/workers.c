@@ -9,6 +9,8 @@
 
 static const struct hazard worker_lost = {
     .name = "WORKER-LOST",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .topics = "spot|preemptible",
     .failure = SCENARIO_FAILURE_WORKER_LOST,
     .severity = HAZARD_NOTE,
@@ -37,6 +39,8 @@ static void silent_host_fix(struct hazard_check *check)
 
 static const struct hazard silent_host = {
     .name = "SILENT-HOST",
+    .impact = HAZARD_LOST_WORK,
+    .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_WORKER_NODE_LOST,
     .severity = HAZARD_NOTE,
     .title = "a node that vanishes stalls the job for up to 16 minutes",
