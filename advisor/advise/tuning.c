@@ -101,7 +101,7 @@ static int adopt_choice(struct advice *advice, struct survey *survey,
     return code;
 }
 
-int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct study *study)
+static int adopt_or_decide_again(struct advice *advice, struct survey *survey, struct study *study)
 {
     uint32_t n_withheld = advice->n_withheld;
     int code = study_has_options(study)
@@ -115,6 +115,18 @@ int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct stu
     survey_set_interrupted(survey, survey->is_interrupted || advice->job.status != ADVISE_OK);
     study_release(study);
     return study_decide(study, survey, NULL);
+}
+
+int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct study *study)
+{
+    const uint32_t n_withheld = advice->n_withheld;
+    int code = adopt_or_decide_again(advice, survey, study);
+    // A rejected choice can leave a smaller one, without its timeouts. That needs the same test.
+    if (code == SQLITE_OK && advice->n_withheld > n_withheld &&
+        study->tradeoffs[study->shown].verdict == TRADEOFF_UNCONFIRMED) {
+        code = adopt_or_decide_again(advice, survey, study);
+    }
+    return code;
 }
 
 static int adopt(void *advice, struct survey *survey, struct study *study)

@@ -293,6 +293,41 @@ static bool loses_as_little(const struct survey_point *point, const struct surve
                (1 + DECISION_UNSEEN_SHARE) * least->all[SURVEY_LOST_WORK].mean;
 }
 
+static bool changes_timeout(const struct survey *survey, const struct survey_point *point)
+{
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (survey->axes[a].is_timeout &&
+            point->values[a] != survey->points[survey->fixed].values[a]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The advice has found that a choice does harm after another type of failure. A timeout is the
+// usual cause, and must not take the gain of the other settings with it. The advice tests this
+// choice too.
+static int choose_without_timeouts(struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    struct choice grid;
+    begin(&grid, t, ALL_AXES);
+    for (uint32_t row = 0; row < grid.table.n_rows; row++) {
+        grid.rows[row].has_issue |= changes_timeout(survey, grid.rows[row].point);
+    }
+    int code = decide(&grid);
+    uint32_t point = point_of(&grid, grid.decision.recommended);
+    if (point == SURVEY_NONE || point == survey->fixed || point == survey->rejected) {
+        withdraw_change(t, TRADEOFF_REFUTED);
+    } else {
+        store_grades(&grid, t);
+        t->balanced = point;
+    }
+    t->rows[survey->rejected].grade = TRADEOFF_OVERRULED;
+    release(&grid);
+    return code;
+}
+
 int choice_make(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
@@ -302,7 +337,9 @@ int choice_make(struct tradeoff *t)
         if (survey->is_stepwise) {
             confirm(t);
         }
-        if (tradeoff_is_conclusive(t) && t->balanced == survey->rejected) {
+        if (code == SQLITE_OK && !survey->is_stepwise && survey->rejected != SURVEY_NONE) {
+            code = choose_without_timeouts(t);
+        } else if (tradeoff_is_conclusive(t) && t->balanced == survey->rejected) {
             withdraw_change(t, TRADEOFF_REFUTED);
         }
     }

@@ -75,10 +75,14 @@ static bool check_answerable(struct recommendation *r)
         return false;
     }
     if (r->missing != NULL) {
-        results_text_format(&database->message,
-                            "%s: %s was not computed for the runs of '%s'; run the sweep again "
-                            "into another database",
-                            database->path, r->missing->name, r->survey->name);
+        results_text_format(
+            &database->message,
+            "%s: %s was not computed for the runs of '%s'; %srun the sweep again "
+            "into another database",
+            database->path, r->missing->name, r->survey->name,
+            r->missing->known == MODEL_KNOWN_HEAP_MODEL
+                ? "select points with job recovery and a Flink profile by --where, or "
+                : "");
     }
     return r->missing == NULL;
 }

@@ -9,6 +9,7 @@
 #include "flink/hazards/timeouts.h"
 #include "results/recommend/earlier_rules.h"
 #include "results/recommend/text/parts.h"
+#include "results/run/cut_off.h"
 #include "util/shown.h"
 
 #define MORE_RUNS_MIN 40u
@@ -181,6 +182,11 @@ static bool describe_unused_gain(const struct tradeoff *t, struct results_text *
             selection_differ_in_timeouts(survey, t->balanced, i)) {
             fastest = i;
         }
+    }
+    // Slower rows were compared with the overruled one, so only its reason explains the answer.
+    if (survey->rejected != SURVEY_NONE && survey->rejected != fastest &&
+        t->rows[survey->rejected].grade == TRADEOFF_OVERRULED) {
+        return false;
     }
     survey_compare(&survey->points[t->balanced], &survey->points[fastest], 0, UINT32_MAX, &change);
     if (results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) != RESULTS_CLEARLY_BETTER ||
@@ -519,6 +525,25 @@ static void describe_kept(const struct tradeoff *t, struct results_text *text)
 
 // --- the headline --------------------------------------------------------------------------------
 
+static void describe_caveats(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey *survey = t->survey;
+    const uint32_t own = survey->fixed != SURVEY_NONE ? survey->fixed : t->balanced;
+    if (t->verdict == TRADEOFF_UNCONFIRMED && survey->rejected != SURVEY_NONE &&
+        t->rows[survey->rejected].grade == TRADEOFF_OVERRULED) {
+        results_text_add(text, " The row with ");
+        describe_differences(survey, own, survey->rejected, " ", text);
+        results_text_add(text, " seemed better, but ");
+        tradeoff_describe_reason(survey, survey->rejected, t->rows[survey->rejected], text);
+        results_text_char(text, '.');
+    }
+    if (results_cut_off_count(&survey->points[own].outcomes) > 0 ||
+        results_cut_off_count(&survey->points[t->balanced].outcomes) > 0) {
+        results_text_add(text, " Runs that were cut off count as hung here, so the answer can "
+                               "change with a higher limit.");
+    }
+}
+
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text)
 {
     const struct survey *survey = tradeoff->survey;
@@ -554,6 +579,7 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
     tradeoff_describe_guesses(tradeoff, text);
     bool has_guess = text->size > before_guesses;
     if (tradeoff_recommends(tradeoff)) {
+        describe_caveats(tradeoff, text);
         describe_possible_choices(tradeoff, text);
     }
     if (tradeoff_recommends(tradeoff) && survey->current != SURVEY_NONE &&

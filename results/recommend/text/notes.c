@@ -177,7 +177,8 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
             results_shown(text, objective->name);
         } else {
             results_text_format(
-                text, "Change compares lost work with current%s",
+                text, "Change compares lost work with %s%s",
+                survey->fixed != survey->current ? "the fixes alone" : "current",
                 b->study->n_with_runs > 1 && b->study->has_choice ? " in the same condition" : "");
         }
         results_text_char(text, '.');
@@ -274,6 +275,15 @@ static bool has_wide_range(const struct tradeoff *t, uint32_t axis)
     return most_ns > (1 + DECISION_LOST_WORK_MARGIN) * least_ns;
 }
 
+static uint32_t count_settings(const struct survey *survey)
+{
+    uint32_t n = 0;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        n += !tradeoff_is_given(&survey->axes[a]) && survey->axes[a].n_values > 1 ? 1 : 0;
+    }
+    return n;
+}
+
 bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text)
 {
     struct results_text range = {0};
@@ -283,7 +293,10 @@ bool table_note_range(const struct table_builder *b, uint32_t axis, struct resul
         table_begin_sentence(text);
     }
     if (n == 1) {
-        results_text_format(text, "No other value is as good as %s.", values);
+        results_text_format(text, "No other value is as good as %s%s.", values,
+                            b->survey->is_stepwise || count_settings(b->survey) < 2
+                                ? ""
+                                : ", with the other settings as recommended");
     } else if (n > 1 && selection_rule_of(b->survey)->negligible_ns > 0 &&
                has_wide_range(b->tradeoff, axis)) {
         results_text_format(text, "About the same lost work (within %d s of the job): %s.",

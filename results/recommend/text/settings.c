@@ -205,12 +205,15 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     const struct survey_point *first = &survey->points[row.points[0]];
     const struct hazard *rule = row.n == 1 ? b->tradeoff->rows[row.points[0]].rule : NULL;
     struct results_text rest = {0};
+    bool is_recommended = tradeoff_recommends(b->tradeoff) && !tradeoff_is_given(axis) &&
+                          axis->unused == NULL && group_of(axis, b->center->values[a]) == group;
     table_describe_marks(survey->current != SURVEY_NONE &&
                              group_of(axis, survey->points[survey->current].values[a]) == group,
-                         tradeoff_recommends(b->tradeoff) && !tradeoff_is_given(axis) &&
-                             axis->unused == NULL && group_of(axis, b->center->values[a]) == group,
-                         &rest);
-    describe_verdict(b, row, &rest);
+                         is_recommended, &rest);
+    // The choice of an earlier step has the verdict of a later one, which is about another setting.
+    if (!is_recommended || !survey->is_stepwise || first == b->center) {
+        describe_verdict(b, row, &rest);
+    }
     note_rule(rule, first, &table->notes);
     for (uint32_t other = 0; is_in_grid(survey, row.points[0]) && other < survey->n_axes; other++) {
         if (departs(b, first, a, other) && first->values[other] != SURVEY_NONE) {
