@@ -60,3 +60,8 @@ int64_t model_effective_delay_ns(enum model_outcome outcome, int64_t duration_ns
     }
     return duration_ns - faultless_ns;
 }
+
+bool model_is_cut_off(enum model_root_cause cause)
+{
+    return cause == MODEL_ROOT_STOP_AT || cause == MODEL_ROOT_EVENTS_MAX;
+}

@@ -40,6 +40,8 @@ enum model_delay_rule model_outcome_delay_rule(enum model_outcome outcome);
 // Returns the effective delay of a run that lasted `duration_ns`. `faultless_ns` must be known.
 int64_t model_effective_delay_ns(enum model_outcome outcome, int64_t duration_ns,
                                  int64_t faultless_ns);
+// Whether this cause is a limit of the simulation, which ended a job that still made progress.
+bool model_is_cut_off(enum model_root_cause cause);
 
 // Whether the job has a source or a sink whose rows a single failover can lose or duplicate. Other
 // jobs need two failovers for that.

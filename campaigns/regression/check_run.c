@@ -97,6 +97,9 @@ void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
 
         if (!scenario_metric_is_measured(result, expectation->metric)) {
             tell_untested(item, expectation, SCENARIO_UNMEASURED_REASON, warnings);
+        } else if (model_is_cut_off(result->diagnosis.root) &&
+                   expectation->bound != SCENARIO_AT_LEAST) {
+            tell_untested(item, expectation, "the run was cut off", warnings);
         }
     }
 }

@@ -34,6 +34,17 @@ void results_bound_set_unmeasured(struct results_bound *bound)
     (void)snprintf(bound->detail, sizeof(bound->detail), SCENARIO_UNMEASURED_REASON);
 }
 
+void results_bound_set_cut_off(struct results_bound *bound,
+                               const struct scenario_expectation *expectation)
+{
+    // The duration of a job that did not end already counts as longer than every limit.
+    if (bound->state == RESULTS_BOUND_MET && expectation->bound != SCENARIO_AT_LEAST &&
+        bound->metric != scenario_metric_find("makespan")) {
+        *bound = results_bound_untested(expectation, "some runs were cut off");
+        bound->only_warns = true;
+    }
+}
+
 void results_bound_describe(const struct results_bound *bound, struct results_text *text)
 {
     results_shown(text, bound->name);

@@ -32,6 +32,10 @@ struct results_bound results_bound_of_one_run(const struct scenario_expectation 
 // Corrects the result of a bound whose metric the runs do not measure. Earlier releases tested a
 // stored 0, and that still decides the exit code.
 void results_bound_set_unmeasured(struct results_bound *bound);
+// Corrects the result of a bound if some runs were cut off: an upper limit that their incomplete
+// values meet is untested. The exit code stays.
+void results_bound_set_cut_off(struct results_bound *bound,
+                               const struct scenario_expectation *expectation);
 // Appends "lost-work p95 at most 2 slot-h: missed, with 2.4 slot-h in 200 runs".
 void results_bound_describe(const struct results_bound *bound, struct results_text *text);
 // Writes one object.

@@ -354,7 +354,8 @@ void results_summary_describe(const struct results_summary *summary,
         results_mean(style, RESULTS_COST_LOST_WORK, &summary->costs[RESULTS_COST_LOST_WORK]).text,
         results_mean(style, RESULTS_COST_BYTES, &summary->costs[RESULTS_COST_BYTES]).text);
     if (summary->deadline_ns > 0) {
-        results_text_format(text, " %" PRIu32 " of %" PRIu32 " runs missed the deadline of %s.",
+        results_text_format(text, " %s%" PRIu32 " of %" PRIu32 " runs missed the deadline of %s.",
+                            results_cut_off_count(&summary->outcomes) > 0 ? "Up to " : "",
                             summary->deadline_missed, summary->outcomes.runs,
                             results_duration(deadline, summary->deadline_ns));
     }

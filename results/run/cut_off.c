@@ -5,9 +5,7 @@
 
 bool results_is_cut_early(enum model_root_cause cause, int64_t duration_ns, int64_t faultless_ns)
 {
-    bool is_cut_off = cause == MODEL_ROOT_STOP_AT || cause == MODEL_ROOT_EVENTS_MAX;
-
-    return is_cut_off && (faultless_ns <= 0 || duration_ns / 2 < faultless_ns);
+    return model_is_cut_off(cause) && (faultless_ns <= 0 || duration_ns / 2 < faultless_ns);
 }
 
 bool results_record_is_cut_early(const struct results_record *record)

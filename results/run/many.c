@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/cut_off.h"
 #include "results/run/many.h"
 
 #include <string.h>
@@ -98,4 +99,17 @@ void results_many_count(const struct results_many *many, struct results_many_sum
     if (summary->n > 0) {
         summary->worst_seed = many->seeds[results_worst_run(many->records, many->n)];
     }
+}
+
+bool results_many_leaves_untested(const struct results_many_summary *summary,
+                                  const struct scenario_expectation *expectation,
+                                  struct results_bound *bound)
+{
+    *bound = results_bound_untested(expectation, SCENARIO_UNMEASURED_REASON);
+    if (summary->lacks_heap_model && bound->metric->known == MODEL_KNOWN_HEAP_MODEL) {
+        return true;
+    }
+    *bound = results_bound_untested(expectation, "some runs were cut off");
+    return results_cut_off_count(&summary->overall.outcomes) > 0 &&
+           expectation->bound != SCENARIO_AT_LEAST;
 }

@@ -73,5 +73,9 @@ void results_many_report(const struct results_many *many,
 // One object and a line feed.
 void results_many_json(const struct results_many *many, const struct results_many_summary *summary,
                        struct results_text *text);
+// Whether some runs could not test a bound on each single run. If so, `bound` has the reason.
+bool results_many_leaves_untested(const struct results_many_summary *summary,
+                                  const struct scenario_expectation *expectation,
+                                  struct results_bound *bound);
 
 #endif

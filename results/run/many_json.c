@@ -121,11 +121,10 @@ static void put_untested(struct results_json *json, const struct scenario *scena
                          const struct results_many_summary *s)
 {
     results_json_put_array(json, "expectations_not_tested");
-    for (uint32_t i = 0; s->lacks_heap_model && i < scenario->n_expectations; i++) {
-        const struct results_bound bound =
-            results_bound_untested(&scenario->expectations[i], SCENARIO_UNMEASURED_REASON);
+    for (uint32_t i = 0; i < scenario->n_expectations; i++) {
+        struct results_bound bound;
 
-        if (bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
+        if (results_many_leaves_untested(s, &scenario->expectations[i], &bound)) {
             results_bound_json(&bound, json);
         }
     }

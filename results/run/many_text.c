@@ -285,11 +285,10 @@ static void warnings(struct results_page *page, const struct results_many *many,
                             s->unmet_seed);
         note(page, RESULTS_RED, words);
     }
-    for (uint32_t i = 0; s->lacks_heap_model && i < many->scenario->n_expectations; i++) {
-        const struct results_bound bound =
-            results_bound_untested(&many->scenario->expectations[i], SCENARIO_UNMEASURED_REASON);
+    for (uint32_t i = 0; i < many->scenario->n_expectations; i++) {
+        struct results_bound bound;
 
-        if (bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
+        if (results_many_leaves_untested(s, &many->scenario->expectations[i], &bound)) {
             results_bound_describe(&bound, words);
             note(page, RESULTS_YELLOW, words);
         }

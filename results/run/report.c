@@ -504,8 +504,8 @@ static void report_expectations(struct results_page *page, const struct results_
     uint32_t shown = 0;
 
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
-        met += verdict->outcomes[i].ok && verdict->outcomes[i].computed;
-        untested += verdict->outcomes[i].ok && !verdict->outcomes[i].computed;
+        met += verdict->outcomes[i].ok && scenario_outcome_is_tested(&verdict->outcomes[i]);
+        untested += verdict->outcomes[i].ok && !scenario_outcome_is_tested(&verdict->outcomes[i]);
     }
     results_text_format(words, "%" PRIu32 " of %" PRIu32 " passed", met, verdict->n_outcomes);
     if (met == verdict->n_outcomes) {
@@ -520,7 +520,7 @@ static void report_expectations(struct results_page *page, const struct results_
         if (!verdict->outcomes[i].ok && (shown++ < REPORT_OUTCOMES_MAX || run->is_verbose)) {
             results_text_format(words, "FAILED: %s", verdict->outcomes[i].text);
             results_report_paragraph(page, "", RESULTS_RED, words);
-        } else if (verdict->outcomes[i].ok && !verdict->outcomes[i].computed) {
+        } else if (verdict->outcomes[i].ok && !scenario_outcome_is_tested(&verdict->outcomes[i])) {
             results_text_add(words, verdict->outcomes[i].text);
             results_report_paragraph(page, "", RESULTS_YELLOW, words);
         }

@@ -279,7 +279,7 @@ static void write_bound(const struct scenario_outcome *outcome, struct results_j
         results_json_put_i64(json, "limit", expectation->a);
     }
     results_json_put_optional(json, "value", outcome->computed, outcome->value);
-    if (!outcome->computed) {
+    if (!scenario_outcome_is_tested(outcome)) {
         results_json_put_bool(json, "not_tested", true);
     }
 }

@@ -190,6 +190,11 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
             !results_record_has_heap_model(records[0])) {
             results_bound_set_unmeasured(&bounds[b]);
         }
+        for (uint32_t i = 0; i < n; i++) {
+            if (records[i] != NULL && model_is_cut_off(records[i]->facts.diagnosis.root)) {
+                results_bound_set_cut_off(&bounds[b], expectation);
+            }
+        }
     }
     free(values);
     return bounds;

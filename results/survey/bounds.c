@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "flink/hazards/catalogue.h"
+#include "results/run/cut_off.h"
 #include "results/statistics/bounds.h"
 #include "results/survey/parts.h"
 #include "util/allocate.h"
@@ -64,6 +65,9 @@ static int test(const struct survey *survey, const struct survey_point *point,
     }
     if (!survey_measures(point, metric)) {
         results_bound_set_unmeasured(bound);
+    }
+    if (results_cut_off_count(&point->outcomes) > 0) {
+        results_bound_set_cut_off(bound, expectation);
     }
     free(values);
     return code;

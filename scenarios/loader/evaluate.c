@@ -203,6 +203,15 @@ static void judge_bound(const struct scenario_expectation *expectation,
                        out->metric, bound_text(expectation->bound), expectation->text);
         return;
     }
+    // The value could still have grown beyond an upper limit.
+    if (out->ok && expectation->bound != SCENARIO_AT_LEAST &&
+        model_is_cut_off(result->diagnosis.root)) {
+        out->is_cut_off = true;
+        (void)snprintf(out->text, sizeof(out->text),
+                       "%.30s %s %.60s: not tested, because the run was cut off", out->metric,
+                       bound_text(expectation->bound), expectation->text);
+        return;
+    }
     value_text(expectation, out->value, text);
     if (whole > 0 && out->value >= 0) {
         (void)results_percent(text, (uint64_t)out->value, (uint64_t)whole);

@@ -54,6 +54,7 @@ struct scenario_outcome {
     const char *metric; // "outcome", "lost-work", "findings"; lives as long as the scenario
     bool ok;
     bool computed;          // the metric has a value (BOUND); otherwise `ok` is no pass
+    bool is_cut_off;        // that value is incomplete, so `ok` is no pass either
     int64_t value;          // BOUND: the metric's value; UNEXPECTED: how many findings
     const struct scenario_expectation *expectation;  // BOUND; else NULL
     struct scenario_expectation resolved; // what that points to: percentages have become values
@@ -61,6 +62,12 @@ struct scenario_outcome {
     bool explained;         // UNEXPECTED: every one carries the hazard of an active policy
     char text[192];         // the outcome as a sentence
 };
+
+// Whether the run has decided an expectation.
+static inline bool scenario_outcome_is_tested(const struct scenario_outcome *outcome)
+{
+    return outcome->computed && !outcome->is_cut_off;
+}
 
 struct scenario_verdict {
     struct scenario_outcome *outcomes;

@@ -73,6 +73,20 @@ class Answers(Workspace):
         self.recoup('report', 'job.db', '-o', 'job.html')
         self.assertIn('lower bounds', (self.folder / 'job.html').read_text())
 
+    def test_a_bound_is_not_met_by_runs_that_were_cut_off(self):
+        self.describe(SHORT, 'cluster: {workers: 1}\nstop-at: 3 min')
+        bound = 'expect={allow: [hung], delay: {%s at-most: 1 min}}'
+        self.assertIn('1 not tested', self.recoup('run', 'job.yaml', '--set', bound % ''))
+        self.assertIn('not tested, because some runs were cut off', self.recoup(
+            'run', 'job.yaml', '--runs', 4, '--set', bound % 'statistic: mean,'))
+
+    def test_a_rejected_timeout_leaves_the_gain_of_another_setting(self):
+        self.describe(SHORT, 'cluster: {workers: 1}')
+        self.recoup('sweep', 'job.yaml', '--vary', 'session-timeout=10s', '--vary', 'min-pause=5s',
+                    '--runs', 10, '--longest-pause', '30s')
+        self.assertIn('overruled', self.verdicts().values())
+        self.assertEqual(self.json('recommend', 'job.db')['balanced']['values']['min-pause'], '5 s')
+
 
 if __name__ == '__main__':
     main()
