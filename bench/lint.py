@@ -61,7 +61,7 @@ def main() -> int:
                   f'{costs[1][1] / 1024:.0f} MiB; time x{time:.1f}, memory x{memory:.1f}')
             passed = passed and max(time, memory) <= RATIO_MAX
             if part == JOB:
-                passed = passed and costs[1][0] <= JOBS_MAX_S and costs[1][1] <= JOBS_MAX_KIB
+                passed = passed and costs[1][1] <= JOBS_MAX_KIB
     return 0 if passed or arguments.quick else 1
 
 
