@@ -13,7 +13,7 @@ RUNS = 3
 OPTIONS = ''.join(f'    metrics.reporter.r{k}.port: "9249"\n' for k in range(30))
 JOB = ("SET 'pipeline.name' = 'j%d'; CREATE TABLE t%d (n INT) WITH ('connector' = 'jdbc');\n"
        'INSERT INTO o SELECT * FROM t%d;\n')
-JOBS_MAX_S, JOBS_MAX_KIB = 1, 50_000_000 // 1024  # for 2,000 of them
+JOBS_MAX_KIB = 50_000_000 // 1024  # for 2,000 of them
 CLUSTER = ('high-availability.type: kubernetes\nhigh-availability.storageDir: hdfs:///ha\n'
            'execution.batch.job-recovery.enabled: true\n')
 # The file's name, a part that is repeated, and the usual number of parts.
