@@ -8,7 +8,7 @@
 
 enum value_grade { UNTRIED, POOR, GOOD };
 
-static bool can_have_range(const struct tradeoff *tradeoff, uint32_t axis)
+bool tradeoff_has_range(const struct tradeoff *tradeoff, uint32_t axis)
 {
     const struct survey *survey = tradeoff->survey;
     const struct survey_axis *values = &survey->axes[axis];
@@ -19,7 +19,8 @@ static bool can_have_range(const struct tradeoff *tradeoff, uint32_t axis)
                   (tradeoff->verdict == TRADEOFF_UNCLEAR && !selection_is_earlier(survey));
     return stands && values->is_log_setting && !values->is_condition && values->numeric &&
            values->n_values <= SURVEY_GROUPS_MAX && !selection_rule_of(survey)->has_stopped &&
-           !survey->is_sensitivity;
+           !survey->is_sensitivity &&
+           survey->points[tradeoff->balanced].values[axis] != SURVEY_NONE;
 }
 
 // A current value that stays for lack of evidence does not lose about as little as the best one.
@@ -39,14 +40,16 @@ static bool grade(const struct tradeoff *tradeoff, uint32_t axis,
                   enum value_grade grades[SURVEY_GROUPS_MAX])
 {
     const struct survey *survey = tradeoff->survey;
-    if (!can_have_range(tradeoff, axis) || has_guess(tradeoff, axis)) {
+    if (!tradeoff_has_range(tradeoff, axis)) {
         return false;
     }
+    const bool is_choice_good = !has_guess(tradeoff, axis);
     for (uint32_t i = 0; i < survey->n_points; i++) {
         uint32_t value = survey->points[i].values[axis];
         // The choice of a step has the grade of a later step.
         bool is_good = tradeoff->rows[i].grade == TRADEOFF_EQUALLY_GOOD ||
-                       value == survey->points[tradeoff->balanced].values[axis];
+                       tradeoff->rows[i].grade == TRADEOFF_BEST_GUESS ||
+                       (is_choice_good && value == survey->points[tradeoff->balanced].values[axis]);
         if (value != SURVEY_NONE && tradeoff_is_in_table(tradeoff, axis, i)) {
             grades[value] = is_good ? GOOD : POOR;
         }
@@ -73,7 +76,8 @@ uint32_t tradeoff_describe_range(const struct tradeoff *tradeoff, uint32_t axis,
     const struct survey_axis *values = &tradeoff->survey->axes[axis];
     enum value_grade grades[SURVEY_GROUPS_MAX] = {UNTRIED};
     uint32_t n_good = 0;
-    if (!grade(tradeoff, axis, grades)) {
+    // Next to a guess, a range that omits the current value would suggest a clear difference.
+    if (!grade(tradeoff, axis, grades) || has_guess(tradeoff, axis)) {
         return 0;
     }
     for (uint32_t first = 0, end = 0; first < values->n_values; first = end + 1) {
@@ -102,7 +106,7 @@ bool tradeoff_find_possible_choices(const struct tradeoff *tradeoff, uint32_t ax
     const struct survey *survey = tradeoff->survey;
     bool is_contender[SURVEY_GROUPS_MAX] = {false};
     *low = *high = survey->points[tradeoff->balanced].values[axis];
-    if (!can_have_range(tradeoff, axis) || selection_is_earlier(survey) || *low == SURVEY_NONE) {
+    if (!tradeoff_has_range(tradeoff, axis) || selection_is_earlier(survey)) {
         return false;
     }
     choice_find_contenders(tradeoff, axis, is_contender);

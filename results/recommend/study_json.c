@@ -91,9 +91,10 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
     results_json_put_object(json, "equally_good");
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         bool is_good[SURVEY_GROUPS_MAX];
-        if (tradeoff_find_good_values(tradeoff, a, is_good) == 0) {
+        if (!tradeoff_has_range(tradeoff, a)) {
             continue;
         }
+        (void)tradeoff_find_good_values(tradeoff, a, is_good);
         results_json_put_array(json, survey->axes[a].name);
         for (uint32_t v = 0; v < survey->axes[a].n_values; v++) {
             if (is_good[v]) {

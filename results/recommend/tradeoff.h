@@ -119,8 +119,9 @@ uint32_t tradeoff_find_safer(const struct survey *survey, uint32_t point);
 
 // --- ranges of values (range.c) ------------------------------------------------------------------
 
-// Marks the equally good values of a setting of the event log, and returns their number. It is 0
-// for any other axis, and without a recommendation.
+// Whether an axis is a setting of the event log, and has a recommended value.
+bool tradeoff_has_range(const struct tradeoff *tradeoff, uint32_t axis);
+// Marks the equally good values of such an axis, and returns their number.
 uint32_t tradeoff_find_good_values(const struct tradeoff *tradeoff, uint32_t axis,
                                    bool is_good[SURVEY_GROUPS_MAX]);
 // Appends those values, as in "0 s to 1 min", and returns their number.

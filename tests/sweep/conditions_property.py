@@ -101,7 +101,9 @@ def check_sweep(user, seed):
         rows = rows_of(user, 'whole.db', settings, labels)
         assert rows and rows == rows_of(user, 'alone.db', settings, set()), (seed, values, rows)
         for name, good in part['equally_good'].items():
-            assert part['balanced']['values'][name] in good, (seed, values, part)
+            # A current value that stays for lack of evidence is not among the good ones.
+            has_guess = any(row['verdict'] == 'best-guess' for row in selected['rows'])
+            assert has_guess or part['balanced']['values'][name] in good, (seed, values, part)
             n_ranges += 1
         recommends = part['verdict'] in ('keep', 'confirmed', 'unconfirmed', 'unclear')
         assert set(part['equally_good']) == (set(settings) if recommends else set()), (seed, part)

@@ -466,7 +466,7 @@ static const struct hazard timeouts = {
         "10 s. A session of 40 s lost it in 0 of 6 pauses of 10 s (two runs) and in 2 of 2 of "
         "30 s. With tolerate-suspended-connections, it survived 2 of 2 pauses of 27 s.",
     .remedy = "Find the longest pause in your GC logs, and run `recoup advise JOB --longest-pause "
-              "TIME`. Without that option, Recoup assumes 30 s and never shortens a timeout.",
+              "TIME`. Without that option, `advise` assumes 30 s and never shortens a timeout.",
     .caveat = "The timeouts also apply to the TaskManagers, and to other jobs on the same cluster. "
               "A ZooKeeper server grants at most its maxSessionTimeout. With "
               "tolerate-suspended-connections (see ZOOKEEPER-BREAK), a session outlasts a pause "
