@@ -43,8 +43,4 @@ int64_t model_effective_delay_ns(enum model_outcome outcome, int64_t duration_ns
 // Whether this cause is a limit of the simulation, which ended a job that still made progress.
 bool model_is_cut_off(enum model_root_cause cause);
 
-// Whether the job has a source or a sink whose rows a single failover can lose or duplicate. Other
-// jobs need two failovers for that.
-bool model_has_fragile_output(const struct model_config *config);
-
 #endif

@@ -4,7 +4,6 @@
 #include "models/checks/internal.h"
 #include "models/world.h"
 
-#include "models/outcome.h"
 #include "sim/banned.h"
 
 int output_init(struct model_world *w)
@@ -244,19 +243,4 @@ void output_finish(struct model_world *w, struct model_result *result)
         }
         result->tasks_duplicated += committed > read ? committed : read;
     }
-}
-
-bool model_has_fragile_output(const struct model_config *config)
-{
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        const struct model_stage *stage = &config->stages[i];
-        const struct model_source *source = &stage->source;
-
-        if (stage->commits || stage->empties_folder || stage->forward_max_parallelism > 0 ||
-            source->is_input_format || source->is_hybrid || source->is_pruned ||
-            (stage->coordinator.present && !stage->coordinator.batch_snapshot)) {
-            return true;
-        }
-    }
-    return config->overwrites;
 }

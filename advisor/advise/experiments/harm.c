@@ -175,15 +175,8 @@ unsigned advise_find_suspects(struct advise_job *job, const struct advise_trials
     return types;
 }
 
-// Runs without any wrong output never rule it out, so that test would always take all its blocks.
-// It is decided at once for a job that cannot have any. The first block is a check on that claim.
-static bool is_immune(const struct advise_job *job, const struct advise_test *test)
-{
-    return test->harm == ADVISE_HARM_WRONG_OUTPUT && job->fleet.simulate == NULL &&
-           !model_has_fragile_output(&job->scenario.config) &&
-           scenario_count_kept_faults(&job->scenario) == 0;
-}
-
+// The test for wrong output takes all its blocks even if the first ones show none. It cannot be
+// skipped by connector: one drain can make even a source with snapshots read splits twice.
 enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
 {
     struct tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
@@ -196,8 +189,7 @@ enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct
         struct advise_trials after = simulate_block(job, test->candidate, test, block, open);
         unsigned suspect = advise_find_suspects(job, &after, test->harm);
         struct advise_trials before = simulate_block(job, test->baseline, test, block, suspect);
-        bool is_last =
-            block + 1 == BLOCKS_MAX || (block == 0 && suspect == 0 && is_immune(job, test));
+        bool is_last = block + 1 == BLOCKS_MAX;
         for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
             if ((open & ADVISE_ONLY(type)) == 0) {
                 continue;
