@@ -115,6 +115,7 @@ static void a_forgotten_attempt_has_the_cause_that_is_true(void **state)
     o.w->master.failed = true;
     assert_int_equal(ledger_forgotten_cause(o.w, 0), MODEL_CAUSE_RECOVERY_FAILED);
     o.test.config.options.recovery_enabled = false;
+    world_configure(o.w, &o.test.config);
     assert_int_equal(ledger_forgotten_cause(o.w, 0), MODEL_CAUSE_RECOVERY_DISABLED);
     oracle_end(&o);
 }

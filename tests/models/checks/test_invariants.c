@@ -64,6 +64,7 @@ static void a_hazard_is_named_if_its_policy_is_flinks(void **state)
     invariants_report(o.w, "R2", "H19", "named");
     invariants_report(o.w, "R2", NULL, "not named");
     o.test.config.options.policy[RECOUP_POLICY_LOG_RESETS] = 1;
+    world_configure(o.w, &o.test.config);
     invariants_report(o.w, "R2", "H19", "excluded");
     assert_string_equal(o.w->invariants.findings[0].hazard, "H19");
     assert_int_equal(o.w->invariants.findings[0].root, MODEL_ROOT_TWICE);
@@ -850,6 +851,7 @@ static void N1_a_snapshot_is_skipped_or_early(void **state)
     (void)state;
     begin(&o, RECOUP_PROFILE_FLINK_1_20, 1500 * MILLI);
     o.test.config.options.snapshot_min_pause_ns = 60 * SECOND;
+    world_configure(o.w, &o.test.config);
     invariants_event(o.w, &finish, &without); // stage 0 is complete
     found(&o, "N1", 1);
     invariants_event(o.w, &finish, &with);
@@ -901,6 +903,7 @@ static void W3_a_reported_output_counts_as_missing(void **state)
     o.w->master.settled = true;
     o.test.config.options.worker_recovery_timeout_ns = 0; // so the wait is over
     o.test.config.options.worker_detection_ns = 0;
+    world_configure(o.w, &o.test.config);
     step_update(&o, &reset);
     found(&o, "W3", 1);
     oracle_end(&o);

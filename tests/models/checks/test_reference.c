@@ -198,6 +198,7 @@ static void it_trims(void **state)
     assert_u64(readable(&o), 6);
     assert_u64(finished(&o), 1);
     o.test.config.options.policy[RECOUP_POLICY_TRIM] = 1;
+    world_configure(o.w, &o.test.config);
     assert_u64(finished(&o), 1);  // a stage with a coordinator counts up to its snapshot
     o.test.stages[a].coordinator.batch_snapshot = false;
     assert_u64(finished(&o), 6);

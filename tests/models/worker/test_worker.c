@@ -279,6 +279,7 @@ static void retention_timers_and_disconnects(void **state)
         assert_u64(connected_to(2), 4);
         assert_false(w->workers.list[0].in_cleanup);
         t.config.master.start = constant(1000 * SECOND);  // the third is slow
+        world_configure(w, &t.config);
         step_until(&run_, 353 * SECOND + 2 * MILLI - 1);
         assert_u64(partitions(MODEL_PARTITION_HELD), 4);
         step_until(&run_, 353 * SECOND + 2 * MILLI);
