@@ -88,6 +88,8 @@ class Stored(unittest.TestCase):
         os.chmod(self.work, 0o555)
         for name in os.listdir(self.work):
             os.chmod(self.path(name), 0o555 if os.path.isdir(self.path(name)) else 0o444)
+        # Another user cannot reach a program in root's home.
+        self.recoup = shutil.copy(self.recoup, self.folder)
         return {'user': NOBODY, 'group': NOBODY} if os.geteuid() == 0 else {}
 
     def read_all(self, name, digest, **options):
