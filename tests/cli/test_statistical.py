@@ -32,6 +32,8 @@ JAVA = 'env.java.opts.jobmanager'
 RESTART = {'restart-strategy.type': 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '100'}
 DEFAULTS = {'high-availability.type': 'kubernetes', STORAGE: 'hdfs:///flink/ha', ENABLED: 'true'}
 FIXED = {**DEFAULTS, LEASE: '75 s', INITIAL: '10 s', TIMEOUT: '1 d'}
+if FULL:  # only the large job meets REPORT-RACE
+    FIXED |= {f'pekko.remote-fork-join-executor.parallelism-{end}': '1' for end in ('min', 'max')}
 ADVISED = {**FIXED, **RESTART, JAVA: '-Xrs',
            'resourcemanager.taskmanager-registration.timeout': '5 min'}
 FAILURES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none',
