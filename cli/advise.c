@@ -163,6 +163,11 @@ static int advise_one(struct advise_command *c, const struct advise_input *input
     if (write != NULL) {
         advice_write_apply(write, &c->advice, cli_signals_came, signals);
     }
+    // Writing makes further runs, which can fail too.
+    code = cli_advisor_check(&c->advisor, &c->advice.job);
+    if (code != CLI_DONE) {
+        return code;
+    }
     code = cli_worse(print(arguments, &c->advice, write), cli_signals_exit(signals));
     return write != NULL ? cli_worse(code, complain_write(write)) : code;
 }
