@@ -54,13 +54,23 @@ static const struct hazard *rule_against_value(const struct survey *survey,
     return is_accepted ? NULL : rule;
 }
 
+static bool prevents_wrong_output(const struct survey *survey, const struct survey_point *point)
+{
+    const struct survey_point *fixed = &survey->points[survey->fixed];
+    return point->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] <
+               fixed->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] &&
+           survey_judge_outcomes(fixed, point) == RESULTS_CLEARLY_BETTER;
+}
+
 // The runs do not show the risk of that value. Sweeps of earlier releases keep their choice.
 static bool introduces_zero_pause(const struct survey *survey, const struct survey_point *point)
 {
     for (uint32_t a = 0; !selection_is_earlier(survey) && a < survey->n_axes; a++) {
         if (point->settings[a].can_stop_logging && !tradeoff_is_given(&survey->axes[a])) {
+            // A source that is only presumed weighs less than wrong output that the runs show.
             return survey->fixed == SURVEY_NONE ||
-                   point->values[a] != survey->points[survey->fixed].values[a];
+                   (point->values[a] != survey->points[survey->fixed].values[a] &&
+                    (point->settings[a].has_source || !prevents_wrong_output(survey, point)));
         }
     }
     return false;

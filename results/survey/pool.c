@@ -123,6 +123,7 @@ void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
                 setting->flagged =
                     setting->flagged != NULL ? setting->flagged : member->settings[a].flagged;
                 setting->can_stop_logging |= member->settings[a].can_stop_logging;
+                setting->has_source |= member->settings[a].has_source;
             }
         }
     }

@@ -131,6 +131,16 @@ int survey_review_value(const struct survey_review *review, const char *path,
     return ok ? SQLITE_OK : SQLITE_NOMEM;
 }
 
+static bool has_source(const struct model_config *config)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (config->stages[i].source.present) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // That needs a source. A real job has one, even if its scenario leaves it out.
 static bool can_stop_logging(const struct model_config *config, const char *path)
 {
@@ -159,6 +169,7 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code =
             survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
+        point->settings[a].has_source = has_source(&review.scenario.config);
         point->settings[a].can_stop_logging =
             can_stop_logging(&review.scenario.config, survey->axes[a].path);
         if (point->flagged == NULL) {

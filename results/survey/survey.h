@@ -99,6 +99,7 @@ struct survey_setting { // a point's value on an axis, as stored
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
     bool can_stop_logging;        // it is a snapshot pause of 0 s, under the profile of Flink
+    bool has_source;              // that job's scenario describes a source
     const struct survey_with *with;
     uint32_t n_with;
 };
