@@ -70,7 +70,7 @@ static bool introduces_zero_pause(const struct survey *survey, const struct surv
             // A source that is only presumed weighs less than wrong output that the runs show.
             return survey->fixed == SURVEY_NONE ||
                    (point->values[a] != survey->points[survey->fixed].values[a] &&
-                    (point->settings[a].has_source || !prevents_wrong_output(survey, point)));
+                    (point->has_source || !prevents_wrong_output(survey, point)));
         }
     }
     return false;

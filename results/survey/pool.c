@@ -116,6 +116,7 @@ void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
         const struct survey_point *member = point->members[m];
         point->pending = point->pending || member->pending;
         point->unchecked = point->unchecked || member->unchecked;
+        point->has_source = point->has_source || member->has_source;
         point->flagged = point->flagged != NULL ? point->flagged : member->flagged;
         for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
             if (!survey_pools_axis(pooled, &source->axes[a])) {
@@ -123,7 +124,6 @@ void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
                 setting->flagged =
                     setting->flagged != NULL ? setting->flagged : member->settings[a].flagged;
                 setting->can_stop_logging |= member->settings[a].can_stop_logging;
-                setting->has_source |= member->settings[a].has_source;
             }
         }
     }

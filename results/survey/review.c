@@ -166,10 +166,10 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     code = survey_review_init(&review, survey, point);
     point->pending = false;
     point->unchecked = !review.restored;
+    point->has_source = has_source(&review.scenario.config);
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code =
             survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
-        point->settings[a].has_source = has_source(&review.scenario.config);
         point->settings[a].can_stop_logging =
             can_stop_logging(&review.scenario.config, survey->axes[a].path);
         if (point->flagged == NULL) {

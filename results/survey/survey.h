@@ -99,7 +99,6 @@ struct survey_setting { // a point's value on an axis, as stored
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
     bool can_stop_logging;        // it is a snapshot pause of 0 s, under the profile of Flink
-    bool has_source;              // that job's scenario describes a source
     const struct survey_with *with;
     uint32_t n_with;
 };
@@ -141,6 +140,7 @@ struct survey_point {
     const struct hazard *flagged; // a rule that rejects one of its settings or its heap, or NULL
     uint64_t heap_needed_bytes;   // the maximum of its runs; 0: not known
     uint64_t heap_stated_bytes;   // 0: none
+    bool has_source;              // its scenario describes one; set together with `flagged`
     bool is_stopped;              // by a tuning sweep of 0.4.0 or earlier; it has few runs
     bool pending;             // not checked yet; see survey_flag_points
     bool unchecked;           // its scenario could not be restored to check the settings
