@@ -53,6 +53,14 @@ class Choice(unittest.TestCase):
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(40,)])
         self.assertIn('count(*) &gt; 20)', page, 'the SQL of the front omits the same points')
 
+    def test_a_pause_of_zero_comes_with_its_reason_and_its_risk(self):
+        job = ROOT / 'scenarios' / 'file-sink-commits-twice.yaml'
+        screen = self.user.run('advise', job).stdout
+        comment = re.search(r'((?:  # .*\n)+).*min-pause: 0 s', screen)[1]
+        after, before = re.search(r'Wrong output in (\d+) .* instead of (\d+)', comment).groups()
+        self.assertLess(int(after), int(before))
+        self.assertIn('ZERO-PAUSE', comment)
+
     def test_an_unfinished_step_recommends_nothing(self):
         self.user.write('job.yaml', generate_job(116, waves_max=3, slots_max=12))
         self.user.run('sweep', 'job.yaml', '--runs', '10')

@@ -363,6 +363,29 @@ static void describe_other_side(const struct tradeoff *t, enum scenario_failure_
     }
 }
 
+// Fewer bad outcomes come first, because they decide before any cost does.
+static void describe_prevented(const struct results_comparison *change, struct results_text *text)
+{
+    const bool is_output = change->wrong.after < change->wrong.before;
+    const struct results_shift *shift = is_output ? &change->wrong : &change->bad;
+    if (results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER && shift->after < shift->before) {
+        results_text_format(text, "%s in %" PRIu32 " of %" PRIu32 " runs instead of %" PRIu32,
+                            is_output ? "Wrong output" : "A bad outcome", shift->after,
+                            change->pairs, shift->before);
+    }
+}
+
+static void describe_zero_pause(const struct tradeoff *t, struct results_text *cost)
+{
+    for (uint32_t a = 0; a < t->survey->n_axes; a++) {
+        if (tradeoff_changes_axis(t, a) &&
+            t->survey->points[t->balanced].settings[a].can_stop_logging) {
+            results_text_add(cost, cost->size > 0 ? ", and " : "");
+            results_text_add(cost, "0 s can stop event logging (ZERO-PAUSE)");
+        }
+    }
+}
+
 // Screens show the first sentence, and the next one if it has the label of a cost.
 void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failure_type swept,
                             struct results_text *text)
@@ -372,6 +395,7 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failu
     struct results_difference lost = lost_work_gain(tradeoff);
     const struct results_difference *bytes = &tradeoff->change.costs[RESULTS_COST_BYTES];
     bool has_cost = bytes->clear && bytes->mean > 0 && bytes->baseline_mean > 0;
+    describe_prevented(&tradeoff->change, text);
     if (saves_delay(tradeoff)) {
         describe_briefly(&tradeoff->change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay",
                          text);
@@ -393,6 +417,7 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failu
     } else if (has_cost) {
         results_text_format(&cost, "%.0f%% more bytes", bytes->percent.value);
     }
+    describe_zero_pause(tradeoff, &cost);
     describe_other_side(tradeoff, swept, &cost);
     results_text_add(text, text->size > 0  ? "."
                            : cost.size > 0 ? "The best of the swept values."
