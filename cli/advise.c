@@ -155,17 +155,15 @@ static int advise_one(struct advise_command *c, const struct advise_input *input
         advice_write_prepare(write, input, (uint64_t)getpid());
     }
     cli_signals_watch(signals);
-    (void)advice_find(&c->advice, input);
-    int code = cli_advisor_check(&c->advisor, &c->advice.job);
-    if (code != CLI_DONE) {
-        return code;
-    }
-    if (write != NULL) {
+    if (advice_find(&c->advice, input) != ADVISE_INVALID && write != NULL) {
         advice_write_apply(write, &c->advice, cli_signals_came, signals);
     }
-    // Writing makes further runs, which can fail too.
-    code = cli_advisor_check(&c->advisor, &c->advice.job);
+    // This comes after writing, which makes further runs that can fail.
+    int code = cli_advisor_check(&c->advisor, &c->advice.job);
     if (code != CLI_DONE) {
+        if (write != NULL && c->advice.job.status == ADVISE_ABORTED) {
+            cli_complain_lines(&write->problem);
+        }
         return code;
     }
     code = cli_worse(print(arguments, &c->advice, write), cli_signals_exit(signals));

@@ -447,7 +447,8 @@ void advice_write_apply(struct advice_write *write, struct advice *advice,
                     check_unchanged(write);
     if (advice->job.status != ADVISE_OK || is_interrupted(context)) {
         (void)fail(write, ADVICE_WRITE_INTERRUPTED, advice->job.context.config_path, 0,
-                   "the command was interrupted");
+                   advice->job.status == ADVISE_ABORTED ? "some simulations could not be run"
+                                                        : "the command was interrupted");
     } else if (is_ready) {
         commit(write);
     }

@@ -101,6 +101,8 @@ class OutOfMemory(unittest.TestCase):
                         continue
                     n_failed += 1
                     self.assert_reports_memory(done)
+                    if '--write' in command and 'memory limit of one process' in done.stderr:
+                        self.assertIn('not written', done.stderr)
                     for name, content in files.items():
                         self.assertIn(content, (usual_files.get(name), original), name)
         self.assertGreater(n_failed, len(COMMANDS) // 2)
