@@ -41,6 +41,7 @@ struct recoup__releases {
     uint32_t covered; // every take up to this one is durable
     struct recoup__point points[RECOUP__POINTS_MAX];
     uint32_t n_points;
+    uint64_t carrier_min; // no point has an earlier carrier
 };
 
 void recoup__releases_init(struct recoup__releases *releases, struct recoup__state *state,

@@ -112,10 +112,24 @@ static void APointCountsWhenItsCarrierIsDurable(void **state)
     close_fixture(&f);
 }
 
+static void APointCountsIfItsCarrierWasDurableBefore(void **state)
+{
+    (void)state;
+    struct fixture f;
+    open_fixture(&f, true);
+    finish_consumer(&f, 3);
+    recoup__releases_durable(&f.releases, 7);
+    recoup__releases_point(&f.releases, 3, 7);
+    recoup__releases_durable(&f.releases, 7);
+    assert_true(recoup__releases_ready(&f.releases));
+    close_fixture(&f);
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(OneStepTakesABoundedNumber),
+        cmocka_unit_test(APointCountsIfItsCarrierWasDurableBefore),
         cmocka_unit_test(APointCountsWhenItsCarrierIsDurable),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
