@@ -151,11 +151,7 @@ void sim_fingerprint_flush(struct sim_fingerprint *fp)
 {
     uint32_t bytes = fp->batch_bytes;
 
-    SIM_ASSERT(bytes == sizeof(fp->batch));
-    if (fp->stopped) {
-        fp->batch_bytes = 0;
-        return;
-    }
+    SIM_ASSERT(bytes == sizeof(fp->batch) && !fp->stopped);
     sim_fingerprint_bytes(fp, SIM_LAYER_SCHEDULE, fp->batch, bytes);
     fp->events += bytes / SIM_FINGERPRINT_EVENT_BYTES;
     fp->batch_bytes = 0;

@@ -103,6 +103,9 @@ static inline void sim_fingerprint_event(struct sim_fingerprint *fp, const struc
 
     SIM_DEBUG_ASSERT(bytes < sizeof(fp->batch));
     SIM_DEBUG_ASSERT(bytes % SIM_FINGERPRINT_EVENT_BYTES == 0);
+    if (fp->stopped) {
+        return;
+    }
     sim_fingerprint_put(p, (uint64_t)event->time_ns, 8);
     sim_fingerprint_put(p + 8, event->order, 8);
     sim_fingerprint_put(p + 16, event->kind, 4);
