@@ -64,7 +64,7 @@ def commands_for_clang(build, folder):
         # clang-tidy would check a file once for each target that has it.
         entries = list({entry['file']: entry for entry in json.load(stream)}.values())
     for entry in entries:
-        entry['command'] = re.sub(r' (-mmemset-strategy=|-flto=|-ffat-lto-)\S+', '',
+        entry['command'] = re.sub(r' (-m\w+-strategy=|-flto=|-ffat-lto-)\S+', '',
                                   entry['command'])
     with open(os.path.join(folder, 'compile_commands.json'), 'w', encoding='utf-8') as stream:
         json.dump(entries, stream)
