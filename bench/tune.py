@@ -14,13 +14,16 @@ labels     For the same jobs and seeds, against the same sweep with 800 runs of 
 again      For ten jobs with a configuration file: the options that `advise` changes after --write.
 cost       CPU time and memory of `sweep` and `advise` for daily.yaml and each --job 'FILE OPTIONS',
            in turns with the program of --beside, and the speed relative to one worker.
+           `time_sliced_ratio` compares the CPU times while both programs share one core.
 large      The same for the sweep of 20,000 subtasks.
 """
 import argparse
 import collections
+import concurrent.futures
 import contextlib
 import itertools
 import json
+import os
 import pathlib
 import re
 import shlex
@@ -157,11 +160,20 @@ class Bench:
 
     def command_cost(self, command: str, job: list[str], program: str,
                      workers: int) -> dict[str, float]:
-        database = self.folder / 'cost.db'
-        database.unlink(missing_ok=True)
-        options = ['--db', str(database)] if command == 'sweep' else []
-        return time_command([program, command, *job, *options, '-j', str(workers), *self.few],
-                            workers)
+        with tempfile.TemporaryDirectory(dir=self.folder) as folder:
+            options = ['--db', f'{folder}/cost.db'] if command == 'sweep' else []
+            return time_command([program, command, *job, *options, '-j', str(workers), *self.few],
+                                workers)
+
+    def time_sliced_ratio(self, command: str, job: list[str]) -> float:
+        """A shared machine changes its speed within seconds. Time slices are much shorter."""
+        core = {min(os.sched_getaffinity(0))}
+        programs = self.given.recoup, self.given.beside or self.given.recoup
+        # A process inherits the affinity of the thread that starts it.
+        with concurrent.futures.ThreadPoolExecutor(2, initializer=os.sched_setaffinity,
+                                                   initargs=(0, core)) as pool:
+            ours, theirs = pool.map(lambda p: self.command_cost(command, job, p, 1), programs)
+        return round(ours['cpu_s'] / theirs['cpu_s'], 2)
 
     def job_cost(self, command: str, *job: str) -> dict[str, Any]:
         workers = self.given.workers
@@ -177,6 +189,7 @@ class Bench:
                 'beside_memory_mb': max(theirs['memory_mb'] for _, theirs, _ in rounds),
                 'cpu_ratios': [round(ours['cpu_s'] / theirs['cpu_s'], 2)
                                for ours, theirs, _ in rounds],
+                'time_sliced_ratio': self.time_sliced_ratio(command, list(job)),
                 'speedups': [round(alone['wall_s'] / ours['wall_s'], 2)
                              for ours, _, alone in rounds]}
 
