@@ -8,6 +8,7 @@ import re
 import struct
 
 BODY_MAX = 67108864
+PADDED_MAX = 0x7fffff04
 PAYLOAD_MAX = 1048576
 SNAPSHOTS_MAX = 65537
 ITEMS_MAX = 1048576  # of a RESET or INCARNATION record
@@ -250,7 +251,7 @@ def frame_contiguous(content, at, checksum, seed):
     if len(head) < 24:
         raise Damage('torn')
     stored, size, kind, sequence = struct.unpack('<QIIQ', head)
-    if size > BODY_MAX + (4 if kind & ~0xff == PAD else 0):
+    if size > (PADDED_MAX if kind & ~0xff == PAD else BODY_MAX):
         raise Damage('length')
     if len(content) - at - 24 < size:
         raise Damage('torn')
@@ -269,7 +270,7 @@ def frame_three_writes(content, at, checksum):
     extra = 8 if checksum else 0
     if size < 0:
         raise Damage('length')
-    longest = BODY_MAX + (4 if kind & ~0xff == PAD else 0)
+    longest = PADDED_MAX if kind & ~0xff == PAD else BODY_MAX
     if size - extra > longest or size > len(content) - at - 8:
         raise Damage('torn')
     if size < extra:
