@@ -402,10 +402,11 @@ const struct cli_command cli_sweep = {
     .summary = "Run a parameter sweep and store the results in SQLite",
     .about =
         "JOB is a scenario or a recorded job. Each run has one JobManager crash, or the failure "
-        "that --failure selects, at times spread over the whole job. A scenario with repeated or "
-        "several JobManager faults keeps them. Recoup fixes known issues and varies the snapshot "
-        "pause, flush interval, buffer size and timeouts. It prints a table for each setting, and "
-        "the options to paste.\n\n"
+        "that --failure selects, at times spread over the whole job. A scenario keeps its own "
+        "JobManager faults if they repeat or are several, if --set or --vary changes one, or if it "
+        "has a statistical bound. Recoup fixes known issues and varies the snapshot pause, flush "
+        "interval, buffer size and timeouts. It prints a table for each setting, and the options "
+        "to paste.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
         "--failure and --longest-pause override its keys. --vary, --set, --runs, --seed and "
         "--print-sweep apply only to a JOB.\n\n"
