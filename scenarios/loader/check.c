@@ -212,6 +212,29 @@ bool scenario_has_lower_bounds(const struct model_config *config)
     return false;
 }
 
+// The model loses rows on the edge between a writer and its committer.
+static void warn_missing_forward_edge(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    if (!config->forgets_forward_groups || !config->auto_parallelism.enabled ||
+        !config->options.recovery_enabled) {
+        return;
+    }
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        bool has_edge = false;
+        for (uint32_t k = 0; k < stage->n_inputs; k++) {
+            has_edge |= config->stages[stage->inputs[k].stage].forward_max_parallelism != 0;
+        }
+        if (stage->is_auto && stage->commits && !has_edge) {
+            scenario_warning(loader, scenario_no_place(),
+                             "the runs cannot show FORWARD-EDGE for '%s'; make the sink's writer a "
+                             "stage of its own, with 'parallelism: auto' and a pointwise exchange",
+                             stage->name);
+        }
+    }
+}
+
 static void warn_unsimulated_losses(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
@@ -260,6 +283,25 @@ static void warn_default_bound(struct scenario_loader *loader)
     }
 }
 
+static const struct config_source *find_script_input_format(const struct scenario_loader *loader)
+{
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct config *file = config != NULL ? config->cluster : NULL;
+    return file != NULL ? config_find_input_format(file) : NULL;
+}
+
+// The advice disables job recovery for these jobs, so no warning may suggest it.
+static bool must_not_recover(const struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (config->stages[i].empties_folder || config->stages[i].source.is_input_format) {
+            return true;
+        }
+    }
+    return config->overwrites || config->caches_result || find_script_input_format(loader) != NULL;
+}
+
 static void warn_recovery(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
@@ -268,12 +310,8 @@ static void warn_recovery(struct scenario_loader *loader)
         master_dies = master_dies || (config->faults[i].process == MODEL_PROCESS_MASTER &&
                                       config->faults[i].kind != MODEL_FAULT_GLOBAL);
     }
-    bool would_lose_rows = config->overwrites;
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        would_lose_rows = would_lose_rows || config->stages[i].empties_folder;
-    }
-    if (!config->options.recovery_enabled && master_dies && loader->no_recovery == NULL
-        && !loader->starts_over && !would_lose_rows) {
+    if (!config->options.recovery_enabled && master_dies && loader->no_recovery == NULL &&
+        !loader->starts_over && !must_not_recover(loader)) {
         scenario_warning(
             loader, scenario_no_place(),
             "recovery is off, so each JobManager failure loses all finished work; see recoup help "
@@ -321,9 +359,7 @@ static void warn_storage(struct scenario_loader *loader)
 static void warn_script_source(struct scenario_loader *loader)
 {
     const struct model_config *model = &loader->draft.config;
-    const struct scenario_node *config = scenario_node_find(loader->root, "config");
-    const struct config *file = config != NULL ? config->cluster : NULL;
-    const struct config_source *source = file != NULL ? config_find_input_format(file) : NULL;
+    const struct config_source *source = find_script_input_format(loader);
     for (uint32_t i = 0; i < model->n_stages; i++) {
         source = model->stages[i].source.is_input_format ? NULL : source; // the runs show it
     }
@@ -362,6 +398,7 @@ void scenario_check(struct scenario_loader *loader)
         warn_recovery(loader);
         warn_unknown_splits(loader);
         warn_unsimulated_losses(loader);
+        warn_missing_forward_edge(loader);
         warn_default_bound(loader);
         warn_storage(loader);
         warn_script_source(loader);
