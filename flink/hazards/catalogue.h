@@ -55,9 +55,10 @@ enum hazard_impact {
 };
 
 enum hazard_basis {
-    HAZARD_WAS_READ, // in Flink's source or documentation
-    HAZARD_WAS_RUN,  // on Flink, as far as `evidence` says
-    HAZARD_IS_OWN    // it describes Recoup, and not Flink
+    HAZARD_WAS_READ,       // in Flink's source or documentation
+    HAZARD_WAS_RUN,        // on Flink, as far as `evidence` says
+    HAZARD_WAS_PARTLY_RUN, // `evidence` names a part of the description that was only read
+    HAZARD_IS_OWN          // it describes Recoup, and not Flink
 };
 
 struct hazard_check;

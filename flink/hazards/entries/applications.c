@@ -258,7 +258,7 @@ static const char *job_id_doubt(struct hazard_check *check)
 static const struct hazard job_id = {
     .name = "JOB-ID",
     .impact = HAZARD_WRONG_OUTPUT,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .severity = HAZARD_NOTE,
     .title = "every run has the same job ID, so a sink can drop its rows",
     .description =
@@ -334,7 +334,7 @@ static const char *one_execute_doubt(struct hazard_check *check)
 static const struct hazard one_execute = {
     .name = "ONE-EXECUTE",
     .impact = HAZARD_FAILED_JOB,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .ticket = "FLINK-32423",
     .severity = HAZARD_NOTE,
     .title = "a program that submits several jobs fails",

@@ -444,7 +444,7 @@ static bool leader_latch_applies(struct hazard_check *check)
 static const struct hazard leader_latch = {
     .name = "LEADER-LATCH",
     .impact = HAZARD_FAILED_JOB,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .ticket = "CURATOR-724",
     .topics = "CURATOR-724",
     .failure = SCENARIO_FAILURE_PAUSED,

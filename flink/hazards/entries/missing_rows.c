@@ -82,7 +82,7 @@ static void overwrite_fix(struct hazard_check *check)
 static const struct hazard overwrite = {
     .name = "OVERWRITE",
     .impact = HAZARD_WRONG_OUTPUT,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .numbers = "H46",
     .severity = HAZARD_WARNING,
     .title = "a crash while INSERT OVERWRITE publishes loses rows",
@@ -133,7 +133,8 @@ static bool forward_edge_applies(struct hazard_check *check)
                     "edge, unless the job sets its parallelism.");
     bool has_job = context->job.is_known || context->scenario != NULL;
     check->finding->severity = has_job ? HAZARD_NOTE : HAZARD_WARNING;
-    return (has_job ? context->job.may_hide_forward_edge && context->job.has_committer
+    bool has_committer = context->job.has_committer || context->job.commits_by_job_id;
+    return (has_job ? context->job.may_hide_forward_edge && has_committer
                     : !hazard_is_streaming(check)) &&
            forgets_forward_groups(check);
 }

@@ -73,7 +73,7 @@ void hazard_disable_recovery(struct hazard_check *check)
 static const struct hazard input_twice = {
     .name = "INPUT-TWICE",
     .impact = HAZARD_WRONG_OUTPUT,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .numbers = "H39",
     .severity = HAZARD_ERROR,
     .title = "a recovered job can finish with duplicate rows",
@@ -182,7 +182,8 @@ static const struct hazard sink_twice = {
               "check the output after a failover. A snapshot pause of 0 s can stop event logging "
               "(ZERO-PAUSE).",
     .last_resort = "Use FileSink's enableCompact, or check the output after a failover.",
-    .cost = "Every finished subtask then writes a snapshot of all sources.",
+    .cost = "Every finished subtask then writes a snapshot of all sources, which can stop event "
+            "logging (ZERO-PAUSE). FileSink's enableCompact is the better remedy.",
     .side_effects =
         "The event log grows with every finished subtask, and its snapshots take heap (HEAP).",
     .example = "scenarios/file-sink-commits-twice.yaml",

@@ -318,7 +318,7 @@ static void shuffle_fix(struct hazard_check *check)
 static const struct hazard shuffle = {
     .name = "SHUFFLE",
     .impact = HAZARD_FAILED_JOB,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .ticket = "FLINK-36880",
     .numbers = "H40",
     .severity = HAZARD_ERROR,

@@ -14,7 +14,7 @@ static bool pruning_lost_applies(struct hazard_check *check)
 static const struct hazard pruning_lost = {
     .name = "PRUNING-LOST",
     .impact = HAZARD_LOST_WORK,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .numbers = "H48",
     .severity = HAZARD_WARNING,
     .title = "a recovery disables dynamic partition pruning",
@@ -95,8 +95,8 @@ static const struct hazard zero_pause = {
     .title = "a snapshot pause of 0 s can stop event logging",
     .description = "A source's snapshot fails if an event for one of its readers was not "
                    "delivered, which can happen in a healthy job. Logging then stops for the rest "
-                   "of the job (WRITE-ERROR). Recoup does not simulate this, so tuning never "
-                   "changes the snapshot pause to 0 s for a job with a source.",
+                   "of the job (WRITE-ERROR). Recoup does not simulate this, so tuning chooses 0 s "
+                   "only to prevent wrong output, and only if the scenario describes no source.",
     .evidence = "Logging stopped in 3 of 245 jobs with a snapshot pause of 0 s, and in 0 of 235 "
                 "with 1 s to 3 min.",
     .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s.",
