@@ -418,12 +418,12 @@ static uint32_t check_unsimulated(const struct campaign_check *check,
     return code;
 }
 
-static void warn_of_row_loss(const struct scenario *scenario, struct results_text *details)
+static void warn_of_output_risks(const struct scenario *scenario, struct results_text *details)
 {
     const struct hazard_context context = hazard_context_of_scenario(scenario);
     struct results_text text = {0};
 
-    hazard_print_row_loss(&context, &text);
+    hazard_print_output_risks(&context, &text);
     if (text.size > 0) {
         results_text_format(details, "warning: %sRun recoup advise.\n", text.data);
     }
@@ -452,7 +452,7 @@ static void end_report(const struct campaign_check *check, struct campaign_check
         }
     }
     if (item->loaded) {
-        warn_of_row_loss(&item->scenario, &report->details);
+        warn_of_output_risks(&item->scenario, &report->details);
     }
     report->status =
         report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;

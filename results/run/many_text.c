@@ -40,7 +40,7 @@ static void verdict(struct results_page *page, const struct results_many *many,
     results_describe_limits(many->scenario, words);
     const struct hazard_context context = hazard_context_of_scenario(many->scenario);
     results_text_char(words, ' ');
-    hazard_print_row_loss(&context, words);
+    hazard_print_output_risks(&context, words);
     words->data[--words->size] = '\0';
     results_page_wrap(page, "", 0, s->bug || s->unmet > 0 || misses ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));

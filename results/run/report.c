@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "flink/hazards/print.h"
+#include "models/outcome.h"
 #include "results/run/bounds.h"
 #include "results/run/diagnosis.h"
 #include "results/run/report_parts.h"
@@ -682,6 +683,22 @@ static void report_not_modelled(struct results_page *page, const struct results_
     }
 }
 
+// One run can easily miss the time at which a crash damages the output.
+static void report_output_risks(struct results_page *page, const struct results_run *run,
+                                struct results_text *words)
+{
+    if (model_result_outcome(run->result) == MODEL_OUTCOME_WRONG_OUTPUT) {
+        return;
+    }
+    const struct hazard_context context = hazard_context_of_scenario(run->scenario);
+
+    hazard_print_output_risks(&context, words);
+    if (words->size > 0) {
+        results_text_add(words, "Run recoup advise.");
+        results_report_paragraph(page, "Risk", RESULTS_YELLOW, words);
+    }
+}
+
 static void report_next_steps(struct results_page *page, const struct results_run *run,
                               struct results_text *words)
 {
@@ -720,6 +737,7 @@ static void report_page(const struct results_run *run, const struct results_styl
     results_report_storage(&page, run, limits, &words);
     results_report_heap(&page, run, &words);
     report_findings(&page, run, limits, &words);
+    report_output_risks(&page, run, &words);
     report_expectations(&page, run, &words);
     report_not_fired(&page, run, &words);
     report_not_modelled(&page, run, &words);

@@ -75,10 +75,44 @@ class Advice(Case):
             'publish.yaml').replace('publish: 1 min', 'publish: 1 ms\n  overwrite: true').replace(
             '10 min 30 s', '1 min'))
         self.user.run('bless', 'a.yaml', '--why=First.')
-        for command in ('check', 'run --runs=4', 'sweep --runs=4 --vary=min-pause=1s',
+        for command in ('check', 'run', 'run --runs=4', 'sweep --runs=4 --vary=min-pause=1s',
                         'advise --drill --config=fixed.yaml'):
             screen = self.user.run(*command.split(), 'a.yaml').stdout
             self.assertIn('can lose rows (OVERWRITE)', unwrapped(screen), command)
+
+    def test_a_lucky_run_warns_of_an_input_format(self):
+        hudi = ('write.yaml', '--set=job.stages.read.source={connector: hudi}')
+        screen = self.user.run('run', *hudi, '--config=fixed.yaml').stdout
+        self.assertNotIn('WRONG OUTPUT', screen)
+        self.assertIn('can duplicate rows (INPUT-TWICE)', unwrapped(screen))
+        self.assertNotIn('INPUT-TWICE', self.user.run('run', *hudi, '--config=off.yaml').stdout)
+
+    def test_no_warning_suggests_a_recovery_that_the_advice_disables(self):
+        command = ('run', 'write.yaml', '--config=off.yaml')
+        self.assertIn('RECOVERY-OFF', self.user.run(*command).stderr)
+        self.user.write('hudi.sql', "CREATE TABLE h (a INT) WITH ('connector' = 'hudi');\n"
+                                    'INSERT INTO t SELECT a FROM h;\n')
+        for option in ('--set=job.stages.read.source={connector: hudi}', '--overlay=hudi.sql',
+                       '--set=job.caches-result=true', '--set=job.overwrite=true',
+                       '--set=job.stages.write.sink=output-format'):
+            self.assertNotIn('RECOVERY-OFF', self.user.run(*command, option).stderr, option)
+
+    def test_saved_bytes_are_no_reason_to_disable_recovery(self):
+        screen = self.advise('job.yaml', 'fixed.yaml', '--set=job.caches-result=true')
+        self.assertIn(f'{RECOVERY}: false', screen)
+        self.assertNotIn('bytes', wording.headline(screen))
+
+    def test_a_file_sink_in_one_stage_is_not_simulated(self):
+        done = self.user.run('run', 'job.yaml', '--config=fixed.yaml',
+                             '--set=job.stages.sum.parallelism=auto',
+                             '--set=job.stages.sum.sink=filesystem')
+        self.assertIn("cannot show FORWARD-EDGE for 'sum'", done.stderr)
+        self.assertNotIn('cannot show',
+                         self.user.run('run', 'forward.yaml', '--config=fixed.yaml').stderr)
+
+    def test_the_edges_of_icebergs_sink_v2_need_a_check(self):
+        screen = self.advise('job.yaml', 'fixed.yaml', '--set=job.stages.sum.sink=iceberg')
+        self.assertRegex(unwrapped(screen), r'Check .*\(FORWARD-EDGE\)')
 
     def test_no_job_is_tuned_to_no_pause(self):
         for name, source in ('a', ''), ('b', ', source: {connector: filesystem}'):

@@ -156,6 +156,13 @@ static bool is_only_tuning(const struct hazard_report *plan)
     return true;
 }
 
+// Job recovery is never disabled for the sake of its bytes.
+static bool saves_bytes(const struct advice_effect *usual)
+{
+    return usual->recommended.costs[RESULTS_COST_BYTES].mean > 0 &&
+           results_prefer(&usual->change, RESULTS_COST_BYTES) == RESULTS_CLEARLY_BETTER;
+}
+
 static void describe_gain(struct headline *h, uint32_t n)
 {
     const struct advice *advice = h->advice;
@@ -192,8 +199,7 @@ static void describe_gain(struct headline *h, uint32_t n)
                             cost == DELAY ? "delay" : "lost work",
                             mean_of(h, &crash->current, cost).text,
                             mean_of(h, &crash->recommended, cost).text);
-    } else if (!is_safer && results_prefer(&advice->effects[NONE].change, RESULTS_COST_BYTES) ==
-                                RESULTS_CLEARLY_BETTER) {
+    } else if (!is_safer && saves_bytes(&advice->effects[NONE])) {
         results_text_add(&h->text, "the bytes that every run writes");
     } else if (!is_safer && is_only_tuning(&advice->plan)) {
         results_text_add(&h->text, "lost work in the tuning runs, but not clearly in those below");
@@ -364,7 +370,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
 {
     struct headline h = {.advice = advice, .style = &page->style};
     uint32_t n = advice_count_options(advice);
-    hazard_print_row_loss(&advice->job.context, &h.text);
+    hazard_print_output_risks(&advice->job.context, &h.text);
     describe_limit(&h);
     describe_subject(&h, subject);
     bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;

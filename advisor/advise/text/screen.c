@@ -83,7 +83,7 @@ static void print_month(const struct advice *advice, struct results_page *page)
 static void print_without_job(const struct advice *advice, struct results_page *page)
 {
     struct results_text text = {0};
-    hazard_print_row_loss(&advice->job.context, &text);
+    hazard_print_output_risks(&advice->job.context, &text);
     results_text_add(&text, advice->plan.n_findings > 0
                                 ? "These changes suit a batch job that takes less than a day."
                                 : "No change is recommended.");

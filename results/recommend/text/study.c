@@ -409,7 +409,7 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
         util_out_of_memory();
     }
     if (changes->context.scenario != NULL) {
-        hazard_print_row_loss(&changes->context, &text);
+        hazard_print_output_risks(&changes->context, &text);
     }
     if (text.size > 0) {
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
