@@ -249,8 +249,9 @@ class Statistical(unittest.TestCase):
         self.assertIn('missing.yaml',
                       self.recoup('import', archive, '--config', 'missing.yaml', code=2))
         self.configure({**FIXED, PAUSE: 'soon'}, "it's.yaml")
-        self.assertIn("it's.yaml:7:", self.recoup('import', archive, '--config', "it's.yaml",
-                                                  code=2))
+        line = (self.folder / "it's.yaml").read_text().splitlines().index(f'{PAUSE}: soon') + 1
+        self.assertIn(f"it's.yaml:{line}:",
+                      self.recoup('import', archive, '--config', "it's.yaml", code=2))
         self.assertFalse((self.folder / 'nightly-etl.yaml').exists())
         self.configure({**FIXED, STORAGE: 's3://bucket/ha'}, "it's.yaml")
         self.recoup('import', archive, '--config', str(self.folder / "it's.yaml"), '-o', 'ci')
