@@ -274,7 +274,10 @@ static void compare_outcomes(const struct pairing *p, enum model_outcome least,
             counts[side] += p->runs[side][i]->outcome >= least;
         }
     }
-    *shift = (struct results_shift){.before = counts[BASELINE], .after = counts[CANDIDATE]};
+    *shift = (struct results_shift){.before = counts[BASELINE],
+                                    .after = counts[CANDIDATE],
+                                    .n_before = (uint32_t)p->n[BASELINE],
+                                    .n_after = (uint32_t)p->n[CANDIDATE]};
     // This interval is only a test against zero, and such a test needs no correction.
     compare_values(p, p->n, RESULTS_STUDENT, &shift->share);
     for (size_t i = 0; p->is_paired && i < p->n[BASELINE]; i++) {

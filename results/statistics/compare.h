@@ -74,6 +74,7 @@ void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
 // The change in the runs whose outcome is at least as severe as a given one.
 struct results_shift {
     uint32_t before, after;          // such runs of the baseline and of the candidate
+    uint32_t n_before, n_after;      // all their runs that were compared
     uint32_t added, removed;         // pairs in which only the candidate, or the baseline, has one
     struct results_difference share; // in [-1, 1]
 };

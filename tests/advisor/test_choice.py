@@ -57,9 +57,21 @@ class Choice(unittest.TestCase):
         job = ROOT / 'scenarios' / 'file-sink-commits-twice.yaml'
         screen = self.user.run('advise', job).stdout
         comment = re.search(r'((?:  # .*\n)+).*min-pause: 0 s', screen)[1]
-        after, before = re.search(r'Wrong output in (\d+) .* instead of (\d+)', comment).groups()
+        before, after = re.search(r'JobManager crash +(\d+) -> +(\d+)', screen).groups()
         self.assertLess(int(after), int(before))
+        self.assertIn(f'after a JobManager crash in {after} of 40 runs instead of {before},',
+                      comment)
         self.assertIn('ZERO-PAUSE', comment)
+
+    def test_prevented_outcomes_count_the_runs_of_all_pooled_conditions(self):
+        self.user.run('sweep', ROOT / 'scenarios' / 'file-sink-commits-twice.yaml', '--runs', '20',
+                      '--vary', 'min-pause=0s,3min', '--vary', 'cluster.workers=4,5,6',
+                      '--db', 'job.db', '--exit-zero')
+        (after, n_runs), (before, _) = self.user.sql(
+            'job.db', "SELECT sum(job_outcome = 'wrong-output'), count(*) FROM v_run"
+            " WHERE fixes = 'applied' GROUP BY \"min-pause\" ORDER BY 1")
+        self.assertIn(f'Wrong output in {after} of {n_runs} runs instead of {before},',
+                      self.user.run('recommend', 'job.db', '--across', 'workers').stdout)
 
     def test_an_unfinished_step_recommends_nothing(self):
         self.user.write('job.yaml', generate_job(116, waves_max=3, slots_max=12))

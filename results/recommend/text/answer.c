@@ -123,10 +123,9 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     }
     if (results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER &&
         change->bad.removed > change->bad.added) {
-        results_text_format(text, " The change prevents %" PRIu32 " failure%s in %" PRIu32 " runs.",
-                            change->bad.removed - change->bad.added,
-                            change->bad.removed - change->bad.added == 1 ? "" : "s",
-                            (uint32_t)change->bad.share.n);
+        results_text_format(
+            text, " The change prevents a bad outcome in %" PRIu32 " of %" PRIu32 " runs.",
+            change->bad.removed - change->bad.added, (uint32_t)change->bad.share.n);
     }
 }
 
@@ -364,14 +363,23 @@ static void describe_other_side(const struct tradeoff *t, enum scenario_failure_
 }
 
 // Fewer bad outcomes come first, because they decide before any cost does.
-static void describe_prevented(const struct results_comparison *change, struct results_text *text)
+static void describe_prevented(const struct tradeoff *t, enum scenario_failure_type swept,
+                               struct results_text *text)
 {
-    const bool is_output = change->wrong.after < change->wrong.before;
-    const struct results_shift *shift = is_output ? &change->wrong : &change->bad;
-    if (results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER && shift->after < shift->before) {
-        results_text_format(text, "%s in %" PRIu32 " of %" PRIu32 " runs instead of %" PRIu32,
-                            is_output ? "Wrong output" : "A bad outcome", shift->after,
-                            change->pairs, shift->before);
+    const bool is_output = t->change.wrong.share.mean < 0;
+    const struct results_shift *shift = is_output ? &t->change.wrong : &t->change.bad;
+    if (results_judge_outcomes(&t->change) != RESULTS_CLEARLY_BETTER) {
+        return;
+    }
+    results_text_add(text, is_output ? "Wrong output" : "A bad outcome");
+    // The members of a pooled point can differ in their failure type.
+    if (swept != SCENARIO_FAILURE_COUNT && t->survey->points[t->balanced].n_members == 0) {
+        results_text_format(text, " %s", scenario_failure_occasion(swept).text);
+    }
+    results_text_format(text, " in %" PRIu32 " of %" PRIu32 " runs instead of %" PRIu32,
+                        shift->after, shift->n_after, shift->before);
+    if (shift->n_before != shift->n_after) {
+        results_text_format(text, " of %" PRIu32, shift->n_before);
     }
 }
 
@@ -395,7 +403,7 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failu
     struct results_difference lost = lost_work_gain(tradeoff);
     const struct results_difference *bytes = &tradeoff->change.costs[RESULTS_COST_BYTES];
     bool has_cost = bytes->clear && bytes->mean > 0 && bytes->baseline_mean > 0;
-    describe_prevented(&tradeoff->change, text);
+    describe_prevented(tradeoff, swept, text);
     if (saves_delay(tradeoff)) {
         describe_briefly(&tradeoff->change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay",
                          text);

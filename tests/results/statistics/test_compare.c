@@ -110,6 +110,7 @@ static void runs_are_paired_by_seed(void **state)
     (void)state;
     assert_true(shifted.is_paired);
     assert_u64(shifted.pairs, 4);
+    assert_u64(shifted.bad.n_before, 4);
     assert_u64(shifted.bad.removed, 2);
     assert_u64(shifted.bad.added, 0);
     assert_u64(shifted.wrong.after, 0);
@@ -122,6 +123,8 @@ static void independent_runs_get_welchs_interval(void **state)
 
     (void)state;
     assert_false(independent.is_paired);
+    assert_u64(independent.bad.n_before, 8);
+    assert_u64(independent.bad.n_after, 4);
     assert_int_equal(results_judge_outcomes(&independent), RESULTS_CLEARLY_BETTER);
     // Pairs by index would all differ by exactly 100, which leaves an interval without width.
     assert_true(delay->interval.low < 99.5 && delay->interval.high > 100.5 && delay->clear);
