@@ -16,12 +16,12 @@ EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'examples'
 STEP_KIB = int(os.environ.get('RECOUP_TEST_STEP_KIB', '0'))
 EXTRA_KIB = range(0, 12000, STEP_KIB) if STEP_KIB else (0, 200, 500, 1000, 1800, 3000, 6000)
 SWEEP = 'sweep job.yaml --vary min-pause=30s,3min --runs 4 -j 2 --db'
+WRITE = 'advise job.yaml --runs 2 --no-tune --config out/deployment.yaml --write'
 COMMANDS = (
     'run job.yaml --trace out/trace.json --trail out/trail', 'run job.yaml --config -',
     'run job.yaml --runs 3 -j 2', 'run job.yaml --what-if --runs 2', 'curve job.yaml --points 3',
     'import revenue.json.gz -o out/job.yaml', 'lint .', 'lint --config deployment.yaml',
-    'advise job.yaml --runs 2 --no-tune --config out/deployment.yaml --write',
-    'advise job.yaml --drill --runs 2 --config hdfs.yaml',
+    WRITE, 'advise job.yaml --drill --runs 2 --config hdfs.yaml',
     'advise --jobs jobs --config hdfs.yaml --runs 2',
     'check job.yaml', 'bless job.yaml --runs 3 --dry-run', 'report good.db -o out/report.html',
     'recommend good.db', 'recommend good.db --minimize bytes', 'merge out/merged.db good.db',
@@ -101,11 +101,16 @@ class OutOfMemory(unittest.TestCase):
                         continue
                     n_failed += 1
                     self.assert_reports_memory(done)
-                    if '--write' in command and 'memory limit of one process' in done.stderr:
-                        self.assertIn('not written', done.stderr)
                     for name, content in files.items():
                         self.assertIn(content, (usual_files.get(name), original), name)
         self.assertGreater(n_failed, len(COMMANDS) // 2)
+
+    def test_advise_writes_nothing_if_only_its_runs_lack_memory(self):
+        (self.folder / 'job.yaml').write_text(JOB.replace('parallelism: 8', 'parallelism: 32000'))
+        done, files = self.run_afresh(WRITE, self.floor_kib + 8000)
+        self.assert_reports_memory(done)
+        self.assertIn('not written', done.stderr)
+        self.assertEqual(files, {'deployment.yaml': (EXAMPLES / 'deployment.yaml').read_bytes()})
 
     def test_a_sweep_resumes(self):
         def finish(database):
