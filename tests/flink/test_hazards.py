@@ -31,6 +31,15 @@ class Hazards(unittest.TestCase):
         self.assertEqual(re.findall(r'### (\S+)\n\n- \*\*Evidence\*\*: \w', EVIDENCE),
                          list(ENTRIES))
 
+    def test_entries_are_ordered_by_harm_and_then_by_severity(self):
+        groups = re.split(r'^## ', PAGE, flags=re.MULTILINE)[1:]
+        self.assertEqual([group.split()[0] for group in groups],
+                         ['Wrong', 'Failed', 'Lost', 'Mistakes'])
+        for group in groups:
+            severities = re.findall(r'\*\*Lint\*\*: (error|warning|note)', group)
+            self.assertGreater(len(severities), 1)
+            self.assertEqual(severities, sorted(severities, key=('error', 'warning', 'note').index))
+
     def test_examples_show_their_result(self):
         examples = re.findall(r'`recoup (run .+)` prints "(.+)"', EVIDENCE)
         self.assertGreater(len(examples), 10)
