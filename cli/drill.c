@@ -17,7 +17,7 @@ static int predict(struct cli_advisor *advisor, const struct advise_input *input
         struct advise_trials usual =
             advise_simulate(&job, &(struct advise_variant){0}, ADVISE_ONLY(SCENARIO_FAILURE_NONE));
         struct results_summary summary = advise_summarize(&job, usual.of[SCENARIO_FAILURE_NONE]);
-        hazard_print_output_risks(&job.context, &drill->row_loss);
+        hazard_print_output_risks(&job.context, &drill->output_risks);
         drill_aim(drill, &job.scenario.config, summary.costs[RESULTS_COST_FAULTLESS].p50);
         (void)snprintf(at, sizeof(at), "%.4f%%", 100 * drill->crash_share);
         struct advise_trials trials = advise_simulate(&job, &(struct advise_variant){.at = at},
@@ -44,6 +44,6 @@ int cli_drill(struct cli_advisor *advisor, const struct config_file *file,
         drill_text(&drill, &screen.page.style, &screen.text);
         code = cli_screen_print(&screen);
     }
-    results_text_release(&drill.row_loss);
+    results_text_release(&drill.output_risks);
     return cli_worse(code, cli_signals_exit(&advisor->shared.signals));
 }

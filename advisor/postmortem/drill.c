@@ -266,11 +266,11 @@ void drill_text(const struct drill *drill, const struct results_style *style,
     results_page_color(&page, RESULTS_BOLD, "Failover drill on ");
     results_page_color(&page, RESULTS_BOLD, platform->name);
     results_page_line(&page);
-    if (drill->row_loss.size > 0) {
+    if (drill->output_risks.size > 0) {
         struct results_text warning = {0};
 
         results_text_format(&warning, "%sOne crash can miss that, so apply recoup advise first.",
-                            drill->row_loss.data);
+                            drill->output_risks.data);
         results_page_paragraph(&page, "", 0, RESULTS_YELLOW, &warning);
     }
     for (size_t i = 0; i < STEP_COUNT; i++) {

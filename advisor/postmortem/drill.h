@@ -14,7 +14,7 @@ struct drill {                  // everything here is borrowed
     const char *job;                // the scenario's path, or NULL
     char sink[MODEL_NAME_MAX];      // the stage that writes the output; "" without a job
     double crash_share;             // of the job's duration, at which that stage runs
-    struct results_text row_loss;   // the known ways to lose rows; the caller releases it
+    struct results_text output_risks; // lost or duplicate rows; the caller releases it
     struct results_summary summary; // of runs with that crash; has no runs without a job
 };
 
