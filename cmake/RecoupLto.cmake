@@ -12,8 +12,8 @@ if(RECOUP_LTO AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_C_COMPILER_ID ST
     check_ipo_supported(RESULT supported OUTPUT reason LANGUAGES C)
     if(supported)
         set(RECOUP_LTO_COMPILE -flto=auto -ffat-lto-objects)
-        # An event writes small structures and reads them at once. Vector instructions that join
-        # their members, and x86's string instructions that copy them, both make that slower.
+        # Sweeps measure a few percent faster without the vector instructions that join the members
+        # of small structures, and without x86's string instructions that copy them.
         list(APPEND RECOUP_LTO_COMPILE -fno-tree-slp-vectorize)
         include(CheckCCompilerFlag)
         check_c_compiler_flag(-mstringop-strategy=libcall RECOUP_HAS_STRINGOP_STRATEGY)
