@@ -290,7 +290,8 @@ static const struct config_source *find_script_input_format(const struct scenari
     return file != NULL ? config_find_input_format(file) : NULL;
 }
 
-// The advice disables job recovery for these jobs, so no warning may suggest it.
+// The advice disables job recovery for these jobs, so no warning may suggest it. The catalogue of
+// known issues depends on the loader, so it cannot be asked here.
 static bool must_not_recover(const struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
