@@ -194,7 +194,7 @@ void tradeoff_describe_gaps(const struct survey *survey, struct results_text *te
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.
 void tradeoff_print_resume(const struct survey *survey, struct results_page *page);
 // Appends the cost of the tuned options, with a short first sentence. `swept` is the failure type.
-void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failure_type swept,
+void tradeoff_describe_cost(const struct tradeoff *tradeoff, const struct survey_setup *setup,
                             struct results_text *text);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);

@@ -142,7 +142,7 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
     struct results_text cost = {0};
     struct survey_setup setup;
     int code = survey_read_setup(survey, balanced, &setup);
-    tradeoff_describe_cost(tradeoff, setup.failure, &cost);
+    tradeoff_describe_cost(tradeoff, &setup, &cost);
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         bool is_rejected = tradeoff->verdict == TRADEOFF_CHOSEN &&
                            (balanced->settings[a].flagged != NULL || survey_exceeds_heap(balanced));

@@ -363,7 +363,7 @@ static void describe_other_side(const struct tradeoff *t, enum scenario_failure_
 }
 
 // Fewer bad outcomes come first, because they decide before any cost does.
-static void describe_prevented(const struct tradeoff *t, enum scenario_failure_type swept,
+static void describe_prevented(const struct tradeoff *t, const struct survey_setup *setup,
                                struct results_text *text)
 {
     const bool is_output = t->change.wrong.share.mean < 0;
@@ -372,9 +372,12 @@ static void describe_prevented(const struct tradeoff *t, enum scenario_failure_t
         return;
     }
     results_text_add(text, is_output ? "Wrong output" : "A bad outcome");
-    // The members of a pooled point can differ in their failure type.
-    if (swept != SCENARIO_FAILURE_COUNT && t->survey->points[t->balanced].n_members == 0) {
-        results_text_format(text, " %s", scenario_failure_occasion(swept).text);
+    // Any of several faults can be the cause, and the members of a pooled point can differ in
+    // theirs.
+    const bool has_one_type = setup->failure == SCENARIO_FAILURE_SCENARIO ||
+                              (setup->failure != SCENARIO_FAILURE_COUNT && setup->n_faults == 1);
+    if (has_one_type && t->survey->points[t->balanced].n_members == 0) {
+        results_text_format(text, " %s", scenario_failure_occasion(setup->failure).text);
     }
     results_text_format(text, " in %" PRIu32 " of %" PRIu32 " runs instead of %" PRIu32,
                         shift->after, shift->n_after, shift->before);
@@ -395,7 +398,7 @@ static void describe_zero_pause(const struct tradeoff *t, struct results_text *c
 }
 
 // Screens show the first sentence, and the next one if it has the label of a cost.
-void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failure_type swept,
+void tradeoff_describe_cost(const struct tradeoff *tradeoff, const struct survey_setup *setup,
                             struct results_text *text)
 {
     struct results_text cost = {0};
@@ -403,7 +406,7 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failu
     struct results_difference lost = lost_work_gain(tradeoff);
     const struct results_difference *bytes = &tradeoff->change.costs[RESULTS_COST_BYTES];
     bool has_cost = bytes->clear && bytes->mean > 0 && bytes->baseline_mean > 0;
-    describe_prevented(tradeoff, swept, text);
+    describe_prevented(tradeoff, setup, text);
     if (saves_delay(tradeoff)) {
         describe_briefly(&tradeoff->change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay",
                          text);
@@ -426,7 +429,7 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, enum scenario_failu
         results_text_format(&cost, "%.0f%% more bytes", bytes->percent.value);
     }
     describe_zero_pause(tradeoff, &cost);
-    describe_other_side(tradeoff, swept, &cost);
+    describe_other_side(tradeoff, setup->failure, &cost);
     results_text_add(text, text->size > 0  ? "."
                            : cost.size > 0 ? "The best of the swept values."
                                            : "");

@@ -1,0 +1,69 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Screens claim only what the runs show, also with several faults, shards and independent seeds."""
+import tempfile
+import unittest
+
+from user import User
+
+JOB = """version: 1
+name: job
+profile: flink-1.20
+config:
+  cluster.registration.initial-timeout: 10 s
+  taskmanager.registration.timeout: 1 d
+  restart-strategy.type: exponential-delay
+  job-event.store.write-buffer.flush-interval: 2 min
+  execution.batch.job-recovery.enabled: true
+  high-availability.type: zookeeper
+  high-availability.storageDir: hdfs:///ha
+cluster: {workers: 3, slots: 2}
+job:
+  stages:
+    - name: scan
+      parallelism: 24
+      duration: {lognormal: {median: 1 min, sigma: 0.3}}
+      output: 128 mb
+      source: {connector: filesystem, splits: 100}
+    - name: agg
+      parallelism: auto
+      recorded-parallelism: 12
+      duration: {lognormal: {median: 1 min, sigma: 0.3}}
+      inputs: [{from: scan}]
+      output: 1 mb
+    - name: out
+      parallelism: 12
+      duration: {lognormal: {median: 40 s, sigma: 0.3}}
+      inputs: [{from: agg}]
+"""
+CRASH = '{at: 50%, kill: jobmanager}'
+TWO_FAILOVERS = '{at: 60%, kill: jobmanager},{at: 95%, node-loss: jobmanager}'
+SETTINGS = '{path: min-pause, values: [2 s, 3 min]}, {path: flush-interval, values: [1 s, 2 min]}'
+FAILURES = '{path: failure, values: [crash, taskmanager-loss, node-loss]}'
+
+
+class Statements(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+
+    def write(self, faults, axes=SETTINGS, seeds='common', job=JOB):
+        self.user.write('job.yaml', f'{job}faults: [{faults}]\n')
+        self.user.write('study.yaml', f'version: 1\nname: study\nscenario: job.yaml\n'
+                        f'axes: [{axes}]\nreplications: 40\nrandom-numbers: {seeds}\n')
+
+    def screen(self, *arguments):
+        """The output as one line, without the signs of comments."""
+        return ' '.join(self.user.run(*arguments, codes=(0, 1)).stdout.replace('#', '').split())
+
+    def test_one_of_several_faults_is_not_named_as_the_cause(self):
+        self.write('{at: 500%, kill: jobmanager}, {at: 70%, kill: taskmanager}',
+                   '{path: restart-strategy.type, values: [none, exponential-delay]}',
+                   job=JOB.replace('exponential-delay', 'none'))
+        self.assertIn('A bad outcome in 0 of 40 runs instead of 40',
+                      self.screen('sweep', 'study.yaml'))
+
+
+if __name__ == '__main__':
+    unittest.main()
