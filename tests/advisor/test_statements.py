@@ -64,6 +64,13 @@ class Statements(unittest.TestCase):
         self.assertIn('A bad outcome in 0 of 40 runs instead of 40',
                       self.screen('sweep', 'study.yaml'))
 
+    def test_failovers_per_run_cover_all_rows(self):
+        self.write('{every: 5 min, kill: jobmanager}')
+        screen = self.screen('sweep', 'study.yaml')
+        means = self.user.sql('study.db', 'SELECT round(10 * avg(job_failovers)) / 10 FROM run'
+                              ' GROUP BY point_id ORDER BY 1')
+        self.assertIn(f'({means[0][0]} to {means[-1][0]} failovers per run)', screen)
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -105,6 +105,26 @@ static void describe_faults(const struct survey_setup *c, bool has_values,
     }
 }
 
+// A repeated fault strikes a run that hangs far more often, so the rows can differ widely.
+static void describe_failovers(const struct survey *survey, struct results_text *text)
+{
+    double least = (double)INFINITY;
+    double most = 0;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        if (point->n_runs > 0) {
+            const double mean = round(10 * (double)point->total_failovers / point->n_runs) / 10;
+            least = fmin(least, mean);
+            most = fmax(most, mean);
+        }
+    }
+    results_text_format(text, " (%.1f", least);
+    if (least < most) {
+        results_text_format(text, " to %.1f", most);
+    }
+    results_text_add(text, " failovers per run)");
+}
+
 static void describe_failure(const struct table_builder *b, struct results_text *text)
 {
     const struct survey *survey = b->study->survey;
@@ -125,8 +145,7 @@ static void describe_failure(const struct table_builder *b, struct results_text 
             results_text_add(text, " at random times");
         }
         if (b->setup.failure == SCENARIO_FAILURE_SCENARIO && b->center->n_runs > 0) {
-            results_text_format(text, " (%.1f failovers per run)",
-                                (double)b->center->total_failovers / b->center->n_runs);
+            describe_failovers(survey, text);
         }
     }
     scenario_describe_replaced(survey->n_replaced_faults, text);
