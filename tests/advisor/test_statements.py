@@ -71,6 +71,12 @@ class Statements(unittest.TestCase):
                               ' GROUP BY point_id ORDER BY 1')
         self.assertIn(f'({means[0][0]} to {means[-1][0]} failovers per run)', screen)
 
+    def test_rows_of_a_shard_are_not_the_same_because_of_one_common_seed(self):
+        self.write(CRASH, f'{FAILURES}, {SETTINGS}')
+        self.screen('sweep', 'study.yaml', '--shard', '1/7', '--db', 'shard.db')
+        self.assertNotRegex(self.screen('recommend', 'shard.db'), r'\d same \d')
+        self.assertRegex(self.screen('sweep', 'study.yaml'), r'\d same \d')
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -31,6 +31,17 @@ static bool shows_objective(const struct table_builder *b)
     return b->study->objective != NULL && b->study->objective->name != NULL;
 }
 
+// The rows of a shard have few seeds in common, and only those are compared.
+static bool lacks_pairs(const struct survey *survey, uint32_t index)
+{
+    const struct survey_point *fixed = &survey->points[survey->fixed];
+    const struct survey_point *point = &survey->points[index];
+    const size_t n = survey_compare_metric(fixed, point, SURVEY_LOST_WORK).n;
+    const bool omits_fixed = n < fixed->all[SURVEY_LOST_WORK].n;
+    const bool omits_own = n < point->all[SURVEY_LOST_WORK].n;
+    return n > 1 ? omits_fixed && omits_own : omits_fixed || omits_own;
+}
+
 static void add_change(const struct table_builder *b, struct row row, struct sweep_table *table)
 {
     struct util_table *cells = &table->cells;
@@ -44,8 +55,13 @@ static void add_change(const struct table_builder *b, struct row row, struct swe
     if (row.n == 1 && row.points[0] != row.survey->fixed) {
         change = survey_lost_change(row.survey, row.points[0]);
     }
+    const bool has_width = change.interval.low < change.interval.high;
+    if (!isnan(change.value) && !has_width && lacks_pairs(row.survey, row.points[0])) {
+        util_table_add(cells, "too few runs");
+        return;
+    }
     // An interval without width would claim that there is certainly no effect.
-    if (fabs(change.value) <= 0 && !(change.interval.low < change.interval.high)) {
+    if (fabs(change.value) <= 0 && !has_width) {
         table->has_same = true;
         util_table_add(cells, "same");
         return;
