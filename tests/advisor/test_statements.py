@@ -77,6 +77,13 @@ class Statements(unittest.TestCase):
         self.assertNotRegex(self.screen('recommend', 'shard.db'), r'\d same \d')
         self.assertRegex(self.screen('sweep', 'study.yaml'), r'\d same \d')
 
+    def test_a_mean_of_maxima_is_labelled(self):
+        self.write(CRASH, f'{FAILURES}, {SETTINGS}')
+        self.screen('sweep', 'study.yaml')
+        self.assertIn('lost-work max, averaged over the conditions:',
+                      self.screen('recommend', 'study.db', '--across', 'failure',
+                                  '--minimize', 'lost-work max'))
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -160,7 +160,10 @@ static void tell_point(struct teller *t, uint32_t index)
     say(t, "", point->source->outcomes.bad > 0 ? RESULTS_RED : RESULTS_PLAIN, "%s",
         results_text_string(&summary));
     results_text_release(&summary);
-    say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
+    say(t, "", RESULTS_PLAIN, "%s%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
+        point->n_parts > 1 && t->q->goal.statistic.kind != SCENARIO_MEAN
+            ? ", averaged over the conditions"
+            : "",
         amount(value, goal_quantity(t->q), point->goal.value, false),
         interval(&span, goal_quantity(t->q), &point->goal.interval, false), n_runs,
         n_runs == 1 ? "run" : "runs");
