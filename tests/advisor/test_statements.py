@@ -84,6 +84,11 @@ class Statements(unittest.TestCase):
                       self.screen('recommend', 'study.db', '--across', 'failure',
                                   '--minimize', 'lost-work max'))
 
+    def test_a_pause_that_stays_names_the_faults_that_were_swept(self):
+        self.write(TWO_FAILOVERS)
+        self.assertIn("lose about the same work after the scenario's faults.",
+                      self.screen('advise', 'job.yaml'))
+
 
 if __name__ == '__main__':
     unittest.main()

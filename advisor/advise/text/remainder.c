@@ -274,10 +274,16 @@ static void print_assumptions(const struct advice *advice, struct results_page *
 
 static void print_tuning(const struct advice *advice, struct results_page *page)
 {
+    const enum scenario_failure_type swept = advice->job.input.failure.type;
     struct results_text text = {0};
     if (advice->good_pauses[0] != '\0' && (advice->n_remedies == 0 || page->style.verbose)) {
-        results_text_format(&text, "The snapshot pause stays: %s lose about the same work.",
+        results_text_format(&text, "The snapshot pause stays: %s lose about the same work",
                             advice->good_pauses);
+        // Readers assume a crash, which the headline is about.
+        if (swept != SCENARIO_FAILURE_KILLED) {
+            results_text_format(&text, " %s", scenario_failure_occasion(swept).text);
+        }
+        results_text_char(&text, '.');
     }
     results_text_add(&text, advice->best_guess);
     print_line(page, "Tuning", RESULTS_PLAIN, &text);
