@@ -89,6 +89,14 @@ class Statements(unittest.TestCase):
         self.assertIn("lose about the same work after the scenario's faults.",
                       self.screen('advise', 'job.yaml'))
 
+    def test_noise_of_independent_seeds_is_not_stated_as_a_gain(self):
+        self.write(CRASH, f'{FAILURES}, {SETTINGS}', seeds='independent')
+        self.screen('sweep', 'study.yaml')
+        screen = self.screen('recommend', 'study.db', '--where', 'failure == node-loss')
+        self.assertRegex(screen, r'less work \(95% CI -\d+% to \d+%\)')
+        self.assertIn('min-pause: No other value seems as good', screen)
+        self.assertNotIn('less lost work', screen)
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -411,6 +411,8 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, const struct survey
         describe_briefly(&tradeoff->change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay",
                          text);
     }
+    // The comment has no room for an interval that would qualify the gain.
+    lost.clear = lost.clear && !(lost.interval.low < 0 && lost.interval.high > 0);
     describe_briefly(&lost, "less", "lost work", text);
     if (!has_cost) {
         describe_briefly(bytes, "fewer", "bytes", text);

@@ -312,7 +312,12 @@ bool table_note_range(const struct table_builder *b, uint32_t axis, struct resul
         table_begin_sentence(text);
     }
     if (n == 1) {
-        results_text_format(text, "No other value is as good as %s%s.", values,
+        uint32_t low = 0;
+        uint32_t high = 0;
+        const bool is_close =
+            tradeoff_find_possible_choices(b->tradeoff, axis, &low, &high) && low < high;
+        results_text_format(text, "No other value %s as good as %s%s.", is_close ? "seems" : "is",
+                            values,
                             b->survey->is_stepwise || count_settings(b->survey) < 2
                                 ? ""
                                 : ", with the other settings as recommended");
