@@ -97,6 +97,14 @@ class Statements(unittest.TestCase):
         self.assertIn('min-pause: No other value seems as good', screen)
         self.assertNotIn('less lost work', screen)
 
+    def test_the_headline_has_the_lost_work_that_fixes_add(self):
+        self.write(TWO_FAILOVERS)
+        screen = self.screen('sweep', 'job.yaml', '--vary', 'flush-interval=1s', '--runs', '20')
+        (before,), (after,) = self.user.sql(
+            'job.db', 'SELECT lost_slot_hours FROM v_setting WHERE is_current OR is_recommended'
+            ' ORDER BY is_recommended')
+        self.assertIn(f'The cost is {after / before:.1f} times as much lost work', screen)
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -605,6 +605,11 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
                tradeoff_recommends_fixes(tradeoff)) {
         table_begin_sentence(text);
         results_text_add(text, "Apply the fixes below.");
+        if (lost->clear && lost->mean > 0 && lost->baseline_mean > 0) {
+            results_text_add(text, " The cost is ");
+            describe_change(lost, "less", "lost work", text);
+            results_text_add(text, " in these runs.");
+        }
     }
     if (survey->fixed == SURVEY_NONE && tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
         table_begin_sentence(text);
