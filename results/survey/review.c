@@ -211,7 +211,7 @@ static void describe_flag(const struct survey *survey, const struct survey_point
     int code = survey_review_init(&review, survey, point);
 
     if (code == SQLITE_OK) {
-        results_text_format(lines, "Do not use the selected point as it is. %s: %s. ",
+        results_text_format(lines, "Do not use the best point as it is. %s: %s. ",
                             point->flagged->name, point->flagged->title);
         if (survey_exceeds_heap(point)) {
             results_text_format(
