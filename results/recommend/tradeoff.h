@@ -193,7 +193,7 @@ void tradeoff_describe_guesses(const struct tradeoff *tradeoff, struct results_t
 void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text);
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.
 void tradeoff_print_resume(const struct survey *survey, struct results_page *page);
-// Appends the cost of the tuned options, with a short first sentence. `swept` is the failure type.
+// Appends the cost of the tuned options, with a short first sentence.
 void tradeoff_describe_cost(const struct tradeoff *tradeoff, const struct survey_setup *setup,
                             struct results_text *text);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.

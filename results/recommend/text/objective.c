@@ -142,6 +142,27 @@ static void tell_worst(struct teller *t, enum results_quantity quantity,
     }
 }
 
+static void print_warnings(struct teller *t, const struct survey_point *point)
+{
+    struct results_text text = {0};
+
+    if (point->is_stopped) {
+        say(t, "Warning", RESULTS_YELLOW,
+            "The sweep stopped this point after %" PRIu32 " runs. To run it in full, list its "
+            "values with recoup sweep --vary.",
+            point->n_runs);
+    }
+    survey_describe_flags(t->r->survey, point, &text);
+    results_violations_print(&t->page, "Rules", INDENT, &text);
+    study_describe_unused_options(t->r->survey, &text);
+    study_describe_point_bounds(point, "At this point", &text);
+    study_describe_idle_faults(t->r->survey, &text);
+    if (text.size > 0) {
+        results_page_paragraph(&t->page, "Note", INDENT, RESULTS_YELLOW, &text);
+    }
+    results_text_release(&text);
+}
+
 static void tell_point(struct teller *t, uint32_t index)
 {
     const struct recommend_point *point = &t->r->points[index];
@@ -197,21 +218,7 @@ static void tell_point(struct teller *t, uint32_t index)
         results_page_left(&t->page, "Reproduce", INDENT);
         results_text_format(t->page.text, "recoup %s\n", point->source->command);
     }
-    if (point->source->is_stopped) {
-        say(t, "Warning", RESULTS_YELLOW,
-            "The sweep stopped this point after %" PRIu32 " runs. To run it in full, list its "
-            "values with recoup sweep --vary.",
-            point->source->n_runs);
-    }
-    survey_describe_flags(t->r->survey, point->source, &summary);
-    results_violations_print(&t->page, "Rules", INDENT, &summary);
-    study_describe_unused_options(t->r->survey, &summary);
-    study_describe_point_bounds(point->source, "At this point", &summary);
-    study_describe_idle_faults(t->r->survey, &summary);
-    if (summary.size > 0) {
-        results_page_paragraph(&t->page, "Note", INDENT, RESULTS_YELLOW, &summary);
-    }
-    results_text_release(&summary);
+    print_warnings(t, point->source);
 }
 
 // --- the answer ----------------------------------------------------------------------------------
