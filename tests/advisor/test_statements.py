@@ -53,9 +53,9 @@ class Statements(unittest.TestCase):
         self.user.write('study.yaml', f'version: 1\nname: study\nscenario: job.yaml\n'
                         f'axes: [{axes}]\nreplications: 40\nrandom-numbers: {seeds}\n')
 
-    def screen(self, *arguments):
+    def screen(self, *arguments, codes=(0, 1)):
         """The output as one line, without the signs of comments."""
-        return ' '.join(self.user.run(*arguments, codes=(0, 1)).stdout.replace('#', '').split())
+        return ' '.join(self.user.run(*arguments, codes=codes).stdout.replace('#', '').split())
 
     def test_one_of_several_faults_is_not_named_as_the_cause(self):
         self.write('{at: 500%, kill: jobmanager}, {at: 70%, kill: taskmanager}',
@@ -74,7 +74,7 @@ class Statements(unittest.TestCase):
     def test_rows_of_a_shard_are_not_the_same_because_of_one_common_seed(self):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}')
         self.screen('sweep', 'study.yaml', '--shard', '1/7', '--db', 'shard.db')
-        self.assertNotRegex(self.screen('recommend', 'shard.db'), r'\d same \d')
+        self.assertNotRegex(self.screen('recommend', 'shard.db', codes=(4,)), r'\d same \d')
         self.assertRegex(self.screen('sweep', 'study.yaml'), r'\d same \d')
 
     def test_a_mean_of_maxima_is_labelled(self):
