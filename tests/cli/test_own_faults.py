@@ -59,7 +59,8 @@ class FailureType(Case):
     def test_a_sweep_keeps_repeated_crashes(self):
         self.job(REPEATED)
         said = self.sweep('job.yaml', '--vary', 'min-pause=0s,30s', '--runs', 10)
-        self.assertRegex(said, r'Simulated: a JobManager crash that repeats \(\d\.\d failovers')
+        self.assertRegex(
+            said, r'Simulated: a JobManager crash that repeats \(\d\.\d to \d\.\d failovers')
         self.assertGreater(self.failovers(), 3)
         self.assertEqual(self.sql('out.db', 'SELECT DISTINCT failure FROM v_setting'),
                          [('scenario',)])
