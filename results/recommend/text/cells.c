@@ -39,6 +39,7 @@ static bool lacks_pairs(const struct survey *survey, uint32_t index)
     const size_t n = survey_compare_metric(fixed, point, SURVEY_LOST_WORK).n;
     const bool omits_fixed = n < fixed->all[SURVEY_LOST_WORK].n;
     const bool omits_own = n < point->all[SURVEY_LOST_WORK].n;
+    // One row may have a subset of the other's seeds, unless that is a single seed.
     return n > 1 ? omits_fixed && omits_own : omits_fixed || omits_own;
 }
 

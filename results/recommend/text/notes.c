@@ -105,7 +105,7 @@ static void describe_faults(const struct survey_setup *c, bool has_values,
     }
 }
 
-// A repeated fault strikes a run that hangs far more often, so the rows can differ widely.
+// A hung run lasts longer and meets a repeated fault more often, so the rows can differ widely.
 static void describe_failovers(const struct survey *survey, struct results_text *text)
 {
     double least = (double)INFINITY;
