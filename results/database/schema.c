@@ -249,7 +249,7 @@ void results_schema_digests(struct results_text *sql)
                           "ALTER TABLE build ADD COLUMN source_digest TEXT;\n");
 }
 
-// The screens show the I/O of the fault-free run for the same sweeps.
+// `is_usual` is survey_exports_usual_io.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
     results_text_format(

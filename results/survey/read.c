@@ -224,6 +224,16 @@ const char *survey_metric_expression(const struct survey *survey, enum survey_me
     return id == MODEL_METRIC_io_server_requests ? RESULTS_REQUESTS_SQL : model_metric(id)->column;
 }
 
+bool survey_has_unified_rule(const struct survey *survey)
+{
+    return survey->is_sweep && survey->selection > RESULTS_SELECTION_VERSION_0_8;
+}
+
+bool survey_exports_usual_io(const struct survey *survey)
+{
+    return survey->has_usual_io && (survey->tuning > 0 || survey->is_sensitivity);
+}
+
 static int find_usual_io(struct survey *survey)
 {
     struct results_statement s;
@@ -231,7 +241,8 @@ static int find_usual_io(struct survey *survey)
                                 "SELECT count(*) FROM run JOIN point ON point.id = run.point_id"
                                 " WHERE io_faultless_event_store_bytes IS NULL AND (%s)");
 
-    survey->has_usual_io = (survey->tuning > 0 || survey->is_sensitivity) && lacking == 0;
+    survey->has_usual_io = lacking == 0 && (survey_has_unified_rule(survey) || survey->tuning > 0 ||
+                                            survey->is_sensitivity);
     return results_statement_release(&s);
 }
 
@@ -325,7 +336,7 @@ bool survey_measures(const struct survey_point *point, const struct model_metric
 static void add_metric_sql(const struct survey *survey, const struct model_metric *metric,
                            struct results_text *sql)
 {
-    for (enum survey_metric m = 0; survey->has_usual_io && m < SURVEY_METRICS; m++) {
+    for (enum survey_metric m = 0; survey_exports_usual_io(survey) && m < SURVEY_METRICS; m++) {
         if (metric->id == survey_metric_fact(m)->id) {
             results_text_add(sql, survey_metric_expression(survey, m));
             return;

@@ -218,8 +218,8 @@ struct survey {
     const char *definition; // the sweep file; ""
     bool is_sweep;
     bool is_stratified;
-    // Bytes, requests and price are those of the fault-free runs. Every run of a tuning sweep has a
-    // failure, and the work that it repeats would inflate them.
+    // Bytes, requests and price are those of the fault-free runs. The work that a failure repeats
+    // would inflate them, and a hung run would count as a saving.
     bool has_usual_io;
     bool is_borrowed;    // the database's connection belongs to someone else
     bool is_stepwise;    // as in struct scenario_replications
@@ -317,6 +317,11 @@ enum survey_status survey_read_one(struct survey *survey, const char *path, cons
 // have no runs. Returns a SQLite code. To be released in all cases.
 int survey_read_open(struct survey *survey, const struct results_database *database,
                      int64_t sweep_id);
+// Whether this is a sweep whose rule does not depend on `tuning`, as it did up to 0.8.0.
+bool survey_has_unified_rule(const struct survey *survey);
+// Whether the bytes, requests and price of objectives and JSON are those of the fault-free runs.
+// Unlike the screens, they include the failure in a sweep that does not tune.
+bool survey_exports_usual_io(const struct survey *survey);
 // The expression over the table `run` from which a metric of this survey is read.
 const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric);
 // The index of the point with this row id, or SURVEY_NONE.
