@@ -12,6 +12,8 @@ default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json
 tuned-sweep.yaml. If it has options.yaml, a sweep file of Flink options, that sweep becomes
 options.db.xz, and a default sweep with too few runs for a clear choice unclear.db.xz, each with its
 recommendation. So does conditions.yaml, a sweep file without settings, with its JSON report.
+The sweep files instant.yaml, whose runs all crash at one time, and filesink.yaml, whose points all
+have a known issue, are also stored with their recommendations.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -153,6 +155,9 @@ def main() -> None:
     if os.path.exists(os.path.join(source, 'conditions.yaml')):
         make_recommended(options.recoup, source, folder, 'conditions', 'conditions.yaml',
                          '--exit-zero', reader='report')
+    for name in ('instant', 'filesink'):
+        if os.path.exists(os.path.join(source, name + '.yaml')):
+            make_recommended(options.recoup, source, folder, name, name + '.yaml', '--exit-zero')
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value
                    for key, value in facts.items()}, stream, indent=2)

@@ -21,12 +21,16 @@ import unittest
 NOBODY = 65534
 # Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
 TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40),
-         '0.7.0': (10, 9, 10)}
+         '0.7.0': (10, 9, 10), '0.8.0': (10, 9, 10)}
+# The selection rule of each release that stored one.
+RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5}
 # Cases for what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.json',
          'test_a_sweep_of_options_keeps_its_recommendation': 'options.json',
          'test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials':
          'conditions.json',
+         'test_a_sweep_of_one_crash_time_keeps_its_recommendation': 'instant.json',
+         'test_a_sweep_of_a_filesink_job_keeps_its_recommendation': 'filesink.json',
          'test_a_default_sweep_keeps_its_recommendation': 'tuned.json',
          'test_a_printed_sweep_file_runs': 'tuned-sweep.yaml',
          'test_fleet_tables_survive_and_accept_new_results': 'fleet.db.gz',
@@ -221,7 +225,7 @@ class Stored(unittest.TestCase):
     def test_migration_adds_the_rule_and_the_origins(self):
         self.expect(0, 'merge', 'merged.db', 'finished.db')
         self.assertEqual(self.ask("SELECT DISTINCT selection FROM sweep WHERE kind = 'sweep'",
-                                  'merged.db'), [({8: 3, 9: 4}.get(self.facts['schema'], 2),)])
+                                  'merged.db'), [(RULES.get(self.facts['recoup'], 2),)])
         self.assertEqual(self.ask('SELECT count(*) FROM axis WHERE role IS NULL', 'merged.db'),
                          [(0,)])
         if not os.path.exists(self.path('tuned.db')):
@@ -232,7 +236,7 @@ class Stored(unittest.TestCase):
                   " ON sweep.id = sweep_id WHERE name = 'tuned' AND is_%s")
         for start in 'current', 'fixed':
             self.assertEqual(self.ask(origin % (start, start), 'merged.db'),
-                             [(1, 1, {7: 2, 8: 3, 9: 4}.get(self.facts['schema'], 1))])
+                             [(1, 1, RULES.get(self.facts['recoup'], 1))])
 
     def assert_same_recommendation(self, name):
         """Checks that NAME.db gives the recommendation in NAME.json, and returns that."""
@@ -246,10 +250,22 @@ class Stored(unittest.TestCase):
 
     def test_a_choice_that_fell_back_to_the_current_pause_stays(self):
         self.assertEqual(self.assert_same_recommendation('unclear')['verdict'],
-                         'unconfirmed' if self.facts['schema'] >= 8 else 'unclear')
+                         'unconfirmed' if self.facts['recoup'] in ('0.6.0', '0.7.0') else 'unclear')
 
     def test_a_sweep_of_options_keeps_its_recommendation(self):
         self.assert_same_recommendation('options')
+
+    def assert_same_recommendation_after_migration(self, name):
+        self.assert_same_recommendation(name)
+        os.rename(self.path(name + '.db'), self.path('released.db'))
+        self.expect(0, 'merge', name + '.db', 'released.db')
+        self.assert_same_recommendation(name)
+
+    def test_a_sweep_of_one_crash_time_keeps_its_recommendation(self):
+        self.assert_same_recommendation_after_migration('instant')
+
+    def test_a_sweep_of_a_filesink_job_keeps_its_recommendation(self):
+        self.assert_same_recommendation_after_migration('filesink')
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
         # 0.6.0 compared each point with itself.
