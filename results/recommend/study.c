@@ -4,6 +4,7 @@
 #include <sqlite3.h>
 #include <stdlib.h>
 
+#include "results/recommend/front.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
 
@@ -122,6 +123,10 @@ static int find_common(struct study *study, const uint32_t *stored)
 
 static int conclude(struct study *study, const uint32_t *stored_common)
 {
+    int code = front_mark(study, stored_common != NULL);
+    if (code != SQLITE_OK) {
+        return code;
+    }
     uint32_t first = SURVEY_NONE;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
         if (study_has_runs(study, c)) {

@@ -255,7 +255,7 @@ static void json_point(const struct study *study, uint32_t index, struct results
     results_json_put_u64(json, "runs_with_failover", point->n_failover);
     results_json_put_u64(json, "runs_with_findings", point->n_findings);
     results_json_put_bool(json, "front", point->front[SURVEY_BYTES]);
-    results_json_put_bool(json, "near_front", point->near[SURVEY_BYTES]);
+    results_json_put_bool(json, "near_front", point->is_near_front);
     json_estimates(point, 0, json);
     if (index != best && best != SURVEY_NONE) {
         survey_difference_runs(point, &survey->points[best], SURVEY_LOST_WORK, SURVEY_NOT_HUNG,

@@ -155,5 +155,5 @@ const char *overview_front_tag(const struct overview *overview, uint32_t index)
     if (!has_alternatives(overview, point->condition)) {
         return "";
     }
-    return point->front[SURVEY_BYTES] ? "front" : point->near[SURVEY_BYTES] ? "near" : "";
+    return point->front[SURVEY_BYTES] ? "front" : point->is_near_front ? "near" : "";
 }

@@ -307,6 +307,24 @@ static void query_condition_column(const struct survey *survey, struct results_t
         text, survey->n_conditions > 1 ? ",\n    " CONDITION_SQL("point.id") " AS condition" : "");
 }
 
+// SQL cannot repeat the rule, and a selection has no stored verdicts, so the points are listed.
+static void query_permitted(const struct survey *survey, struct results_text *text)
+{
+    uint32_t n = 0;
+
+    if (!survey_has_unified_rule(survey)) {
+        results_text_add(text, "min(job_outcome = 'finished')");
+        return;
+    }
+    results_text_add(text, "point_id NOT IN (/* excluded */");
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (survey->points[i].exclusion != NULL) {
+            results_text_format(text, "%s %" PRId64, n++ > 0 ? "," : "", survey->points[i].id);
+        }
+    }
+    results_text_char(text, ')');
+}
+
 // The front that the page shows first, for each condition.
 static void query_front(const struct survey *survey, struct results_text *text)
 {
@@ -331,15 +349,19 @@ static void query_front(const struct survey *survey, struct results_text *text)
                         "    avg(%s) AS cost",
                         survey_metric_expression(survey, SURVEY_BYTES));
     query_condition_column(survey, text);
+    results_text_format(text,
+                        "\n  FROM run JOIN point ON point.id = point_id WHERE %s\n"
+                        "  GROUP BY point_id HAVING ",
+                        survey->where);
+    query_permitted(survey, text);
     results_text_format(
         text,
-        "\n  FROM run JOIN point ON point.id = point_id WHERE %s\n"
-        "  GROUP BY point_id HAVING min(job_outcome = 'finished') AND count(*) > %u)\n"
+        " AND count(*) > %u)\n"
         "SELECT * FROM mean AS a WHERE NOT EXISTS (SELECT 1 FROM mean AS b\n"
         "    WHERE %sb.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
         "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
         "  ORDER BY %scost;",
-        survey->where, too_few_runs, has_conditions ? "b.condition = a.condition AND " : "",
+        too_few_runs, has_conditions ? "b.condition = a.condition AND " : "",
         has_conditions ? "condition, " : "");
 }
 

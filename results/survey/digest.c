@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What follows from the runs of a survey: means with intervals (Student's t, as in table
-// `summary`), paired differences, the front, the best and the worst point.
+// `summary`), paired differences, the best and the worst point.
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -280,11 +280,9 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
     }
 }
 
-// --- the front -----------------------------------------------------------------------------------
+// --- the points that can be ranked ---------------------------------------------------------------
 
-// Means over different failure times cannot be ranked. After a close choice, which doubles the runs
-// of its points, only the points with more runs than this are compared.
-static uint32_t count_too_few_runs(const struct survey *survey, bool among_sound)
+uint32_t survey_count_too_few_runs(const struct survey *survey, bool among_sound)
 {
     uint32_t most = 0;
 
@@ -298,124 +296,9 @@ static uint32_t count_too_few_runs(const struct survey *survey, bool among_sound
     return most / 2;
 }
 
-static bool is_eligible(const struct survey_point *point, uint32_t too_few_runs)
-{
-    return survey_is_sound(point) && point->n_runs > too_few_runs;
-}
-
-static bool dominates(const struct survey_point *a, const struct survey_point *b,
-                      enum survey_metric io)
-{
-    double lost = a->all[SURVEY_LOST_WORK].mean - b->all[SURVEY_LOST_WORK].mean;
-    double cost = a->all[io].mean - b->all[io].mean;
-
-    return lost <= 0 && cost <= 0 && (lost < 0 || cost < 0);
-}
-
-// Whether it is certain that `a` needs no more of the metric than `b`.
-static bool surely_no_more(const struct survey *survey, uint32_t a, uint32_t b,
-                           enum survey_metric metric)
-{
-    struct survey_estimate difference;
-
-    survey_difference(survey, a, b, metric, &difference);
-    if (difference.n > 1) {
-        return difference.high <= 0;
-    }
-    if (difference.n == 1) {
-        return false; // one pair says nothing of the spread
-    }
-    return survey->points[a].all[metric].high <= survey->points[b].all[metric].low;
-}
-
-// Whether `a` has clearly less of one metric than `b`, and at most negligibly more of the other.
-static bool beats(const struct survey *survey, uint32_t a, uint32_t b, enum survey_metric metric,
-                  enum survey_metric other)
-{
-    const struct survey_point *p = &survey->points[a];
-    const struct survey_point *q = &survey->points[b];
-
-    return p->all[metric].mean < q->all[metric].mean &&
-           p->all[other].mean <= (1 + RESULTS_CLEAR_SHARE) * q->all[other].mean &&
-           survey_clearly_less(survey, a, b, metric);
-}
-
-static bool is_near(const struct survey *survey, uint32_t point, const uint32_t *front,
-                    uint32_t n_front, enum survey_metric io)
-{
-    for (uint32_t i = 0; i < n_front; i++) {
-        if (beats(survey, front[i], point, SURVEY_LOST_WORK, io) ||
-            beats(survey, front[i], point, io, SURVEY_LOST_WORK) ||
-            (dominates(&survey->points[front[i]], &survey->points[point], io) &&
-             surely_no_more(survey, front[i], point, SURVEY_LOST_WORK) &&
-             surely_no_more(survey, front[i], point, io))) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static void mark_near(struct survey *survey, enum survey_metric io, uint32_t too_few_runs)
-{
-    uint32_t *front = util_malloc(((size_t)survey->n_points + 1) * sizeof(*front));
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        if (survey->points[i].front[io]) {
-            front[n++] = i;
-        }
-    }
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        struct survey_point *point = &survey->points[i];
-
-        point->near[io] = !point->front[io] && is_eligible(point, too_few_runs) &&
-                          is_near(survey, i, front, n, io);
-    }
-    free(front);
-}
-
 bool survey_is_sound(const struct survey_point *point)
 {
     return point->n_runs > 0 && !point->is_stopped && point->outcomes.bad == 0;
-}
-
-// By a sweep over the points in order of the metric: the front is where lost work sinks.
-void survey_mark_front(struct survey *survey, enum survey_metric io)
-{
-    double *cost = util_malloc(((size_t)survey->n_points + 1) * sizeof(*cost));
-    size_t *order = util_malloc(((size_t)survey->n_points + 1) * sizeof(*order));
-
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        cost[i] = survey->points[i].all[io].mean;
-    }
-    double least = (double)INFINITY; // lost work of the cheaper ones
-    uint32_t too_few_runs = count_too_few_runs(survey, true);
-    uint32_t i = 0;
-
-    gsl_sort_index(order, cost, 1, survey->n_points);
-    while (i < survey->n_points) {
-        double level = cost[order[i]];
-        double here = (double)INFINITY;
-        uint32_t end = i;
-
-        for (; end < survey->n_points && cost[order[end]] <= level; end++) {
-            const struct survey_point *point = &survey->points[order[end]];
-
-            if (is_eligible(point, too_few_runs) && point->all[SURVEY_LOST_WORK].mean < here) {
-                here = point->all[SURVEY_LOST_WORK].mean;
-            }
-        }
-        for (; i < end; i++) {
-            struct survey_point *point = &survey->points[order[i]];
-
-            point->front[io] = is_eligible(point, too_few_runs) && here < least &&
-                               point->all[SURVEY_LOST_WORK].mean <= here;
-        }
-        least = here < least ? here : least;
-    }
-    free(cost);
-    free(order);
-    mark_near(survey, io, too_few_runs);
 }
 
 // --- all of it -----------------------------------------------------------------------------------
@@ -440,7 +323,7 @@ static bool loses_less(const struct survey_point *a, const struct survey_point *
 
 static int find_best(struct survey *survey)
 {
-    uint32_t too_few_runs = count_too_few_runs(survey, false);
+    uint32_t too_few_runs = survey_count_too_few_runs(survey, false);
     int code = SQLITE_OK;
 
     while (code == SQLITE_OK) {
@@ -562,11 +445,5 @@ int survey_digest(struct survey *survey)
     find_seeds(survey);
     find_cost(survey);
     rank_causes(survey);
-    // With several conditions, each has a front of its own.
-    if (survey->n_conditions <= 1) {
-        survey_mark_front(survey, SURVEY_BYTES);
-        survey_mark_front(survey, SURVEY_REQUESTS);
-        survey_mark_front(survey, SURVEY_COST);
-    }
     return code;
 }

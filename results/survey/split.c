@@ -198,13 +198,7 @@ static int make_part(struct survey *whole, struct survey_condition *condition)
     find_current(part, false);
     // Checking a point is slow, and a sample can have thousands that have no alternative.
     part->points[0].pending = part->points[0].pending && part->n_points > 1;
-    int code = survey_digest(part);
-    for (uint32_t i = 0; i < part->n_points; i++) {
-        struct survey_point *point = &whole->points[condition->points[i]];
-        memcpy(point->front, part->points[i].front, sizeof(point->front));
-        memcpy(point->near, part->points[i].near, sizeof(point->near));
-    }
-    return code;
+    return survey_digest(part);
 }
 
 int survey_split(struct survey *survey)

@@ -152,10 +152,12 @@ struct survey_point {
     struct survey_estimate hit[SURVEY_METRICS]; // runs with a failover alone
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
-    // Every run finished, and no other such point of its condition dominates it in lost work
-    // against this metric.
+    // A study sets the remaining members; see results/recommend/front.h.
+    const char *exclusion; // a rule's name or a few words on why it is not permitted; or NULL
+    // It is permitted, and no other such point of its condition dominates it in lost work against
+    // this metric. Up to 0.8.0, the front was that of the points whose runs all finished.
     bool front[SURVEY_METRICS];
-    bool near[SURVEY_METRICS];                  // dominated, but within noise
+    bool is_near_front; // of bytes: dominated, but within noise
 };
 
 struct survey_id { // of a point
@@ -447,7 +449,8 @@ void survey_average(const struct survey *survey, const uint32_t *points, uint32_
 void survey_average_difference(const struct survey *survey, const uint32_t *points, uint32_t n,
                                const uint32_t *others, uint32_t n_others, enum survey_metric metric,
                                struct survey_estimate *estimate);
-// Marks the points that no other dominates, and those within noise of them.
-void survey_mark_front(struct survey *survey, enum survey_metric io);
+// Means over different failure times cannot be ranked. After a close choice, which doubles the runs
+// of its points, only the points with more runs than this are compared.
+uint32_t survey_count_too_few_runs(const struct survey *survey, bool among_sound);
 
 #endif

@@ -111,6 +111,7 @@ def grow(path, points, seeds, axes=(), about='A question?', name='grown'):
                        job_lost_work_ns=(p + 1) * 10**10 + noise(p, seed) * 10**7,
                        job_delay_ns=10**10 + noise(p, seed) * 10**7,
                        io_event_store_bytes=10**6 // (p + 1) + noise(p, seed))
+            run['io_faultless_event_store_bytes'] = run['io_event_store_bytes']
             insert(connection, 'run', run)
             if lost:
                 lost.update(run_id=key, ns=run['job_lost_work_ns'])
