@@ -5,6 +5,8 @@
 
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P)
 jobs=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
+# Keeps the path of the checkout out of ccache's keys, so that clones share their objects.
+export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
 trap 'echo "Interrupted. Run the same command to continue." >&2; exit 130' INT
 trap 'exit 143' TERM
 
@@ -92,6 +94,14 @@ progress() {
     }'
 }
 
+# compiler_launcher: prints "ccache", unless that is absent, disabled or cannot write its folder.
+compiler_launcher() {
+    if [ -z "${CCACHE_DISABLE+set}" ] && cache=$(ccache --get-config cache_dir 2>/dev/null) &&
+        mkdir -p "$cache" 2>/dev/null && [ -w "$cache" ]; then
+        echo ccache
+    fi
+}
+
 # build NAME TARGET OPTION...: configures and builds build/NAME, showing what the compiler says only
 # when it fails. TARGET is a target, or "all". A build folder of another place is made anew.
 build() {
@@ -108,6 +118,8 @@ build() {
     if [ ! -f "$directory/CMakeCache.txt" ] && command -v ninja >/dev/null 2>&1; then
         set -- -G Ninja "$@"
     fi
+    # Unlike the environment variable, the option also changes a folder that is already configured.
+    set -- -DCMAKE_C_COMPILER_LAUNCHER="$(compiler_launcher)" "$@"
     say "building build/$name"
     if ! cmake -S "$root" -B "$directory" "$@" </dev/null >"$log" 2>&1 ||
         ! { cmake --build "$directory" --target "$target" -j "$jobs" </dev/null 2>&1 ||

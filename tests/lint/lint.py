@@ -19,8 +19,10 @@ import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import files
+from cache import Cache, expand_includes
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = 77
@@ -78,19 +80,42 @@ def lint_c(root, names, build):
     with tempfile.TemporaryDirectory() as folder:
         compiled = {os.path.realpath(entry['file']): entry
                     for entry in commands_for_clang(build, folder)}
+        new = {os.path.realpath(os.path.join(root, name)) for name in names}
+        cache = Cache(root)
+
+        def check(path):
+            entry, is_new = compiled[path], path in new
+            return cache.check(lambda: inputs_of(entry, names, is_new),
+                               lambda: check_source(entry, names if is_new else [], folder))
+
         with ThreadPoolExecutor(os.cpu_count()) as pool:
-            warnings = list(pool.map(check_syntax, compiled.values()))
-        return warnings + lint_compiled(root, names, compiled, folder)
+            results = list(pool.map(check, compiled))
+        cache.remove_unused()
+        print('%d of %d sources passed before' % (results.count([]), len(results)))
+        return [result for some in results for result in some]
 
 
-def check_syntax(entry):
+def inputs_of(entry, names, is_new):
+    """The texts that decide the results of check_source, or None."""
+    source = expand_includes(entry)
+    if source is None:
+        return None
+    # Only the new files that this source includes count, or each added file would empty the cache.
+    included = ''.join(set(re.findall(r'\n# 1 "(.*")', source)))
+    checked = [name for name in names if is_new and os.path.basename(name) + '"' in included]
+    settings = [Path(__file__), *(each / '.clang-tidy' for each in Path(entry['file']).parents)]
+    return [source, entry['command'], *checked,
+            *(path.read_text(encoding='utf-8') for path in settings if path.exists())]
+
+
+def check_source(entry, names, build):
+    """Runs clang, and clang-tidy for the lines of `names` if there are any."""
     options = shlex.split(entry['command'])[1:]
-    return run(['clang', '-fsyntax-only', '-Werror', *options], entry['directory'])
+    warnings = run(['clang', '-fsyntax-only', '-Werror', *options], entry['directory'])
+    return [warnings, run_clang_tidy(entry, names, build)] if names else [warnings]
 
 
-def lint_compiled(root, names, compiled, build):
-    sources = [name for name in names
-               if name.endswith('.c') and os.path.realpath(os.path.join(root, name)) in compiled]
+def run_clang_tidy(entry, names, build):
     only = json.dumps([{'name': name} for name in names])
     command = ['clang-tidy', '--quiet', '--checks=' + ','.join('-' + check for check in LEFT_OUT),
                '--line-filter=' + only, '-p', build]
@@ -98,8 +123,7 @@ def lint_compiled(root, names, compiled, build):
     command += ['--extra-arg=' + word
                 for word in ('-Xclang', '-analyzer-config', '-Xclang',
                              'mode=shallow,max-inlinable-size=6,max-nodes=4000')]
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        return list(pool.map(lambda name: run([*command, name], root), sources))
+    return run([*command, entry['file']], os.path.dirname(entry['file']))
 
 
 def lint_javascript(root, names, _):

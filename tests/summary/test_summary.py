@@ -147,6 +147,11 @@ class Summary(unittest.TestCase):
         self.check(0, '4 passed, 0 failed', options=['--all'])
         self.check(0, '6 passed, 0 failed', options=['--full', '--schedule-random'])
 
+    def test_a_full_run_uses_no_cache(self):
+        for build in 'quick', 'sanitized', 'release':
+            self.plant(build, a=['sh', '-c', 'test "$CCACHE_DISABLE,$RECOUP_LINT_CACHE" = 1,'])
+        self.check(0, '3 passed, 0 failed', options=['--full'])
+
     def test_a_misspelt_or_misplaced_mode_is_rejected(self):
         self.plant(a=PASSES)
         for options in ['--ful'], ['-R', 'a', '--all'], ['--all', '--update'], ['-LE', 'a']:
