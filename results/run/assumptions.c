@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/run/assumptions.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "scenarios/loader/storage_profiles.h"
 
 static const struct scenario_value *find_assumed(const struct scenario *scenario,
                                                  const struct model_stage *stage, const char *key)
@@ -32,6 +35,35 @@ void results_describe_assumed_reading(const struct scenario *scenario, struct re
                             !reads_at_once ? "until they end"
                             : reads_to_end ? "until they end, and small ones within 10 s"
                                            : "within 10 s, because these are small");
+    }
+}
+
+static bool has_origin(const struct scenario *scenario, const char *path,
+                       enum scenario_origin origin)
+{
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (strcmp(scenario->values[i].path, path) == 0) {
+            return scenario->values[i].origin == origin;
+        }
+    }
+    return false;
+}
+
+void results_describe_assumed_storage(const struct scenario *scenario, struct results_text *text)
+{
+    const struct model_storage *storage = &scenario->config.storage;
+    if (!scenario->config.options.recovery_enabled || storage->kind == MODEL_STORAGE_IDEAL ||
+        !has_origin(scenario, "storage.profile", SCENARIO_PRESET)) {
+        return;
+    }
+    results_text_format(text, "%sThe event log is on ", text->size > 0 ? " " : "");
+    for (const char *at = scenario_storage_profile(storage->kind)->name; *at != '\0'; at++) {
+        results_text_char(text, (char)toupper((unsigned char)*at));
+    }
+    results_text_add(text, " (storage.profile).");
+    if (storage->durable_at == RECOUP_DURABLE_AT_CLOSE &&
+        !has_origin(scenario, "storage.flush", SCENARIO_DEFAULT)) {
+        results_text_add(text, " A flush persists nothing there.");
     }
 }
 

@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "flink/hazards/print.h"
+#include "results/run/assumptions.h"
 #include "results/run/loss_causes.h"
 #include "results/run/many.h"
 #include "results/run/report.h"
@@ -348,6 +349,10 @@ void results_many_report(const struct results_many *many,
     bounds(&page, many, &words);
     findings(&page, many, summary);
     warnings(&page, many, summary, &words);
+    results_describe_assumed_storage(many->scenario, &words);
+    if (words.size > 0) {
+        results_report_paragraph(&page, "Assumed", RESULTS_PLAIN, &words);
+    }
     if (summary->n > 0) {
         results_page_left(&page, "Worst run", REPORT_INDENT);
         results_text_format(text, "%s --seed %" PRIu64 "\n", many->command, summary->worst_seed);

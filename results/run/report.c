@@ -640,14 +640,15 @@ static void report_assumed(struct results_page *page, const struct results_run *
     }
     if (any) {
         results_text_char(words, '.');
+        results_describe_assumed_storage(run->scenario, words);
         results_describe_assumed_reading(run->scenario, words);
         results_text_add(words, " To list all: recoup lint --assumed");
         results_report_paragraph(page, "Assumed", RESULTS_PLAIN, words);
     }
 }
 
-// Whether a reader fails decides between no delay and a restart of its producers.
-static void report_assumed_reading(struct results_page *page, const struct results_run *run,
+// Without --verbose, only the assumptions that can decide the result.
+static void report_assumed_briefly(struct results_page *page, const struct results_run *run,
                                    struct results_text *words)
 {
     const struct model_config *config = &run->scenario->config;
@@ -657,6 +658,8 @@ static void report_assumed_reading(struct results_page *page, const struct resul
         loses_worker = loses_worker || config->faults[i].process == MODEL_PROCESS_WORKER ||
                        config->faults[i].node_workers > 0;
     }
+    results_describe_assumed_storage(run->scenario, words);
+    // Whether a reader fails decides between no delay and a restart of its producers.
     if (loses_worker) {
         results_describe_assumed_reading(run->scenario, words);
     }
@@ -745,7 +748,7 @@ static void report_page(const struct results_run *run, const struct results_styl
         report_size(&page, run, &words);
         report_assumed(&page, run, &words);
     } else {
-        report_assumed_reading(&page, run, &words);
+        report_assumed_briefly(&page, run, &words);
     }
     if (run->is_verbose && run->command != NULL) {
         results_page_left(&page, "Reproduce", REPORT_INDENT);
