@@ -150,9 +150,13 @@ static int advise_one(struct advise_command *c, const struct advise_input *input
     struct cli_signals *signals = &c->advisor.shared.signals;
     struct advice_write *write = cli_arguments_value(arguments, "write") != NULL ? &c->write : NULL;
 
-    // A refusal waits for the advice, which the user then needs to make the changes by hand.
     if (write != NULL) {
         advice_write_prepare(write, input, (uint64_t)getpid());
+        // Other refusals wait for the advice, which the user needs to make the changes by hand.
+        // A script that asks for JSON always gets it.
+        if (write->lacks_config_file && !cli_arguments_is(arguments, "format", "json")) {
+            return complain_write(write);
+        }
     }
     cli_signals_watch(signals);
     if (advice_find(&c->advice, input) != ADVISE_INVALID && write != NULL) {

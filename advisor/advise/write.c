@@ -387,10 +387,15 @@ void advice_write_prepare(struct advice_write *write, const struct advise_input 
     }
     enum advise_status status = advise_job_open(&job, input);
     const struct config *config = status == ADVISE_OK ? hazard_file(&job.context) : NULL;
-    if (status == ADVISE_OK && config == NULL) {
-        (void)fail(write, ADVICE_WRITE_REFUSED, NULL, 0, "%s; " NAME_THE_FILE,
-                   input->overrides->text != NULL ? "a recorded job's options cannot be changed"
-                                                  : "the scenario has no config-file");
+    if (status == ADVISE_OK && config == NULL && input->overrides->text != NULL) {
+        (void)fail(write, ADVICE_WRITE_REFUSED, NULL, 0,
+                   "a recorded job's options cannot be changed; " NAME_THE_FILE);
+    } else if (status == ADVISE_OK && config == NULL) {
+        write->lacks_config_file = true;
+        (void)fail(write, ADVICE_WRITE_REFUSED, NULL, 0,
+                   "the scenario has no config-file, and --write does not edit an inline config; "
+                   "move the options to a file and add --config FILE, or omit --write to get "
+                   "the options to paste");
     } else if (config != NULL && read_files(write, config)) {
         check_editable(write, &job.context);
     }

@@ -34,6 +34,7 @@ struct advice_write { // starts zeroed
     uint64_t unique;  // as for results_replace_file
     enum advice_write_status status;
     struct results_text problem; // lines with the reason and the remedy, unless the status is OK
+    bool lacks_config_file;      // the problem is a scenario without config-file
     struct advice_file *files;   // in the order of the layers
     uint32_t n_files;
     char comments[HAZARD_OPTIONS_MAX][HAZARD_TEXT_SIZE]; // that the edits point to
