@@ -619,6 +619,14 @@ static void unknown_key(struct scenario_loader *loader, enum scenario_section se
                                   row->key);
         }
     }
+    // network.latency exists, but is not what the user means.
+    if (section == SCENARIO_SECTION_STORAGE && strcmp(child->key, "latency") == 0) {
+        scenario_error(loader, child->key_place,
+                       "unknown key 'latency' in storage; each operation has its own latency: set "
+                       "mkdir, list, create, append, flush, sync, close, read or remove, as in "
+                       "--set storage.close=20ms");
+        return;
+    }
     if (nearest.best == NULL && home != NULL) {
         scenario_error(loader, child->key_place, "unknown key '%s'%s%s; it belongs %s",
                        scenario_quote(loader, child->key), path[0] != '\0' ? " in " : "", path,
