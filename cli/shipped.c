@@ -197,7 +197,7 @@ static int print_next_step(const char *folder)
     results_text_init(&text);
     results_text_add(&text, "Copied the examples. README.md describes them. Try:\n  cd ");
     results_shell_file(&text, folder);
-    results_text_add(&text, "\n  recoup run my-job.yaml\n");
+    results_text_add(&text, "\n  recoup run orders.yaml\n  recoup sweep orders-grid.yaml\n");
     int code = cli_output_page(&text);
     results_text_release(&text);
     return code;

@@ -4,9 +4,11 @@
 
     test_first_scenario.py PROGRAM ROOT
 """
+import json
 import re
 import shlex
 import shutil
+import sqlite3
 import subprocess
 import sys
 import tempfile
@@ -105,6 +107,56 @@ class FirstScenario(unittest.TestCase):
                       self.prose('run etl.yaml --set min-pause=10s'))
         self.assertIn('inputs: [{from: read}]',
                       self.prose('run etl.yaml --set job.stages.agg.inputs=[read]'))
+
+    def test_a_storage_latency_needs_an_operation(self):
+        message = self.prose('run etl.yaml --set storage.latency=20ms')
+        self.assertNotIn('network', message)
+        keys = re.split(', | or ', re.search('own latency: set (.*), as in', message)[1])
+        self.assertIn('flush', keys)
+        options = ' '.join(f'--set storage.{key}=20ms' for key in keys)
+        self.assertIn('etl finished', self.prose('run etl.yaml ' + options))
+
+    def test_an_assumed_storage_is_named(self):
+        recovery = 'config:\n  execution.batch.job-recovery.enabled: true\n'
+        for more, storages in ((recovery, ['S3']),
+                               (recovery + 'storage: {flush: 20 ms}', ['S3']),
+                               (recovery + 'preset: yarn-zookeeper', ['HDFS']),
+                               (recovery + 'storage: s3', []),
+                               (recovery + '  high-availability.storageDir: s3://b/ha', []),
+                               (recovery.replace('true', 'false'), [])):
+            self.scenario.write_text(f'{SCENARIO}profile: flink-1.20\n{more}\n')
+            for option in '', '--verbose', '--runs 2':
+                text = self.prose('run etl.yaml ' + option)
+                self.assertIn('lost work', text.lower())
+                self.assertEqual(re.findall(r'The event log is on (\w+)', text), storages, more)
+                self.assertEqual('A flush persists nothing' in text, 'flush' in more)
+
+    def test_write_rejects_an_inline_config_before_any_run(self):
+        command = [RECOUP, 'advise', 'my-job.yaml', '--write', '--no-tune', '--runs', '2']
+        text, data = (subprocess.run(command + more, cwd=self.folder, text=True,
+                                     capture_output=True) for more in ([], ['--format', 'json']))
+        self.assertEqual((text.returncode, text.stdout), (2, ''))
+        self.assertIn('inline config', ' '.join(text.stderr.split()))
+        self.assertEqual(data.returncode, 2)
+        self.assertTrue(json.loads(data.stdout))
+
+    def test_all_three_settings_of_the_first_example_matter(self):
+        self.assertIn('no known issue affects it', self.prose('lint orders.yaml'))
+        self.screen('sweep orders-grid.yaml')
+        connection = sqlite3.connect(self.folder / 'orders-grid.db')
+        self.addCleanup(connection.close)
+
+        def mean(column, pause=180, flush=1, timeout=30):
+            (value,), = connection.execute(
+                f'SELECT {column} FROM v_setting WHERE min_pause_s = ? AND flush_interval_s = ?'
+                ' AND recovery_timeout_s = ?', (pause, flush, timeout))
+            return value
+
+        self.assertEqual((mean('is_current'), mean('failed')), (1, 0))
+        self.assertLess(mean('lost_slot_hours', pause=10), mean('lost_slot_hours') / 2)
+        self.assertGreater(mean('faultless_bytes', pause=10), mean('faultless_bytes') * 2)
+        self.assertGreater(mean('faultless_requests', flush=0.1), mean('faultless_requests') * 1.2)
+        self.assertGreater(mean('lost_slot_hours', timeout=5), mean('lost_slot_hours') * 1.5)
 
     def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
         self.scenario.write_text(COMMITTING)
