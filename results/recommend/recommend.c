@@ -11,10 +11,12 @@
 #include "scenarios/loader/loader.h"
 
 // The tables have the means of lost work, delay and I/O. Any other objective gets a column.
-static bool needs_column(const struct recommend_goal *goal)
+static bool needs_column(const struct survey *survey, const struct recommend_goal *goal)
 {
-    static const char shown[] =
-        "lost-work|delay|effective-delay|io-event-store-bytes|io-server-requests";
+    const char *shown =
+        survey->has_usual_io == survey_exports_usual_io(survey)
+            ? "lost-work|delay|effective-delay|io-event-store-bytes|io-server-requests"
+            : "lost-work|delay|effective-delay";
 
     return goal->priced || goal->statistic.kind != SCENARIO_MEAN ||
            scenario_choice_index(shown, goal->terms[0].metric->name, false) < 0;
@@ -39,7 +41,7 @@ static int decide(struct recommendation *r)
     r->objective = (struct study_objective){
         (uint32_t)(answer - r->survey->points),
         r->best != RECOMMEND_NONE && answer->flagged == NULL && !tradeoff_is_incomplete(&r->opened),
-        grades, needs_column(&r->question->goal) ? r->question->goal.text : NULL, cells};
+        grades, needs_column(r->survey, &r->question->goal) ? r->question->goal.text : NULL, cells};
     return study_decide(&r->study, r->survey, &r->objective);
 }
 

@@ -25,8 +25,9 @@ static void put_setting(struct results_json *json, const struct survey *survey,
     results_outcomes_json(&point->outcomes, json);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (names[m] != NULL) {
-            results_json_put_rounded(json, names[m],
-                                     point->all[m].n > 0 ? point->all[m].mean : RESULTS_UNKNOWN);
+            struct survey_estimate e;
+            survey_estimate_exported(point, m, 0, &e);
+            results_json_put_rounded(json, names[m], e.n > 0 ? e.mean : RESULTS_UNKNOWN);
         }
     }
     results_json_put_rounded(json, "heap_needed_bytes",

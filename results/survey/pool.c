@@ -63,6 +63,9 @@ static void pool_runs(struct survey_point *point, struct survey_run *runs)
             for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
                 sum->values[metric] += run->values[metric];
             }
+            for (int k = 0; k < SURVEY_IO_METRICS; k++) {
+                sum->exported_io[k] += run->exported_io[k];
+            }
             sum->failovers += run->failovers;
             sum->cause = run->outcome > sum->outcome ? run->cause : sum->cause;
             sum->outcome = run->outcome > sum->outcome ? run->outcome : sum->outcome;
@@ -77,6 +80,9 @@ static void pool_runs(struct survey_point *point, struct survey_run *runs)
             point->n_failover += run->failovers > 0 ? 1 : 0;
             for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
                 run->values[metric] /= point->n_members;
+            }
+            for (int k = 0; k < SURVEY_IO_METRICS; k++) {
+                run->exported_io[k] /= point->n_members;
             }
         }
     }

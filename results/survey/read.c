@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Reading a survey from the database: aggregates by SQL, and of each run the few columns that
-// paired differences need (96 bytes a run).
+// paired differences need.
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/heap.h"
@@ -14,6 +15,7 @@
 #include "results/survey/review.h"
 #include "scenarios/loader/vocabulary.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/label.h"
 
 #define FACT(id, usual, title, axis)                                                               \
@@ -176,6 +178,12 @@ static enum model_outcome outcome_named(const char *name)
 
 #define FIRST_METRIC_COLUMN 12 // of runs_query
 
+static double real_or_unknown(sqlite3_stmt *row, int column)
+{
+    return sqlite3_column_type(row, column) != SQLITE_NULL ? sqlite3_column_double(row, column)
+                                                           : RESULTS_UNKNOWN;
+}
+
 static void read_run(const struct survey *survey, struct survey_run *run, sqlite3_stmt *row)
 {
     run->outcome = outcome_named(results_column_text(row, 4));
@@ -190,9 +198,10 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
         bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
                    (run->outcome == MODEL_OUTCOME_HUNG || run->outcome == MODEL_OUTCOME_FAILED);
 
-        run->values[m] = cut || sqlite3_column_type(row, column) == SQLITE_NULL
-                             ? (double)NAN
-                             : sqlite3_column_double(row, column);
+        run->values[m] = cut ? RESULTS_UNKNOWN : real_or_unknown(row, column);
+    }
+    for (int i = 0; i < SURVEY_IO_METRICS; i++) {
+        run->exported_io[i] = real_or_unknown(row, FIRST_METRIC_COLUMN + SURVEY_METRICS + i);
     }
 }
 
@@ -215,13 +224,18 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
     survey->n_runs++;
 }
 
-const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric)
+static const char *expression_of(enum survey_metric metric, bool is_usual)
 {
     const struct survey_metric_fact *fact = survey_metric_fact(metric);
-    enum model_metric_id id = survey->has_usual_io ? fact->usual : fact->id;
+    enum model_metric_id id = is_usual ? fact->usual : fact->id;
 
     // Rows of earlier releases have only the operations.
     return id == MODEL_METRIC_io_server_requests ? RESULTS_REQUESTS_SQL : model_metric(id)->column;
+}
+
+const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric)
+{
+    return expression_of(metric, survey->has_usual_io);
 }
 
 bool survey_has_unified_rule(const struct survey *survey)
@@ -254,6 +268,9 @@ static void runs_query(const struct survey *survey, struct results_text *sql)
                           " job_faultless_makespan_ns");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
+    }
+    for (enum survey_metric m = SURVEY_BYTES; m < SURVEY_METRICS; m++) {
+        results_text_format(sql, ", %s", expression_of(m, survey_exports_usual_io(survey)));
     }
     results_text_add(sql, " FROM run JOIN point ON point.id = run.point_id WHERE %s"
                           " ORDER BY run.point_id, run.seed, run.id");
@@ -382,6 +399,24 @@ int survey_read_scenario(const struct survey *survey, const struct survey_point 
     return results_statement_release(&s);
 }
 
+void survey_estimate_exported(const struct survey_point *point, enum survey_metric metric,
+                              unsigned filter, struct survey_estimate *estimate)
+{
+    if (metric < SURVEY_BYTES) {
+        survey_estimate_runs(point, metric, filter, estimate);
+        return;
+    }
+    struct survey_run *runs = util_calloc((size_t)point->n_runs + 1, sizeof(*runs));
+    const struct survey_point exported = {.runs = runs, .n_runs = point->n_runs};
+
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        runs[i] = point->runs[i];
+        runs[i].values[metric] = runs[i].exported_io[metric - SURVEY_BYTES];
+    }
+    survey_estimate_runs(&exported, metric, filter, estimate);
+    free(runs);
+}
+
 static void estimate_point(struct survey_point *point)
 {
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
@@ -414,12 +449,6 @@ bool survey_exceeds_heap(const struct survey_point *point)
 {
     return point->heap_needed_bytes >
            (point->heap_stated_bytes != 0 ? point->heap_stated_bytes : MODEL_HEAP_ASSUMED_BYTES);
-}
-
-static double real_or_unknown(sqlite3_stmt *row, int column)
-{
-    return sqlite3_column_type(row, column) != SQLITE_NULL ? sqlite3_column_double(row, column)
-                                                           : RESULTS_UNKNOWN;
 }
 
 // What is needed of each point, but not of each run.

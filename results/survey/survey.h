@@ -42,6 +42,8 @@ enum survey_metric {
     SURVEY_METRICS
 };
 
+#define SURVEY_IO_METRICS (SURVEY_METRICS - SURVEY_BYTES) // the last ones
+
 enum survey_broken {
     SURVEY_PLANNED,
     SURVEY_CRASHED,
@@ -78,6 +80,7 @@ struct survey_run {
     int64_t id;
     int64_t seed;
     double values[SURVEY_METRICS]; // NAN: not computed
+    double exported_io[SURVEY_IO_METRICS]; // see survey_exports_usual_io
     uint32_t replication;
     uint32_t position; // model_crash_position if the sweep is stratified; otherwise 0
     uint32_t failovers;
@@ -390,6 +393,9 @@ void survey_describe(const struct survey_point *point, const struct results_styl
 // Estimates a metric over the runs that `filter` selects.
 void survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
                           unsigned filter, struct survey_estimate *estimate);
+// The same for JSON; see survey_exports_usual_io.
+void survey_estimate_exported(const struct survey_point *point, enum survey_metric metric,
+                              unsigned filter, struct survey_estimate *estimate);
 
 // The number of replications that a point has ended, with or without a result.
 uint32_t survey_count_ended(const struct survey_point *point);
