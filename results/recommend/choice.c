@@ -331,7 +331,11 @@ static int choose_without_timeouts(struct tradeoff *t)
 int choice_make(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    int code = choose(t);
+    int code = tradeoff_flag_current(survey);
+    if (code != SQLITE_OK) {
+        return code;
+    }
+    code = choose(t);
     tradeoff_check_runs(t);
     if (t->verdict == TRADEOFF_UNCONFIRMED && survey->fixed != SURVEY_NONE) {
         if (survey->is_stepwise) {

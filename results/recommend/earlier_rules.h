@@ -32,6 +32,9 @@ const struct selection_rule *selection_rule_of(const struct survey *survey);
 int selection_decide(struct tradeoff *t);
 // As tradeoff_follow_path, for such a sweep.
 int selection_follow_path(const struct survey *survey, struct tradeoff_path *path);
+// The known issue that rejects a point's value of an axis in a sweep up to 0.8.0, or NULL.
+const struct hazard *selection_rule_against_value(const struct survey *survey,
+                                                  const struct survey_point *point, uint32_t axis);
 // Whether two points differ, and only in timeouts.
 bool selection_differ_in_timeouts(const struct survey *survey, uint32_t a, uint32_t b);
 

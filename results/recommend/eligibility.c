@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What keeps a point from being recommended, however little work it loses.
+#include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "results/recommend/earlier_rules.h"
+#include "util/allocate.h"
 
 bool tradeoff_is_given(const struct survey_axis *axis)
 {
@@ -21,37 +24,78 @@ bool tradeoff_are_comparable(const struct survey *survey, const struct survey_po
     return true;
 }
 
-// Whether a value lies between the current one and one that no rule rejects.
-static bool is_toward_sound_value(const struct survey *survey, uint32_t axis, uint32_t value)
+// Checks one point with each value of an axis.
+static int flag_values(const struct survey *survey, uint32_t axis)
 {
-    uint32_t current = survey->points[survey->fixed].values[axis];
-    for (uint32_t i = 0; survey->axes[axis].numeric && i < survey->n_points; i++) {
-        const struct survey_point *other = &survey->points[i];
-        if (other->n_runs > 0 && !other->pending && other->settings[axis].flagged == NULL &&
-            (value < current ? other->values[axis] < value : other->values[axis] > value)) {
+    bool *is_checked = util_calloc((size_t)survey->axes[axis].n_values + 1, sizeof(*is_checked));
+    int code = SQLITE_OK;
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        const uint32_t value = point->values[axis];
+        if (point->n_runs > 0 && value != SURVEY_NONE && !is_checked[value]) {
+            is_checked[value] = true;
+            code = survey_flag_point(survey, point);
+        }
+    }
+    free(is_checked);
+    return code;
+}
+
+int tradeoff_flag_current(const struct survey *survey)
+{
+    if (!survey_has_unified_rule(survey) || survey->fixed == SURVEY_NONE) {
+        return SQLITE_OK;
+    }
+    const struct survey_point *fixed = &survey->points[survey->fixed];
+    int code = survey_flag_point(survey, fixed);
+    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+        code = fixed->settings[a].flagged != NULL ? flag_values(survey, a) : SQLITE_OK;
+    }
+    return code;
+}
+
+// Whether a swept value of the axis has no known issue.
+static bool has_sound_value(const struct survey *survey, uint32_t axis)
+{
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        const struct survey_setting *setting = &point->settings[axis];
+        if (point->n_runs > 0 && !point->pending && setting->flagged == NULL &&
+            !setting->can_stop_logging) {
             return true;
         }
     }
     return false;
 }
 
-// The fixes of a tuning sweep have dealt with the current values, which the user may have accepted.
-// A value that has less of the same problem is then acceptable too.
+// Whether the job has the known issue of a value anyway, so that it does not separate the values.
+static bool shares_issue(const struct survey *survey, const struct survey_setting *setting,
+                         uint32_t axis)
+{
+    const struct hazard *rule = setting->flagged;
+    // The current value is unknown. But no advice fixes such an issue, and no value removes it.
+    if (survey->fixed == SURVEY_NONE) {
+        return rule->is_manual && rule->is_partial;
+    }
+    const struct survey_setting *current = &survey->points[survey->fixed].settings[axis];
+    // A value that turns a warning into an error would make `lint` fail.
+    if (rule != current->flagged || (setting->is_error && !current->is_error)) {
+        return false;
+    }
+    // A sweep of a job begins by fixing what it can. A file that has the fixing value must not
+    // come to another answer for lack of that step.
+    return survey->tuning > 0 || rule->is_manual || !has_sound_value(survey, axis);
+}
+
 static const struct hazard *rule_against_value(const struct survey *survey,
                                                const struct survey_point *point, uint32_t axis)
 {
-    const struct hazard *rule = point->settings[axis].flagged;
-    if (rule == NULL || survey->tuning == 0 || survey->fixed == SURVEY_NONE) {
-        return rule;
+    const struct survey_setting *setting = &point->settings[axis];
+    if (!survey_has_unified_rule(survey)) {
+        return selection_rule_against_value(survey, point, axis);
     }
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    bool is_milder = selection_rule_of(survey)->checks_output && rule->is_milder_if_shorter &&
-                     survey->axes[axis].numeric && point->values[axis] < fixed->values[axis];
-    bool is_accepted =
-        point->values[axis] == fixed->values[axis] ||
-        (selection_rule_of(survey)->has_safeguards && rule == fixed->settings[axis].flagged &&
-         (is_milder || is_toward_sound_value(survey, axis, point->values[axis])));
-    return is_accepted ? NULL : rule;
+    return setting->flagged != NULL && !shares_issue(survey, setting, axis) ? setting->flagged
+                                                                            : NULL;
 }
 
 static bool prevents_wrong_output(const struct survey *survey, const struct survey_point *point)
@@ -93,7 +137,8 @@ const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
 // Frequent large snapshots slow every run down, which neither lost work nor delay shows.
 bool tradeoff_slows_job(const struct survey *survey, const struct survey_point *point)
 {
-    return survey->tuning > 0 && survey->fixed != SURVEY_NONE &&
+    return (survey_has_unified_rule(survey) || survey->tuning > 0) &&
+           survey->fixed != SURVEY_NONE &&
            survey_slowdown(&survey->points[survey->fixed], point) > RESULTS_SLOWDOWN_MAX;
 }
 

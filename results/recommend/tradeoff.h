@@ -109,10 +109,13 @@ bool tradeoff_is_given(const struct survey_axis *axis);
 // Whether two points have the same values on all such axes.
 bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
                              const struct survey_point *b);
+// Checks those points of a large sweep on which the next function depends for all others. Returns
+// a SQLite code.
+int tradeoff_flag_current(const struct survey *survey);
 // The rule that rejects a value of the point, or its need for heap; or NULL.
 const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
                                              const struct survey_point *point);
-// Whether a point of a tuning sweep prolongs the run without a failure by too much.
+// Whether a point prolongs the run without a failure by too much.
 bool tradeoff_slows_job(const struct survey *survey, const struct survey_point *point);
 // The safest of the comparable points that clearly end badly less often, or SURVEY_NONE.
 uint32_t tradeoff_find_safer(const struct survey *survey, uint32_t point);

@@ -151,6 +151,13 @@ static bool can_stop_logging(const struct model_config *config, const char *path
            strcmp(option->key, KEY_MIN_PAUSE) == 0;
 }
 
+static bool reports_error(const struct survey_review *review, const struct hazard *rule)
+{
+    const struct hazard_finding *finding = hazard_report_find(&review->report, rule);
+
+    return finding != NULL && finding->severity == HAZARD_ERROR;
+}
+
 static int flag_point(const struct survey *survey, struct survey_point *point)
 {
     struct survey_review review;
@@ -170,6 +177,7 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code =
             survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
+        point->settings[a].is_error = reports_error(&review, point->settings[a].flagged);
         point->settings[a].can_stop_logging =
             can_stop_logging(&review.scenario.config, survey->axes[a].path);
         if (point->flagged == NULL) {

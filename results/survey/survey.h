@@ -101,6 +101,7 @@ struct survey_setting { // a point's value on an axis, as stored
     const char *text;
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
+    bool is_error;                // `lint` reports that rule as an error
     bool can_stop_logging;        // it is a snapshot pause of 0 s, under the profile of Flink
     const struct survey_with *with;
     uint32_t n_with;

@@ -253,3 +253,38 @@ int selection_decide(struct tradeoff *t)
     selection_release(&s);
     return code;
 }
+
+// --- known issues, up to 0.8.0 -------------------------------------------------------------------
+
+// Whether a value lies between the current one and one that no rule rejects.
+static bool is_toward_sound_value(const struct survey *survey, uint32_t axis, uint32_t value)
+{
+    uint32_t current = survey->points[survey->fixed].values[axis];
+    for (uint32_t i = 0; survey->axes[axis].numeric && i < survey->n_points; i++) {
+        const struct survey_point *other = &survey->points[i];
+        if (other->n_runs > 0 && !other->pending && other->settings[axis].flagged == NULL &&
+            (value < current ? other->values[axis] < value : other->values[axis] > value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The fixes of a tuning sweep have dealt with the current values, which the user may have accepted.
+// A value that has less of the same problem is then acceptable too.
+const struct hazard *selection_rule_against_value(const struct survey *survey,
+                                                  const struct survey_point *point, uint32_t axis)
+{
+    const struct hazard *rule = point->settings[axis].flagged;
+    if (rule == NULL || survey->tuning == 0 || survey->fixed == SURVEY_NONE) {
+        return rule;
+    }
+    const struct survey_point *fixed = &survey->points[survey->fixed];
+    bool is_milder = selection_rule_of(survey)->checks_output && rule->is_milder_if_shorter &&
+                     survey->axes[axis].numeric && point->values[axis] < fixed->values[axis];
+    bool is_accepted =
+        point->values[axis] == fixed->values[axis] ||
+        (selection_rule_of(survey)->has_safeguards && rule == fixed->settings[axis].flagged &&
+         (is_milder || is_toward_sound_value(survey, axis, point->values[axis])));
+    return is_accepted ? NULL : rule;
+}
