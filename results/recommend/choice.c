@@ -50,6 +50,7 @@ static void begin(struct choice *c, const struct tradeoff *t, uint32_t axis)
         const uint32_t row = c->table.n_rows++;
         c->slows_job[row] = tradeoff_slows_job(survey, point);
         c->rows[row].point = point;
+        c->rows[row].mostly_fails = tradeoff_mostly_fails(survey, point);
         c->rows[row].has_issue = c->slows_job[row] || point->is_excluded ||
                                  tradeoff_rejecting_rule(survey, point) != NULL;
         if (point == fixed ||
@@ -233,6 +234,7 @@ static bool may_keep_current(const struct survey *survey)
 {
     const struct survey_point *fixed = &survey->points[survey->fixed];
     return tradeoff_rejecting_rule(survey, fixed) == NULL && !fixed->is_excluded &&
+           !tradeoff_mostly_fails(survey, fixed) &&
            tradeoff_find_safer(survey, survey->fixed) == SURVEY_NONE;
 }
 

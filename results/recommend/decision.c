@@ -2,9 +2,9 @@
 //
 // The rule by which a sweep chooses among the rows of a table. Every step uses all runs of a row.
 //
-//   1. A row is permitted unless it has an issue, clearly ends badly more often than any other row,
-//      or has more bad outcomes or more wrong output than the current one. Among rows that differ
-//      only in timeouts, those with a clearly longer delay drop out too.
+//   1. A row is permitted unless it has an issue, ends badly in most runs or clearly more often
+//      than any other row, or has more bad outcomes or more wrong output than the current one.
+//      Among rows that differ only in timeouts, those with a clearly longer delay drop out too.
 //   2. A permitted row is good if it loses at most 10% more work than the best one, or less than
 //      what the job does in 10 s more. The current row stays if it is good.
 //   3. Otherwise the choice is the good row with the fewest changes, unless those take over twice
@@ -152,6 +152,7 @@ static void find_unreliable(struct judge *j)
             *is_unreliable = j->is_unreliable[j->order[i - 1]];
             continue;
         }
+        *is_unreliable = j->table->rows[j->order[i]].mostly_fails;
         for (uint32_t k = 0; k < n && !*is_unreliable; k++) {
             *is_unreliable =
                 !repeats_pattern(j, k) && clearly_ends_worse(j, j->order[i], j->order[k]);

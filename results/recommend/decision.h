@@ -15,6 +15,7 @@ struct decision_row {
     // Only its runs, its values, its busy slots and its members are read. It must have runs.
     const struct survey_point *point;
     bool has_issue; // it cannot be chosen, but its outcomes are compared with those of the others
+    bool mostly_fails; // it is unreliable, whatever the others do
 };
 
 struct decision_table {
@@ -33,7 +34,7 @@ struct decision {
     bool is_tie;         // there is no current row, and the runs give no reason to prefer any
     // By row. The recommended row and the best guess have the grades that they were compared by.
     enum tradeoff_grade *grades;
-    bool *is_unreliable; // by row: it clearly ends badly more often than another
+    bool *is_unreliable; // by row: it ends badly mostly, or clearly more often than another
 };
 
 // Decides on a table. The result is to be released.

@@ -142,6 +142,11 @@ bool tradeoff_slows_job(const struct survey *survey, const struct survey_point *
            survey_slowdown(&survey->points[survey->fixed], point) > RESULTS_SLOWDOWN_MAX;
 }
 
+bool tradeoff_mostly_fails(const struct survey *survey, const struct survey_point *point)
+{
+    return survey_has_unified_rule(survey) && point->outcomes.bad > point->outcomes.runs / 2;
+}
+
 uint32_t tradeoff_find_safer(const struct survey *survey, uint32_t point)
 {
     const struct survey_point *own = &survey->points[point];

@@ -21,7 +21,7 @@ enum tradeoff_verdict {
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
     TRADEOFF_ALL_FLAGGED,
-    TRADEOFF_HARMFUL,  // every point that could be chosen ends badly more often than another
+    TRADEOFF_HARMFUL,  // every point that could be chosen ends badly too often
     TRADEOFF_NO_CHOICE // the sweep varies only conditions, or an objective chose another one
 };
 
@@ -117,6 +117,8 @@ const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
                                              const struct survey_point *point);
 // Whether a point prolongs the run without a failure by too much.
 bool tradeoff_slows_job(const struct survey *survey, const struct survey_point *point);
+// Whether a point is ruled out because most of its runs end badly.
+bool tradeoff_mostly_fails(const struct survey *survey, const struct survey_point *point);
 // The safest of the comparable points that clearly end badly less often, or SURVEY_NONE.
 uint32_t tradeoff_find_safer(const struct survey *survey, uint32_t point);
 

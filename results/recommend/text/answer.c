@@ -240,8 +240,8 @@ static void describe_dilemma(const struct tradeoff *t, struct results_text *text
     const struct survey *survey = t->survey;
     uint32_t safer = tradeoff_find_safer(survey, t->balanced);
     if (safer == SURVEY_NONE) {
-        results_text_add(text, "The current values are ruled out, but the others make more runs "
-                               "end badly, so none is recommended.");
+        results_text_add(text, "No swept value is recommended: each has a known issue, or too many "
+                               "of its runs end badly.");
         return;
     }
     results_text_add(text, "No swept value is recommended. Runs end better with ");

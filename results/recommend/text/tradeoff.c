@@ -44,6 +44,9 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
         results_shown(text, survey->points[point].reason);
     } else if (row.grade == TRADEOFF_FLAGGED && row.rule != NULL) {
         results_text_format(text, "%s (%s)", row.rule->title, row.rule->name);
+    } else if (row.grade == TRADEOFF_MORE_FAILURES &&
+               tradeoff_mostly_fails(survey, &survey->points[point])) {
+        results_text_add(text, "most runs end badly");
     } else if (row.grade == TRADEOFF_OVERRULED && point == survey->rejected) {
         results_text_format(text, "it adds failures or delay %s",
                             scenario_failure_occasion(survey->rejected_after).text);
