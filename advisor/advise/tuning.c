@@ -64,6 +64,7 @@ static void note_good_pauses(struct advice *advice, const struct tradeoff *trade
 static void note_best_guess(struct advice *advice, const struct tradeoff *tradeoff)
 {
     struct results_text text = {0};
+    tradeoff_describe_moment(tradeoff, &text);
     tradeoff_describe_guesses(tradeoff, &text);
     (void)snprintf(advice->best_guess, sizeof(advice->best_guess), "%s",
                    results_text_string(&text));
@@ -74,8 +75,8 @@ static int adopt_choice(struct advice *advice, struct survey *survey,
                         const struct tradeoff *tradeoff)
 {
     struct hazard_report tuned = {0};
-    advice->is_tuned = tradeoff_is_conclusive(tradeoff);
-    if (advice->is_tuned) {
+    advice->is_tuned = tradeoff_is_conclusive(tradeoff) && !tradeoff_is_for_one_moment(tradeoff);
+    if (tradeoff_is_conclusive(tradeoff)) {
         note_good_pauses(advice, tradeoff);
         note_best_guess(advice, tradeoff);
     }

@@ -286,7 +286,9 @@ static void put_lines(struct writer *w)
 static void put_conditions(struct writer *w)
 {
     const struct recommendation *r = w->r;
+    const char *moment = r->study.tradeoffs[r->study.shown].setup.moment;
 
+    results_json_put_string(&w->json, "moment", moment[0] != '\0' ? moment : NULL);
     results_json_put_u64(&w->json, "points", r->n_points);
     results_json_put_u64(&w->json, "points_without_runs", r->n_without_runs);
     results_json_put_u64(&w->json, "seeds", r->n_seeds);

@@ -115,7 +115,7 @@ static int find_common(struct study *study, const uint32_t *stored)
         struct tradeoff t = {.survey = pooled,
                              .rows = util_calloc(pooled->n_points, sizeof(*t.rows))};
         code = tradeoff_decide(&t);
-        study->common = tradeoff_recommends(&t) ? t.balanced : SURVEY_NONE;
+        study->common = tradeoff_has_best(&t) ? t.balanced : SURVEY_NONE;
         free(t.rows);
     }
     return code;
@@ -129,10 +129,11 @@ static int conclude(struct study *study, const uint32_t *stored_common)
     }
     uint32_t first = SURVEY_NONE;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        if (study_has_runs(study, c)) {
-            tradeoff_measure(&study->tradeoffs[c]);
+        code = study_has_runs(study, c) ? tradeoff_measure(&study->tradeoffs[c]) : SQLITE_OK;
+        if (code != SQLITE_OK) {
+            return code;
         }
-        if (tradeoff_recommends(&study->tradeoffs[c])) {
+        if (tradeoff_has_best(&study->tradeoffs[c])) {
             first = first != SURVEY_NONE ? first : c;
             study->agrees = study->agrees && recommend_the_same(study, first, c);
         }
@@ -199,6 +200,19 @@ const struct survey *study_compared_in(const struct study *study, uint32_t condi
 bool study_is_incomplete(const struct study *study)
 {
     return study->tradeoffs[study->shown].verdict == TRADEOFF_INCOMPLETE;
+}
+
+const struct tradeoff *study_find_one_moment(const struct study *study)
+{
+    const struct tradeoff *found = NULL;
+    for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
+        const struct tradeoff *t = &study->tradeoffs[c];
+        if (tradeoff_has_best(t) && t->setup.moment[0] != '\0' &&
+            (found == NULL || c == study->shown)) {
+            found = t;
+        }
+    }
+    return found;
 }
 
 bool study_has_options(const struct study *study)

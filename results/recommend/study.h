@@ -51,6 +51,8 @@ bool study_varies_a_setting(const struct survey *survey);
 bool study_has_runs(const struct study *study, uint32_t condition);
 // Whether runs are missing, so that nothing is recommended.
 bool study_is_incomplete(const struct study *study);
+// A trade-off whose runs all fail at the same moment, preferably the shown one; or NULL.
+const struct tradeoff *study_find_one_moment(const struct study *study);
 // Whether the shown condition's options may be pasted: it is the scenario's own, or all agree.
 bool study_has_options(const struct study *study);
 // Finds those options, as tradeoff_changes_init does. The plan is empty if there are none.

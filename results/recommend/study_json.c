@@ -79,6 +79,8 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     results_json_put_string(json, "verdict", tradeoff_verdict_name(tradeoff->verdict));
+    results_json_put_string(json, "moment",
+                            tradeoff->setup.moment[0] != '\0' ? tradeoff->setup.moment : NULL);
     for (uint32_t c = 0, n = tradeoff_columns(tradeoff, columns); c < n; c++) {
         put_setting(json, survey, &columns[c]);
     }

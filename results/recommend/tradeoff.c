@@ -107,6 +107,17 @@ static void keep_fixed_value(struct tradeoff *t)
     t->verdict = survey->lacks_runs ? TRADEOFF_INCOMPLETE : TRADEOFF_KEEP;
 }
 
+// A snapshot just before that moment can make the worst value look best.
+static int limit_to_moment(struct tradeoff *t)
+{
+    int code = survey_read_setup(t->survey, &t->survey->points[t->balanced], &t->setup);
+    if (tradeoff_is_for_one_moment(t) && tradeoff_recommends(t)) {
+        t->verdict = TRADEOFF_ONE_MOMENT;
+        t->rows[t->balanced].grade = TRADEOFF_BEST_AT_MOMENT;
+    }
+    return code;
+}
+
 int tradeoff_decide(struct tradeoff *tradeoff)
 {
     int code =
@@ -114,7 +125,8 @@ int tradeoff_decide(struct tradeoff *tradeoff)
     if (code == SQLITE_OK && tradeoff->survey->is_sensitivity) {
         keep_fixed_value(tradeoff);
     }
-    return code == SQLITE_OK ? tradeoff_grade_rows(tradeoff) : code;
+    code = code == SQLITE_OK ? tradeoff_grade_rows(tradeoff) : code;
+    return code == SQLITE_OK ? limit_to_moment(tradeoff) : code;
 }
 
 int tradeoff_grade_rows(struct tradeoff *t)
@@ -144,22 +156,31 @@ int tradeoff_grade_rows(struct tradeoff *t)
     return code;
 }
 
-void tradeoff_measure(struct tradeoff *t)
+int tradeoff_measure(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const struct survey_point *balanced = &survey->points[t->balanced];
+    int code = survey_read_setup(survey, balanced, &t->setup);
     if (t->verdict == TRADEOFF_CHOSEN ||
         (!tradeoff_is_conclusive(t) && t->verdict != TRADEOFF_HARMFUL)) {
-        return;
+        return code;
     }
     if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
         survey_compare(&survey->points[survey->fixed], balanced, 0, UINT32_MAX, &t->change);
     }
     if (survey->current != SURVEY_NONE && tradeoff_recommends_fixes(t)) {
-        survey_compare(&survey->points[survey->current], balanced, 0, UINT32_MAX,
-                       &t->overall);
+        survey_compare(&survey->points[survey->current], &survey->points[tradeoff_pasted_point(t)],
+                       0, UINT32_MAX, &t->overall);
     }
     find_effects(t);
+    return code;
+}
+
+uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff)
+{
+    const uint32_t fixed = tradeoff->survey->fixed;
+    return tradeoff->verdict == TRADEOFF_ONE_MOMENT && fixed != SURVEY_NONE ? fixed
+                                                                            : tradeoff->balanced;
 }
 
 uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis)
@@ -182,6 +203,17 @@ bool tradeoff_recommends(const struct tradeoff *tradeoff)
     return tradeoff->verdict == TRADEOFF_CHOSEN ||
            (tradeoff_is_conclusive(tradeoff) &&
             tradeoff->rows[tradeoff->balanced].grade == TRADEOFF_RECOMMENDED);
+}
+
+bool tradeoff_has_best(const struct tradeoff *tradeoff)
+{
+    return tradeoff_recommends(tradeoff) || tradeoff->verdict == TRADEOFF_ONE_MOMENT;
+}
+
+bool tradeoff_is_for_one_moment(const struct tradeoff *tradeoff)
+{
+    return tradeoff->setup.moment[0] != '\0' && survey_has_unified_rule(tradeoff->survey) &&
+           !tradeoff->survey->is_sensitivity;
 }
 
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)

@@ -17,6 +17,7 @@ enum tradeoff_verdict {
     TRADEOFF_UNCONFIRMED, // it has no such seeds, they were inconclusive, or no point is current
     TRADEOFF_REFUTED,     // the selected point proved worse, so `balanced` is the fixed point
     TRADEOFF_CHOSEN,      // `balanced` is the answer to an objective of the user
+    TRADEOFF_ONE_MOMENT,  // `balanced` is best only for the moment at which all runs fail
     // In the following cases, no change is recommended.
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
@@ -40,6 +41,7 @@ enum tradeoff_grade { // the verdict on one point
     TRADEOFF_NOT_BEST,
     TRADEOFF_NOT_ADVISED, // a value of a sensitivity sweep that has its own reason
     TRADEOFF_BEST_GUESS,  // it would be recommended if its gain were clear
+    TRADEOFF_BEST_AT_MOMENT,
     TRADEOFF_GRADES
 };
 
@@ -64,6 +66,7 @@ struct tradeoff {
     struct tradeoff_path path; // of a stepwise sweep with a `fixed` point
     struct tradeoff_row *rows; // by point; in a stepwise sweep, from the last step that had it
     // The members above are the decision, which is stored. The others describe it.
+    struct survey_setup setup;         // of the balanced point
     struct results_comparison change;  // from the fixed point; `pairs` is 0 if it is balanced
     struct results_comparison overall; // the same from the current point
     // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
@@ -75,14 +78,20 @@ struct tradeoff {
 int tradeoff_decide(struct tradeoff *tradeoff);
 // Completes the rows once the verdict is known. Returns a SQLite code.
 int tradeoff_grade_rows(struct tradeoff *tradeoff);
-// Fills in the members that describe a decision.
-void tradeoff_measure(struct tradeoff *tradeoff);
+// Fills in the members that describe a decision. Returns a SQLite code.
+int tradeoff_measure(struct tradeoff *tradeoff);
 // Whether the verdict allows a recommendation.
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff);
 // Whether the balanced point is recommended. A tie without the current values recommends none.
 bool tradeoff_recommends(const struct tradeoff *tradeoff);
+// Whether the balanced point is recommended, or would be if the runs failed at random times.
+bool tradeoff_has_best(const struct tradeoff *tradeoff);
+// Whether no tuning may be printed to paste, because all runs fail at the same moment.
+bool tradeoff_is_for_one_moment(const struct tradeoff *tradeoff);
 // Whether the verdict allows the fixes of a tuning sweep to be pasted.
 bool tradeoff_recommends_fixes(const struct tradeoff *tradeoff);
+// The point that results from pasting the printed options.
+uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff);
 // The point around which the table of an axis varies it.
 uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
 // Whether a point has runs, and differs from that center at most in the axis.
@@ -194,6 +203,8 @@ void tradeoff_describe_values(const struct survey *survey, uint32_t index,
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on the best guesses, if there are any, and on how to get more runs.
 void tradeoff_describe_guesses(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends sentences if all runs fail at the same moment.
+void tradeoff_describe_moment(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends a sentence if the sweep lacks runs.
 void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text);
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.

@@ -39,19 +39,30 @@ static bool is(const char *lines, const char *prefix, const char *key, const cha
     return get(lines, prefix, key, value, sizeof(value)) && strcmp(value, expected) == 0;
 }
 
+// What follows "faults.NAME" in a line.
+static const char *key_of(const struct stored_line *line)
+{
+    return line->path + strlen(FAULTS) + strcspn(line->path + strlen(FAULTS), ".\n");
+}
+
+// Apart from names, only an effect has a process as its value.
+static bool strikes(const struct stored_line *line, const char *process)
+{
+    return stored_value_is(line, process) && !util_starts_with(key_of(line), ".name ") &&
+           !util_starts_with(key_of(line), ".when.");
+}
+
 static struct faults find_faults(const char *lines)
 {
     struct faults faults = {0};
     const char *previous = "";
     for (struct stored_line line; stored_next(&lines, FAULTS, &line); previous = line.path) {
-        const char *key = line.path + strlen(FAULTS) + strcspn(line.path + strlen(FAULTS), ".\n");
+        const char *key = key_of(&line);
         int size = (int)(key - line.path) + 1;
         if (strncmp(previous, line.path, (size_t)size) != 0 && faults.n++ == 0) {
             (void)snprintf(faults.first, sizeof(faults.first), "%.*s", size, line.path);
         }
-        // Apart from names, only an effect has this value.
-        if (stored_value_is(&line, "master") && !util_starts_with(key, ".name ") &&
-            !util_starts_with(key, ".when.")) {
+        if (strikes(&line, "master")) {
             (void)snprintf(faults.of_master, sizeof(faults.of_master), "%.*s", size, line.path);
             faults.n_of_master++;
         }
@@ -121,6 +132,75 @@ static void read_failure(const struct survey *survey, const struct survey_point 
     }
 }
 
+// Appends the triggers of the faults that strike a process. Returns false if one has a random time.
+static bool list_triggers(const char *lines, const char *process, struct results_text *triggers)
+{
+    static const char *const keys[] = {"at",     "every", "when.stage", "when.finished",
+                                       "during", "on",    "nth"};
+    struct stored_line line;
+    for (const char *at = lines; stored_next(&at, FAULTS, &line);) {
+        char fault[MODEL_NAME_MAX + 16];
+        char value[MODEL_NAME_MAX + 32];
+        if (!strikes(&line, process)) {
+            continue;
+        }
+        (void)snprintf(fault, sizeof(fault), "%.*s", (int)(key_of(&line) - line.path) + 1,
+                       line.path);
+        for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
+            if (!get(lines, fault, keys[k], value, sizeof(value))) {
+                continue;
+            }
+            if (value[0] == '{') {
+                return false;
+            }
+            results_text_format(triggers, "%s%s %s", triggers->size > 0 ? ", " : "", keys[k],
+                                value);
+        }
+    }
+    return true;
+}
+
+// Leaves `triggers` empty if the time of the failure is random. What a recovery loses depends on
+// when the JobManager fails, so random faults of other processes do not spread its moment.
+static void find_triggers(const char *lines, struct results_text *triggers)
+{
+    static const char *const processes[] = {"master", "worker", "zookeeper", "job"};
+    for (size_t i = 0; triggers->size == 0 && i < sizeof(processes) / sizeof(processes[0]); i++) {
+        if (!list_triggers(lines, processes[i], triggers)) {
+            results_text_clear(triggers);
+            return;
+        }
+    }
+}
+
+// A pooled point has one moment only if all its members have the same.
+static int read_moment(const struct survey *survey, const struct survey_point *point,
+                       const char *lines, struct survey_setup *setup)
+{
+    struct results_text triggers = {0};
+    int code = SQLITE_OK;
+    find_triggers(lines, &triggers);
+    for (uint32_t m = 1; code == SQLITE_OK && triggers.size > 0 && m < point->n_members; m++) {
+        struct results_text scenario = {0};
+        struct results_text other = {0};
+        code = survey_read_scenario(survey, point->members[m], &scenario);
+        find_triggers(results_text_string(&scenario), &other);
+        if (strcmp(results_text_string(&triggers), results_text_string(&other)) != 0) {
+            results_text_clear(&triggers);
+        }
+        results_text_release(&scenario);
+        results_text_release(&other);
+    }
+    const char *all = results_text_string(&triggers);
+    const bool is_one_time = util_starts_with(all, "at ") && strchr(all, ',') == NULL;
+    if (triggers.size > 0) {
+        (void)snprintf(setup->moment, sizeof(setup->moment), "%s",
+                       is_one_time ? all : "at the same times or triggers");
+    }
+    results_text_release(&triggers);
+    return code;
+}
+
 static bool has_lower_bounds(const char *lines)
 {
     struct stored_line line;
@@ -152,6 +232,7 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
                     is(lines, "config.", "restart-strategy.type", "failure-rate")};
     setup->has_lower_bounds = has_lower_bounds(lines);
     read_failure(survey, point, lines, setup);
+    code = code == SQLITE_OK ? read_moment(survey, point, lines, setup) : code;
     (void)get(lines, "storage.", "profile", setup->storage, sizeof(setup->storage));
     // All names but this one are acronyms.
     if (strcmp(setup->storage, "ideal") == 0) {

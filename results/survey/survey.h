@@ -299,6 +299,8 @@ struct survey_setup {                   // what a point was simulated with
     uint32_t n_faults;
     bool repeats;          // the first fault
     char failure_time[32]; // "" if it is random or follows from an event
+    // A phrase such as "at 12 min" if all runs fail at the same moment; otherwise "".
+    char moment[48];
     char pause[32];        // of a JobManager pause
     char storage[16];      // "S3"
     bool is_durable_at_close;

@@ -284,6 +284,8 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
     case TRADEOFF_REFUTED:
         describe_refutation(tradeoff, text);
         break;
+    case TRADEOFF_ONE_MOMENT:
+        break;
     case TRADEOFF_CHOSEN:
         results_text_add(text, "This value is best for your objective.");
         break;
@@ -481,7 +483,7 @@ void tradeoff_describe_guesses(const struct tradeoff *t, struct results_text *te
     const struct survey *survey = t->survey;
     uint32_t runs = 0;
     for (uint32_t i = 0; survey->fixed != SURVEY_NONE && i < survey->n_points; i++) {
-        if (t->rows[i].grade == TRADEOFF_BEST_GUESS && tradeoff_is_conclusive(t)) {
+        if (t->rows[i].grade == TRADEOFF_BEST_GUESS && tradeoff_recommends(t)) {
             describe_guess(t, i, text);
             runs = survey->tuning > 0 ? survey->tuning : survey->points[i].n_runs;
         }

@@ -119,11 +119,12 @@ void table_add_label(struct util_table *cells, const char *value, struct results
     results_text_release(&label);
 }
 
-void table_describe_marks(bool is_current, bool is_recommended, struct results_text *text)
+void table_describe_marks(bool is_current, const char *choice, struct results_text *text)
 {
-    results_text_format(text, "%s%s%s", is_current ? " current" : "",
-                        is_current && is_recommended ? "," : "",
-                        is_recommended ? " recommended" : "");
+    results_text_add(text, is_current ? " current" : "");
+    if (choice != NULL) {
+        results_text_format(text, "%s %s", is_current ? "," : "", choice);
+    }
 }
 
 struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,

@@ -656,6 +656,10 @@ static void tell_options(struct teller *t)
             r->points[r->best].source->profile);
         return;
     }
+    // The first lines have the reason.
+    if (tradeoff_is_for_one_moment(&r->study.tradeoffs[r->study.shown])) {
+        return;
+    }
     for (uint32_t a = 0; a < r->survey->n_axes; a++) {
         has_flink_axis = has_flink_axis || scenario_path_is_setting(r->survey->axes[a].path);
     }
@@ -706,6 +710,7 @@ static void tell_lead(struct teller *t)
     if (t->r->selects_condition) {
         describe_selected_condition(t->r, &text);
     }
+    tradeoff_describe_moment(tradeoff, &text);
     tradeoff_describe_gaps(tradeoff->survey, &text);
     tradeoff_describe_failures(tradeoff, &text);
     if (text.size > 0) {

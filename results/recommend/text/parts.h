@@ -43,8 +43,10 @@ struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
                                 enum sweep_table_kind kind);
 // Adds a user's text and `rest`, which can be NULL, as one cell, and releases `rest`.
 void table_add_label(struct util_table *cells, const char *value, struct results_text *rest);
-// Appends " current", " recommended" or both.
-void table_describe_marks(bool is_current, bool is_recommended, struct results_text *text);
+// What the balanced point is called: "recommended", or only "best" for one moment of failure.
+const char *table_name_choice(const struct tradeoff *tradeoff);
+// Appends " current", the name of the choice unless that is NULL, or both.
+void table_describe_marks(bool is_current, const char *choice, struct results_text *text);
 // The heading of the runs with a bad outcome. It is "Failed" only if none has wrong output, because
 // on every screen a failed run is one that did not finish.
 const char *table_outcome_heading(const struct table_builder *b);

@@ -205,11 +205,11 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     const struct survey_point *first = &survey->points[row.points[0]];
     const struct hazard *rule = row.n == 1 ? b->tradeoff->rows[row.points[0]].rule : NULL;
     struct results_text rest = {0};
-    bool is_recommended = tradeoff_recommends(b->tradeoff) && !tradeoff_is_given(axis) &&
+    bool is_recommended = tradeoff_has_best(b->tradeoff) && !tradeoff_is_given(axis) &&
                           axis->unused == NULL && group_of(axis, b->center->values[a]) == group;
     table_describe_marks(survey->current != SURVEY_NONE &&
                              group_of(axis, survey->points[survey->current].values[a]) == group,
-                         is_recommended, &rest);
+                         is_recommended ? table_name_choice(b->tradeoff) : NULL, &rest);
     // The choice of an earlier step has the verdict of a later one, which is about another setting.
     if (!is_recommended || !survey->is_stepwise || first == b->center) {
         describe_verdict(b, row, &rest);
@@ -316,7 +316,9 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
         struct results_text rest = {0};
         char value[RESULTS_UNITS_SIZE];
         table_describe_marks(b->selected[i] == survey->current,
-                             point == b->center && tradeoff_recommends(b->tradeoff) && n > 1,
+                             point == b->center && tradeoff_has_best(b->tradeoff) && n > 1
+                                 ? table_name_choice(b->tradeoff)
+                                 : NULL,
                              &rest);
         describe_verdict(b, row, &rest);
         note_rule(b->tradeoff->rows[b->selected[i]].rule, point, &table->notes);
@@ -360,7 +362,7 @@ static void add_failing_points(struct table_builder *b, const uint32_t *axes, ui
 static void add_comparison(struct table_builder *b)
 {
     const struct survey *survey = b->survey;
-    const uint32_t points[] = {survey->current, b->tradeoff->balanced};
+    const uint32_t points[] = {survey->current, tradeoff_pasted_point(b->tradeoff)};
     if (survey->current == SURVEY_NONE || is_in_grid(survey, survey->current)) {
         return;
     }

@@ -98,7 +98,7 @@ static const struct tradeoff *find_recommending(const struct study *study, uint3
     const struct tradeoff *first = NULL;
     *n = 0;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        if (tradeoff_recommends(&study->tradeoffs[c])) {
+        if (tradeoff_has_best(&study->tradeoffs[c])) {
             first = first != NULL ? first : &study->tradeoffs[c];
             ++*n;
         }
@@ -174,7 +174,7 @@ static void describe_other_failures(const struct study *study, struct results_te
     const struct tradeoff *worst = &study->tradeoffs[study->shown];
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
         const struct tradeoff *t = &study->tradeoffs[c];
-        if (tradeoff_recommends(t) &&
+        if (tradeoff_has_best(t) &&
             results_outcomes_bad_share(&t->survey->points[t->balanced].outcomes) >
                 results_outcomes_bad_share(&worst->survey->points[worst->balanced].outcomes)) {
             worst = t;
@@ -195,8 +195,9 @@ static void describe_dependence(const struct study *study, struct results_text *
     const struct tradeoff *first = find_recommending(study, &n);
     table_begin_sentence(text);
     if (n > 1) {
-        results_text_add(text, study->agrees ? "The recommended setting does not depend on "
-                                             : "The recommended setting depends on ");
+        results_text_format(text, "The %s setting %s on ",
+                            study_find_one_moment(study) != NULL ? "best" : "recommended",
+                            study->agrees ? "does not depend" : "depends");
         table_name_conditions(study->survey, ", ", study->agrees ? " or " : " and ", text);
         results_text_add(text, study->agrees ? ": " : ".");
     }
@@ -247,6 +248,28 @@ static void describe_extremes(const struct study *study, struct results_text *te
     }
 }
 
+static void describe_moment(const struct study *study, struct results_text *text)
+{
+    const struct tradeoff *t = study_find_one_moment(study);
+    bool is_everywhere = true;
+    if (t == NULL) {
+        return;
+    }
+    for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
+        is_everywhere &= !study_has_runs(study, c) ||
+                         strcmp(study->tradeoffs[c].setup.moment, t->setup.moment) == 0;
+    }
+    if (is_everywhere) {
+        tradeoff_describe_moment(t, text);
+        return;
+    }
+    table_begin_sentence(text);
+    results_text_add(text, "Where every run has its failure at one moment, as with ");
+    results_shown(text, study->survey->conditions[t - study->tradeoffs].label);
+    results_text_add(text, ", the results hold for that moment only. For random times, sweep the "
+                           "settings alone with --failure crash.");
+}
+
 static void describe_result(const struct study *study, struct results_text *text)
 {
     const struct tradeoff *shown = &study->tradeoffs[study->shown];
@@ -264,6 +287,7 @@ static void describe_result(const struct study *study, struct results_text *text
         tradeoff_describe_headline(shown, text);
         return;
     }
+    describe_moment(study, text);
     if (study->n_with_runs > 1) {
         describe_dependence(study, text);
     }
@@ -281,7 +305,7 @@ void study_describe_headline(const struct study *study, struct results_text *tex
     study_describe_unused_options(study->survey, text);
     describe_result(study, text);
     const struct tradeoff *shown = &study->tradeoffs[study->shown];
-    if (study->survey->source != NULL && study->n_with_runs == 1 && tradeoff_recommends(shown)) {
+    if (study->survey->source != NULL && study->n_with_runs == 1 && tradeoff_has_best(shown)) {
         describe_worst_condition(shown->survey, shown->balanced, text);
     }
     study_describe_bounds(study, text);

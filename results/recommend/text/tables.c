@@ -79,8 +79,10 @@ static void add_conditions(struct table_builder *b)
         struct sweep_table *table = table_add_conditions(b);
         table_describe_conditions(b, table->kind, &table->caption);
         table_describe_columns(b, table->kind, &table->caption);
-        results_text_add(&table->caption,
-                         study->has_choice ? " Recommended in each condition:" : "");
+        if (study->has_choice) {
+            results_text_format(&table->caption, " %s in each condition:",
+                                study_find_one_moment(study) != NULL ? "Best" : "Recommended");
+        }
         if (study->has_choice && !shows_all) {
             table_begin_sentence(&table->notes);
             results_text_add(&table->notes, "For all values of a condition, add --where to `recoup "

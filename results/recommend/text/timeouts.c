@@ -124,7 +124,8 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
         const char *stored = survey->points[row.points[0]].settings[0].text;
         bool is_own = tradeoff_sensitivity_row(survey, row.points[0]).grade == TRADEOFF_RECOMMENDED;
         own = is_own ? &survey->points[row.points[0]] : own;
-        table_describe_marks(strcmp(stored, survey->current_value) == 0, is_own, &marks);
+        table_describe_marks(strcmp(stored, survey->current_value) == 0,
+                             is_own ? "recommended" : NULL, &marks);
         note_reason(b, row, survey->axes[0].texts[v], &table->notes);
         table_add_label(&table->cells, survey->axes[0].texts[v], &marks);
         if (!has_sides) {

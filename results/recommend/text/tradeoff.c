@@ -8,9 +8,9 @@
 
 const char *tradeoff_verdict_name(enum tradeoff_verdict verdict)
 {
-    static const char *const names[] = {"keep",        "unclear", "confirmed",  "unconfirmed",
-                                        "refuted",     "chosen",  "incomplete", "no-failover",
-                                        "all-flagged", "harmful", "no-settings"};
+    static const char *const names[] = {"keep",        "unclear",     "confirmed",  "unconfirmed",
+                                        "refuted",     "chosen",      "one-moment", "incomplete",
+                                        "no-failover", "all-flagged", "harmful",    "no-settings"};
     return names[verdict];
 }
 
@@ -30,7 +30,9 @@ static const struct {
     [TRADEOFF_EXCEEDS_BOUND] = {"exceeds-bound", "it exceeds a bound"},
     [TRADEOFF_NOT_BEST] = {"not-best", "another setting suits the objective better"},
     [TRADEOFF_NOT_ADVISED] = {"not-advised", ""},
-    [TRADEOFF_BEST_GUESS] = {"best-guess", "it seems better, but its gain is not clear"}};
+    [TRADEOFF_BEST_GUESS] = {"best-guess", "it seems better, but its gain is not clear"},
+    [TRADEOFF_BEST_AT_MOMENT] = {"best-at-moment",
+                                 "it is best only for the moment at which all runs fail"}};
 
 const char *tradeoff_grade_name(enum tradeoff_grade grade)
 {
@@ -72,6 +74,11 @@ bool tradeoff_fixes_matter(const struct survey *survey)
         differs = differs || fabs(fixed->all[shown[i]].mean - mean) > 0.01 * fabs(mean);
     }
     return differs;
+}
+
+const char *table_name_choice(const struct tradeoff *tradeoff)
+{
+    return tradeoff_is_for_one_moment(tradeoff) ? "best" : "recommended";
 }
 
 uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
@@ -136,8 +143,9 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
         table_begin_sentence(text);
         results_text_add(text, survey->current != SURVEY_NONE &&
                                        survey->points[survey->current].outcomes.bad > 0
-                                   ? "Even with the recommended setting, "
-                                   : "With the recommended setting, ");
+                                   ? "Even with"
+                                   : "With");
+        results_text_format(text, " the %s setting, ", table_name_choice(tradeoff));
         results_outcomes_explain(&balanced->outcomes, text);
         results_text_char(text, '.');
     }
@@ -148,6 +156,23 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
 }
 
 // --- notes ---------------------------------------------------------------------------------------
+
+void tradeoff_describe_moment(const struct tradeoff *tradeoff, struct results_text *text)
+{
+    const struct survey_setup *setup = &tradeoff->setup;
+    if (setup->moment[0] == '\0' || !tradeoff->survey->is_sweep) {
+        return;
+    }
+    const bool has_type = setup->failure != SCENARIO_FAILURE_COUNT &&
+                          scenario_failure_info(setup->failure)->action != NULL;
+    table_begin_sentence(text);
+    results_text_format(
+        text,
+        "Every run has its failure %s, so the results hold for that moment only%s. For "
+        "random times, use `recoup sweep` with --failure %s.",
+        setup->moment, tradeoff_is_for_one_moment(tradeoff) ? ", and no tuning is recommended" : "",
+        scenario_failure_info(has_type ? setup->failure : SCENARIO_FAILURE_KILLED)->word);
+}
 
 static void describe_other_change(const char *path, const char *value, struct results_text *text)
 {
