@@ -33,8 +33,8 @@ if TYPE_CHECKING:
 __all__ = ['InvalidInput', 'RecoupError', 'Sweep', 'advise', 'frame', 'program', 'run', 'settings',
            'sweep']
 
-# The first version of the result database that has the view v_setting.
-_SETTINGS_VERSION = 8
+# The first version of the result database that has all columns of the view v_setting.
+_SETTINGS_VERSION = 10
 
 
 class Sweep(NamedTuple):
@@ -159,7 +159,8 @@ def _has_settings(file: sqlite3.Connection) -> bool:
     ((version,),) = file.execute('PRAGMA user_version')
     return version >= _SETTINGS_VERSION and not file.execute(
         "SELECT 1 FROM point JOIN sweep ON sweep.id = sweep_id WHERE kind = 'sweep'"
-        ' AND point.id NOT IN (SELECT point_id FROM point_role)').fetchone()
+        ' AND point.id NOT IN (SELECT point_id FROM point_role WHERE is_on_front IS NOT NULL)'
+    ).fetchone()
 
 
 def settings(database: File) -> pandas.DataFrame:

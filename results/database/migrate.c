@@ -153,10 +153,19 @@ static void from_version_8(struct results_database *database)
     results_text_add(&sql, "UPDATE point SET command = masked(command) WHERE instr(command, '://');"
                            "UPDATE sweep SET resume_command = masked(resume_command)"
                            "  WHERE instr(resume_command, '://');");
+    results_script_text(database, &sql);
+    results_database_label_conditions(database);
+}
+
+// Version 9 had neither the front nor the state of a change. The next sweep or merge stores them.
+static void from_version_9(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    results_schema_claims(&sql);
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     results_script_text(database, &sql);
-    results_database_label_conditions(database);
 }
 
 void results_database_migrate(struct results_database *database, int64_t version)
@@ -184,6 +193,9 @@ void results_database_migrate(struct results_database *database, int64_t version
     }
     if (version <= 8) {
         from_version_8(database);
+    }
+    if (version <= 9) {
+        from_version_9(database);
     }
     results_database_metrics(database);
     results_database_views(database);

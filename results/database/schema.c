@@ -249,6 +249,12 @@ void results_schema_digests(struct results_text *sql)
                           "ALTER TABLE build ADD COLUMN source_digest TEXT;\n");
 }
 
+void results_schema_claims(struct results_text *sql)
+{
+    results_text_add(sql, "ALTER TABLE point_role ADD COLUMN lost_change_state TEXT;"
+                          "ALTER TABLE point_role ADD COLUMN is_on_front INTEGER;\n");
+}
+
 // `is_usual` is survey_exports_usual_io.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -268,7 +274,8 @@ void results_schema_settings(struct results_text *sql, const char *columns)
         "    lost_change_percent, lost_change_margin_percent, lost_change_low_percent,"
         "    lost_change_high_percent, point_role.verdict, point_role.reason, is_common,"
         "    condition_label, avg(io_faultless_event_store_bytes) AS faultless_bytes,"
-        "    avg(io_faultless_server_requests) AS faultless_requests"
+        "    avg(io_faultless_server_requests) AS faultless_requests,"
+        "    lost_change_state, is_on_front"
         "  FROM point JOIN kind ON kind.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",
@@ -353,4 +360,5 @@ void results_schema(struct results_text *sql)
     results_schema_faults(sql);
     results_schema_decisions(sql);
     results_schema_digests(sql);
+    results_schema_claims(sql);
 }

@@ -103,15 +103,11 @@ static bool is_ordered_before(const void *a, const void *b, const void *context)
     return false;
 }
 
-// Tables show the interval of the ratio, so a label must agree with that one too.
 static bool is_clearly_less(const struct survey_point *point, const struct survey_point *other,
                             enum survey_metric metric)
 {
-    if (!(mean_of(point, metric) < mean_of(other, metric))) {
-        return false;
-    }
-    const struct results_difference change = survey_compare_metric(other, point, metric);
-    return change.clear && change.mean < 0 && change.percent.interval.high < 0;
+    return mean_of(point, metric) < mean_of(other, metric) &&
+           claims_compare_metric(other, point, metric).state == CLAIM_BETTER;
 }
 
 static bool differ_only_in_timeouts(const struct judge *j, uint32_t a, uint32_t b)

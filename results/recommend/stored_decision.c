@@ -32,7 +32,8 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
                       struct tradeoff_row row)
 {
     const struct survey_point *point = &survey->points[index];
-    const struct results_change_percent change = survey_lost_change(survey, index);
+    const struct claim lost = claims_lost_change(survey, index);
+    const struct results_change_percent change = lost.change;
     const struct results_interval *interval = &change.interval;
     struct results_text reason = {0};
     struct survey_setup setup;
@@ -56,6 +57,8 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
     results_statement_text(s, row.rule != NULL ? row.rule->name : "");
     results_statement_text(s, results_text_string(&reason));
     results_statement_i64(s, point->n_runs);
+    results_statement_text(s, claim_state_name(lost.state));
+    results_statement_i64(s, point->front[SURVEY_BYTES] && !survey->is_sensitivity);
     results_statement_execute(s);
     results_text_release(&reason);
 }
@@ -65,7 +68,7 @@ static int store_rows(const struct survey *survey, const struct study *study)
     struct results_statement s;
     results_statement_init(&s, survey->database.connection,
                            "INSERT OR REPLACE INTO point_role"
-                           " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?)");
+                           " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?, ?, ?)");
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         const struct survey *part =
@@ -149,7 +152,7 @@ int study_store_all(struct results_database *database, bool is_missing_only)
                            "SELECT sweep.id FROM sweep JOIN point ON sweep_id = sweep.id"
                            " LEFT JOIN point_role ON point_id = point.id WHERE kind = 'sweep'"
                            " AND " RESULTS_SWEEP_PARENT_SQL " IS NULL GROUP BY sweep.id"
-                           " HAVING NOT ? OR count(verdict) = 0");
+                           " HAVING NOT ? OR count(is_on_front) = 0");
     results_statement_i64(&s, is_missing_only);
     while (results_statement_row(&s)) {
         struct survey survey;

@@ -74,6 +74,35 @@ static void put_possible_choices(struct results_json *json, const struct tradeof
     results_json_end_object(json);
 }
 
+static void put_claim(struct results_json *json, const char *key, const struct claim *claim)
+{
+    const double ppm_per_percent = 1e4;
+    const struct results_interval *interval = &claim->change.interval;
+    results_json_put_object(json, key);
+    results_json_put_string(json, "state", claim_state_name(claim->state));
+    results_json_put_rounded(json, "change_ppm", ppm_per_percent * claim->change.value);
+    results_json_put_rounded(json, "low_ppm", ppm_per_percent * interval->low);
+    results_json_put_rounded(json, "high_ppm", ppm_per_percent * interval->high);
+    results_json_end_object(json);
+}
+
+static void put_claims(struct results_json *json, const char *key, const struct claims *claims)
+{
+    static const char *const names[CLAIM_METRICS] = {"outcomes", "lost_work", "delay", "bytes",
+                                                     "requests"};
+    if (claims->baseline == NULL) {
+        return;
+    }
+    results_json_put_object(json, key);
+    results_json_put_string(json, "baseline", claims->baseline->stored_label);
+    results_json_put_string(json, "point", claims->candidate->stored_label);
+    results_json_put_string(json, "failure", scenario_failure_info(claims->failure)->word);
+    for (enum claim_metric metric = 0; metric < CLAIM_METRICS; metric++) {
+        put_claim(json, names[metric], &claims->of[metric]);
+    }
+    results_json_end_object(json);
+}
+
 static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff)
 {
     const struct survey *survey = tradeoff->survey;
@@ -108,6 +137,11 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
     }
     results_json_end_object(json);
     put_possible_choices(json, tradeoff);
+    results_json_put_object(json, "comparisons");
+    put_claims(json, "tuning", &tradeoff->change);
+    put_claims(json, "overall", &tradeoff->overall);
+    put_claims(json, "forgone", &tradeoff->forgone);
+    results_json_end_object(json);
 }
 
 static void put_condition(struct results_json *json, const struct study *study, uint32_t index)
@@ -140,6 +174,15 @@ void study_row_json(const struct survey *survey, uint32_t point, struct tradeoff
     results_text_release(&reason);
 }
 
+static void put_standing(struct results_json *json, const struct study *study,
+                         const struct survey_point *point)
+{
+    const struct survey *part = study_compared_in(study, point->condition);
+    const struct claim lost = claims_lost_change(part, survey_point_index(part, point->id));
+    put_claim(json, "lost_change", &lost);
+    results_json_put_bool(json, "is_on_front", point->front[SURVEY_BYTES]);
+}
+
 static void put_rows(struct results_json *json, const struct study *study)
 {
     const struct survey *whole = study->survey;
@@ -152,6 +195,9 @@ static void put_rows(struct results_json *json, const struct study *study)
             results_json_put_string(json, "point", survey->points[i].stored_label);
             study_row_json(survey, i,
                            k > 0 ? tradeoff_sensitivity_row(survey, i) : study_row(study, i), json);
+            if (k == 0) {
+                put_standing(json, study, &survey->points[i]);
+            }
             results_json_end_object(json);
         }
     }

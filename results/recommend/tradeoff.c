@@ -156,21 +156,78 @@ int tradeoff_grade_rows(struct tradeoff *t)
     return code;
 }
 
+bool tradeoff_fixes_matter(const struct survey *survey)
+{
+    static const enum survey_metric shown[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
+    if (survey->fixed == SURVEY_NONE || survey->fixed == survey->current) {
+        return false;
+    }
+    if (survey->current == SURVEY_NONE) {
+        return true;
+    }
+    const struct survey_point *current = &survey->points[survey->current];
+    const struct survey_point *fixed = &survey->points[survey->fixed];
+    bool differs = current->outcomes.bad != fixed->outcomes.bad;
+    for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
+        double mean = current->all[shown[i]].mean;
+        differs = differs || fabs(fixed->all[shown[i]].mean - mean) > 0.01 * fabs(mean);
+    }
+    return differs;
+}
+
+// The point with the least delay among those that differ only in timeouts and were ruled out.
+static uint32_t find_fastest(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    uint32_t fastest = t->balanced;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_estimate *delay = &survey->points[i].all[SURVEY_DELAY];
+        if (delay->n > 0 && delay->mean < survey->points[fastest].all[SURVEY_DELAY].mean &&
+            t->rows[i].grade > TRADEOFF_EQUALLY_GOOD &&
+            selection_differ_in_timeouts(survey, t->balanced, i)) {
+            fastest = i;
+        }
+    }
+    // Slower rows were compared with the overruled one, so only its reason explains the answer.
+    bool has_overruled =
+        survey->rejected != SURVEY_NONE && t->rows[survey->rejected].grade == TRADEOFF_OVERRULED;
+    return has_overruled && survey->rejected != fastest ? t->balanced : fastest;
+}
+
+static struct claims find_forgone(const struct tradeoff *t)
+{
+    const struct survey_point *points = t->survey->points;
+    struct claims gain = claims_compare(&points[t->balanced], &points[find_fastest(t)], &t->setup);
+    // A run that fails early has little delay.
+    if (gain.of[CLAIM_DELAY].state == CLAIM_BETTER && gain.counts.added <= gain.counts.removed) {
+        return gain;
+    }
+    gain = claims_compare(&points[t->balanced], &points[t->least], &t->setup);
+    return t->verdict == TRADEOFF_KEEP && gain.of[CLAIM_LOST_WORK].state == CLAIM_BETTER
+               ? gain
+               : (struct claims){0};
+}
+
 int tradeoff_measure(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    const struct survey_point *balanced = &survey->points[t->balanced];
-    int code = survey_read_setup(survey, balanced, &t->setup);
+    const struct survey_point *points = survey->points;
+    int code = survey_read_setup(survey, &points[t->balanced], &t->setup);
     if (t->verdict == TRADEOFF_CHOSEN ||
         (!tradeoff_is_conclusive(t) && t->verdict != TRADEOFF_HARMFUL)) {
         return code;
     }
     if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
-        survey_compare(&survey->points[survey->fixed], balanced, 0, UINT32_MAX, &t->change);
+        t->change = claims_compare(&points[survey->fixed], &points[t->balanced], &t->setup);
     }
-    if (survey->current != SURVEY_NONE && tradeoff_recommends_fixes(t)) {
-        survey_compare(&survey->points[survey->current], &survey->points[tradeoff_pasted_point(t)],
-                       0, UINT32_MAX, &t->overall);
+    if (survey->current != SURVEY_NONE && survey->fixed != SURVEY_NONE &&
+        survey->current != survey->fixed && tradeoff_recommends_fixes(t)) {
+        t->overall =
+            claims_compare(&points[survey->current], &points[tradeoff_pasted_point(t)], &t->setup);
+    }
+    if ((t->verdict == TRADEOFF_KEEP || t->verdict == TRADEOFF_REFUTED) &&
+        !survey->is_sensitivity) {
+        t->forgone = find_forgone(t);
     }
     find_effects(t);
     return code;

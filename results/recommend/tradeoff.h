@@ -6,7 +6,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 #define RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 
-#include "results/statistics/compare.h"
+#include "results/recommend/claims.h"
 #include "results/survey/review.h"
 #include "util/page.h"
 
@@ -67,8 +67,10 @@ struct tradeoff {
     struct tradeoff_row *rows; // by point; in a stepwise sweep, from the last step that had it
     // The members above are the decision, which is stored. The others describe it.
     struct survey_setup setup;         // of the balanced point
-    struct results_comparison change;  // from the fixed point; `pairs` is 0 if it is balanced
-    struct results_comparison overall; // the same from the current point
+    struct claims change;              // from the fixed point to the balanced one, if they differ
+    struct claims overall; // from the current point to the pasted one, if that has fixes
+    // If the values stay: from them to a point that is clearly better in lost work or delay.
+    struct claims forgone;
     // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
     bool has_no_effect[SURVEY_AXES_MAX];
 };
@@ -103,6 +105,8 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
 // Whether that is so for any timeout.
 bool tradeoff_changes_timeout(const struct tradeoff *tradeoff);
 
+// Whether the fixes of a sweep change any result.
+bool tradeoff_fixes_matter(const struct survey *survey);
 // Whether runs are missing without which nothing may be recommended.
 bool tradeoff_is_incomplete(const struct survey *survey);
 // Replaces the verdict if runs are missing, or if none has a failure.
@@ -171,7 +175,7 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
 // Frees the changes. Accepts zeroed ones.
 void tradeoff_changes_release(struct tradeoff_changes *changes);
 
-// --- output (text/tradeoff.c, text/answer.c) -----------------------------------------------------
+// --- output (text/) ------------------------------------------------------------------------------
 
 #define TRADEOFF_COLUMNS_MAX 4u
 
@@ -187,8 +191,6 @@ const char *tradeoff_grade_name(enum tradeoff_grade grade);
 // Appends why a point has its grade, as a clause.
 void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struct tradeoff_row row,
                               struct results_text *text);
-// Whether the fixes of a sweep change any result.
-bool tradeoff_fixes_matter(const struct survey *survey);
 // Lists the settings to show, in order. Returns their number.
 uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
                           struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX]);
@@ -210,8 +212,7 @@ void tradeoff_describe_gaps(const struct survey *survey, struct results_text *te
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.
 void tradeoff_print_resume(const struct survey *survey, struct results_page *page);
 // Appends the cost of the tuned options, with a short first sentence.
-void tradeoff_describe_cost(const struct tradeoff *tradeoff, const struct survey_setup *setup,
-                            struct results_text *text);
+void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);
 

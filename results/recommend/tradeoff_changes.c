@@ -140,10 +140,8 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     struct results_text cost = {0};
-    struct survey_setup setup;
-    int code = survey_read_setup(survey, balanced, &setup);
-    tradeoff_describe_cost(tradeoff, &setup, &cost);
-    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+    tradeoff_describe_cost(tradeoff, &cost);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
         bool is_rejected = tradeoff->verdict == TRADEOFF_CHOSEN &&
                            (balanced->settings[a].flagged != NULL || survey_exceeds_heap(balanced));
         if (tradeoff_changes_axis(tradeoff, a) && !is_rejected) {
@@ -151,7 +149,7 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
         }
     }
     results_text_release(&cost);
-    return code == SQLITE_OK ? add_companions(tradeoff, context, plan) : code;
+    return add_companions(tradeoff, context, plan);
 }
 
 // --- the origin of the sweep ---------------------------------------------------------------------

@@ -178,12 +178,3 @@ bool survey_undoes_changes(const struct survey *survey, const struct survey_poin
            survey_count_changes(survey, simple) + survey_distance(survey, simple, point) ==
                survey_count_changes(survey, point);
 }
-
-struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point)
-{
-    if (survey->fixed == SURVEY_NONE || survey->is_sensitivity) {
-        return (struct results_change_percent){RESULTS_UNKNOWN, {RESULTS_UNKNOWN, RESULTS_UNKNOWN}};
-    }
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    return survey_compare_metric(fixed, &survey->points[point], SURVEY_LOST_WORK).percent;
-}

@@ -422,9 +422,6 @@ uint32_t survey_count_changes(const struct survey *survey, const struct survey_p
 // Whether `simple` is `point` with some of its changes from the `fixed` point undone.
 bool survey_undoes_changes(const struct survey *survey, const struct survey_point *simple,
                            const struct survey_point *point);
-// The change in lost work from the survey's `fixed` point. Its value is NAN if there is no such
-// point or it loses nothing.
-struct results_change_percent survey_lost_change(const struct survey *survey, uint32_t point);
 // The paired difference a - b over the seeds that both points have. n is 0 when there are none.
 void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
                        enum survey_metric metric, struct survey_estimate *difference);

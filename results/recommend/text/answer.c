@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answer for one condition in sentences: what to set, what it gains, and what to keep.
+// The answer for one condition in sentences: what to set, and what it gains.
+#include <ctype.h>
 #include <inttypes.h>
-#include <string.h>
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/print.h"
@@ -13,46 +13,6 @@
 #include "util/shown.h"
 
 #define MORE_RUNS_MIN 40u
-
-// Appends "31% less work (95% CI 25% to 37%)".
-static void describe_change(const struct results_difference *d, const char *less, const char *what,
-                            struct results_text *text)
-{
-    if (!d->clear || d->baseline_mean <= 0) {
-        results_text_format(text, "about as %s %s", strcmp(less, "less") == 0 ? "much" : "many",
-                            what);
-        return;
-    }
-    if (d->mean >= d->baseline_mean) {
-        results_text_format(text, "%.1f times as %s %s", 1 + d->mean / d->baseline_mean,
-                            strcmp(less, "less") == 0 ? "much" : "many", what);
-        return;
-    }
-    double sign = d->mean < 0 ? -1 : 1;
-    const struct results_interval *interval = &d->percent.interval;
-    double low = fmin(sign * interval->low, sign * interval->high);
-    double high = fmax(sign * interval->low, sign * interval->high);
-    results_text_format(text, "%.0f%% %s %s", fabs(d->percent.value), d->mean < 0 ? less : "more",
-                        what);
-    if (high - low >= 1 && isfinite(high - low)) {
-        results_text_format(text, " (95%% CI %lld%% to %lld%%)", llround(low), llround(high));
-    }
-}
-
-// A gain that selected a setting is worth naming, even if it is below the usual threshold.
-static struct results_difference lost_work_gain(const struct tradeoff *t)
-{
-    struct results_difference lost = t->change.costs[RESULTS_COST_LOST_WORK];
-    lost.clear = lost.clear || -lost.mean >= lost.baseline_mean / 100;
-    return lost;
-}
-
-// Whether the balanced setting has other timeouts, and clearly less delay.
-static bool saves_delay(const struct tradeoff *t)
-{
-    const struct results_difference *delay = &t->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
-    return tradeoff_changes_timeout(t) && delay->clear && delay->mean < 0;
-}
 
 // Appends the values in which a point differs from another, as in "min-pause to 30 s".
 static void describe_differences(const struct survey *survey, uint32_t from, uint32_t point,
@@ -73,79 +33,53 @@ static void describe_differences(const struct survey *survey, uint32_t from, uin
     }
 }
 
-// The bytes hardly vary between runs, so they need no interval, and a small change is real.
-static void describe_bytes(const struct results_difference *bytes, struct results_text *text)
+// Less lost work usually means less delay, which is then left to the table.
+static unsigned select_gains(const struct claims *claims, bool names_delay)
 {
-    struct results_difference shown = *bytes;
-    shown.clear = (bytes->interval.low > 0 || bytes->interval.high < 0) &&
-                  fabs(bytes->mean) >= bytes->baseline_mean / 100;
-    shown.percent.interval = (struct results_interval){0};
-    if (bytes->baseline_mean > 0) {
-        results_text_add(text, ", for ");
-        describe_change(&shown, "fewer", "bytes", text);
-    }
+    const unsigned gains = claims_with_state(claims, CLAIM_BETTER);
+    const bool implies_delay = claims->of[CLAIM_LOST_WORK].state == CLAIM_BETTER && !names_delay;
+    return implies_delay ? gains & ~CLAIM_ONLY(CLAIM_DELAY) : gains;
 }
 
-static void describe_gain(const struct tradeoff *t, struct results_text *text)
+// Lost work, I/O and whatever gets worse are always named.
+static void describe_effect(const struct claims *claims, bool names_delay,
+                            struct results_text *text)
 {
-    const struct results_comparison *change = &t->change;
-    if (change->pairs == 0) {
-        results_text_add(text, t->balanced == t->least
-                                   ? "It loses the least work of the permitted values."
-                                   : "It is among the best of the permitted values.");
-        results_text_add(text, " The sweep does not include the current values.");
-        return;
-    }
-    const struct results_difference *delay = &change->costs[RESULTS_COST_EFFECTIVE_DELAY];
-    results_text_add(text, "Set ");
-    describe_differences(t->survey, t->survey->fixed, t->balanced, " to ", text);
-    results_text_add(text, tradeoff_fixes_matter(t->survey)
-                               ? ": compared with the fixes alone, the job then "
-                               : ": the job then ");
-    if (saves_delay(t)) {
-        results_text_add(text, "has ");
-        describe_change(delay, "less", "delay", text);
-        results_text_add(text, " and ");
-    }
-    results_text_add(text, "loses ");
-    struct results_difference lost = lost_work_gain(t);
-    describe_change(&lost, "less", "work", text);
-    describe_bytes(&change->costs[RESULTS_COST_BYTES], text);
+    claims_describe(claims,
+                    CLAIM_ONLY(CLAIM_LOST_WORK) | CLAIM_IO | select_gains(claims, names_delay) |
+                        claims_with_state(claims, CLAIM_WORSE),
+                    text);
     results_text_char(text, '.');
-    if (delay->clear && delay->mean > 0) {
-        results_text_add(text, " It has ");
-        describe_change(delay, "less", "delay", text);
-        results_text_char(text, '.');
-    }
-    double slowdown = results_slowdown(change);
-    if (slowdown >= 0.01) {
-        results_text_format(text, " A run without a failure takes %.0f%% longer.", 100 * slowdown);
-    }
-    if (results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER &&
-        change->bad.removed > change->bad.added) {
-        results_text_format(
-            text, " The change prevents a bad outcome in %" PRIu32 " of %" PRIu32 " runs.",
-            change->bad.removed - change->bad.added, (uint32_t)change->bad.share.n);
+    if (claims->slowdown_percent > 0) {
+        results_text_format(text, " A run without a failure takes %u%% longer.",
+                            claims->slowdown_percent);
     }
 }
 
-// Earlier releases recommended a change by the means, even if chance could explain them.
-static void describe_doubt(const struct tradeoff *t, struct results_text *text)
+static void describe_change(const struct tradeoff *t, struct results_text *text)
 {
     const struct survey *survey = t->survey;
-    bool is_certain =
-        t->change.pairs == 0 || t->change.costs[RESULTS_COST_LOST_WORK].interval.high < 0 ||
-        saves_delay(t) || results_judge_outcomes(&t->change) == RESULTS_CLEARLY_BETTER ||
-        survey->points[survey->fixed].flagged != NULL || survey->points[survey->fixed].is_excluded;
-    const struct hazard *rule = survey->fixed != SURVEY_NONE ? t->rows[survey->fixed].rule : NULL;
-    if (rule != NULL) {
-        results_text_format(text, " The current values have a known issue (%s).", rule->name);
-    } else if (!is_certain && selection_is_earlier(survey)) {
-        results_text_format(text, " With %" PRIu32 " run%s, that may be chance; add more.",
-                            t->change.pairs, t->change.pairs == 1 ? "" : "s");
-    } else if (t->n_new_seeds > 0) {
-        results_text_format(text, " A test with %" PRIu32 " new seeds was inconclusive.",
-                            t->n_new_seeds);
+    const bool is_advice = t->verdict != TRADEOFF_ONE_MOMENT;
+    if (survey->fixed == SURVEY_NONE) {
+        results_text_add(text, is_advice ? "Recommended: " : "Best at that moment: ");
+        tradeoff_describe_values(survey, t->balanced, text);
+        results_text_add(text,
+                         ". The sweep does not include the current values, which may be better.");
+        return;
+    }
+    results_text_add(text, is_advice ? "Set " : "Best at that moment is ");
+    describe_differences(survey, survey->fixed, t->balanced, is_advice ? " to " : " ", text);
+    results_text_add(text,
+                     tradeoff_fixes_matter(survey) ? ". Compared with the fixes alone: " : ": ");
+    describe_effect(&t->change, tradeoff_changes_timeout(t), text);
+    if (t->rows[survey->fixed].rule != NULL) {
+        results_text_format(text, " The current values have a known issue (%s).",
+                            t->rows[survey->fixed].rule->name);
+    }
+    if (is_advice && t->n_new_seeds > 0) {
+        results_text_format(text, " A test with %" PRIu32 " new seeds %s.", t->n_new_seeds,
+                            t->verdict == TRADEOFF_CONFIRMED ? "confirmed a gain"
+                                                             : "was inconclusive");
     }
 }
 
@@ -168,37 +102,20 @@ static void describe_heap(const struct tradeoff *t, struct results_text *text)
     }
 }
 
-// Names the timeouts with the largest clear gain in delay, if they were not recommended.
-static bool describe_unused_gain(const struct tradeoff *t, struct results_text *text)
+static void describe_forgone(const struct tradeoff *t, struct results_text *text)
 {
-    const struct survey *survey = t->survey;
-    struct results_comparison change = {0};
-    uint32_t fastest = t->balanced;
-    for (uint32_t i = 0; !survey->is_sensitivity && i < survey->n_points; i++) {
-        if (survey->points[i].all[SURVEY_DELAY].n > 0 && t->rows[i].grade > TRADEOFF_EQUALLY_GOOD &&
-            survey->points[i].all[SURVEY_DELAY].mean <
-                survey->points[fastest].all[SURVEY_DELAY].mean &&
-            selection_differ_in_timeouts(survey, t->balanced, i)) {
-            fastest = i;
-        }
+    const uint32_t point = (uint32_t)(t->forgone.candidate - t->survey->points);
+    results_text_add(text, "No tuning is recommended. With ");
+    describe_differences(t->survey, t->balanced, point, " ", text);
+    results_text_add(text, ", there is ");
+    claims_describe_gains(&t->forgone, select_gains(&t->forgone, point != t->least), text);
+    results_text_add(text, ", but ");
+    if (t->rows[point].grade == TRADEOFF_EQUALLY_GOOD) {
+        results_text_add(text, "that is too little to justify a change");
+    } else {
+        tradeoff_describe_reason(t->survey, point, t->rows[point], text);
     }
-    // Slower rows were compared with the overruled one, so only its reason explains the answer.
-    if (survey->rejected != SURVEY_NONE && survey->rejected != fastest &&
-        t->rows[survey->rejected].grade == TRADEOFF_OVERRULED) {
-        return false;
-    }
-    survey_compare(&survey->points[t->balanced], &survey->points[fastest], 0, UINT32_MAX, &change);
-    if (results_prefer(&change, RESULTS_COST_EFFECTIVE_DELAY) != RESULTS_CLEARLY_BETTER ||
-        !change.costs[RESULTS_COST_EFFECTIVE_DELAY].clear) {
-        return false;
-    }
-    tradeoff_describe_values(survey, fastest, text);
-    results_text_add(text, " causes ");
-    describe_change(&change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay", text);
-    results_text_add(text, ", but is not recommended: ");
-    tradeoff_describe_reason(survey, fastest, t->rows[fastest], text);
     results_text_char(text, '.');
-    return true;
 }
 
 static void describe_refutation(const struct tradeoff *t, struct results_text *text)
@@ -213,25 +130,18 @@ static void describe_refutation(const struct tradeoff *t, struct results_text *t
     results_text_add(text, ". No tuning is recommended.");
 }
 
-static void describe_keeping(const struct tradeoff *t, struct results_text *text)
+static void describe_keeping(const struct survey *survey, struct results_text *text)
 {
-    const struct survey *survey = t->survey;
-    struct results_comparison change;
-    survey_compare(&survey->points[t->balanced], &survey->points[t->least], 0, UINT32_MAX, &change);
-    const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
     if (survey->is_sensitivity) {
         results_text_add(text, "This sweep shows the effect of a setting, but selects none.");
     } else if (survey->fixed == SURVEY_NONE) {
         results_text_add(text, "The swept values do not clearly differ, so no change is "
                                "recommended.");
-    } else if (tradeoff_fixes_matter(survey)) {
+    } else if (survey->fixed != survey->current) {
         results_text_add(text, "No further tuning is recommended.");
-    } else if (lost->clear && lost->mean < 0) {
-        results_text_add(text, "The best values lose ");
-        describe_change(lost, "less", "work", text);
-        results_text_add(text, ", which is too little to justify a change.");
     } else {
-        results_text_add(text, "No swept value is clearly better than the current one.");
+        results_text_add(text,
+                         "Keep the current values: no permitted one clearly loses less work.");
     }
 }
 
@@ -257,14 +167,18 @@ static void describe_dilemma(const struct tradeoff *t, struct results_text *text
 
 static void describe_result(const struct tradeoff *tradeoff, struct results_text *text)
 {
+    // The sentence on the moment has said that nothing is recommended.
+    if (tradeoff->verdict == TRADEOFF_ONE_MOMENT && tradeoff->balanced == tradeoff->survey->fixed) {
+        return;
+    }
     table_begin_sentence(text);
-    if ((tradeoff->verdict == TRADEOFF_KEEP || tradeoff->verdict == TRADEOFF_REFUTED) &&
-        describe_unused_gain(tradeoff, text)) {
+    if (tradeoff->forgone.candidate != NULL) {
+        describe_forgone(tradeoff, text);
         return;
     }
     switch (tradeoff->verdict) {
     case TRADEOFF_KEEP:
-        describe_keeping(tradeoff, text);
+        describe_keeping(tradeoff->survey, text);
         break;
     case TRADEOFF_UNCLEAR:
         results_text_add(text, selection_is_earlier(tradeoff->survey)
@@ -273,18 +187,12 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
                                    : "No tuning is recommended yet.");
         break;
     case TRADEOFF_CONFIRMED:
-        describe_gain(tradeoff, text);
-        results_text_format(text, " A test with %" PRIu32 " new seeds confirmed a gain.",
-                            tradeoff->n_new_seeds);
-        break;
     case TRADEOFF_UNCONFIRMED:
-        describe_gain(tradeoff, text);
-        describe_doubt(tradeoff, text);
+    case TRADEOFF_ONE_MOMENT:
+        describe_change(tradeoff, text);
         break;
     case TRADEOFF_REFUTED:
         describe_refutation(tradeoff, text);
-        break;
-    case TRADEOFF_ONE_MOMENT:
         break;
     case TRADEOFF_CHOSEN:
         results_text_add(text, "This value is best for your objective.");
@@ -328,16 +236,6 @@ void tradeoff_print_resume(const struct survey *survey, struct results_page *pag
     }
 }
 
-static void describe_briefly(const struct results_difference *d, const char *less, const char *what,
-                             struct results_text *text)
-{
-    if (d->clear && d->baseline_mean > 0) {
-        results_text_format(text, "%s%.0f%% %s %s", text->size > 0 ? ", " : "About ",
-                            100 * fabs(d->mean) / d->baseline_mean, d->mean < 0 ? less : "more",
-                            what);
-    }
-}
-
 // Appends the failure types that the changed timeouts may harm, and that were not swept. Without
 // the current value, the direction of the change is unknown.
 static void describe_other_side(const struct tradeoff *t, enum scenario_failure_type swept,
@@ -364,30 +262,6 @@ static void describe_other_side(const struct tradeoff *t, enum scenario_failure_
     }
 }
 
-// Fewer bad outcomes come first, because they decide before any cost does.
-static void describe_prevented(const struct tradeoff *t, const struct survey_setup *setup,
-                               struct results_text *text)
-{
-    const bool is_output = t->change.wrong.share.mean < 0;
-    const struct results_shift *shift = is_output ? &t->change.wrong : &t->change.bad;
-    if (results_judge_outcomes(&t->change) != RESULTS_CLEARLY_BETTER) {
-        return;
-    }
-    results_text_add(text, is_output ? "Wrong output" : "A bad outcome");
-    // Any of several faults can be the cause, and the members of a pooled point can differ in
-    // theirs.
-    const bool has_one_type = setup->failure == SCENARIO_FAILURE_SCENARIO ||
-                              (setup->failure != SCENARIO_FAILURE_COUNT && setup->n_faults == 1);
-    if (has_one_type && t->survey->points[t->balanced].n_members == 0) {
-        results_text_format(text, " %s", scenario_failure_occasion(setup->failure).text);
-    }
-    results_text_format(text, " in %" PRIu32 " of %" PRIu32 " runs instead of %" PRIu32,
-                        shift->after, shift->n_after, shift->before);
-    if (shift->n_before != shift->n_after) {
-        results_text_format(text, " of %" PRIu32, shift->n_before);
-    }
-}
-
 static void describe_zero_pause(const struct tradeoff *t, struct results_text *cost)
 {
     for (uint32_t a = 0; a < t->survey->n_axes; a++) {
@@ -400,52 +274,37 @@ static void describe_zero_pause(const struct tradeoff *t, struct results_text *c
 }
 
 // Screens show the first sentence, and the next one if it has the label of a cost.
-void tradeoff_describe_cost(const struct tradeoff *tradeoff, const struct survey_setup *setup,
-                            struct results_text *text)
+void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text)
 {
+    const struct claims *change = &tradeoff->change;
+    const unsigned gains = select_gains(change, tradeoff_changes_timeout(tradeoff));
     struct results_text cost = {0};
-    const struct survey *survey = tradeoff->survey;
-    struct results_difference lost = lost_work_gain(tradeoff);
-    const struct results_difference *bytes = &tradeoff->change.costs[RESULTS_COST_BYTES];
-    bool has_cost = bytes->clear && bytes->mean > 0 && bytes->baseline_mean > 0;
-    describe_prevented(tradeoff, setup, text);
-    if (saves_delay(tradeoff)) {
-        describe_briefly(&tradeoff->change.costs[RESULTS_COST_EFFECTIVE_DELAY], "less", "delay",
-                         text);
+    if (gains != 0) {
+        const size_t start = text->size;
+        claims_describe_gains(change, gains, text);
+        text->data[start] = (char)toupper((unsigned char)text->data[start]);
+        results_text_char(text, '.');
+    } else if (tradeoff->verdict == TRADEOFF_CHOSEN) {
+        results_text_add(text, "This value is best for your objective.");
+    } else if (change->baseline == NULL) {
+        results_text_add(text, "The best swept value; not compared with the current one.");
+    } else {
+        results_text_add(text, "The best permitted value, without a clear gain.");
     }
-    // The comment has no room for an interval that would qualify the gain.
-    lost.clear = lost.clear && !(lost.interval.low < 0 && lost.interval.high > 0);
-    describe_briefly(&lost, "less", "lost work", text);
-    if (!has_cost) {
-        describe_briefly(bytes, "fewer", "bytes", text);
-    }
-    for (uint32_t a = 0; text->size > 0 && a < survey->n_axes; a++) {
-        struct results_text range = {0};
-        if (tradeoff_changes_axis(tradeoff, a) &&
-            tradeoff_describe_range(tradeoff, a, &range) > 1) {
-            results_text_format(text, "; about the same for %s", results_text_string(&range));
-        }
-        results_text_release(&range);
-    }
-    if (has_cost && bytes->mean >= bytes->baseline_mean) {
-        results_text_format(&cost, "%.1f times the bytes", 1 + bytes->percent.value / 100);
-    } else if (has_cost) {
-        results_text_format(&cost, "%.0f%% more bytes", bytes->percent.value);
-    }
+    claims_list(change, claims_with_state(change, CLAIM_WORSE), &cost);
     describe_zero_pause(tradeoff, &cost);
-    describe_other_side(tradeoff, setup->failure, &cost);
-    results_text_add(text, text->size > 0  ? "."
-                           : cost.size > 0 ? "The best of the swept values."
-                                           : "");
+    describe_other_side(tradeoff, tradeoff->setup.failure, &cost);
     if (cost.size > 0) {
         results_text_format(text, " " HAZARD_COST_LABEL "%s.", results_text_string(&cost));
     }
     results_text_release(&cost);
-    describe_result(tradeoff, text);
+    if (change->baseline != NULL) {
+        describe_result(tradeoff, text);
+    }
     describe_heap(tradeoff, text);
 }
 
-// --- what more runs could change, and what stays -------------------------------------------------
+// --- what more runs could change -----------------------------------------------------------------
 
 // The point that a best guess was compared with.
 static uint32_t find_rival(const struct tradeoff *t, uint32_t guess)
@@ -463,16 +322,16 @@ static void describe_guess(const struct tradeoff *t, uint32_t guess, struct resu
 {
     const struct survey *survey = t->survey;
     const uint32_t rival = find_rival(t, guess);
-    const struct results_difference lost =
-        survey_compare_metric(&survey->points[rival], &survey->points[guess], SURVEY_LOST_WORK);
+    const struct claim lost =
+        claims_compare_metric(&survey->points[rival], &survey->points[guess], SURVEY_LOST_WORK);
     table_begin_sentence(text);
     results_text_add(text, "The best guess is ");
     describe_differences(survey, rival, guess, " ", text);
     if (t->verdict == TRADEOFF_UNCLEAR && t->n_new_seeds > 0) {
         results_text_format(text, ", but %" PRIu32 " new seeds showed no gain.", t->n_new_seeds);
-    } else if (isfinite(lost.percent.interval.high) && lost.percent.interval.high >= 0) {
+    } else if (lost.state == CLAIM_UNCLEAR) {
         results_text_format(text, ", but its gain is not clear (95%% CI of lost work: %s).",
-                            results_change_range(lost.percent).text);
+                            results_change_range(lost.change).text);
     } else {
         results_text_add(text, ", but its gain is not clear.");
     }
@@ -518,51 +377,6 @@ static void describe_possible_choices(const struct tradeoff *t, struct results_t
     results_text_add(text, text->size > start ? "." : "");
 }
 
-static bool keeps_axis(const struct tradeoff *t, uint32_t axis)
-{
-    const struct survey *survey = t->survey;
-    return !tradeoff_is_given(&survey->axes[axis]) && survey->axes[axis].n_values > 1 &&
-           survey->points[t->balanced].values[axis] == survey->points[survey->current].values[axis];
-}
-
-static bool keeps_timeout(const struct survey *sensitivity)
-{
-    return sensitivity->n_axes > 0 && sensitivity->axes[0].is_timeout &&
-           sensitivity->current_value[0] != '\0' &&
-           strcmp(sensitivity->current_value, sensitivity->fixed_value) == 0;
-}
-
-static void describe_kept(const struct tradeoff *t, struct results_text *text)
-{
-    const struct survey *survey = t->survey;
-    uint32_t n_timeouts = 0;
-    for (uint32_t i = 0; !survey->hides_sensitivities && i < survey->n_sensitivities; i++) {
-        n_timeouts += keeps_timeout(&survey->sensitivities[i]) ? 1 : 0;
-    }
-    bool keeps_all_timeouts = n_timeouts > 1 && n_timeouts == survey->n_sensitivities;
-    uint32_t left = keeps_all_timeouts ? 1 : n_timeouts;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        left += keeps_axis(t, a) ? 1 : 0;
-    }
-    if (left == 0) {
-        return;
-    }
-    results_text_add(text, " Keep ");
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (keeps_axis(t, a)) {
-            results_shown(text, survey_axis_title(&survey->axes[a]));
-            table_separate(--left, text);
-        }
-    }
-    for (uint32_t i = 0; !keeps_all_timeouts && left > 0; i++) {
-        if (keeps_timeout(&survey->sensitivities[i])) {
-            results_shown(text, survey_axis_title(&survey->sensitivities[i].axes[0]));
-            table_separate(--left, text);
-        }
-    }
-    results_text_add(text, keeps_all_timeouts ? "the timeouts." : ".");
-}
-
 // --- the headline --------------------------------------------------------------------------------
 
 static void describe_caveats(const struct tradeoff *t, struct results_text *text)
@@ -584,41 +398,30 @@ static void describe_caveats(const struct tradeoff *t, struct results_text *text
     }
 }
 
+static void describe_fixes(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey *survey = t->survey;
+    if (survey->fixed == survey->current || survey->fixed == SURVEY_NONE ||
+        !tradeoff_recommends_fixes(t)) {
+        return;
+    }
+    table_begin_sentence(text);
+    if (t->overall.baseline == NULL || !tradeoff_fixes_matter(survey)) {
+        results_text_add(text, "Apply the fixes below.");
+        return;
+    }
+    // Bytes that rise from zero have no percentage.
+    const struct claim *bytes = &t->overall.of[CLAIM_BYTES];
+    results_text_add(text, !bytes->is_identical && isnan(bytes->change.value)
+                               ? "Enable job recovery with the options below: "
+                               : "Apply the options below: ");
+    describe_effect(&t->overall, false, text);
+}
+
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text)
 {
     const struct survey *survey = tradeoff->survey;
-    const struct results_comparison *overall = &tradeoff->overall;
-    const struct results_difference *lost = &overall->costs[RESULTS_COST_LOST_WORK];
-    const struct results_difference *bytes = &overall->costs[RESULTS_COST_BYTES];
-    const struct results_difference *delay = &overall->costs[RESULTS_COST_EFFECTIVE_DELAY];
-    bool has_gain = tradeoff_fixes_matter(tradeoff->survey) && lost->clear && lost->mean < 0;
-    if (has_gain) {
-        table_begin_sentence(text);
-        results_text_format(text, "%s: %.0f%% less lost work",
-                            bytes->baseline_mean <= 0 && bytes->mean > 0
-                                ? "Enable job recovery with the options below"
-                                : "Apply the options below",
-                            -100 * lost->mean / lost->baseline_mean);
-        if (delay->mean > 0) {
-            describe_briefly(delay, "less", "delay", text);
-        }
-        results_text_char(text, '.');
-    } else if (survey->fixed != survey->current && survey->fixed != SURVEY_NONE &&
-               tradeoff_recommends_fixes(tradeoff)) {
-        table_begin_sentence(text);
-        results_text_add(text, "Apply the fixes below.");
-        if (lost->clear && lost->mean > 0 && lost->baseline_mean > 0) {
-            results_text_add(text, " The cost is ");
-            describe_change(lost, "less", "lost work", text);
-            results_text_add(text, " in these runs.");
-        }
-    }
-    if (survey->fixed == SURVEY_NONE && tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
-        table_begin_sentence(text);
-        results_text_add(text, "Recommended: ");
-        tradeoff_describe_values(survey, tradeoff->balanced, text);
-        results_text_char(text, '.');
-    }
+    describe_fixes(tradeoff, text);
     describe_result(tradeoff, text);
     size_t before_guesses = text->size;
     tradeoff_describe_guesses(tradeoff, text);
@@ -626,10 +429,6 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
     if (tradeoff_recommends(tradeoff)) {
         describe_caveats(tradeoff, text);
         describe_possible_choices(tradeoff, text);
-    }
-    if (tradeoff_recommends(tradeoff) && survey->current != SURVEY_NONE &&
-        !survey->is_sensitivity) {
-        describe_kept(tradeoff, text);
     }
     if (tradeoff->verdict != TRADEOFF_INCOMPLETE) {
         tradeoff_describe_gaps(tradeoff->survey, text);

@@ -31,43 +31,29 @@ static bool shows_objective(const struct table_builder *b)
     return b->study->objective != NULL && b->study->objective->name != NULL;
 }
 
-// The rows of a shard have few seeds in common, and only those are compared.
-static bool lacks_pairs(const struct survey *survey, uint32_t index)
-{
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    const struct survey_point *point = &survey->points[index];
-    const size_t n = survey_compare_metric(fixed, point, SURVEY_LOST_WORK).n;
-    const bool omits_fixed = n < fixed->all[SURVEY_LOST_WORK].n;
-    const bool omits_own = n < point->all[SURVEY_LOST_WORK].n;
-    // One row may have a subset of the other's seeds, unless that is a single seed.
-    return n > 1 ? omits_fixed && omits_own : omits_fixed || omits_own;
-}
-
 static void add_change(const struct table_builder *b, struct row row, struct sweep_table *table)
 {
     struct util_table *cells = &table->cells;
-    struct results_change_percent change = {.value = RESULTS_UNKNOWN};
     if (shows_objective(b) && row.n == 1) {
         uint32_t point = survey_point_index(b->study->survey, row.survey->points[row.points[0]].id);
         const char *cell = b->study->objective->cells[point];
         util_table_add(cells, cell != NULL ? cell : "-");
         return;
     }
-    if (row.n == 1 && row.points[0] != row.survey->fixed) {
-        change = survey_lost_change(row.survey, row.points[0]);
-    }
-    const bool has_width = change.interval.low < change.interval.high;
-    if (!isnan(change.value) && !has_width && lacks_pairs(row.survey, row.points[0])) {
-        util_table_add(cells, "too few runs");
+    if (row.n != 1 || row.points[0] == row.survey->fixed || row.survey->fixed == SURVEY_NONE) {
+        util_table_add(cells, "-");
         return;
     }
+    const struct claim lost = claims_lost_change(row.survey, row.points[0]);
     // An interval without width would claim that there is certainly no effect.
-    if (fabs(change.value) <= 0 && !has_width) {
+    if (lost.is_identical) {
         table->has_same = true;
         util_table_add(cells, "same");
-        return;
+    } else if (!isnan(lost.change.value)) {
+        util_table_add(cells, results_change_range(lost.change).text);
+    } else {
+        util_table_add(cells, lost.state == CLAIM_UNKNOWN ? "too few runs" : "-");
     }
-    util_table_add(cells, isnan(change.value) ? "-" : results_change_range(change).text);
 }
 
 void table_add_losses(const struct table_builder *b, struct row row, struct sweep_table *table)
@@ -146,7 +132,7 @@ struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
 enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct survey *survey)
 {
     bool has_changes =
-        survey->n_points > 1 && !isnan(survey_lost_change(survey, survey->fixed).value);
+        survey->n_points > 1 && !isnan(claims_lost_change(survey, survey->fixed).change.value);
     return has_changes || shows_objective(b) ? SWEEP_TABLE_CHANGES : SWEEP_TABLE_COSTS;
 }
 

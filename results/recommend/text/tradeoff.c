@@ -57,25 +57,6 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
     }
 }
 
-bool tradeoff_fixes_matter(const struct survey *survey)
-{
-    static const enum survey_metric shown[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
-    if (survey->fixed == SURVEY_NONE || survey->fixed == survey->current) {
-        return false;
-    }
-    if (survey->current == SURVEY_NONE) {
-        return true;
-    }
-    const struct survey_point *current = &survey->points[survey->current];
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    bool differs = current->outcomes.bad != fixed->outcomes.bad;
-    for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
-        double mean = current->all[shown[i]].mean;
-        differs = differs || fabs(fixed->all[shown[i]].mean - mean) > 0.01 * fabs(mean);
-    }
-    return differs;
-}
-
 const char *table_name_choice(const struct tradeoff *tradeoff)
 {
     return tradeoff_is_for_one_moment(tradeoff) ? "best" : "recommended";

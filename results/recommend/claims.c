@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/recommend/claims.h"
+
+// The rows of a shard have few seeds in common, and only those are compared.
+static bool lacks_pairs(size_t n_pairs, uint64_t n_baseline, uint64_t n_candidate)
+{
+    // One row may have a subset of the other's seeds, unless that is a single seed.
+    return n_pairs > 1 ? n_pairs < n_baseline && n_pairs < n_candidate
+                       : n_pairs < n_baseline || n_pairs < n_candidate;
+}
+
+// A few pairs can agree by chance. Their interval then has no width, and would claim certainty.
+static struct claim judge(const struct survey_point *baseline, const struct survey_point *candidate,
+                          const struct results_difference *difference)
+{
+    const bool has_width = difference->interval.low < difference->interval.high;
+    return !has_width && lacks_pairs(difference->n, baseline->n_runs, candidate->n_runs)
+               ? claim_unknown()
+               : claim_of_cost(difference);
+}
+
+// Any of several faults can be the cause, and the members of a pooled point can differ in theirs.
+static enum scenario_failure_type find_scope(const struct survey_point *point,
+                                             const struct survey_setup *setup)
+{
+    const bool has_one_type = setup != NULL && setup->n_faults == 1 && point->n_members == 0 &&
+                              setup->failure != SCENARIO_FAILURE_COUNT &&
+                              setup->failure != SCENARIO_FAILURE_NONE;
+    return has_one_type ? setup->failure : SCENARIO_FAILURE_SCENARIO;
+}
+
+struct claims claims_compare(const struct survey_point *baseline,
+                             const struct survey_point *candidate, const struct survey_setup *setup)
+{
+    static const enum results_cost costs[CLAIM_METRICS] = {
+        [CLAIM_LOST_WORK] = RESULTS_COST_LOST_WORK,
+        [CLAIM_DELAY] = RESULTS_COST_EFFECTIVE_DELAY,
+        [CLAIM_BYTES] = RESULTS_COST_BYTES,
+        [CLAIM_REQUESTS] = RESULTS_COST_REQUESTS};
+    struct results_comparison comparison;
+    survey_compare(baseline, candidate, 0, UINT32_MAX, &comparison);
+    const double slowdown_percent = 100 * results_slowdown(&comparison);
+    struct claims claims = {.baseline = baseline,
+                            .candidate = candidate,
+                            .failure = find_scope(candidate, setup),
+                            .is_pooled = candidate->n_members > 0,
+                            .of = {[CLAIM_OUTCOMES] = claim_of_outcomes(&comparison)},
+                            .counts_wrong_output = comparison.wrong.share.clear};
+    claims.counts = claims.counts_wrong_output ? comparison.wrong : comparison.bad;
+    claims.slowdown_percent = slowdown_percent >= 1 ? (unsigned)llround(slowdown_percent) : 0;
+    for (enum claim_metric metric = CLAIM_LOST_WORK; metric < CLAIM_METRICS; metric++) {
+        claims.of[metric] = judge(baseline, candidate, &comparison.costs[costs[metric]]);
+    }
+    return claims;
+}
+
+struct claim claims_compare_metric(const struct survey_point *baseline,
+                                   const struct survey_point *candidate, enum survey_metric metric)
+{
+    const struct results_difference difference = survey_compare_metric(baseline, candidate, metric);
+    return judge(baseline, candidate, &difference);
+}
+
+struct claim claims_lost_change(const struct survey *survey, uint32_t point)
+{
+    if (survey->fixed == SURVEY_NONE || survey->is_sensitivity) {
+        return claim_unknown();
+    }
+    return claims_compare_metric(&survey->points[survey->fixed], &survey->points[point],
+                                 SURVEY_LOST_WORK);
+}
+
+unsigned claims_with_state(const struct claims *claims, enum claim_state state)
+{
+    unsigned metrics = 0;
+    for (enum claim_metric metric = 0; metric < CLAIM_METRICS; metric++) {
+        metrics |= claims->of[metric].state == state ? CLAIM_ONLY(metric) : 0;
+    }
+    return metrics;
+}
