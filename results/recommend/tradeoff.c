@@ -247,6 +247,13 @@ uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis)
                                                                : tradeoff->balanced;
 }
 
+bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)
+{
+    return survey->points[point].n_runs > 0 &&
+           (point != survey->current || survey->fixed == survey->current ||
+            survey->fixed == SURVEY_NONE);
+}
+
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)
 {
     const struct survey_point *center = &tradeoff->survey->points[tradeoff_center(tradeoff, axis)];

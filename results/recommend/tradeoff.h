@@ -96,6 +96,8 @@ bool tradeoff_recommends_fixes(const struct tradeoff *tradeoff);
 uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff);
 // The point around which the table of an axis varies it.
 uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
+// Whether a point has runs, and is not the one without the sweep's fixes.
+bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point);
 // Whether a point has runs, and differs from that center at most in the axis.
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);
 // The row of a point of a sensitivity sweep, on which the sweep file has decided.

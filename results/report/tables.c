@@ -80,4 +80,5 @@ void overview_table(const struct sweep_table *table, enum overview_markup markup
     add_sentences(markup, &table->others, text);
     (markup == OVERVIEW_HTML ? add_html : add_markdown)(table, text);
     add_sentences(markup, &table->notes, text);
+    add_sentences(markup, &table->lines, text);
 }

@@ -120,10 +120,16 @@ struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
                                                         [SWEEP_TABLE_CHANGES] = COST_COLUMNS + 1,
                                                         [SWEEP_TABLE_SIDES] =
                                                             2 * SWEEP_TABLE_SIDE_COLUMNS};
+    return table_begin_with(b, n_labels, numbers[kind], kind);
+}
+
+struct sweep_table *table_begin_with(struct table_builder *b, uint32_t n_labels, uint32_t n_figures,
+                                     enum sweep_table_kind kind)
+{
     struct sweep_table *table = &b->out->tables[b->out->n++];
     table->kind = kind;
     table->condition = b->condition;
-    memset(table->alignment, 'r', n_labels + numbers[kind]);
+    memset(table->alignment, 'r', n_labels + n_figures);
     memset(table->alignment, 'l', n_labels);
     util_table_init(&table->cells, table->alignment);
     return table;

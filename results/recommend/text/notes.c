@@ -8,8 +8,6 @@
 #include "flink/hazards/keys.h"
 #include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
-#include "results/recommend/decision.h"
-#include "results/recommend/earlier_rules.h"
 #include "results/recommend/text/parts.h"
 #include "util/names.h"
 #include "util/shown.h"
@@ -187,6 +185,10 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
     const struct survey *survey = b->survey;
     bool has_other_runs = false;
     const struct study_objective *objective = b->study->objective;
+    if (kind == SWEEP_TABLE_GRID && survey->fixed != survey->current) {
+        table_begin_sentence(text);
+        results_text_add(text, "These cells have the fixes.");
+    }
     if (kind == SWEEP_TABLE_CHANGES) {
         table_begin_sentence(text);
         results_text_add(text,
@@ -249,9 +251,31 @@ static const char *find_log_reason(const struct table_builder *b, bool is_pause,
     return NULL;
 }
 
-void table_explain_flat(const struct table_builder *b, const struct survey_axis *axis,
-                        const struct table_losses *losses, bool has_range, const char *earlier,
-                        struct results_text *text)
+void table_note_no_effect(const struct table_builder *b, uint32_t a, struct results_text *text)
+{
+    const struct survey_axis *axis = &b->survey->axes[a];
+    uint32_t low = SURVEY_NONE;
+    uint32_t high = 0;
+    for (uint32_t i = 0; i < b->survey->n_points; i++) {
+        const uint32_t value = b->survey->points[i].values[a];
+        if (tradeoff_is_in_grid(b->survey, i) && value != SURVEY_NONE) {
+            low = value < low ? value : low;
+            high = value > high ? value : high;
+        }
+    }
+    results_text_add(text, b->effects[a] == EFFECT_NONE ? "No effect in these runs"
+                                                        : "Less than 5% effect in these runs");
+    if (axis->numeric && low < high) {
+        results_text_add(text, " from ");
+        results_shown(text, axis->texts[low]);
+        results_text_add(text, " to ");
+        results_shown(text, axis->texts[high]);
+    }
+    results_text_char(text, '.');
+}
+
+void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
+                        const struct table_losses *losses, struct results_text *text)
 {
     const struct survey_setup *c = &b->setup;
     bool is_wait = is_option(axis, KEY_WORKER_WAIT);
@@ -265,80 +289,24 @@ void table_explain_flat(const struct table_builder *b, const struct survey_axis 
         reason = find_log_reason(b, is_option(axis, KEY_MIN_PAUSE), losses);
     } else if (is_wait && c->failure == SCENARIO_FAILURE_KILLED && c->n_faults == 1 &&
                losses->most[MODEL_CAUSE_WORKER_LATE] <= 0) {
-        reason = "No TaskManager reported late; try --failure node-loss.";
+        reason = "No TaskManager reported late.";
     }
-    if (!has_range) {
+    // The settings of the event log often share their reason.
+    if (reason != NULL && reason != b->last_reason) {
         table_begin_sentence(text);
-        results_text_add(text, "No clear effect on failures, lost work or delay.");
-    }
-    if (reason != NULL && strstr(earlier, reason) == NULL) {
-        results_text_format(text, " %s", reason);
+        results_text_add(text, reason);
+        b->last_reason = reason;
     }
 }
 
-// Whether the values of a range differ by more than the usual margin, as small amounts may.
-static bool has_wide_range(const struct tradeoff *t, uint32_t axis)
-{
-    bool is_good[SURVEY_GROUPS_MAX];
-    double least_ns = (double)INFINITY;
-    double most_ns = 0;
-    (void)tradeoff_find_good_values(t, axis, is_good);
-    for (uint32_t i = 0; i < t->survey->n_points; i++) {
-        const struct survey_point *point = &t->survey->points[i];
-        if (tradeoff_is_in_table(t, axis, i) && point->values[axis] != SURVEY_NONE &&
-            is_good[point->values[axis]]) {
-            least_ns = fmin(least_ns, point->all[SURVEY_LOST_WORK].mean);
-            most_ns = fmax(most_ns, point->all[SURVEY_LOST_WORK].mean);
-        }
-    }
-    return most_ns > (1 + DECISION_LOST_WORK_MARGIN) * least_ns;
-}
-
-static uint32_t count_settings(const struct survey *survey)
-{
-    uint32_t n = 0;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        n += !tradeoff_is_given(&survey->axes[a]) && survey->axes[a].n_values > 1 ? 1 : 0;
-    }
-    return n;
-}
-
-bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text)
-{
-    struct results_text range = {0};
-    uint32_t n = tradeoff_describe_range(b->tradeoff, axis, &range);
-    const char *values = results_text_string(&range);
-    if (n > 0) {
-        table_begin_sentence(text);
-    }
-    if (n == 1) {
-        uint32_t low = 0;
-        uint32_t high = 0;
-        const bool is_close =
-            tradeoff_find_possible_choices(b->tradeoff, axis, &low, &high) && low < high;
-        results_text_format(text, "No other value %s as good as %s%s.", is_close ? "seems" : "is",
-                            values,
-                            b->survey->is_stepwise || count_settings(b->survey) < 2
-                                ? ""
-                                : ", with the other settings as recommended");
-    } else if (n > 1 && selection_rule_of(b->survey)->negligible_ns > 0 &&
-               has_wide_range(b->tradeoff, axis)) {
-        results_text_format(text, "About the same lost work (within %d s of the job): %s.",
-                            DECISION_NEGLIGIBLE_S, values);
-    } else if (n > 1) {
-        results_text_format(text, "About the same lost work: %s.", values);
-    }
-    results_text_release(&range);
-    return n > 0;
-}
-
-void table_describe_other_settings(const struct survey *survey, const struct survey_point *point,
+void table_describe_other_settings(const struct table_builder *b, const struct survey_point *point,
                                    uint32_t varied, struct results_text *text)
 {
+    const struct survey *survey = b->survey;
     size_t start = text->size;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
-        if (a == varied || tradeoff_is_given(axis) || axis->n_values < 2 ||
+        if (a == varied || b->is_omitted[a] || tradeoff_is_given(axis) || axis->n_values < 2 ||
             point->values[a] == SURVEY_NONE || (varied == SURVEY_NONE && !axis->is_log_setting)) {
             continue;
         }

@@ -4,6 +4,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_TEXT_PARTS_H
 #define RECOUP_RESULTS_RECOMMEND_TEXT_PARTS_H
 
+#include "results/recommend/effect.h"
 #include "results/recommend/text/tables.h"
 #include "util/estimate.h"
 
@@ -27,6 +28,9 @@ struct table_builder {
     const struct survey_point *center; // the balanced point
     struct survey_setup setup;         // of the center
     uint32_t condition;                // as in struct sweep_table
+    enum effect effects[SURVEY_AXES_MAX]; // of the varied axes
+    bool is_omitted[SURVEY_AXES_MAX];     // the axis has a line instead of rows
+    const char *last_reason;              // of table_explain_flat
     const struct results_style *style;
     bool omits_margins[SWEEP_TABLE_KINDS];
     struct util_unit delay_unit, work_unit; // of all tables
@@ -41,6 +45,11 @@ struct table_builder {
 // Starts a table with `n_labels` columns of text. The caller adds their headings.
 struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
                                 enum sweep_table_kind kind);
+// Starts a table with any number of columns of figures.
+struct sweep_table *table_begin_with(struct table_builder *b, uint32_t n_labels, uint32_t n_figures,
+                                     enum sweep_table_kind kind);
+// Removes the last table.
+void table_discard(struct sweep_tables *tables);
 // Adds a user's text and `rest`, which can be NULL, as one cell, and releases `rest`.
 void table_add_label(struct util_table *cells, const char *value, struct results_text *rest);
 // What the balanced point is called: "recommended", or only "best" for one moment of failure.
@@ -64,15 +73,19 @@ struct results_outcomes table_count_outcomes(struct row row);
 // current values, or for an objective.
 enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct survey *survey);
 
-// --- tables (settings.c, conditions.c, timeouts.c) -----------------------------------------------
+// --- tables (settings.c, grid.c, conditions.c, timeouts.c) ---------------------------------------
 
 // Adds the tables of the builder's condition. Returns the index of the first one with settings.
 uint32_t table_add_settings(struct table_builder *b);
+// Adds a table with a cell for each point, which are sorted by their values and differ in at least
+// two axes. Returns false, and adds nothing, if it would be too large.
+bool table_add_grid(struct table_builder *b, struct row points, const uint32_t *axes,
+                    uint32_t n_axes);
 // Whether an axis has so many values that tables show them in groups.
 bool table_is_grouped(const struct survey_axis *axis);
 // Adds the table with the rows of all conditions, or only the shown one if there are too many.
 struct sweep_table *table_add_conditions(struct table_builder *b);
-// Adds a table for each sensitivity sweep.
+// Adds a table for each sensitivity sweep, or one row for a timeout that stays.
 void table_add_sensitivities(struct table_builder *b);
 
 // --- sentences (notes.c, with.c) --------------------------------------------------------
@@ -92,17 +105,14 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
                             struct results_text *text);
 // Accounts for the points of a row.
 void table_losses_add(struct table_losses *losses, struct row row);
-// Appends a sentence that an axis changes neither failures, lost work nor delay, unless its range
-// implies that. It gives a reason only if the causes of the lost work show one, and the `earlier`
-// notes lack it.
-void table_explain_flat(const struct table_builder *b, const struct survey_axis *axis,
-                        const struct table_losses *losses, bool has_range, const char *earlier,
-                        struct results_text *text);
-// Appends a sentence with the equally good values of an axis. Returns false if it has none.
-bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text);
+// Appends a sentence that an axis has no effect, or a small one.
+void table_note_no_effect(const struct table_builder *b, uint32_t axis, struct results_text *text);
+// Appends why an axis does not change the lost work, if the causes of that show a new reason.
+void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
+                        const struct table_losses *losses, struct results_text *text);
 // Appends the values of the settings that a table does not vary, as in "With min-pause 3 min:".
 // `varied` is its axis, or SURVEY_NONE to name the settings of the event log.
-void table_describe_other_settings(const struct survey *survey, const struct survey_point *point,
+void table_describe_other_settings(const struct table_builder *b, const struct survey_point *point,
                                    uint32_t varied, struct results_text *text);
 // Appends a sentence if a short value of a sensitivity sweep loses the work of live TaskManagers.
 void table_note_late_reports(const struct survey *survey, struct results_text *text);
@@ -116,6 +126,8 @@ void table_note_with(struct table_builder *b, const struct survey *survey, uint3
 // shows. `value` names the row.
 void table_note_slow_failures(struct table_builder *b, struct row row, const char *value,
                               struct results_text *text);
+// The columns by which a table exceeds the terminal.
+uint32_t table_find_excess(const struct sweep_table *table, const struct results_style *style);
 // Sets is_wide[kind] for each kind of table that exceeds the terminal. Returns whether one is new.
 bool sweep_tables_find_wide(struct sweep_tables *tables, const struct results_style *style,
                             bool is_wide[SWEEP_TABLE_KINDS]);

@@ -36,6 +36,7 @@ static void align_columns(struct sweep_tables *tables)
             const struct util_table *other = &tables->tables[k].cells;
             for (uint32_t c = 0;
                  tables->tables[i].kind == tables->tables[k].kind &&
+                 tables->tables[i].kind != SWEEP_TABLE_GRID &&
                  (tables->tables[i].condition == SURVEY_NONE) ==
                      (tables->tables[k].condition == SURVEY_NONE) &&
                  strcmp(cells->alignment, other->alignment) == 0 && cells->alignment[c] != '\0';
@@ -47,8 +48,7 @@ static void align_columns(struct sweep_tables *tables)
     }
 }
 
-// The columns by which a table exceeds the terminal.
-static uint32_t find_excess(struct sweep_table *table, const struct results_style *style)
+uint32_t table_find_excess(const struct sweep_table *table, const struct results_style *style)
 {
     uint32_t limit = style->width > WIDTH ? style->width : WIDTH;
     uint32_t width = 0;
@@ -65,7 +65,7 @@ bool sweep_tables_find_wide(struct sweep_tables *tables, const struct results_st
     align_columns(tables);
     for (uint32_t i = 0; i < tables->n; i++) {
         struct sweep_table *table = &tables->tables[i];
-        if (!is_wide[table->kind] && find_excess(table, style) > 0) {
+        if (!is_wide[table->kind] && table_find_excess(table, style) > 0) {
             is_new = is_wide[table->kind] = true;
         }
     }
@@ -112,8 +112,8 @@ static uint32_t measure_values(const struct util_table *cells, size_t column)
     return width;
 }
 
-// Narrows the columns of labels until the table fits. The last one has the marks, and its labels
-// may take a line of their own. Only if that is not enough are headings broken, at `breaks`.
+// Narrows the columns of labels until the table fits. Of several, the headings are broken first, at
+// `breaks`. The last one has the marks, and its labels may take a line of their own.
 static void narrow_labels(struct sweep_table *table, const struct results_style *style,
                           size_t breaks[UTIL_TABLE_COLUMNS_MAX])
 {
@@ -123,10 +123,9 @@ static void narrow_labels(struct sweep_table *table, const struct results_style 
     for (size_t c = 1; c <= last; c++) {
         headings[c] = headings[c - 1] + strlen(headings[c - 1]) + 1;
     }
-    bool must_break =
-        last > 0 && find_excess(table, style) > widths[last] - results_columns_of(headings[last]);
+    const bool must_break = last > 0;
     for (size_t c = 0; c <= last; c++) {
-        uint32_t excess = find_excess(table, style);
+        uint32_t excess = table_find_excess(table, style);
         uint32_t whole = results_columns_of(headings[c]);
         uint32_t at = must_break ? (uint32_t)find_break(headings[c]) : 0;
         uint32_t least = at == 0 ? whole : at > whole - at ? at : whole - at;
@@ -204,6 +203,9 @@ static void print_cells(const struct sweep_table *table, const size_t *breaks,
         results_text_repeat(&line, " ", start - used);
         results_text_add(&line, cell);
         if (c == n - 1) {
+            while (line.size > 0 && line.data[line.size - 1] == ' ') {
+                line.data[--line.size] = '\0';
+            }
             results_page_color(page, i == n ? RESULTS_BOLD : RESULTS_PLAIN,
                                results_text_string(&line));
             results_page_line(page);
@@ -214,6 +216,18 @@ static void print_cells(const struct sweep_table *table, const size_t *breaks,
         }
     }
     results_text_release(&line);
+}
+
+static void print_lines(const char *lines, struct results_page *page)
+{
+    if (*lines != '\0') {
+        results_page_line(page);
+    }
+    for (; *lines != '\0'; lines = strchr(lines, '\n') + 1) {
+        struct results_text line = {0};
+        results_text_bytes(&line, lines, strcspn(lines, "\n"));
+        results_page_paragraph(page, "", 0, RESULTS_PLAIN, &line);
+    }
 }
 
 void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
@@ -238,5 +252,6 @@ void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
         if (table->notes.size > 0) {
             results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(&table->notes));
         }
+        print_lines(results_text_string(&table->lines), page);
     }
 }

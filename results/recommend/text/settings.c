@@ -16,19 +16,11 @@
 
 // --- points and axes -----------------------------------------------------------------------------
 
-// Whether a point has runs, and is not the one without the sweep's fixes.
-static bool is_in_grid(const struct survey *survey, uint32_t point)
-{
-    return survey->points[point].n_runs > 0 &&
-           (point != survey->current || survey->fixed == survey->current ||
-            survey->fixed == SURVEY_NONE);
-}
-
 static bool is_varied(const struct survey *survey, uint32_t axis)
 {
     const struct survey_point *first = NULL;
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        if (is_in_grid(survey, i)) {
+        if (tradeoff_is_in_grid(survey, i)) {
             first = first != NULL ? first : &survey->points[i];
             if (survey->points[i].values[axis] != first->values[axis]) {
                 return true;
@@ -71,7 +63,7 @@ static struct row select_row(const struct table_builder *b, uint32_t axis, uint3
     uint32_t least = UINT32_MAX;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        uint32_t distance = is_in_grid(survey, i) ? 0 : survey->n_axes;
+        uint32_t distance = tradeoff_is_in_grid(survey, i) ? 0 : survey->n_axes;
         if (point->n_runs == 0 || group_of(&survey->axes[axis], point->values[axis]) != group) {
             continue;
         }
@@ -99,22 +91,6 @@ static bool fails_more(const struct table_builder *b, struct row row)
     return fails;
 }
 
-static bool is_alike(const struct survey_point *center, struct row row)
-{
-    struct results_comparison change;
-    for (uint32_t i = 0; i < row.n; i++) {
-        survey_compare(center, &row.survey->points[row.points[i]], 0, UINT32_MAX, &change);
-        // With few runs, even a large difference is not clear.
-        const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
-        if (change.bad.added + change.bad.removed > 0 ||
-            fabs(lost->mean) > RESULTS_CLEAR_SHARE * lost->baseline_mean ||
-            change.costs[RESULTS_COST_EFFECTIVE_DELAY].clear) {
-            return false;
-        }
-    }
-    return true;
-}
-
 // --- one setting ---------------------------------------------------------------------------------
 
 static const char *group_text(const struct survey_axis *axis, uint32_t group)
@@ -131,7 +107,7 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
     struct results_outcomes all = {0};
     struct results_text *text = &b->out->warnings;
     for (uint32_t i = 0; shown.bad > 0 && i < survey->n_points; i++) {
-        if (is_in_grid(survey, i) &&
+        if (tradeoff_is_in_grid(survey, i) &&
             group_of(&survey->axes[axis], survey->points[i].values[axis]) == group) {
             b->is_accounted[i] = true;
             results_outcomes_merge(&all, &survey->points[i].outcomes);
@@ -143,8 +119,12 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
         b->condition == SURVEY_NONE || b->study->survey->conditions[b->condition].is_own;
     // It begins with the failures of the current setting.
     bool is_told = row.points[0] == survey->current && all.runs == shown.runs;
-    if (all.bad > 0 && fails_more(b, row) && text->size < WARNINGS_MAX && !survey->is_stepwise &&
-        is_named && !is_told) {
+    // If all rows fail as often, no value is to blame.
+    bool is_worse =
+        results_outcomes_bad_share(&shown) > results_outcomes_bad_share(&b->center->outcomes) ||
+        tradeoff_has_best(b->tradeoff);
+    if (all.bad > 0 && fails_more(b, row) && is_worse && text->size < WARNINGS_MAX &&
+        !survey->is_stepwise && is_named && !is_told) {
         table_begin_sentence(text);
         results_text_add(text, "With ");
         results_shown(text, survey_axis_title(&survey->axes[axis]));
@@ -207,7 +187,8 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     struct results_text rest = {0};
     bool is_recommended = tradeoff_has_best(b->tradeoff) && !tradeoff_is_given(axis) &&
                           axis->unused == NULL && group_of(axis, b->center->values[a]) == group;
-    table_describe_marks(survey->current != SURVEY_NONE &&
+    table_describe_marks(row.n == 1 && (first->is_current || first->is_fixed) &&
+                             survey->current != SURVEY_NONE &&
                              group_of(axis, survey->points[survey->current].values[a]) == group,
                          is_recommended ? table_name_choice(b->tradeoff) : NULL, &rest);
     // The choice of an earlier step has the verdict of a later one, which is about another setting.
@@ -215,69 +196,123 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
         describe_verdict(b, row, &rest);
     }
     note_rule(rule, first, &table->notes);
-    for (uint32_t other = 0; is_in_grid(survey, row.points[0]) && other < survey->n_axes; other++) {
+    for (uint32_t other = 0; tradeoff_is_in_grid(survey, row.points[0]) && other < survey->n_axes;
+         other++) {
         if (departs(b, first, a, other) && first->values[other] != SURVEY_NONE) {
             results_text_format(&rest, ", %s=", survey_axis_title(&survey->axes[other]));
             results_shown(&rest, survey->axes[other].texts[first->values[other]]);
         }
     }
-    results_text_add(&rest, is_in_grid(survey, row.points[0]) ? "" : ", no fixes");
+    results_text_add(&rest, tradeoff_is_in_grid(survey, row.points[0]) ? "" : ", no fixes");
     table_add_label(&table->cells, group_text(axis, group), &rest);
     table_add_costs(b, row, table);
 }
 
-// Adds the notes on an axis to a table and, unless that is a whole grid, its rows.
-static void add_axis(struct table_builder *b, uint32_t a, bool is_grid, struct sweep_table *table)
+// A value that a rule rejects has an effect, even if these runs do not show it.
+static void note_rejected_values(struct table_builder *b, uint32_t a, struct results_text *notes)
 {
     const struct survey_axis *axis = &b->survey->axes[a];
-    struct results_text notes = {0};
+    const struct hazard *rules[SURVEY_GROUPS_MAX + 1] = {NULL};
+    const struct hazard *shared = b->tradeoff->rows[tradeoff_center(b->tradeoff, a)].rule;
+    for (uint32_t i = 0; i < b->survey->n_points; i++) {
+        const struct survey_point *point = &b->survey->points[i];
+        const struct hazard *rule = b->tradeoff->rows[i].rule;
+        if (tradeoff_is_in_table(b->tradeoff, a, i) && point->values[a] != SURVEY_NONE &&
+            (rule != shared || rule == point->settings[a].flagged)) {
+            rules[point->values[a]] = rule;
+        }
+    }
+    for (uint32_t v = 0; v < axis->n_values; v++) {
+        if (rules[v] == NULL) {
+            continue;
+        }
+        results_text_add(notes, v > 0 && rules[v - 1] == rules[v] ? ", " : " Avoid ");
+        results_shown(notes, axis->texts[v]);
+        if (rules[v + 1] != rules[v]) {
+            results_text_format(notes, ": %s (%s).", rules[v]->title, rules[v]->name);
+        }
+    }
+}
+
+// Appends the notes on an axis. Adds its rows to `table`, unless that is NULL.
+static void add_axis(struct table_builder *b, uint32_t a, struct sweep_table *table,
+                     struct results_text *notes)
+{
+    const struct survey_axis *axis = &b->survey->axes[a];
     struct table_losses losses = {0};
-    struct results_text details = {0};
     uint32_t n_groups = axis->n_groups > 0 ? axis->n_groups : axis->n_values;
-    bool is_flat = true;
+    if (b->effects[a] <= EFFECT_SMALL) {
+        table_note_no_effect(b, a, notes);
+    }
     for (uint32_t g = 0; g < n_groups; g++) {
         struct row row = select_row(b, a, g);
         if (row.n == 0) {
             continue;
         }
-        table_note_slow_failures(b, row, group_text(axis, g), &details);
-        if (is_in_grid(b->survey, row.points[0])) {
-            is_flat = is_flat && is_alike(center_of(b, a), row);
+        if (tradeoff_is_in_grid(b->survey, row.points[0])) {
             table_losses_add(&losses, row);
         }
-        note_failures(b, a, g, row);
-        if (!is_grid) {
+        if (!b->is_omitted[a]) {
+            table_note_slow_failures(b, row, group_text(axis, g), notes);
+            note_failures(b, a, g, row);
+        }
+        if (table != NULL) {
             add_value_row(b, a, g, row, table);
         }
     }
-    bool has_range = table_note_range(b, a, &notes);
-    // A value that a rule rejects has an effect, even if these runs do not show it.
-    if (is_flat && b->tradeoff->verdict != TRADEOFF_INCOMPLETE &&
-        (is_grid || table->notes.size == 0 || axis->is_log_setting)) {
-        table_explain_flat(b, axis, &losses, has_range, results_text_string(&table->notes), &notes);
+    if (b->is_omitted[a]) {
+        note_rejected_values(b, a, notes);
     }
-    table_note_other_side(b, axis, &notes);
+    if (b->effects[a] <= EFFECT_IO) {
+        table_explain_flat(b, axis, &losses, notes);
+    }
+    table_note_other_side(b, axis, notes);
     // The first table has the further paths once for all conditions.
     if (b->condition == SURVEY_NONE) {
-        table_note_with(b, b->survey, a, table_own_point(b->survey), &notes);
+        table_note_with(b, b->survey, a, table_own_point(b->survey), notes);
     }
-    results_text_format(&notes, "%s%s", notes.size > 0 && details.size > 0 ? " " : "",
-                        results_text_string(&details));
-    results_text_release(&details);
-    if (notes.size > 0 && is_grid) {
+}
+
+static void add_axis_table(struct table_builder *b, uint32_t a)
+{
+    struct sweep_table *table = table_begin(b, 1, table_kind_of(b, b->survey));
+    struct results_text notes = {0};
+    table_add_label(&table->cells, survey_axis_title(&b->survey->axes[a]), NULL);
+    table_add_cost_headings(b, table);
+    table_describe_other_settings(b, center_of(b, a), a, &table->others);
+    add_axis(b, a, table, &notes);
+    if (notes.size > 0) {
         table_begin_sentence(&table->notes);
-        results_text_format(&table->notes, "%s: %s", survey_axis_title(axis),
-                            results_text_string(&notes));
-    } else if (notes.size > 0) {
-        results_text_format(&notes, "%s%s", table->notes.size > 0 ? " " : "",
-                            results_text_string(&table->notes));
-        results_text_clear(&table->notes);
         results_text_add(&table->notes, results_text_string(&notes));
     }
     results_text_release(&notes);
 }
 
+// A setting without a table of its own has its notes on a line below the last table.
+static void add_axis_line(struct table_builder *b, uint32_t a)
+{
+    struct results_text *lines = &b->out->tables[b->out->n - 1].lines;
+    struct results_text notes = {0};
+    add_axis(b, a, NULL, &notes);
+    if (notes.size > 0) {
+        results_shown(lines, survey_axis_title(&b->survey->axes[a]));
+        results_text_format(lines, ": %s\n", results_text_string(&notes));
+    }
+    results_text_release(&notes);
+}
+
 // --- whole points --------------------------------------------------------------------------------
+
+// A point stands for those that differ from it only in omitted settings.
+static bool is_shown(const struct table_builder *b, uint32_t point)
+{
+    for (uint32_t a = 0; a < b->survey->n_axes; a++) {
+        if (b->is_omitted[a] && b->survey->points[point].values[a] != b->center->values[a]) {
+            return false;
+        }
+    }
+    return tradeoff_is_in_grid(b->survey, point);
+}
 
 static bool has_lower_values(const void *a, const void *b, const void *context)
 {
@@ -303,20 +338,23 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
                                       uint32_t n_axes)
 {
     const struct survey *survey = b->survey;
-    struct sweep_table *table = table_begin(b, n_axes > 0 ? n_axes : 1, table_kind_of(b, survey));
-    for (uint32_t c = 0; c < (n_axes > 0 ? n_axes : 1); c++) {
-        table_add_label(&table->cells,
-                        n_axes > 0 ? survey_axis_title(&survey->axes[axes[c]]) : "Setting", NULL);
+    const bool has_change = n > 1 || n_axes > 0 || b->study->objective != NULL;
+    // A label is about the whole point, so it must not join the value of one axis.
+    struct sweep_table *table =
+        table_begin(b, n_axes + 1, has_change ? table_kind_of(b, survey) : SWEEP_TABLE_COSTS);
+    for (uint32_t c = 0; c < n_axes; c++) {
+        table_add_label(&table->cells, survey_axis_title(&survey->axes[axes[c]]), NULL);
     }
+    util_table_add(&table->cells, n_axes > 0 ? "" : "Setting");
     table_add_cost_headings(b, table);
     for (uint32_t i = 0; i < n; i++) {
         const struct row row = {survey, &b->selected[i], 1};
         const struct survey_point *point = &survey->points[b->selected[i]];
-        const char *last = point->label;
         struct results_text rest = {0};
         char value[RESULTS_UNITS_SIZE];
         table_describe_marks(b->selected[i] == survey->current,
-                             point == b->center && tradeoff_has_best(b->tradeoff) && n > 1
+                             point == b->center && tradeoff_has_best(b->tradeoff) &&
+                                     survey->n_points > 1
                                  ? table_name_choice(b->tradeoff)
                                  : NULL,
                              &rest);
@@ -324,12 +362,19 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
         note_rule(b->tradeoff->rows[b->selected[i]].rule, point, &table->notes);
         for (uint32_t c = 0; c < n_axes; c++) {
             uint32_t index = point->values[axes[c]];
-            last = index != SURVEY_NONE ? survey_value(&survey->axes[axes[c]], index, value) : "-";
-            if (c + 1 < n_axes) {
-                table_add_label(&table->cells, last, NULL);
-            }
+            table_add_label(
+                &table->cells,
+                index != SURVEY_NONE ? survey_value(&survey->axes[axes[c]], index, value) : "-",
+                NULL);
         }
-        table_add_label(&table->cells, last, &rest);
+        // The only row of a sweep whose settings are all omitted needs no values.
+        if (n_axes > 0 || (n == 1 && survey->n_points > 1 && point->is_fixed && rest.size > 0)) {
+            table_add_label(&table->cells, rest.size > 0 ? results_text_string(&rest) + 1 : "",
+                            NULL);
+            results_text_release(&rest);
+        } else {
+            table_add_label(&table->cells, point->label, &rest);
+        }
         table_add_costs(b, row, table);
     }
     return table;
@@ -340,7 +385,7 @@ static void add_failing_points(struct table_builder *b, const uint32_t *axes, ui
     const struct survey *survey = b->survey;
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        if (is_in_grid(survey, i) && survey->points[i].outcomes.bad > 0 && !b->is_accounted[i]) {
+        if (is_shown(b, i) && survey->points[i].outcomes.bad > 0 && !b->is_accounted[i]) {
             b->selected[n++] = i;
         }
     }
@@ -363,7 +408,7 @@ static void add_comparison(struct table_builder *b)
 {
     const struct survey *survey = b->survey;
     const uint32_t points[] = {survey->current, tradeoff_pasted_point(b->tradeoff)};
-    if (survey->current == SURVEY_NONE || is_in_grid(survey, survey->current)) {
+    if (survey->current == SURVEY_NONE || tradeoff_is_in_grid(survey, survey->current)) {
         return;
     }
     const char *fixed = tradeoff_recommends(b->tradeoff) ? "recommended, with fixes" : "with fixes";
@@ -376,38 +421,80 @@ static void add_comparison(struct table_builder *b)
     }
 }
 
-uint32_t table_add_settings(struct table_builder *b)
+// A setting needs its rows if the answer changes it, or is about another metric.
+static bool can_omit(const struct table_builder *b, uint32_t axis)
 {
     const struct survey *survey = b->survey;
-    uint32_t axes[SCENARIO_SWEEP_AXES_MAX];
-    uint32_t n_axes = 0;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const bool is_named =
+            i == survey->fixed || b->tradeoff->rows[i].grade == TRADEOFF_BEST_GUESS;
+        if (is_named && survey->points[i].values[axis] != b->center->values[axis]) {
+            return false;
+        }
+    }
+    return b->effects[axis] <= EFFECT_SMALL && survey->axes[axis].n_values <= SURVEY_GROUPS_MAX &&
+           !b->style->verbose && b->study->objective == NULL;
+}
+
+// Lists the axes that tables show, and marks the omitted ones. Returns the number of the former.
+static uint32_t select_axes(struct table_builder *b, uint32_t axes[SCENARIO_SWEEP_AXES_MAX])
+{
     uint32_t n = 0;
-    for (uint32_t a = 0; a < survey->n_axes && n_axes < SCENARIO_SWEEP_AXES_MAX; a++) {
-        axes[n_axes] = a;
-        n_axes += is_varied(survey, a) ? 1 : 0;
+    for (uint32_t a = 0; a < b->survey->n_axes && n < SCENARIO_SWEEP_AXES_MAX; a++) {
+        if (!is_varied(b->survey, a)) {
+            continue;
+        }
+        b->effects[a] = effect_of_axis(b->tradeoff, a);
+        b->is_omitted[a] = can_omit(b, a);
+        if (!b->is_omitted[a]) {
+            axes[n++] = a;
+        }
+    }
+    return n;
+}
+
+// Adds one table with all shown points. Returns false if they are too many, or have steps.
+static bool add_whole(struct table_builder *b, const uint32_t *axes, uint32_t n_axes)
+{
+    const struct survey *survey = b->survey;
+    uint32_t n = 0;
+    if (n_axes == 1 || (n_axes > 1 && survey->is_stepwise)) {
+        return false;
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        b->selected[n] = i;
-        n += is_in_grid(survey, i) ? 1 : 0;
+        if (is_shown(b, i)) {
+            b->selected[n++] = i;
+        }
     }
-    bool is_whole = n_axes == 0 || (n_axes > 1 && n <= GRID_POINTS_MAX && !survey->is_stepwise);
-    add_comparison(b);
-    uint32_t first = b->out->n;
     util_sort(b->selected, n, sizeof(*b->selected), has_lower_values, survey);
-    struct sweep_table *table = is_whole ? add_points(b, n, axes, n_axes) : NULL;
+    if (n_axes > 1 && !b->style->verbose && b->study->objective == NULL &&
+        table_add_grid(b, (struct row){survey, b->selected, n}, axes, n_axes)) {
+        return true;
+    }
+    if (n_axes > 1 && n > GRID_POINTS_MAX) {
+        return false;
+    }
+    (void)add_points(b, n, axes, n_axes);
+    return true;
+}
+
+uint32_t table_add_settings(struct table_builder *b)
+{
+    uint32_t axes[SCENARIO_SWEEP_AXES_MAX];
+    const uint32_t n_axes = select_axes(b, axes);
+    add_comparison(b);
+    const uint32_t first = b->out->n;
+    const bool is_whole = add_whole(b, axes, n_axes);
     for (uint32_t c = 0; c < n_axes; c++) {
-        if (!is_whole) {
-            table = table_begin(b, 1, table_kind_of(b, survey));
-            table_add_label(&table->cells, survey_axis_title(&survey->axes[axes[c]]), NULL);
-            table_add_cost_headings(b, table);
-        }
-        if (!is_whole && n_axes > 1) {
-            table_describe_other_settings(survey, center_of(b, axes[c]), axes[c], &table->others);
-        }
-        add_axis(b, axes[c], is_whole, table);
+        (is_whole ? add_axis_line : add_axis_table)(b, axes[c]);
     }
     if (!is_whole) {
         add_failing_points(b, axes, n_axes);
+    }
+    for (uint32_t a = 0; a < b->survey->n_axes; a++) {
+        if (b->is_omitted[a]) {
+            add_axis_line(b, a);
+        }
     }
     return first;
 }

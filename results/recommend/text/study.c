@@ -399,7 +399,11 @@ static void print_violations(const struct survey *survey, struct results_page *p
     struct results_text lines = {0};
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        double n = count_affected(point, shows_all);
+        // The headline or the tables have named the issue of such a value.
+        bool is_explained =
+            point->flagged != NULL && !point->is_current &&
+            point->outcomes.causes.runs[model_root_cause_named(point->flagged->name)] > 0;
+        double n = shows_all || !is_explained ? count_affected(point, shows_all) : 0;
         if (n > 0 && (most == NULL || results_rank(results_outcomes_bad_share(&point->outcomes), n,
                                                    results_outcomes_bad_share(&most->outcomes),
                                                    count_affected(most, shows_all)) > 0)) {

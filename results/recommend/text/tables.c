@@ -33,7 +33,9 @@ static void enter_condition(struct table_builder *b, uint32_t condition, bool is
     b->center = &b->survey->points[b->tradeoff->balanced];
     b->condition = is_one_of_several ? condition : SURVEY_NONE;
     memset(b->is_accounted, 0, b->survey->n_points * sizeof(*b->is_accounted));
-    b->code = b->code == SQLITE_OK ? survey_read_setup(b->survey, b->center, &b->setup) : b->code;
+    memset(b->is_omitted, 0, sizeof(b->is_omitted));
+    b->last_reason = NULL;
+    b->setup = b->tradeoff->setup;
 }
 
 static bool shows_all_conditions(const struct table_builder *b)
@@ -119,7 +121,7 @@ static bool build(struct table_builder *b)
     // A condition has a table for each axis, one for the fixes and one for failing points.
     size_t most = ((size_t)survey->n_axes + 3) *
                       (study->has_choice && shows_all_conditions(b) ? study->n_with_runs : 1) +
-                  survey->n_sensitivities + 1;
+                  survey->n_sensitivities + 2;
     *b->out = (struct sweep_tables){.tables = util_calloc(most, sizeof(*b->out->tables))};
     enter_condition(b, study->shown, false);
     if (study->n_with_runs == 1 && study->has_choice) {
@@ -144,16 +146,16 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
     for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
         points += survey->sensitivities[i].n_points;
     }
-    struct table_builder b = {.study = study,
-                              .style = style,
-                              .delay_unit = util_time_unit(largest_mean(survey, SURVEY_DELAY)),
-                              .work_unit =
-                                  util_slot_time_unit(largest_mean(survey, SURVEY_LOST_WORK)),
-                              // The change is more precise than the means that it compares.
-                              .omits_margins = {[SWEEP_TABLE_CHANGES] = true},
-                              .out = tables,
-                              .selected = util_calloc(points, sizeof(*b.selected)),
-                              .is_accounted = util_calloc(points, sizeof(*b.is_accounted))};
+    struct table_builder b = {
+        .study = study,
+        .style = style,
+        .delay_unit = util_time_unit(largest_mean(survey, SURVEY_DELAY)),
+        .work_unit = util_slot_time_unit(largest_mean(survey, SURVEY_LOST_WORK)),
+        // The change is more precise than the means that it compares.
+        .omits_margins = {[SWEEP_TABLE_CHANGES] = true, [SWEEP_TABLE_GRID] = true},
+        .out = tables,
+        .selected = util_calloc(points, sizeof(*b.selected)),
+        .is_accounted = util_calloc(points, sizeof(*b.is_accounted))};
     bool ok = build(&b);
     if (ok && style->width > 0 && sweep_tables_find_wide(tables, style, b.omits_margins)) {
         sweep_tables_release(tables);
@@ -164,13 +166,21 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
     return ok;
 }
 
+void table_discard(struct sweep_tables *tables)
+{
+    struct sweep_table *table = &tables->tables[--tables->n];
+    results_text_release(&table->caption);
+    results_text_release(&table->others);
+    results_text_release(&table->cells.cells);
+    results_text_release(&table->notes);
+    results_text_release(&table->lines);
+    *table = (struct sweep_table){0};
+}
+
 void sweep_tables_release(struct sweep_tables *tables)
 {
-    for (uint32_t i = 0; i < tables->n; i++) {
-        results_text_release(&tables->tables[i].caption);
-        results_text_release(&tables->tables[i].others);
-        results_text_release(&tables->tables[i].cells.cells);
-        results_text_release(&tables->tables[i].notes);
+    while (tables->n > 0) {
+        table_discard(tables);
     }
     results_text_release(&tables->warnings);
     free(tables->tables);

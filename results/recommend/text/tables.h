@@ -5,7 +5,8 @@
 // A small grid is one table. In a large one, each setting varies while the others stay at the
 // recommended point, and a last table has the failing points that no row accounts for. A stepwise
 // sweep has a table for each step. With several conditions, a table with one row for each comes
-// first, and then the tables of each condition.
+// first, and then the tables of each condition. Unless the style is verbose, a setting without an
+// effect has only a line.
 #ifndef RECOUP_RESULTS_RECOMMEND_TEXT_TABLES_H
 #define RECOUP_RESULTS_RECOMMEND_TEXT_TABLES_H
 
@@ -16,8 +17,10 @@
 
 enum sweep_table_kind {
     SWEEP_TABLE_COSTS,
-    SWEEP_TABLE_CHANGES, // with the change in lost work
-    SWEEP_TABLE_SIDES,   // two failure types side by side
+    SWEEP_TABLE_CHANGES,  // with the change in lost work
+    SWEEP_TABLE_SIDES,    // two failure types side by side
+    SWEEP_TABLE_GRID,     // a column for each value of a setting
+    SWEEP_TABLE_TIMEOUTS, // a row for each timeout
     SWEEP_TABLE_KINDS
 };
 
@@ -34,6 +37,7 @@ struct sweep_table { // must not be moved
     bool has_same; // a row has the same lost work as the current one in every run
     char alignment[UTIL_TABLE_COLUMNS_MAX + 1];
     struct results_text notes; // sentences after it; may be empty
+    struct results_text lines; // then a line for each of some settings
 };
 
 struct sweep_tables {

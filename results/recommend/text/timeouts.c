@@ -3,10 +3,11 @@
 // The tables of the sensitivity sweeps, which show a timeout under two types of failure.
 #include <sqlite3.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/decision.h"
 #include "results/recommend/text/parts.h"
+#include "util/allocate.h"
 #include "util/shown.h"
 
 // Names a side by its failure type, or else by its value.
@@ -49,46 +50,34 @@ static const struct survey_point *find_recommended(const struct survey *survey,
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *own = &survey->points[i];
         if (tradeoff_sensitivity_row(survey, i).grade == TRADEOFF_RECOMMENDED &&
-            survey_distance(survey, own, point) == 1 && own->n_runs > 0) {
+            survey_distance(survey, own, point) == (own->values[0] != point->values[0] ? 1 : 0) &&
+            own->n_runs > 0) {
             return own;
         }
     }
     return NULL;
 }
 
-// Whether a point has fewer failures than another, or less lost work or delay by this share.
-static bool has_advantage(const struct survey_point *point, const struct survey_point *other,
-                          double share)
+// A reader wonders why a value was not chosen if it is better under any failure.
+static bool has_gain(struct row row)
 {
-    return point->outcomes.bad < other->outcomes.bad ||
-           point->all[SURVEY_LOST_WORK].mean < (1 - share) * other->all[SURVEY_LOST_WORK].mean ||
-           point->all[SURVEY_DELAY].mean < (1 - share) * other->all[SURVEY_DELAY].mean;
-}
-
-// A reader wonders why a value was not chosen if it has a large advantage over the recommended one,
-// or a small one without any drawback.
-static bool looks_better(struct row row)
-{
-    bool has_large = false;
-    bool has_small = false;
-    bool has_drawback = false;
     for (uint32_t i = 0; i < row.n; i++) {
         const struct survey_point *point = &row.survey->points[row.points[i]];
         const struct survey_point *own = find_recommended(row.survey, point);
-        if (own != NULL) {
-            has_large |= has_advantage(point, own, RESULTS_CLEAR_SHARE);
-            has_small |= has_advantage(point, own, DECISION_UNSEEN_SHARE);
-            has_drawback |= has_advantage(own, point, RESULTS_CLEAR_SHARE);
+        const struct claims claims =
+            own != NULL ? claims_compare(own, point, NULL) : (struct claims){0};
+        if ((claims_with_state(&claims, CLAIM_BETTER) & ~CLAIM_IO) != 0) {
+            return true;
         }
     }
-    return has_large || (has_small && !has_drawback);
+    return false;
 }
 
 static void note_reason(const struct table_builder *b, struct row row, const char *value,
                         struct results_text *text)
 {
     const struct tradeoff_row verdict = tradeoff_sensitivity_row(row.survey, row.points[0]);
-    bool is_shown = b->style->verbose || looks_better(row);
+    bool is_shown = b->style->verbose || has_gain(row);
     if (is_shown && verdict.grade == TRADEOFF_NOT_ADVISED) {
         table_begin_sentence(text);
         results_shown(text, value);
@@ -151,27 +140,175 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
     results_text_release(&failures);
 }
 
+// --- timeouts that stay --------------------------------------------------------------------------
+
+static enum scenario_failure_type failure_of(const struct survey *survey,
+                                             const struct survey_point *point)
+{
+    return scenario_failure_find(survey->axes[1].texts[point->values[1]]);
+}
+
+// A row has no room for outcomes, so all values must have the same.
+static bool fits_one_row(const struct table_builder *b, const struct survey *survey)
+{
+    bool fits = !b->style->verbose && !survey->lacks_runs && survey->n_axes == 2 &&
+                survey->axes[0].is_timeout && survey->axes[0].numeric &&
+                strcmp(survey->current_value, survey->fixed_value) == 0;
+    for (uint32_t i = 0; fits && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        const struct survey_point *own = find_recommended(survey, point);
+        fits =
+            own != NULL && failure_of(survey, point) != SCENARIO_FAILURE_COUNT &&
+            memcmp(own->outcomes.counts, point->outcomes.counts, sizeof(own->outcomes.counts)) == 0;
+    }
+    return fits;
+}
+
+static const char *abbreviate(enum scenario_failure_type type)
+{
+    static const char *const names[SCENARIO_FAILURE_COUNT] = {
+        [SCENARIO_FAILURE_PAUSED] = "JM pause",
+        [SCENARIO_FAILURE_NODE_LOST] = "node loss",
+        [SCENARIO_FAILURE_WORKER_LOST] = "TM loss",
+        [SCENARIO_FAILURE_WORKER_NODE_LOST] = "TM node loss"};
+    return names[type] != NULL ? names[type] : scenario_failure_info(type)->word;
+}
+
+// Harm matters most, and "about the same" must hold for every failure.
+static int rank(const struct claim *claim)
+{
+    static const int ranks[] = {
+        [CLAIM_WORSE] = 4, [CLAIM_BETTER] = 3, [CLAIM_UNKNOWN] = 2, [CLAIM_UNCLEAR] = 1};
+    return ranks[claim->state];
+}
+
+// Adds the change in delay that a value causes, under the failure for which it is worst.
+static void add_cost(const struct table_builder *b, const struct survey *survey, uint32_t value,
+                     struct sweep_table *table)
+{
+    static const char *const words[] = {[CLAIM_UNKNOWN] = "too few runs",
+                                        [CLAIM_SAME] = "within 5%",
+                                        [CLAIM_UNCLEAR] = "no clear change"};
+    const struct row row = select_side(b, survey, value, SURVEY_NONE);
+    enum scenario_failure_type failure = SCENARIO_FAILURE_NONE;
+    struct claim worst = claim_unknown();
+    struct results_text cost = {0};
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct survey_point *point = &survey->points[row.points[i]];
+        const struct claim delay =
+            claims_compare_metric(find_recommended(survey, point), point, SURVEY_DELAY);
+        if (i == 0 ||
+            results_rank(rank(&delay), delay.change.value, rank(&worst), worst.change.value) > 0) {
+            worst = delay;
+            failure = failure_of(survey, point);
+        }
+    }
+    if (!claim_is_clear(&worst)) {
+        results_text_format(&cost, ": %s", words[worst.state]);
+    } else if (isfinite(worst.change.interval.high)) {
+        results_text_format(&cost, ": %+.0f%% (%s)", worst.change.value, abbreviate(failure));
+    } else {
+        results_text_format(&cost, ": more (%s)", abbreviate(failure));
+    }
+    table_add_label(&table->cells, survey->axes[0].texts[value], &cost);
+    if (worst.state == CLAIM_BETTER) {
+        char *name =
+            util_format("%s %s", survey_axis_title(&survey->axes[0]), survey->axes[0].texts[value]);
+        note_reason(b, row, name, &table->notes);
+        free(name);
+    }
+}
+
+// Several timeouts share a failure type, and with it the runs of their current values.
+static void note_bad_runs(const struct survey *survey, struct row own, struct sweep_table *table)
+{
+    for (uint32_t i = 0; i < own.n; i++) {
+        const struct survey_point *point = &survey->points[own.points[i]];
+        struct results_text sentence = {0};
+        if (point->outcomes.bad == 0) {
+            continue;
+        }
+        results_text_add(&sentence, "With the kept values, ");
+        results_outcomes_explain(&point->outcomes, &sentence);
+        results_text_format(&sentence, " %s.",
+                            scenario_failure_occasion(failure_of(survey, point)).text);
+        if (strstr(results_text_string(&table->notes), results_text_string(&sentence)) == NULL) {
+            table_begin_sentence(&table->notes);
+            results_text_add(&table->notes, results_text_string(&sentence));
+            results_outcomes_merge(&table->outcomes, &point->outcomes);
+        }
+        results_text_release(&sentence);
+    }
+}
+
+static void add_timeout_row(const struct table_builder *b, const struct survey *survey,
+                            struct sweep_table *table)
+{
+    const struct survey_axis *axis = &survey->axes[0];
+    const uint32_t own = find_recommended(survey, &survey->points[0])->values[0];
+    const uint32_t ends[] = {0, axis->n_values - 1};
+    table_add_label(&table->cells, survey_axis_title(axis), NULL);
+    table_add_label(&table->cells, axis->texts[own], NULL);
+    for (size_t i = 0; i < 2; i++) {
+        if (ends[i] != own) {
+            add_cost(b, survey, ends[i], table);
+        } else {
+            util_table_add(&table->cells, "not run");
+        }
+    }
+    note_bad_runs(survey, select_side(b, survey, own, SURVEY_NONE), table);
+}
+
+static void add_kept_timeouts(struct table_builder *b)
+{
+    static const char *const headings[] = {"Timeout", "Keep", "Delay if shorter",
+                                           "Delay if longer"};
+    const uint32_t n_columns = sizeof(headings) / sizeof(headings[0]);
+    const struct survey *whole = b->study->survey;
+    struct sweep_table *table = table_begin_with(b, n_columns, 0, SWEEP_TABLE_TIMEOUTS);
+    bool has_row = false;
+    for (uint32_t c = 0; c < n_columns; c++) {
+        util_table_add(&table->cells, headings[c]);
+    }
+    results_text_add(
+        &table->notes,
+        "JM: JobManager. TM: TaskManager. Dependent timeouts change too; see --verbose.");
+    for (uint32_t i = 0; !whole->hides_sensitivities && i < whole->n_sensitivities; i++) {
+        if (fits_one_row(b, &whole->sensitivities[i])) {
+            add_timeout_row(b, &whole->sensitivities[i], table);
+            has_row = true;
+        }
+    }
+    if (!has_row) {
+        table_discard(b->out);
+    }
+}
+
+// --- all tables ----------------------------------------------------------------------------------
+
 void table_add_sensitivities(struct table_builder *b)
 {
     const struct survey *whole = b->study->survey;
     uint32_t first = b->out->n;
     for (uint32_t i = 0; !whole->hides_sensitivities && i < whole->n_sensitivities; i++) {
-        if (whole->sensitivities[i].n_axes > 0) {
+        if (whole->sensitivities[i].n_axes > 0 && !fits_one_row(b, &whole->sensitivities[i])) {
             add_sensitivity(b, &whole->sensitivities[i]);
         }
     }
+    const bool has_means = b->out->n > first;
+    add_kept_timeouts(b);
     if (b->out->n > first) {
         bool has_fixes = b->survey->fixed != b->survey->current;
-        bool has_margins = !b->omits_margins[b->out->tables[first].kind];
+        bool has_margins = has_means && !b->omits_margins[b->out->tables[first].kind];
         results_text_format(&b->out->tables[first].caption,
-                            "The following tables start from %s%s%s.%s",
+                            "The following runs start from %s%s%s.%s",
                             has_fixes ? "the fixes" : "your settings",
                             b->tradeoff->balanced != b->survey->fixed ? ", before tuning" : "",
                             whole->n_conditions > 1 ? ", under the scenario's own conditions" : "",
                             has_margins ? " Means with 95% CI." : "");
     }
-    if (b->out->n > first && b->survey->fixed != SURVEY_NONE) {
-        table_describe_other_settings(b->survey, &b->survey->points[b->survey->fixed], SURVEY_NONE,
+    if (has_means && b->survey->fixed != SURVEY_NONE) {
+        table_describe_other_settings(b, &b->survey->points[b->survey->fixed], SURVEY_NONE,
                                       &b->out->tables[first].others);
     }
 }
