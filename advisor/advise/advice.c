@@ -202,3 +202,11 @@ void advice_release(struct advice *advice)
     advice->withheld = NULL;
     advise_job_release(&advice->job);
 }
+
+struct claim advice_monthly_claim(const struct advice *advice, enum advise_total total)
+{
+    const struct advise_monthly *before = &advice->month_current;
+    const struct advise_monthly *after = &advice->month_recommended;
+    return claim_of_estimates(before->totals[total], before->margins[total], after->totals[total],
+                              after->margins[total]);
+}

@@ -12,6 +12,7 @@
 #include "advisor/advise/experiments/monthly.h"
 #include "advisor/advise/timeout_options.h"
 #include "results/run/fault_counts.h"
+#include "results/statistics/claim.h"
 
 #define ADVICE_ALTERNATIVES_MAX 24u // the fixed ones, and one for each fix that can be withheld
 #define ADVICE_CANDIDATES_MAX 20u
@@ -24,7 +25,10 @@ struct advice_effect {
     struct results_summary current, recommended;
     struct results_comparison change;
     bool is_worse; // by ADVISE_HARM_DELAY
-    bool has_cost; // the headline must name it
+    struct claim claims[RESULTS_COST_COUNT];
+    bool has_cost;          // the headline must name it, even if it is too small to be CLAIM_WORSE
+    enum results_cost cost; // the delay or the lost work, whichever shows that best
+    bool is_cost_certain;
 };
 
 // A simulated change that the user may prefer, but that Recoup cannot decide on.
@@ -162,6 +166,11 @@ bool advice_holds(const struct advice *advice, const struct hazard *hazard);
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld);
 // Appends why a fix was withheld, as a clause: "it makes every run 40% slower".
 void advice_explain_withheld(const struct advice_withheld *withheld, struct results_text *text);
+// The alternative that clearly prevents the most bad outcomes, or else saves the most delay. NULL
+// if none gains enough for the short screen.
+const struct advice_alternative *advice_best_alternative(const struct advice *advice);
+// How the recommended options change a monthly total.
+struct claim advice_monthly_claim(const struct advice *advice, enum advise_total total);
 // The number of recommended options.
 uint32_t advice_count_options(const struct advice *advice);
 // Whether `effects` has this type of failure. NONE is not one.

@@ -220,3 +220,33 @@ void advice_find_alternatives(struct advice *advice)
         offer_withheld(advice, &advice->withheld[i]);
     }
 }
+
+const struct advice_alternative *advice_best_alternative(const struct advice *advice)
+{
+    const double gain_min_percent = 20; // of the delay
+    const struct advice_alternative *best = NULL;
+    double best_ns = 0;
+    uint32_t best_prevented = 0;
+    for (uint32_t i = 0; i < advice->n_alternatives; i++) {
+        const struct advice_alternative *one = &advice->alternatives[i];
+        const struct results_shift *bad = &one->change.bad;
+        const struct results_difference *delay = &one->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
+        if (one->is_preferred || one->is_withheld ||
+            results_prefer(&one->change, RESULTS_COST_EFFECTIVE_DELAY) != RESULTS_CLEARLY_BETTER) {
+            continue;
+        }
+        const bool is_safer =
+            claim_of_outcomes(&one->change).state == CLAIM_BETTER && bad->after < bad->before;
+        const bool is_faster =
+            claim_of_cost(delay).state == CLAIM_BETTER && -delay->percent.value > gain_min_percent;
+        const uint32_t prevented = is_safer ? bad->before - bad->after : 0;
+        const double saved_ns = advice_weigh_delay(advice, one->failure, -delay->mean);
+        if ((is_safer || is_faster) &&
+            results_rank(prevented, saved_ns, best_prevented, best_ns) > 0) {
+            best = one;
+            best_ns = saved_ns;
+            best_prevented = prevented;
+        }
+    }
+    return best;
+}

@@ -37,6 +37,20 @@ static bool has_cost(const struct advice_effect *effect)
            is_probable_increase(&change->costs[RESULTS_COST_LOST_WORK]);
 }
 
+static void judge_effect(struct advice_effect *effect)
+{
+    const struct results_difference *costs = effect->change.costs;
+    const struct results_difference *delay = &costs[RESULTS_COST_EFFECTIVE_DELAY];
+    for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        effect->claims[cost] = claim_of_cost(&costs[cost]);
+    }
+    const bool is_work = delay->mean <= 0 || (delay->interval.low <= 0 &&
+                                              costs[RESULTS_COST_LOST_WORK].interval.low > 0);
+    effect->has_cost = has_cost(effect);
+    effect->cost = is_work ? RESULTS_COST_LOST_WORK : RESULTS_COST_EFFECTIVE_DELAY;
+    effect->is_cost_certain = costs[effect->cost].interval.low > 0;
+}
+
 void advice_measure(struct advice *advice)
 {
     struct advise_job *job = &advice->job;
@@ -51,7 +65,7 @@ void advice_measure(struct advice *advice)
             .change = advise_compare(job, current.of[type], recommended.of[type]),
             .is_worse =
                 advise_does_harm(job, ADVISE_HARM_DELAY, current.of[type], recommended.of[type])};
-        advice->effects[type].has_cost = has_cost(&advice->effects[type]);
+        judge_effect(&advice->effects[type]);
     }
     const struct advise_trial *own = current.of[SCENARIO_FAILURE_SCENARIO];
     results_fault_counts_release(&advice->faults);

@@ -67,7 +67,8 @@ void advice_describe_alternative(const struct advice_alternative *alternative, b
         results_text_add(text, " and none produced wrong output");
     }
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
-        if (alternative->change.costs[costs[i]].clear) {
+        const struct claim claim = claim_of_cost(&alternative->change.costs[costs[i]]);
+        if (claim_is_clear(&claim)) {
             results_text_format(text, ", %s %s instead of %s", results_cost_label(costs[i]),
                                 results_mean(style, costs[i], &after->costs[costs[i]]).text,
                                 results_mean(style, costs[i], &before->costs[costs[i]]).text);

@@ -66,12 +66,10 @@ static const struct {
 static int find_total(const struct advice *advice, bool must_fall)
 {
     const struct advise_monthly *before = &advice->month_current;
-    const struct advise_monthly *after = &advice->month_recommended;
     for (int i = 0; before->runs > 0 && i < (int)(sizeof(totals) / sizeof(totals[0])); i++) {
         enum advise_total total = totals[i].total;
         if (before->totals[total] > 0 && !advise_monthly_is_tiny(before, total) &&
-            (!must_fall ||
-             after->totals[total] < (1 - RESULTS_CLEAR_SHARE) * before->totals[total])) {
+            (!must_fall || advice_monthly_claim(advice, total).state == CLAIM_BETTER)) {
             return i;
         }
     }
@@ -160,16 +158,15 @@ static bool is_only_tuning(const struct hazard_report *plan)
 static bool saves_bytes(const struct advice_effect *usual)
 {
     return usual->recommended.costs[RESULTS_COST_BYTES].mean > 0 &&
-           results_prefer(&usual->change, RESULTS_COST_BYTES) == RESULTS_CLEARLY_BETTER;
+           usual->claims[RESULTS_COST_BYTES].state == CLAIM_BETTER;
 }
 
 static void describe_gain(struct headline *h, uint32_t n)
 {
     const struct advice *advice = h->advice;
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
-    enum results_cost cost = crash->change.costs[DELAY].clear ? DELAY : RESULTS_COST_LOST_WORK;
-    bool is_cheaper =
-        crash->change.costs[cost].clear && crash->change.costs[cost].mean < 0 && !crash->has_cost;
+    enum results_cost cost = claim_is_clear(&crash->claims[DELAY]) ? DELAY : RESULTS_COST_LOST_WORK;
+    bool is_cheaper = crash->claims[cost].state == CLAIM_BETTER && !crash->has_cost;
     int i = find_total(advice, true);
     results_text_format(&h->text, n == 1 ? "the change below " : "the %" PRIu32 " changes below ",
                         n);
@@ -213,12 +210,10 @@ static void describe_gain(struct headline *h, uint32_t n)
 
 // --- the cost ------------------------------------------------------------------------------------
 
-static void describe_cost(struct headline *h, const struct results_comparison *change)
+static void describe_cost(struct headline *h, const struct advice_effect *effect)
 {
-    const struct results_difference *delay = &change->costs[DELAY];
-    bool is_work = delay->mean <= 0 || (delay->interval.low <= 0 &&
-                                        change->costs[RESULTS_COST_LOST_WORK].interval.low > 0);
-    enum results_cost cost = is_work ? RESULTS_COST_LOST_WORK : DELAY;
+    const struct results_comparison *change = &effect->change;
+    const enum results_cost cost = effect->cost;
     const struct results_difference *more = &change->costs[cost];
     const struct results_spread spread = {.n = more->n,
                                           .mean = more->mean,
@@ -230,9 +225,9 @@ static void describe_cost(struct headline *h, const struct results_comparison *c
         results_text_add(&h->text, "more failed or hung runs");
     } else {
         results_text_format(&h->text, "%s more %s",
-                            more->interval.low > 0 ? results_mean(h->style, cost, &spread).text
-                                                   : "probably",
-                            is_work ? "lost work" : "delay");
+                            effect->is_cost_certain ? results_mean(h->style, cost, &spread).text
+                                                    : "probably",
+                            cost == DELAY ? "delay" : "lost work");
     }
 }
 
@@ -264,7 +259,7 @@ static void describe_costs(struct headline *h)
         return;
     }
     results_text_add(&h->text, n == 1 ? " The cost is " : " The largest cost is ");
-    describe_cost(h, &effects[worst].change);
+    describe_cost(h, &effects[worst]);
     results_text_format(&h->text, " %s.", scenario_failure_occasion(worst).text);
     uint32_t n_others = 0;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {

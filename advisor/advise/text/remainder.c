@@ -12,7 +12,6 @@
 #include "util/shown.h"
 #include "util/units.h"
 
-#define GAIN_MIN 0.2 // of the delay, for an alternative on the short screen
 #define DELAY RESULTS_COST_EFFECTIVE_DELAY
 
 // Prints the text unless it is empty, and releases it.
@@ -115,7 +114,7 @@ static void print_usual_run(const struct advice *advice, struct results_page *pa
                             results_mean(&page->style, cost, &after[cost]).text,
                             results_mean(&page->style, cost, &before[cost]).text);
     }
-    if (usual->change.costs[RESULTS_COST_BYTES].clear) {
+    if (claim_is_clear(&usual->claims[RESULTS_COST_BYTES])) {
         results_text_format(&text, "%s logs %s", text.size > 0 ? ", and" : lead,
                             results_size(size, (uint64_t)after[RESULTS_COST_BYTES].mean));
         results_text_format(&text, " instead of %s",
@@ -197,34 +196,10 @@ static void print_largest_delay(const struct advice *advice, bool is_brief,
     print_line(page, "Slowest", RESULTS_PLAIN, &text);
 }
 
-// The alternative that clearly prevents the most bad outcomes, or else saves the most delay.
 static void print_best_alternative(const struct advice *advice, struct results_page *page)
 {
-    const struct advice_alternative *best = NULL;
-    double best_ns = 0;
-    uint32_t best_prevented = 0;
+    const struct advice_alternative *best = advice_best_alternative(advice);
     struct results_text text = {0};
-    for (uint32_t i = 0; i < advice->n_alternatives; i++) {
-        const struct advice_alternative *one = &advice->alternatives[i];
-        const struct results_shift *bad = &one->change.bad;
-        uint32_t prevented = results_judge_outcomes(&one->change) == RESULTS_CLEARLY_BETTER &&
-                                     bad->after < bad->before
-                                 ? bad->before - bad->after
-                                 : 0;
-        double saved_ns = advice_weigh_delay(advice, one->failure, -one->change.costs[DELAY].mean);
-        // Paired runs can prove a gain that is small beside the spread that the user sees.
-        const struct results_spread *before = &one->before.costs[DELAY];
-        const struct results_spread *after = &one->summary.costs[DELAY];
-        bool is_clear = prevented > 0 || (after->high_95 < before->low_95 &&
-                                          after->mean < (1 - GAIN_MIN) * before->mean);
-        if (!one->is_preferred && !one->is_withheld && is_clear &&
-            (prevented > best_prevented || (prevented == best_prevented && saved_ns > best_ns)) &&
-            results_prefer(&one->change, DELAY) == RESULTS_CLEARLY_BETTER) {
-            best = one;
-            best_ns = saved_ns;
-            best_prevented = prevented;
-        }
-    }
     if (best != NULL && !page->style.verbose) {
         advice_describe_alternative(best, false, &page->style, &text);
         print_line(page, "Consider", RESULTS_PLAIN, &text);
