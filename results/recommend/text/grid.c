@@ -130,9 +130,21 @@ static bool have_uniform_outcomes(const struct line *lines, uint32_t n)
     return true;
 }
 
+// The event log changes the delay through the lost work. Another setting can change it alone, and
+// for a timeout the decision has tested that.
+static bool needs_delay(const struct grid *g, uint32_t axis)
+{
+    const struct tradeoff *t = g->builder->tradeoff;
+    bool is_needed =
+        !t->survey->axes[axis].is_timeout || !tradeoff_has_best(t) || t->forgone.candidate != NULL;
+    for (uint32_t i = 0; i < t->survey->n_points; i++) {
+        is_needed |= t->rows[i].grade == TRADEOFF_MORE_DELAY;
+    }
+    return is_needed && !t->survey->axes[axis].is_log_setting;
+}
+
 static void place_figures(struct grid *g)
 {
-    const struct survey_axis *axes = g->builder->survey->axes;
     g->places[BAD_RUNS] = have_uniform_outcomes(g->columns, g->n_columns) ? BELOW_COLUMNS
                           : have_uniform_outcomes(g->rows, g->n_rows)     ? BESIDE_ROWS
                                                                           : IN_CELLS;
@@ -141,14 +153,11 @@ static void place_figures(struct grid *g)
                                   measure_spread(g->columns, g->n_columns, figure);
         g->places[figure] = follows_rows ? BESIDE_ROWS : BELOW_COLUMNS;
     }
-    // The event log changes the delay through the lost work. A timeout can change it alone.
-    for (uint32_t k = 0; k < g->n_row_axes; k++) {
-        if (!axes[g->row_axes[k]].is_log_setting) {
-            g->places[DELAY] = BESIDE_ROWS;
-        }
-    }
-    if (!axes[g->column_axis].is_log_setting) {
+    if (needs_delay(g, g->column_axis)) {
         g->places[DELAY] = IN_CELLS;
+    }
+    for (uint32_t k = 0; g->places[DELAY] == OMITTED && k < g->n_row_axes; k++) {
+        g->places[DELAY] = needs_delay(g, g->row_axes[k]) ? BESIDE_ROWS : OMITTED;
     }
 }
 

@@ -82,11 +82,12 @@ static const struct survey_axis *find_fault_key(const struct survey *survey)
 }
 
 // `has_values`: all rows have the same times and lengths.
-static void describe_faults(const struct survey_setup *c, bool has_values,
+static void describe_faults(const struct survey_setup *c, bool has_values, uint32_t n_replaced,
                             struct results_text *text)
 {
     if (c->first == SCENARIO_FAILURE_COUNT) {
         results_text_add(text, scenario_failure_info(SCENARIO_FAILURE_SCENARIO)->phrase);
+        scenario_describe_replaced(n_replaced, text);
         return;
     }
     results_text_add(text, scenario_failure_info(c->first)->phrase);
@@ -96,10 +97,14 @@ static void describe_faults(const struct survey_setup *c, bool has_values,
     if (has_values && c->failure_time[0] != '\0') {
         results_text_format(text, " at %s", c->failure_time);
     }
+    if (has_values && n_replaced > 0 && c->n_faults > 0 && c->moment[0] == '\0' && !c->repeats) {
+        results_text_add(text, " at random times");
+    }
     results_text_add(text, c->repeats ? " that repeats" : "");
+    scenario_describe_replaced(n_replaced, text);
     if (c->n_faults > 1) {
-        results_text_format(text, " and %" PRIu32 " other fault%s", c->n_faults - 1,
-                            c->n_faults == 2 ? "" : "s");
+        results_text_format(text, "%s and %" PRIu32 " other fault%s", n_replaced > 0 ? "," : "",
+                            c->n_faults - 1, c->n_faults == 2 ? "" : "s");
     }
 }
 
@@ -128,7 +133,7 @@ static void describe_failure(const struct table_builder *b, struct results_text 
     const struct survey *survey = b->study->survey;
     const struct survey_axis *key = find_fault_key(survey_unpooled(survey));
     if (key != NULL && !varies(survey, "failure")) {
-        describe_faults(&b->setup, false, text);
+        describe_faults(&b->setup, false, survey->n_replaced_faults, text);
         results_text_add(text, ", with ");
         results_shown(text, key->path);
         results_text_add(text, " varied");
@@ -136,17 +141,13 @@ static void describe_failure(const struct table_builder *b, struct results_text 
         results_text_add(text, survey->source != NULL       ? "the faults of each condition"
                                : varies(survey, "scenario") ? "each scenario's own faults"
                                                             : "the failure that each row names");
+        scenario_describe_replaced(survey->n_replaced_faults, text);
     } else {
-        describe_faults(&b->setup, true, text);
-        if (survey->n_replaced_faults > 0 && b->setup.n_faults == 1 &&
-            b->setup.failure_time[0] == '\0') {
-            results_text_add(text, " at random times");
-        }
+        describe_faults(&b->setup, true, survey->n_replaced_faults, text);
         if (b->setup.failure == SCENARIO_FAILURE_SCENARIO && b->center->n_runs > 0) {
             describe_failovers(survey, text);
         }
     }
-    scenario_describe_replaced(survey->n_replaced_faults, text);
 }
 
 void table_describe_conditions(const struct table_builder *b, enum sweep_table_kind kind,

@@ -195,7 +195,7 @@ static void print_cells(const struct sweep_table *table, const size_t *breaks,
         uint32_t used = results_columns_of(results_text_string(&line));
         end = start + cells->widths[c];
         start = cells->alignment[c] == 'r' ? end - results_columns_of(cell) : start;
-        if (c > 0 && used + GAP > start) {
+        if (c > 0 && used >= start) {
             results_text_format(page->text, "%s\n", results_text_string(&line));
             results_text_clear(&line);
             used = 0;

@@ -353,10 +353,17 @@ void study_describe_notes(const struct study *study, struct results_text *text)
 // --- known issues --------------------------------------------------------------------------------
 
 // Leftover files cost only disk space, and a late flush only the work that it failed to record.
-static bool has_effect(const struct survey_point *point, const struct results_violation *violation)
+static bool needs_mention(const struct survey_point *point,
+                          const struct results_violation *violation)
 {
-    if (violation->root == MODEL_ROOT_UNKNOWN || point->outcomes.causes.runs[violation->root] > 0) {
+    if (violation->root == MODEL_ROOT_UNKNOWN) {
         return true;
+    }
+    // The tables have weighed an issue of a swept value, and its general remedy could contradict
+    // them.
+    if (point->outcomes.causes.runs[violation->root] > 0) {
+        return point->flagged == NULL ||
+               model_root_cause_named(point->flagged->name) != violation->root;
     }
     if (results_is_late_flush(violation->root, violation->invariant)) {
         return point->causes[MODEL_CAUSE_NOT_RECORDED] >
@@ -373,7 +380,7 @@ static struct survey_point filter_violations(const struct survey_point *point, b
     copy.violations = kept;
     copy.n_violations = 0;
     for (uint32_t i = 0; i < point->n_violations; i++) {
-        if (keeps_all || has_effect(point, &point->violations[i])) {
+        if (keeps_all || needs_mention(point, &point->violations[i])) {
             kept[copy.n_violations++] = point->violations[i];
         }
     }
@@ -385,7 +392,7 @@ static double count_affected(const struct survey_point *point, bool counts_all)
     uint32_t most = 0;
     for (uint32_t i = 0; !point->is_stopped && i < point->n_violations; i++) {
         if (point->violations[i].runs > most &&
-            (counts_all || has_effect(point, &point->violations[i]))) {
+            (counts_all || needs_mention(point, &point->violations[i]))) {
             most = point->violations[i].runs;
         }
     }
@@ -399,11 +406,7 @@ static void print_violations(const struct survey *survey, struct results_page *p
     struct results_text lines = {0};
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        // The headline or the tables have named the issue of such a value.
-        bool is_explained =
-            point->flagged != NULL && !point->is_current &&
-            point->outcomes.causes.runs[model_root_cause_named(point->flagged->name)] > 0;
-        double n = shows_all || !is_explained ? count_affected(point, shows_all) : 0;
+        double n = count_affected(point, shows_all);
         if (n > 0 && (most == NULL || results_rank(results_outcomes_bad_share(&point->outcomes), n,
                                                    results_outcomes_bad_share(&most->outcomes),
                                                    count_affected(most, shows_all)) > 0)) {
