@@ -251,9 +251,9 @@ const struct cli_command cli_report = {
         "DB is a database from recoup sweep or recoup run --db. The page shows the current and\n"
         "the recommended settings, and is written next to DB. Other formats go to standard\n"
         "output unless you specify -o.\n\n"
-        "Figures: pareto, requests and price (lost work against bytes, requests and price),\n"
-        "difference, axis, heat, causes, outage, curve, timeline. Metrics: lost-work, delay,\n"
-        "makespan, outage, bytes, requests, price.\n\n",
+        "Figures: pareto (lost work against bytes and requests), requests, price, difference,\n"
+        "axis, heat, causes, outage, curve, timeline. Metrics: lost-work, delay, makespan,\n"
+        "outage, bytes, requests, price.\n\n",
     .options = report_options,
     .n_options = sizeof(report_options) / sizeof(report_options[0]),
     .words_min = 1,

@@ -12,6 +12,7 @@
 
 #define NAME_ROWS_MAX 4u // below the axis
 #define NAME_ROW 14.0
+#define EXTREME_RATIO_MIN 10.0 // of the most to the fewest bytes, for a logarithmic axis
 #define LOG_RATIO_MIN 8.0 // between conditions, from which a linear scale flattens the lowest line
 
 struct curve {
@@ -128,7 +129,11 @@ static void scale_y(struct curve *c, double low, double high)
         lowest_top = top > 0 ? fmin(lowest_top, top) : lowest_top;
         highest_top = fmax(highest_top, top);
     }
-    if (c->lines->are_conditions && least > 0 && highest_top >= LOG_RATIO_MIN * lowest_top) {
+    bool are_far_apart = c->lines->are_conditions && highest_top >= LOG_RATIO_MIN * lowest_top;
+    // The bytes of a snapshot pause of 0 s would flatten those of all other values.
+    bool has_extreme = c->metric == SURVEY_BYTES && highest_top >= EXTREME_RATIO_MIN * least;
+
+    if (least > 0 && (are_far_apart || has_extreme)) {
         if (!figure_scale_logarithmic(&c->y, quantity, least, high)) {
             results_scale_init(&c->y, quantity, least / 1.3, high * 1.3, true, 6);
         }
@@ -387,7 +392,8 @@ static void draw(struct curve *c)
                    survey_axis_title(&c->survey->axes[c->axis]));
     drawing_begin(c->drawing, height + (count_name_rows(c) - 1) * NAME_ROW, label);
     draw_legend(c);
-    (void)snprintf(label, sizeof(label), "%s%s", fact->axis, c->y.logarithmic ? ", log scale" : "");
+    (void)snprintf(label, sizeof(label), "%s%s", figure_metric_title(c->lines->survey, c->metric),
+                   c->y.logarithmic ? ", log scale" : "");
     drawing_axis_y(c->drawing, &c->y, c->left, c->drawing->width - 18, label);
     draw_values(c);
     for (uint32_t s = 0; s < c->n_series; s++) {

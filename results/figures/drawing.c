@@ -372,8 +372,13 @@ double drawing_word_width(const char *word)
     size_t size = strlen(word);
 
     size = size < LEGEND_WORD_MAX ? size : LEGEND_WORD_MAX;
-    size += strchr(word, '=') != NULL ? 1 : 0; // it is twice as wide as most characters
-    return LEGEND_MARK + (double)size * DRAWING_CHARACTER + LEGEND_GAP;
+    double columns = (double)size;
+    for (size_t i = 0; i < size; i++) {
+        // These are wider than most characters.
+        columns += word[i] == '=' || word[i] == 'm' ? 0.9 : 0;
+        columns += word[i] >= 'A' && word[i] <= 'Z' ? 0.25 : 0;
+    }
+    return LEGEND_MARK + columns * DRAWING_CHARACTER + LEGEND_GAP;
 }
 
 void drawing_legend_begin(struct drawing_legend *legend, double x, double y)
@@ -392,7 +397,10 @@ void drawing_legend_add(struct drawing *drawing, struct drawing_legend *legend, 
         legend->x = 0;
         legend->y += LEGEND_ROW;
     }
-    if (class != NULL && (strstr(class, "hollow") != NULL || strcmp(class, "dim") == 0)) {
+    if (class != NULL && strstr(class, " line") != NULL) {
+        drawing_line(drawing, class, legend->x, legend->y - 4, legend->x + 12, legend->y - 4);
+    } else if (class != NULL && (strstr(class, "hollow") != NULL || strcmp(class, "dim") == 0 ||
+                                 strcmp(class, "optimal") == 0)) {
         drawing_marker(drawing, series, class, legend->x + 5.5, legend->y - 4, 9, NULL);
     } else if (class != NULL) {
         drawing_box(drawing, class, legend->x, legend->y - 9, 11, 11, NULL);

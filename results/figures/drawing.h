@@ -71,8 +71,8 @@ void drawing_axis_y(struct drawing *drawing, const struct results_scale *y, doub
                     double right, const char *title);
 
 void drawing_legend_begin(struct drawing_legend *legend, double x, double y);
-// A mark and its word: a box of a class, the marker of a series in a class that is hollow, or the
-// filled marker when `class` is NULL.
+// A mark and its word: a line or a box of a class, the marker of a series in a class of markers, or
+// the filled marker when `class` is NULL.
 void drawing_legend_add(struct drawing *drawing, struct drawing_legend *legend, uint32_t series,
                         const char *class, const char *word);
 // The width that a word takes in a legend with its mark and the gap behind it.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The style sheet of a drawing that stands alone. Its colours are custom properties, so that one
-// file serves light and dark; but not every program that draws SVG knows those (librsvg does not),
-// and what it does not know it leaves out. So the rules stand there twice: first with the light
-// colours themselves, then as they are.
+// file serves light and dark; but not every program that draws SVG knows those: librsvg ignores
+// them, and resvg paints them black. So the rules appear twice: first with the light colours
+// themselves, then as they are, within a condition that such programs skip.
 #include <string.h>
 
 #include "results/figures/drawing.h"
@@ -102,6 +102,7 @@ void drawing_style(struct results_text *text)
         }
         at = stop;
     }
+    results_text_add(text, "@supports (fill: var(--ink)) {\n");
     results_text_bytes(text, css, results_web_figure_css.size);
-    results_text_add(text, "</style>\n");
+    results_text_add(text, "}\n</style>\n");
 }

@@ -14,6 +14,8 @@
 #define FIGURE_MARKS_MAX 4u
 #define FIGURE_LINES_MAX 6u      // more are hard to tell apart
 #define FIGURE_IO_CHANGE_MIN 0.1 // share of its maximum by which I/O must change to get a chart
+#define FIGURE_PARETO_CAPTION                                                                      \
+    "Lower left is better. Grey bars are 95% confidence intervals, cut at the edge."
 
 // What the figures emphasize. Points are indices in the whole survey, and all but `centers` belong
 // to one condition.
@@ -29,7 +31,9 @@ struct figure_focus {
     } marks[FIGURE_MARKS_MAX];
     uint32_t n_marks;
     uint32_t least;                 // the setting with the least lost work
-    uint32_t center;                // the recommended setting
+    uint32_t center;                // the setting around which the tables are built
+    bool recommends;                // that setting
+    const char *moment;             // as in struct survey_setup; NULL if failure times vary
     uint32_t contrast;              // the setting to compare it with; may be the same
     bool is_shown[SURVEY_AXES_MAX]; // by axis: it is varied and may have an effect
     // By axis, in a tuning sweep: the point whose values the other axes have in its curve.
@@ -50,11 +54,6 @@ struct figure_lines { // of a chart along one axis
     uint32_t n, n_all;
     bool are_conditions; // otherwise they are the values of another setting, or there is one line
     bool is_pooled;      // the conditions come from a sample, and the lines average over them
-};
-
-struct figure_scatter {
-    const double *x, *y; // coordinates by point; NAN if the point is not drawn
-    double left, right, top, bottom;
 };
 
 // Whether charts show a point. One that stopped early has too few failure times to be comparable.
@@ -84,9 +83,8 @@ const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point
 void figure_name_point(const struct figure_focus *focus, uint32_t point, struct results_text *text);
 // Returns whether a point has a mark.
 bool figure_is_marked(const struct figure_focus *focus, uint32_t point);
-// Circles and labels the marked points of a scatter plot.
-void figure_callouts(struct drawing *drawing, const struct figure_focus *focus,
-                     const struct figure_scatter *plot);
+// The title of an axis that shows a metric. It says if I/O is that without a failure.
+const char *figure_metric_title(const struct survey *survey, enum survey_metric metric);
 
 // Whether an axis, which may be SURVEY_NONE, divides the survey into conditions.
 bool figure_is_condition(const struct survey *survey, uint32_t axis);
@@ -117,6 +115,8 @@ bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity
 // Lost work against I/O, with the Pareto front and the marked settings.
 bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus,
                    enum survey_metric io);
+// The same against bytes and against requests, in two panels.
+bool figure_tradeoff(struct drawing *drawing, const struct figure_focus *focus);
 // A metric against the values of an axis.
 bool figure_axis(struct drawing *drawing, const struct figure_lines *lines,
                  enum survey_metric metric);

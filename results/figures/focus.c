@@ -197,3 +197,13 @@ bool figure_is_marked(const struct figure_focus *focus, uint32_t point)
     }
     return false;
 }
+
+const char *figure_metric_title(const struct survey *survey, enum survey_metric metric)
+{
+    static const char *const usual[SURVEY_METRICS] = {
+        [SURVEY_BYTES] = "bytes written without a failure",
+        [SURVEY_REQUESTS] = "storage requests without a failure",
+        [SURVEY_COST] = "price of the requests without a failure"};
+    return survey->has_usual_io && usual[metric] != NULL ? usual[metric]
+                                                         : survey_metric_fact(metric)->axis;
+}

@@ -251,6 +251,9 @@ static void explain(const struct heat *h, uint32_t across, uint32_t down, struct
     if (held.size > 0) {
         results_text_format(note, "Simulated with %s.\n", results_text_string(&held));
     }
+    if (survey->has_usual_io && h->metric >= SURVEY_BYTES) {
+        results_text_add(note, "I/O is that of a run without a failure.\n");
+    }
     if (h->n_empty > 0) {
         results_text_format(note, "%u of %u cells are empty, because they have no runs.\n",
                             h->n_empty, h->across->n_groups * h->down->n_groups);

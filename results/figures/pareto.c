@@ -1,256 +1,180 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The trade-off chart: lost work against I/O, with the Pareto front and the marked settings.
+// The scales and the layout of the trade-off chart: lost work against I/O, in one or two panels.
+#include "results/figures/pareto.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "results/figures/figures.h"
 #include "util/allocate.h"
 
-#define MARKERS_MAX 300u    // with more points, only the front and the marks have tooltips
-#define LOG_RATIO_MIN 2.0   // of the largest to the smallest value, for a logarithmic axis
-#define LOG_RATIO_MAX 300.0 // up to which that axis has several ticks per decade
+#define PANELS_MAX 2u
+#define LOG_RATIO_MIN 6.0 // of the largest to the smallest value, for a logarithmic axis
+#define MARGIN_SHARE 0.1  // of the most lost work, above and below the points
+#define LEFT 80.0
+#define PANEL_GAP 34.0
+#define TITLE_HEIGHT 28.0 // above a panel
+#define AXIS_HEIGHT 44.0  // below it
 
-enum kind { KIND_OTHER, KIND_FAILS, KIND_FRONT, KINDS }; // in drawing order
+// --- scales --------------------------------------------------------------------------------------
 
-static const struct {
-    uint32_t series;
-    const char *class;
-    const char *dots; // the class where there are too many points
-    const char *name;
-} kinds[KINDS] = {{0, "dim", "dots", "other settings"},
-                  {1, "lost mark", "dots hang", "some runs fail"},
-                  {0, "s0 mark", "dots", "Pareto front"}};
-
-struct pareto {
-    struct drawing *drawing;
-    const struct figure_focus *focus;
-    const struct survey *survey;
-    enum survey_metric io;
-    struct results_scale x, y;
-    double *cost, *lost_ns;  // by point; NAN if unknown
-    double *at_x, *at_y;     // their coordinates
-    double *path_x, *path_y; // scratch space for twice as many
-    uint32_t counts[KINDS];
-};
-
-static enum kind kind_of(const struct pareto *p, const struct survey_point *point)
+// Finds the range of a metric among the points of a panel. Returns false if there are none.
+static bool measure(const struct pareto *chart, enum survey_metric io, enum survey_metric metric,
+                    struct broken_scale *scale)
 {
-    if (point->outcomes.bad > 0) {
-        return KIND_FAILS;
+    double *values = util_calloc((size_t)chart->survey->n_points + 1, sizeof(*values));
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < chart->survey->n_points; i++) {
+        if (pareto_shows(chart, i, io)) {
+            values[n++] = chart->survey->points[i].all[metric].mean;
+        }
     }
-    return p->focus->has_alternatives && point->front[p->io] ? KIND_FRONT : KIND_OTHER;
+    if (n > 0) {
+        broken_scale_init(scale, values, n);
+    }
+    free(values);
+    return n > 0;
 }
 
-static const char *name_of(const struct pareto *p, enum kind kind)
+static bool try_logarithmic(struct results_scale *scale, enum results_quantity quantity, double low,
+                            double high)
 {
-    return kind == KIND_OTHER && !p->focus->has_alternatives ? "conditions" : kinds[kind].name;
-}
-
-// results_scale_init needs a wider range.
-bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
-                              double low, double high)
-{
-    static const double steps[] = {1, 2, 5, 10, 20, 50, 100, 200, 500};
-    static const double time_steps[] = {1, 2, 5, 10, 20};
-    bool is_time = quantity == RESULTS_QUANTITY_DURATION;
-    size_t n_steps =
-        is_time ? sizeof(time_steps) / sizeof(*time_steps) : sizeof(steps) / sizeof(*steps);
-    double microhour_ns = 3.6e6;
-    double unit = is_time ? 1e9 : quantity == RESULTS_QUANTITY_SLOT_TIME ? microhour_ns : 1;
-    if (low < unit || high < LOG_RATIO_MIN * low || high > LOG_RATIO_MAX * low) {
+    if (low <= 0 || high < LOG_RATIO_MIN * low) {
         return false;
     }
-    *scale = (struct results_scale){
-        .quantity = quantity, .low = low / 1.3, .high = high * 1.3, .logarithmic = true};
-    for (uint32_t power = 0; power < 7; power++) {
-        for (size_t i = 0; i < n_steps; i++) {
-            double tick = unit * (is_time ? time_steps[i] : steps[i]);
-            if (tick >= scale->low && tick <= scale->high &&
-                scale->n_ticks < RESULTS_SCALE_TICKS_MAX) {
-                scale->ticks[scale->n_ticks++] = tick;
-            }
-        }
-        unit *= is_time ? (power < 2 ? 60 : 50) : quantity == RESULTS_QUANTITY_SIZE ? 1024 : 1000;
+    if (!figure_scale_logarithmic(scale, quantity, low, high)) {
+        results_scale_init(scale, quantity, low / 1.3, high * 1.3, true, 5);
     }
-    return true;
+    return scale->logarithmic;
 }
 
-// Returns false if no point has both values.
-static bool measure(struct pareto *p)
+// A linear axis begins at zero, so that a small difference in I/O looks small.
+static void scale_io(struct pareto_panel *panel)
 {
-    double low = (double)INFINITY;
-    double high = 0;
-    double bottom = (double)INFINITY;
-    double top = 0;
-    for (uint32_t i = 0; i < p->survey->n_points; i++) {
-        const struct survey_point *point = &p->survey->points[i];
-        struct survey_estimate io = point->all[p->io];
-        struct survey_estimate lost = point->all[SURVEY_LOST_WORK];
-        p->cost[i] = p->lost_ns[i] = (double)NAN;
-        if (figure_is_compared(p->focus, i) && io.n > 0 && lost.n > 0) {
-            p->cost[i] = io.mean;
-            p->lost_ns[i] = lost.mean;
-            low = fmin(low, io.mean);
-            high = fmax(high, io.mean);
-            top = fmax(top, figure_is_marked(p->focus, i) ? fmax(lost.high, lost.mean) : lost.mean);
-            bottom =
-                fmin(bottom, figure_is_marked(p->focus, i) ? fmin(lost.low, lost.mean) : lost.mean);
-            p->counts[kind_of(p, point)]++;
-        }
+    const enum results_quantity quantity = survey_metric_fact(panel->io)->quantity;
+    struct broken_scale *x = &panel->x;
+    if (!try_logarithmic(&x->main, quantity, x->low, x->high)) {
+        results_scale_init(&x->main, quantity, 0, x->high * 1.1, false, 5);
     }
-    enum results_quantity quantity = survey_metric_fact(p->io)->quantity;
-    if (!figure_scale_logarithmic(&p->x, quantity, low, high)) {
-        results_scale_init(&p->x, quantity, low * 0.97, high * 1.03, true,
-                           p->drawing->width > 500 ? 7 : 4);
-    }
-    if (top < 3 * LOG_RATIO_MIN * bottom ||
-        !figure_scale_logarithmic(&p->y, RESULTS_QUANTITY_SLOT_TIME, bottom / 1.2, top)) {
-        results_scale_init(&p->y, RESULTS_QUANTITY_SLOT_TIME, 0, top, false, 6);
-    }
-    return isfinite(low);
 }
 
-static void draw_point(const struct pareto *p, uint32_t index)
+// The intervals do not widen the scale. They mostly reflect the time of the failure, which all
+// points share, and would squeeze the differences between the points.
+static void scale_lost_work(struct broken_scale *y)
 {
-    const struct survey_point *point = &p->survey->points[index];
-    const struct survey_metric_fact *fact = survey_metric_fact(p->io);
-    const struct survey_estimate *all = &point->all[SURVEY_LOST_WORK];
-    enum kind kind = kind_of(p, point);
-    struct results_text title = {0};
-    char lost[RESULTS_UNITS_SIZE];
-    char io[RESULTS_UNITS_SIZE];
-    results_text_format(&title, "%s %s: lost work %s, %s %s; ", point->short_name, point->label,
-                        results_slot_time(lost, llround(p->lost_ns[index])), fact->title,
-                        results_quantity(io, fact->quantity, p->cost[index]));
-    results_outcomes_describe(&point->outcomes, &title);
-    if (figure_is_marked(p->focus, index) && isfinite(all->low)) {
-        drawing_interval(p->drawing, "error plain", p->at_x[index],
-                         results_scale_place(&p->y, survey_shown_low(all)),
-                         results_scale_place(&p->y, all->high));
+    if (!try_logarithmic(&y->main, RESULTS_QUANTITY_SLOT_TIME, y->low, y->high)) {
+        const double margin = MARGIN_SHARE * y->high;
+        results_scale_init(&y->main, RESULTS_QUANTITY_SLOT_TIME, fmax(0, y->low - margin),
+                           y->high + margin, false, 8);
     }
-    drawing_marker(p->drawing, kinds[kind].series, kinds[kind].class, p->at_x[index],
-                   p->at_y[index], 9, results_text_string(&title));
-    results_text_release(&title);
 }
 
-static void draw_kind(const struct pareto *p, enum kind kind)
+// --- layout --------------------------------------------------------------------------------------
+
+// Puts the panels side by side or, on a phone, one below the other. Returns the chart's height.
+static double lay_out(const struct pareto *chart, struct pareto_panel *panels, uint32_t n)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < p->survey->n_points; i++) {
-        if (!isfinite(p->cost[i]) || kind_of(p, &p->survey->points[i]) != kind) {
-            continue;
-        }
-        if (p->survey->n_points <= MARKERS_MAX || kind == KIND_FRONT ||
-            figure_is_marked(p->focus, i)) {
-            draw_point(p, i);
+    const double width = chart->drawing->width;
+    struct results_text discarded = {0};
+    const double top =
+        pareto_draw_legend(chart, &(struct drawing){.text = &discarded, .width = width}) +
+        TITLE_HEIGHT;
+    results_text_release(&discarded);
+    const uint32_t columns = width > DRAWING_NARROW ? n : 1;
+    struct label_box area = {LEFT, top, (width - LEFT - 10 + PANEL_GAP) / columns - PANEL_GAP,
+                             width < DRAWING_WIDE ? 250 : 340};
+    for (uint32_t i = 0; i < n; i++) {
+        panels[i].area = area;
+        if (columns > 1) {
+            area.x += area.width + PANEL_GAP;
         } else {
-            p->path_x[n] = p->at_x[i];
-            p->path_y[n++] = p->at_y[i];
+            area.y += area.height + AXIS_HEIGHT + TITLE_HEIGHT;
         }
     }
-    drawing_dots(p->drawing, kinds[kind].dots, p->path_x, p->path_y, n);
+    return panels[n - 1].area.y + area.height + AXIS_HEIGHT;
 }
 
-// Draws the front as steps: the least lost work for at most that much I/O.
-static void draw_front(const struct pareto *p)
+static void draw_axes(struct pareto *chart, struct pareto_panel *panel)
 {
-    double passed = -1;
+    struct drawing *drawing = chart->drawing;
+    const struct label_box area = panel->area;
+    const double right = area.x + area.width;
+    const double bottom = area.y + area.height;
+    const bool is_leftmost = area.x <= LEFT;
+    char title[96];
+    broken_scale_span(&panel->x, area.x, right, 76);
+    broken_scale_span(&chart->y, bottom, area.y, 48);
+    broken_scale_draw_y(drawing, &chart->y, area.x, right, is_leftmost);
+    if (is_leftmost) {
+        drawing_text(drawing, "name", 0, area.y - 12, DRAWING_START,
+                     chart->y.main.logarithmic ? "lost work per run (slot time, log scale)"
+                                               : "lost work per run (slot time)");
+    }
+    // The title may need the room beyond the break too.
+    drawing_axis_x(drawing, &panel->x.main, area.y, bottom, "");
+    broken_scale_draw_x(drawing, &panel->x, area.y, bottom);
+    (void)snprintf(title, sizeof(title), "%s %s%s", survey_metric_fact(panel->io)->title,
+                   chart->survey->has_usual_io ? "without a failure" : "per run",
+                   panel->x.main.logarithmic ? " (log scale)" : "");
+    drawing_text(drawing, "name", area.x + area.width / 2, bottom + 36, DRAWING_MIDDLE, title);
+}
+
+static void begin(const struct pareto *chart, struct pareto_panel *panels, uint32_t n)
+{
+    struct drawing noted = *chart->drawing;
+    struct results_text note = {0};
+    char label[128];
+    if (noted.note != NULL) {
+        results_text_format(&note, "%s\n", noted.note);
+    }
+    pareto_explain(chart, &note);
+    if (noted.alone && chart->focus->n_marks > 0) {
+        results_text_add(&note, FIGURE_PARETO_CAPTION);
+    }
+    noted.note = results_text_string(&note);
+    (void)snprintf(label, sizeof(label), "Mean lost work against %s%s%s, one marker per setting",
+                   survey_metric_fact(panels[0].io)->title, n > 1 ? " and " : "",
+                   n > 1 ? survey_metric_fact(panels[1].io)->title : "");
+    drawing_begin(&noted, lay_out(chart, panels, n), label);
+    results_text_release(&note);
+}
+
+static bool draw(struct drawing *drawing, const struct figure_focus *focus,
+                 const enum survey_metric *metrics, uint32_t n_metrics)
+{
+    struct pareto chart = {.drawing = drawing, .focus = focus, .survey = focus->survey};
+    struct pareto_panel panels[PANELS_MAX] = {0};
     uint32_t n = 0;
-    for (;;) {
-        uint32_t next = SURVEY_NONE;
-        for (uint32_t i = 0; i < p->survey->n_points; i++) {
-            if (kind_of(p, &p->survey->points[i]) == KIND_FRONT && p->cost[i] > passed &&
-                (next == SURVEY_NONE || p->cost[i] < p->cost[next])) {
-                next = i;
-            }
-        }
-        if (next == SURVEY_NONE) {
-            break;
-        }
-        passed = p->cost[next];
-        p->path_x[n] = p->path_x[n + 1] = p->at_x[next];
-        p->path_y[n] = n > 0 ? p->path_y[n - 1] : p->at_y[next];
-        p->path_y[n + 1] = p->at_y[next];
-        n += 2;
-    }
-    drawing_path(p->drawing, "front", p->path_x, p->path_y, n);
-}
-
-static void draw_legend(const struct pareto *p)
-{
-    struct drawing_legend legend;
-    drawing_legend_begin(&legend, 0, 12);
-    for (uint32_t k = KINDS; k-- > 0;) {
-        if (p->counts[k] > 0) {
-            drawing_legend_add(p->drawing, &legend, kinds[k].series,
-                               k == KIND_FRONT ? NULL : kinds[k].class, name_of(p, k));
+    for (uint32_t i = 0; i < n_metrics; i++) {
+        if (measure(&chart, metrics[i], metrics[i], &panels[n].x)) {
+            panels[n].io = metrics[i];
+            scale_io(&panels[n++]);
+            pareto_collect_legend(&chart, metrics[i]);
         }
     }
-}
-
-static void draw(struct pareto *p)
-{
-    struct drawing *drawing = p->drawing;
-    const char *title = survey_metric_fact(p->io)->title;
-    const char *names[KINDS];
-    uint32_t n_names = 0;
-    char label[160];
-    for (uint32_t k = KINDS; k-- > 0;) {
-        names[n_names] = name_of(p, k);
-        n_names += p->counts[k] > 0 ? 1 : 0;
+    if (n == 0 || !measure(&chart, panels[0].io, SURVEY_LOST_WORK, &chart.y)) {
+        return false;
     }
-    struct figure_scatter plot = {.x = p->at_x,
-                                  .y = p->at_y,
-                                  .left = 74,
-                                  .right = drawing->width - 10,
-                                  .top =
-                                      32 + drawing_legend_height(drawing->width, names, n_names)};
-    plot.bottom = plot.top + (drawing->width > 500 ? 310 : 260);
-    results_scale_span(&p->x, plot.left, plot.right);
-    results_scale_span(&p->y, plot.bottom, plot.top);
-    for (uint32_t i = 0; i < p->survey->n_points; i++) {
-        bool is_known = isfinite(p->cost[i]);
-        p->at_x[i] = is_known ? results_scale_place(&p->x, p->cost[i]) : (double)NAN;
-        p->at_y[i] = is_known ? results_scale_place(&p->y, p->lost_ns[i]) : (double)NAN;
+    scale_lost_work(&chart.y);
+    pareto_lines_init(&chart.lines, focus);
+    begin(&chart, panels, n);
+    (void)pareto_draw_legend(&chart, drawing);
+    for (uint32_t i = 0; i < n; i++) {
+        draw_axes(&chart, &panels[i]);
+        pareto_draw_panel(&chart, &panels[i]);
     }
-    (void)snprintf(label, sizeof(label), "Mean lost work against %s, one marker per setting",
-                   title);
-    drawing_begin(drawing, plot.bottom + 44, label);
-    draw_legend(p);
-    (void)snprintf(label, sizeof(label), "%s per run%s", title,
-                   p->x.logarithmic ? " (log scale)" : "");
-    drawing_axis_x(drawing, &p->x, plot.top, plot.bottom, label);
-    drawing_axis_y(drawing, &p->y, plot.left, plot.right,
-                   p->y.logarithmic ? "lost work per run (slot time, log scale)"
-                                    : "lost work per run (slot time)");
-    draw_front(p);
-    for (enum kind kind = 0; kind < KINDS; kind++) {
-        draw_kind(p, kind);
-    }
-    figure_callouts(drawing, p->focus, &plot);
     drawing_end(drawing);
+    return true;
 }
 
 bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus, enum survey_metric io)
 {
-    size_t n = (size_t)focus->survey->n_points + 1;
-    double *memory = util_calloc(8 * n, sizeof(*memory));
-    struct pareto p = {.drawing = drawing,
-                       .focus = focus,
-                       .survey = focus->survey,
-                       .io = io,
-                       .cost = memory,
-                       .lost_ns = memory + n,
-                       .at_x = memory + 2 * n,
-                       .at_y = memory + 3 * n,
-                       .path_x = memory + 4 * n,
-                       .path_y = memory + 6 * n};
-    bool has_points = measure(&p);
-    if (has_points) {
-        draw(&p);
-    }
-    free(memory);
-    return has_points;
+    return draw(drawing, focus, &io, 1);
+}
+
+bool figure_tradeoff(struct drawing *drawing, const struct figure_focus *focus)
+{
+    static const enum survey_metric metrics[PANELS_MAX] = {SURVEY_BYTES, SURVEY_REQUESTS};
+    return draw(drawing, focus, metrics, PANELS_MAX);
 }

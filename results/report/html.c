@@ -16,7 +16,6 @@
 #define CHART_WIDTH 600.0 // next to the answer
 #define ANSWER_ROWS_MAX 12u // of a table above the options to paste
 #define OPEN_ROWS_MAX 30u   // conditions in a table that is not folded
-#define CHART_CAPTION "Lower left is better. Bars are 95% confidence intervals."
 
 struct html {
     const struct overview *overview;
@@ -159,6 +158,7 @@ static void about(struct html *page)
 struct request {
     enum overview_figure figure; // OVERVIEW_FIGURES: the distributions
     enum survey_metric metric;
+    bool has_both_panels; // of OVERVIEW_PARETO; `metric` is then the one to explore
     uint32_t axis;
     uint32_t other;
     const struct figure_lines *lines; // of OVERVIEW_AXIS
@@ -173,7 +173,8 @@ static bool draw(const struct figure_focus *focus, const struct request *request
     case OVERVIEW_PARETO:
     case OVERVIEW_REQUESTS:
     case OVERVIEW_PRICE:
-        return figure_pareto(drawing, focus, request->metric);
+        return request->has_both_panels ? figure_tradeoff(drawing, focus)
+                                        : figure_pareto(drawing, focus, request->metric);
     case OVERVIEW_AXIS:
         return figure_axis(drawing, request->lines, request->metric);
     case OVERVIEW_DIFFERENCE:
@@ -289,7 +290,7 @@ static double spread_of(const struct figure_focus *focus, enum survey_metric met
     return high > 0 ? (high - low) / high : 0;
 }
 
-// The first chart shows bytes, unless the settings change only the requests.
+// The first chart explores bytes, unless the settings change only the requests.
 static enum survey_metric main_io(const struct figure_focus *focus)
 {
     return spread_of(focus, SURVEY_BYTES) < FIGURE_IO_CHANGE_MIN &&
@@ -357,9 +358,12 @@ static void answer(struct html *page, const struct sweep_tables *tables)
 {
     uint32_t n_above = count_tables_above(page, &tables->tables[0]);
     bool is_long = page->overview->study.n_with_runs > OPEN_ROWS_MAX;
-    struct request chart = {
-        .figure = OVERVIEW_PARETO, .metric = main_io(&page->overview->focus), .width = CHART_WIDTH};
-    const char *stopped = CHART_CAPTION " The charts omit the settings that stopped early.";
+    struct request chart = {.figure = OVERVIEW_PARETO,
+                            .metric = main_io(&page->overview->focus),
+                            .has_both_panels = true,
+                            .width = CHART_WIDTH};
+    const char *stopped =
+        FIGURE_PARETO_CAPTION " The charts omit the settings that stopped early.";
 
     add(page, "<section id=\"answer\" aria-label=\"Recommendation\">\n<div>\n");
     if (is_long) {
@@ -377,7 +381,8 @@ static void answer(struct html *page, const struct sweep_tables *tables)
     }
     add(page, "</div>\n</div>\n");
     if (page->overview->focus.has_alternatives) {
-        (void)figure(page, &chart, count_stopped(page->survey) > 0 ? stopped : CHART_CAPTION);
+        (void)figure(page, &chart,
+                     count_stopped(page->survey) > 0 ? stopped : FIGURE_PARETO_CAPTION);
     }
     add(page, "</section>\n");
     if (tables->n > n_above) {
@@ -623,8 +628,8 @@ static void comparisons(struct html *page)
         (void)figure(page, &heat, "Mean lost work for the two options with the largest effect.");
     }
     (void)figure(page, &(struct request){.figure = OVERVIEW_DIFFERENCE},
-                 "Paired differences from the setting with the least lost work, with 95% "
-                 "confidence intervals.");
+                 "Paired differences from the setting with the least lost work among the most "
+                 "reliable ones, with 95% confidence intervals.");
     add(page, "</details>\n");
 }
 

@@ -190,7 +190,7 @@ static void row(const struct overview *overview, uint32_t index, const bool *sho
 
     overview_focus(overview, index, &focus);
     results_text_format(text, "<tr%s><th scope=\"row\" data-sort=\"%u\">%s",
-                        focus.has_alternatives && index == focus.center ? " class=\"best\"" : "",
+                        focus.recommends && index == focus.center ? " class=\"best\"" : "",
                         index + 1, point->short_name);
     if (tag[0] != '\0') {
         results_text_format(text, " <span class=\"tag%s\">%s</span>",
@@ -236,6 +236,9 @@ void overview_html_table(const struct overview *overview, struct results_text *t
     if (overview->study.has_choice) {
         results_text_add(text, " \"front\" marks the Pareto front of lost work and bytes, and "
                                "\"near\" a setting that is not clearly worse.");
+        results_text_add(text, survey_has_unified_rule(survey)
+                                   ? " Settings that are ruled out have neither mark."
+                                   : " Both marks ignore known issues.");
         results_text_add(text, survey->n_conditions > 1 ? " Marks apply within a condition." : "");
     }
     results_text_add(text, "</span></caption>\n");

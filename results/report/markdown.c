@@ -117,7 +117,7 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
     overview_command(survey, &survey->points[overview->focus.center], overview->program, &lines);
     if (is_plain(results_text_string(&lines))) {
         results_text_format(text, "\nTo reproduce one run%s:\n\n```sh\n%s\n```\n",
-                            overview->focus.n_marks > 0 ? " of the recommended setting" : "",
+                            overview->focus.recommends ? " of the recommended setting" : "",
                             results_text_string(&lines));
     }
     results_text_add(text, "\n</details>\n");
@@ -176,13 +176,13 @@ bool overview_svg(const struct overview *overview, const struct overview_choice 
 
     switch (choice->figure) {
     case OVERVIEW_PARETO:
+        *why = "no run has the values that it needs";
+        return figure_tradeoff(&drawing, focus);
     case OVERVIEW_REQUESTS:
     case OVERVIEW_PRICE:
         *why = "no run has the values that it needs";
         return figure_pareto(&drawing, focus,
-                             choice->figure == OVERVIEW_PARETO     ? SURVEY_BYTES
-                             : choice->figure == OVERVIEW_REQUESTS ? SURVEY_REQUESTS
-                                                                   : SURVEY_COST);
+                             choice->figure == OVERVIEW_REQUESTS ? SURVEY_REQUESTS : SURVEY_COST);
     case OVERVIEW_AXIS:
     case OVERVIEW_HEAT:
         return svg_of_axes(focus, choice, &drawing, why);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/recommend/decision.h"
 #include "results/report/parts.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
@@ -23,12 +24,46 @@ static bool has_alternatives(const struct overview *overview, uint32_t condition
            (survey->n_conditions == 1 || survey->conditions[condition].n_points > 1);
 }
 
+// The rule passes over excluded points, but a chart shows them, and would contradict the label.
+static bool loses_least(const struct survey *survey, const struct survey_point *point)
+{
+    const double lost_ns = point->all[SURVEY_LOST_WORK].mean;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *other = &survey->points[i];
+        if (figure_is_drawn(other) &&
+            (1 + DECISION_UNSEEN_SHARE) * other->all[SURVEY_LOST_WORK].mean < lost_ns) {
+            return false;
+        }
+    }
+    return point->exclusion == NULL;
+}
+
+// Lists the columns whose labels are true without further words. Returns their number.
+static uint32_t list_marked_columns(const struct tradeoff *tradeoff,
+                                    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX])
+{
+    const uint32_t n_all = tradeoff_columns(tradeoff, columns);
+    uint32_t n = 0;
+    for (uint32_t c = 0; c < n_all; c++) {
+        const struct tradeoff_column column = columns[c];
+        if (strcmp(column.name, "balanced") == 0 && !tradeoff_recommends(tradeoff)) {
+            continue;
+        }
+        if (strcmp(column.name, "least_lost_work") != 0 ||
+            loses_least(tradeoff->survey, column.point)) {
+            columns[n++] = column;
+        }
+    }
+    return n;
+}
+
 static void add_marks(const struct survey_condition *condition, const struct tradeoff *tradeoff,
                       struct figure_focus *focus)
 {
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     _Static_assert(TRADEOFF_COLUMNS_MAX <= FIGURE_MARKS_MAX, "every column can be marked");
-    uint32_t n = tradeoff_columns(tradeoff, columns);
+    uint32_t n = list_marked_columns(tradeoff, columns);
+    focus->recommends = tradeoff_recommends(tradeoff);
     for (uint32_t c = 0; c < n; c++) {
         // A label has room for two names. The first and the last column say the most.
         if (c > 0 && c + 1 < n &&
@@ -54,6 +89,7 @@ void overview_focus(const struct overview *overview, uint32_t point, struct figu
     if (focus->center == SURVEY_NONE) {
         return;
     }
+    focus->moment = tradeoff_is_for_one_moment(tradeoff) ? tradeoff->setup.moment : NULL;
     focus->least = whole_index(condition, tradeoff->least);
     focus->current = whole_index(condition, condition->survey->current);
     focus->fixed = whole_index(condition, condition->survey->fixed);

@@ -88,7 +88,7 @@ static void end_series(struct results_json *json)
 void overview_plot_pareto(const struct figure_focus *focus, enum survey_metric io,
                           struct results_text *text)
 {
-    static const char *const labels[] = {"Pareto front", "other settings", "some runs fail"};
+    static const char *const labels[] = {"Pareto front", "other settings", "ruled out"};
     const struct survey *survey = focus->survey;
     const struct survey_metric_fact *fact = survey_metric_fact(io);
     struct results_text data;
@@ -97,7 +97,7 @@ void overview_plot_pareto(const struct figure_focus *focus, enum survey_metric i
     results_text_init(&data);
     results_json_init(&json, &data);
     begin(&json, "pareto", false);
-    put_scale(&json, "x", fact->axis, fact->quantity, true);
+    put_scale(&json, "x", figure_metric_title(survey, io), fact->quantity, true);
     put_scale(&json, "y", survey_metric_fact(SURVEY_LOST_WORK)->axis, RESULTS_QUANTITY_SLOT_TIME,
               false);
     results_json_put_array(&json, "series");
@@ -105,7 +105,7 @@ void overview_plot_pareto(const struct figure_focus *focus, enum survey_metric i
         begin_series(&json, labels[kind]);
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
-            uint32_t of = point->front[io] ? 0 : point->outcomes.bad > 0 ? 2 : 1;
+            uint32_t of = point->exclusion != NULL ? 2 : point->front[io] ? 0 : 1;
             struct results_text label;
 
             if (of != kind || !figure_is_compared(focus, i)) {
@@ -113,6 +113,9 @@ void overview_plot_pareto(const struct figure_focus *focus, enum survey_metric i
             }
             results_text_init(&label);
             results_text_format(&label, "%s %s", point->short_name, point->label);
+            if (point->exclusion != NULL) {
+                results_text_format(&label, " (ruled out: %s)", point->exclusion);
+            }
             put_place(&json, point->all[io].mean, &point->all[SURVEY_LOST_WORK],
                       results_text_string(&label));
             results_text_release(&label);
@@ -161,7 +164,7 @@ void overview_plot_axis(const struct figure_lines *lines, enum survey_metric met
     results_json_init(&json, &data);
     begin(&json, "axis", survey->axes[axis].numeric);
     put_scale(&json, "x", survey_axis_title(&survey->axes[axis]), RESULTS_QUANTITY_PLAIN, false);
-    put_scale(&json, "y", fact->axis, fact->quantity, false);
+    put_scale(&json, "y", figure_metric_title(lines->survey, metric), fact->quantity, false);
     results_json_put_strings(&json, "values", survey->axes[axis].group_texts,
                              survey->axes[axis].n_groups);
     results_json_put_array(&json, "series");

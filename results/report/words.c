@@ -316,7 +316,7 @@ static void query_permitted(const struct survey *survey, struct results_text *te
         results_text_add(text, "min(job_outcome = 'finished')");
         return;
     }
-    results_text_add(text, "point_id NOT IN (/* excluded */");
+    results_text_add(text, "point_id NOT IN (/* ruled out */");
     for (uint32_t i = 0; i < survey->n_points; i++) {
         if (survey->points[i].exclusion != NULL) {
             results_text_format(text, "%s %" PRId64, n++ > 0 ? "," : "", survey->points[i].id);

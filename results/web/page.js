@@ -348,6 +348,8 @@
         var first = aligned.xs[0], last = aligned.xs[aligned.xs.length - 1];
         if (from === null) { return [0, 1]; }
         if (from !== first || to !== last) { return [from, to]; }
+        // From zero, so that a small difference in I/O looks small.
+        if (data.kind === "pareto") { return [0, last * 1.1 + 1]; }
         return [first - (last - first) * 0.04 - 1, last + (last - first) * 0.04 + 1];
       };
     }

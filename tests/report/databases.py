@@ -5,6 +5,7 @@ A real run gives the schema of the program under test, whatever its version; its
 multiplied by SQL, so that a database of thousands of runs takes a moment.
 """
 import contextlib
+import re
 import sqlite3
 import subprocess
 
@@ -86,6 +87,9 @@ def grow(path, points, seeds, axes=(), about='A question?', name='grown'):
     connection = sqlite3.connect(path)
     connection.execute("UPDATE sweep SET kind = 'sweep', name = ?, about = ?", (name, about))
     point, run = row_of(connection, 'point'), row_of(connection, 'run')
+    # The copies fail at different times, without which a sweep recommends nothing.
+    point['scenario'] = re.sub(r'(?m)^(faults\.0\.at = ).*', r'\1{uniform: {from: 0%, to: 100%}}',
+                               point['scenario'])
     lost, failover = row_of(connection, 'lost_work'), row_of(connection, 'failover')
     connection.execute('PRAGMA foreign_keys = OFF')
     for table in ('summary', 'lost_work', 'failover', 'finding', 'execution', 'run', 'plan',

@@ -21,7 +21,7 @@ from test_report import HOSTILE, Page, with_units_in_headings
 # longer pause loses more and writes less.
 BY_SIZE = """UPDATE run SET
     job_lost_work_ns = 1000000000 * (seed + 100 * (3 * (n / 3) + 1) * (n % 3 + 1)),
-    io_event_store_bytes = 10000 * (n / 3 + 1) * (n / 3 + 1) * (n / 3 + 1) * (3 - n % 3)
+    io_faultless_event_store_bytes = 10000 * (n / 3 + 1) * (n / 3 + 1) * (n / 3 + 1) * (3 - n % 3)
     FROM point WHERE point.id = point_id"""
 
 
@@ -91,22 +91,25 @@ class Conditions(unittest.TestCase):
 
     def test_a_setting_gets_charts_of_the_io_that_it_changes(self):
         path = self.grow(12, 5, 'min-pause', 'flush-interval')
-        sql(path, 'UPDATE run SET io_event_store_bytes = 10000 * (3 - n % 3),'
-                  ' io_server_requests = 400 - 100 * (n / 3) FROM point WHERE point.id = point_id')
+        sql(path, 'UPDATE run SET io_faultless_event_store_bytes = 10000 * (3 - n % 3),'
+                  ' io_faultless_server_requests = 400 - 100 * (n / 3)'
+                  ' FROM point WHERE point.id = point_id')
         text = self.page(path)
         self.assertEqual(list(charts(text, 'min-pause'))[1:-1], ['bytes'])
         self.assertEqual(list(charts(text, 'flush-interval'))[1:-1], ['requests'])
-        sql(path, 'UPDATE run SET io_event_store_bytes = 100 * io_server_requests')
+        sql(path, 'UPDATE run SET io_faultless_event_store_bytes ='
+                  ' 100 * io_faultless_server_requests')
         self.assertEqual(list(charts(self.page(path), 'flush-interval'))[1:-1],
                          ['bytes', 'requests'])
 
     def test_settings_that_change_only_requests(self):
         path = self.grow(3, 5, 'min-pause')
         sql(path, 'UPDATE run SET job_lost_work_ns = 1000000000 * seed, job_delay_ns = 0,'
-                  ' io_event_store_bytes = 1000, io_server_requests = 100 * point_id')
+                  ' io_faultless_event_store_bytes = 1000,'
+                  ' io_faultless_server_requests = 100 * point_id')
         text = self.page(path)
         self.assertIn('requests', charts(text, 'min-pause'))
-        self.assertEqual(re.search(r'Mean lost work against (\w+)', text)[1], 'requests')
+        self.assertIn('Mean lost work against bytes and requests', text)
 
     def test_every_named_value_is_labelled(self):
         path = self.grow(5, 3, 'workers')
@@ -118,10 +121,10 @@ class Conditions(unittest.TestCase):
 
     def test_figures_that_compare_stay_within_the_condition_of_the_scenario(self):
         path = self.sizes()
-        for figure, numbers in ('pareto', '456'), ('requests', '456'), ('difference', '56'):
+        for figure, numbers in ('pareto', '445566'), ('requests', '456'), ('difference', '56'):
             svg = self.call('report', path, '--figure', figure)
             self.assertEqual(sorted(re.findall(r'<title>#(\d+)', svg)), list(numbers))
-            self.assertEqual(notes(svg), 'Condition: size=240.')
+            self.assertRegex(notes(svg), r'^Condition: size=240\.')
         svg = self.call('report', path, '--figure', 'curve')
         self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Recommended'))
         self.assertIn('<figcaption><strong>Condition: size=240.</strong> Lower', self.page(path))

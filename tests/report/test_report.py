@@ -318,7 +318,8 @@ class Report(unittest.TestCase):
     def test_a_clearly_worse_point_is_not_near_the_front(self):
         path = self.grown('near.db', 3, 12, ('min-pause',))
         # All write about as much. The second loses about as much as the first, the third far more.
-        self.change(path, 'UPDATE run SET io_event_store_bytes = 100000 + (point_id < 3) *'
+        self.change(path, 'UPDATE run SET io_faultless_event_store_bytes = 100000 +'
+                          ' (point_id < 3) *'
                           ' (seed % 2 * 1001 - 500), job_lost_work_ns = 1000000000 * (100 + seed +'
                           ' (point_id = 2) * (seed % 2 * 21 - 10) + (point_id = 1) * 500)')
         points = json.loads(self.call('report', path, '--format', 'json').stdout)['points']
@@ -327,10 +328,10 @@ class Report(unittest.TestCase):
 
     def test_options_without_an_effect_get_no_chart_and_no_series(self):
         path = self.grown('effect.db', 12, 5, ('min-pause', 'flush-interval'))
-        self.change(path, 'UPDATE run SET job_delay_ns = 0, io_event_store_bytes = 1000,'
+        self.change(path, 'UPDATE run SET job_delay_ns = 0, io_faultless_event_store_bytes = 1000,'
                           ' job_lost_work_ns = 1000000000 * (seed + 10 * ((12 - point_id) % 3))')
         page, text = self.page(path)
-        self.assertRegex(page.text(), r'flush-interval: (No clear effect|About the same lost work)')
+        self.assertRegex(page.text(), r'flush-interval: No (clear )?effect')
         self.assertEqual(re.findall(r'<h3>(\S+)', text), ['min-pause'])
         self.assertNotIn('flush-interval', text[text.index('<h3>'):text.index('id="comparisons"')])
 
@@ -353,11 +354,9 @@ class Report(unittest.TestCase):
         self.assertIn('Recoup report ' + screen.split('. ')[0], words)
         self.assert_agrees_with_recommend(path)
         chart = self.call('report', path, '--figure', 'pareto').stdout.decode()
-        labels = ' '.join(re.findall(r'class="callout[^>]*>([^<]*)', chart))
-        for label in 'Current', 'Least lost work', 'Recommended', 'min-pause=3 min':
-            self.assertIn(label, labels)
-        self.assertRegex(labels, r'Current (\S+=\S+ \S+ )*without fixes')
-        self.assertRegex(labels, r'Recommended (\S+=\S+ \S+ )*with fixes')
+        self.assertRegex(chart, 'Current, without fixes: [^<]*min-pause=3 min')
+        self.assertIn('Recommended, with fixes: ', chart)
+        self.assertIn('>ruled out: lacks the fixes<', chart)
         for report in words, self.call('report', path, '--format', 'md').stdout.decode():
             self.assertIn('Current, without fixes', report)
             self.assertIn('Recommended, with fixes', report)
@@ -459,7 +458,7 @@ class Report(unittest.TestCase):
     def test_little_io_of_jobs_that_never_end_is_no_bargain(self):
         path = self.grown('unfinished.db', 2, 12, ('min-pause',))
         connection = sqlite3.connect(path)
-        connection.execute("UPDATE run SET state = 'TIMEOUT', io_event_store_bytes = 0,"
+        connection.execute("UPDATE run SET state = 'TIMEOUT', io_faultless_event_store_bytes = 0,"
                            " job_lost_work_ns = job_lost_work_ns + 1000000000000"
                            " WHERE point_id = 2")
         connection.commit()
@@ -474,7 +473,7 @@ class Report(unittest.TestCase):
         self.assertIn('Recommended', rows[1])
         self.assertIn('config.yaml', page.text())
 
-    def test_the_front_is_of_jobs_that_finish(self):
+    def test_the_query_of_the_front_agrees_if_runs_fail(self):
         path = self.grown('front.db', 12, 5, ('min-pause', 'flush-interval'))
         connection = sqlite3.connect(path)
         best = json.loads(self.call('report', path, '--format', 'json').stdout)['best']
@@ -486,15 +485,11 @@ class Report(unittest.TestCase):
             page, text = self.page(path)
             data = json.loads(self.call('report', path, '--format', 'json').stdout)
             front = {ids[p['number'] - 1] for p in data['points'] if p['front']}
-            if front:
-                query = re.search(r'<pre tabindex="0">(WITH mean[^<]*)</pre>', text).group(1)
-                rows = connection.execute(html.unescape(query)).fetchall()
-                self.assertEqual({row[0] for row in rows}, front)
-            else:
-                self.assertNotIn('>Pareto front<', text)
-                self.assertIn('>some runs fail<', text)
+            query = re.search(r'<pre tabindex="0">(WITH mean[^<]*)</pre>', text).group(1)
+            rows = connection.execute(html.unescape(query)).fetchall()
+            self.assertEqual({row[0] for row in rows}, front)
+            self.assertEqual(ids[best - 1] in front, where == 'true', 'a shared failure is no bar')
         connection.close()
-        self.assertEqual(front, set())
 
     def test_lines_to_paste_are_those_of_recommend(self):
         path = self.grown('paste.db', 12, 30, ('min-pause', 'flush-interval'))
@@ -509,7 +504,7 @@ class Report(unittest.TestCase):
         text = result.stdout.decode()
         self.assertEqual(result.returncode, 0)
         self.assertTrue(text.startswith('### grown\n'))
-        self.assertEqual(len(re.findall(r'\n\| \d.* \| \d/5 ', text)), 12)
+        self.assertEqual(len(re.findall(r'\n\| \d+ \| min-pause=', text)), 12)
         for _ in range(2):  # a report replaces a report
             result = self.call('report', path, '--format', 'md', '-o', 'r.md')
             self.assertEqual(result.returncode, 0, result.stderr)

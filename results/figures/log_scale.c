@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Logarithmic scales for values that span less than three decades.
+#include "results/figures/figures.h"
+
+#define LOG_RATIO_MIN 2.0   // of the largest to the smallest value
+#define LOG_RATIO_MAX 300.0 // up to which the axis has several ticks per decade
+
+// results_scale_init needs a wider range.
+bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
+                              double low, double high)
+{
+    static const double steps[] = {1, 2, 5, 10, 20, 50, 100, 200, 500};
+    static const double time_steps[] = {1, 2, 5, 10, 20};
+    bool is_time = quantity == RESULTS_QUANTITY_DURATION;
+    size_t n_steps =
+        is_time ? sizeof(time_steps) / sizeof(*time_steps) : sizeof(steps) / sizeof(*steps);
+    double microhour_ns = 3.6e6;
+    double unit = is_time ? 1e9 : quantity == RESULTS_QUANTITY_SLOT_TIME ? microhour_ns : 1;
+    if (low < unit || high < LOG_RATIO_MIN * low || high > LOG_RATIO_MAX * low) {
+        return false;
+    }
+    *scale = (struct results_scale){
+        .quantity = quantity, .low = low / 1.3, .high = high * 1.3, .logarithmic = true};
+    for (uint32_t power = 0; power < 7; power++) {
+        for (size_t i = 0; i < n_steps; i++) {
+            double tick = unit * (is_time ? time_steps[i] : steps[i]);
+            if (tick >= scale->low && tick <= scale->high &&
+                scale->n_ticks < RESULTS_SCALE_TICKS_MAX) {
+                scale->ticks[scale->n_ticks++] = tick;
+            }
+        }
+        unit *= is_time ? (power < 2 ? 60 : 50) : quantity == RESULTS_QUANTITY_SIZE ? 1024 : 1000;
+    }
+    return true;
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The lines of the trade-off chart. They join points that were simulated, and never averages.
+#include "results/figures/pareto.h"
+
+static bool can_have_line(const struct figure_focus *focus, uint32_t axis)
+{
+    return focus->is_shown[axis] && !figure_is_condition(focus->survey, axis) &&
+           focus->survey->axes[axis].n_values <= SURVEY_GROUPS_MAX;
+}
+
+// Lists the settings by their effect on lost work, and returns their number. Those of the event log
+// come first, because they trade lost work for I/O.
+static uint32_t rank_settings(const struct figure_focus *focus, uint32_t axes[SURVEY_AXES_MAX])
+{
+    const struct survey_axis *all = focus->survey->axes;
+    double effects[SURVEY_AXES_MAX];
+    uint32_t n = 0;
+    for (uint32_t a = 0; a < focus->survey->n_axes; a++) {
+        if (!can_have_line(focus, a)) {
+            continue;
+        }
+        effects[a] = figure_axis_range(focus, a, SURVEY_LOST_WORK);
+        uint32_t place = n++;
+        for (; place > 0; place--) {
+            const uint32_t before = axes[place - 1];
+            bool is_alike = all[before].is_log_setting == all[a].is_log_setting;
+            if (is_alike ? effects[before] >= effects[a] : all[before].is_log_setting) {
+                break;
+            }
+            axes[place] = before;
+        }
+        axes[place] = a;
+    }
+    return n;
+}
+
+// The line along `axis` through an anchor, but with `value` on the axis `across`, if there is one.
+static struct pareto_line find_line(const struct figure_focus *focus, uint32_t anchor,
+                                    uint32_t axis, uint32_t across, uint32_t value)
+{
+    const struct survey *survey = focus->survey;
+    struct pareto_line line = {.axis = axis};
+    for (uint32_t step = 0; step < survey->axes[axis].n_values; step++) {
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            const uint32_t *values = survey->points[i].values;
+            bool is_on_line = values[axis] == step && figure_is_compared(focus, i);
+            for (uint32_t a = 0; is_on_line && a < survey->n_axes; a++) {
+                is_on_line = a == axis ||
+                             values[a] == (a == across ? value : survey->points[anchor].values[a]);
+            }
+            if (is_on_line) {
+                line.points[line.n_points++] = i;
+                break;
+            }
+        }
+    }
+    return line;
+}
+
+// Of too many lines, the last one gives way to that of the focused setting.
+static void add_line(struct pareto_lines *lines, struct pareto_line line, bool is_focused)
+{
+    if (line.n_points < 2) {
+        return;
+    }
+    lines->n_all++;
+    if (lines->n < FIGURE_LINES_MAX) {
+        lines->lines[lines->n++] = line;
+    }
+    if (is_focused) {
+        lines->first = lines->n - 1;
+        lines->lines[lines->first] = line;
+    }
+}
+
+void pareto_lines_init(struct pareto_lines *lines, const struct figure_focus *focus)
+{
+    const struct survey *survey = focus->survey;
+    uint32_t axes[SURVEY_AXES_MAX];
+    const uint32_t n = focus->has_alternatives ? rank_settings(focus, axes) : 0;
+    if (n >= 2) {
+        const uint32_t anchor = figure_anchor(survey, focus->center, axes[0], axes[1]);
+        *lines = (struct pareto_lines){.across = axes[1]};
+        for (uint32_t value = 0; value < survey->axes[axes[1]].n_values; value++) {
+            add_line(lines, find_line(focus, anchor, axes[0], axes[1], value),
+                     value == survey->points[focus->center].values[axes[1]]);
+        }
+        if (lines->n >= 2) {
+            return;
+        }
+    }
+    // The sweep is not a grid, but may vary one setting at a time.
+    *lines = (struct pareto_lines){.across = SURVEY_NONE};
+    for (uint32_t i = 0; i < n; i++) {
+        const uint32_t anchor = figure_anchor(survey, focus->center, axes[i], SURVEY_NONE);
+        add_line(lines, find_line(focus, anchor, axes[i], SURVEY_NONE, 0), false);
+    }
+}
+
+uint32_t pareto_line_of(const struct pareto_lines *lines, uint32_t point)
+{
+    for (uint32_t line = 0; line < lines->n; line++) {
+        for (uint32_t i = 0; i < lines->lines[line].n_points; i++) {
+            if (lines->lines[line].points[i] == point) {
+                return line;
+            }
+        }
+    }
+    return SURVEY_NONE;
+}
+
+bool pareto_lines_share_axis(const struct pareto_lines *lines)
+{
+    return lines->n == 1 || lines->across != SURVEY_NONE;
+}
