@@ -24,3 +24,10 @@ recoup_test(sweep.conditions IN sanitized release COST 40 WORDING
 recoup_sample(sweeps 6 15 60)
 recoup_test(sweep.conditions_property IN release PYTHON conditions_property.py ${sweeps})
 recoup_test(sweep.decisions IN release COST 30 WORDING PYTHON test_decisions.py)
+
+recoup_test(sweep.one_rule IN release PYTHON test_one_rule.py)
+recoup_test(sweep.grids IN release PYTHON test_grids.py)
+recoup_sample(jobs 2 4 50)
+recoup_test(sweep.routes IN release PYTHON test_routes.py ${jobs})
+recoup_sample(rounds 1 1 10)
+recoup_test(sweep.states IN release PYTHON test_states.py ${rounds})

@@ -1,0 +1,189 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One rule judges every sweep: its moment of failure, its I/O and its known issues."""
+import re
+import unittest
+
+from small_jobs import FIXED, FLUSH, JOB, PAUSE, SINK_JOB, Case, pasted, unwrapped, verdicts
+
+PAUSES = {'min-pause': '10s, 3min'}
+SHORT, CURRENT = 'min-pause=10s', 'min-pause=3min'
+CRASH = '{at: 5 min, kill: jobmanager}'
+
+
+class OneMoment(Case):
+    def sweep_faults(self, faults, *words):
+        self.user.write('job.yaml', f'{JOB}faults: [{faults}]\n')
+        return self.sweep_file(PAUSES, *words, failure=None, runs=20)
+
+    def check_screen(self, screen):
+        self.assertNotIn(PAUSE, screen)
+        self.assertIn('--failure crash', unwrapped(screen.split('\n\n')[0]))
+        self.assertRegex(screen, r'(?m)^3 min current +\d+/20 ')
+
+    def check_is_limited(self, screen):
+        result = self.result()
+        self.assertEqual(pasted(result), {})
+        self.assertEqual(result['verdict'], 'one-moment')
+        self.assertEqual(result['comparisons']['tuning']['lost_work']['state'], 'better')
+        self.assertEqual(self.query('SELECT * FROM v_setting WHERE is_recommended'), [])
+        self.assertIn(result['moment'], unwrapped(screen.split('\n\n')[0]))
+        self.check_screen(screen)
+        self.check_screen(self.screen())
+
+    def check_is_general(self):
+        result = self.result()
+        self.assertEqual(pasted(result), {PAUSE: '10 s'})
+        self.assertIsNone(result['moment'])
+
+    def test_a_fixed_time(self):
+        self.check_is_limited(self.sweep_faults(CRASH))
+        self.assertEqual(self.result()['moment'], 'at 5 min')
+
+    def test_a_share_of_the_job(self):
+        self.check_is_limited(self.sweep_faults('{at: 55%, kill: jobmanager}'))
+
+    def test_a_trigger(self):
+        self.check_is_limited(
+            self.sweep_faults('{when: {stage: write, finished: 30%}, kill: jobmanager}'))
+
+    def test_random_storage_errors_do_not_spread_the_crash(self):
+        errors = '{every: {exponential: {mean: 1 min}}, fail: ETIMEDOUT, for: 2 s}'
+        for faults in (f'{CRASH}, {errors}', f'{errors}, {CRASH}'):
+            self.check_is_limited(self.sweep_faults(faults))
+
+    def test_a_job_with_a_statistical_bound(self):
+        self.user.write('job.yaml', f'{JOB}faults: [{CRASH}]\n')
+        self.check_is_limited(self.sweep('job.yaml', '--vary', 'min-pause=10s,5min', '--runs', 10,
+                                         '--set', 'expect.delay={statistic: p95, at-most: 10 min}'))
+
+    def test_an_objective(self):
+        self.sweep_faults(CRASH)
+        self.check_screen(self.screen('--minimize', 'lost-work'))
+        result = self.result('--minimize', 'lost-work')
+        self.assertEqual((result['moment'], result['best']['point']), ('at 5 min', SHORT))
+
+    def test_the_named_option_lifts_the_limit(self):
+        self.sweep_faults(CRASH, '--failure', 'crash')
+        self.check_is_general()
+
+    def test_a_random_time_in_the_scenario_has_no_limit(self):
+        self.sweep_faults('{at: {uniform: {from: 0%, to: 100%}}, kill: jobmanager}')
+        self.check_is_general()
+
+
+class InputAndOutput(Case):
+    def setUp(self):
+        super().setUp()
+        # With many splits, reruns write more than the additional snapshots.
+        self.user.write('job.yaml', JOB.replace('splits: 64, assignment: fixed', 'splits: 960'))
+        self.printed = self.sweep_file(PAUSES)
+        self.total = self.means('io_event_store_bytes')
+        self.faultless = self.means('io_faultless_event_store_bytes')
+        self.assertLess(self.total[SHORT], self.total[CURRENT])
+        self.assertGreater(self.faultless[SHORT], self.faultless[CURRENT])
+
+    def means(self, column):
+        return dict(self.user.sql('study.db', f'SELECT label, avg({column}) FROM run'
+                                  ' JOIN point ON point.id = point_id GROUP BY label'))
+
+    def test_reruns_are_not_the_io_of_a_setting(self):
+        self.assertNotIn('fewer', self.printed)
+        claims = self.result()['comparisons']['tuning']
+        requests = self.means('io_faultless_server_requests')
+        for metric, means in (('bytes', self.faultless), ('requests', requests)):
+            self.assertAlmostEqual(claims[metric]['change_ppm'],
+                                   1e6 * (means[SHORT] / means[CURRENT] - 1), delta=1)
+        shown = re.search(r'(?m)^3 min current .* (\d+) KiB +(\d+)$', self.printed)
+        self.assertAlmostEqual(int(shown[1]), self.faultless[CURRENT] / 1024, delta=0.51)
+        self.assertAlmostEqual(int(shown[2]), requests[CURRENT], delta=0.51)
+        self.assertEqual([row['is_on_front'] for row in self.settings().values()], [1, 1])
+
+    def test_released_fields_still_include_the_failure(self):
+        self.assertEqual(self.user.sql('study.db', 'SELECT point, event_store_bytes FROM v_pareto'),
+                         [(SHORT, self.total[SHORT])])
+        for label, row in self.settings().items():
+            self.assertAlmostEqual(row['bytes_written'], self.total[label], delta=1)
+        result = self.result()
+        for setting in (result['current'], result['balanced']):
+            self.assertAlmostEqual(setting['io_event_store_bytes'], self.total[setting['point']],
+                                   delta=1)
+
+    def test_objectives_on_bytes_still_include_the_failure(self):
+        for metric, means in (('bytes', self.total), ('faultless-bytes', self.faultless)):
+            best = self.result('--minimize', metric)['best']
+            self.assertAlmostEqual(best['mean'], means[best['point']], delta=1)
+        bound = round((self.faultless[SHORT] + self.total[SHORT]) / 2)
+        result = self.result('--minimize', 'lost-work', '--at-most', f'bytes {bound} b', codes=(1,))
+        self.assertFalse(result['found'])
+
+
+class Eligibility(Case):
+    def sweep_both_ways(self, pauses):
+        """Returns the rows of v_setting, and the options that both routes print."""
+        # --vary would add this fix.
+        self.user.write('flink.yaml',
+                        FIXED + 'restart-strategy.exponential-delay.initial-backoff: 20 s\n')
+        self.sweep('job.yaml', '--vary', f'min-pause={pauses}', '--runs', 20)
+        varied = self.result()
+        self.sweep_file({'min-pause': f'{pauses},3min'}, seeds='stratified')
+        result = self.result()
+        self.assertEqual(verdicts(result), verdicts(varied))
+        self.assertEqual(pasted(result), pasted(varied))
+        return self.settings(), pasted(result)
+
+    def test_an_issue_of_every_value_rules_out_none(self):
+        self.user.write('job.yaml', JOB + '    - {name: commit, parallelism: 24, duration: 1 s,'
+                        ' sink: filesystem, inputs: [{from: write, exchange: pointwise}]}\n')
+        rows, options = self.sweep_both_ways('10s,1min')
+        self.assertTrue(all(row['failed'] for row in rows.values()))
+        self.assertEqual(options, {PAUSE: '10 s'})
+        self.assertNotRegex(unwrapped(self.screen()), r'\b0 s\b')
+
+    def test_the_only_value_without_wrong_output_is_recommended(self):
+        self.user.write('job.yaml', SINK_JOB)
+        rows, options = self.sweep_both_ways('1s,10s')
+        self.assertEqual([label for label in rows if not rows[label]['failed']], ['min-pause=1s'])
+        self.assertEqual([label for label in rows if rows[label]['is_on_front']], ['min-pause=1s'])
+        self.assertEqual(options, {PAUSE: '1 s'})
+
+    def test_a_row_that_mostly_fails_is_not_recommended(self):
+        self.user.write('flink.yaml', 'execution.batch.job-recovery.enabled: true\n'
+                        'high-availability.type: kubernetes\n'
+                        'high-availability.storageDir: s3://bucket/ha\n')
+        self.user.write('job.yaml', JOB + 'master: {standby: true}\n')
+        self.sweep_file(PAUSES)
+        self.assertNotIn('recommended', verdicts(self.result()).values())
+        for row in self.settings().values():
+            self.assertTrue(row['runs'] / 2 < row['failed'] < row['runs'], row)
+            self.assertFalse(row['is_recommended'])
+            self.assertFalse(row['is_on_front'])
+        self.assertEqual(pasted(self.result()), {})
+
+    def test_a_current_flush_interval_that_can_hang_is_replaced(self):
+        self.user.write('flink.yaml', f'{FIXED}{FLUSH}: 10 s\n')
+        self.sweep_file({'flush-interval': '1s, 10s, 1min'}, runs=20)
+        result = self.result()
+        self.assertEqual(pasted(result), {FLUSH: '1 s'})
+        self.assertEqual([(row['rule'], row['is_on_front']) for row in result['rows']],
+                         [(None, True), ('FLUSH-LONG', False), ('FLUSH-LONG', False)])
+
+
+class Shards(Case):
+    def test_a_few_equal_pairs_are_not_stored_as_no_change(self):
+        self.sweep_file({'flush-interval': '100ms, 200ms, 300ms, 400ms, 500ms, 1s'},
+                        '--shard', '1/4')
+        rows = self.query('''SELECT * FROM v_setting WHERE NOT is_current AND point_id IN (
+            SELECT other.point_id FROM run AS other JOIN run AS own USING (seed)
+            WHERE own.point_id = (SELECT point_id FROM v_setting WHERE is_current)
+            GROUP BY other.point_id HAVING min(other.job_lost_work_ns = own.job_lost_work_ns))''')
+        self.assertTrue(rows)
+        screen = self.screen(codes=(4,))
+        for row in rows:
+            for column in ('percent', 'margin_percent', 'low_percent', 'high_percent'):
+                self.assertIsNone(row[f'lost_change_{column}'])
+            self.assertRegex(screen, rf'(?m)^{1000 * row["flush_interval_s"]:.0f} ms .*too few')
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)

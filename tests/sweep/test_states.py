@@ -1,0 +1,152 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Recomputes the state and the interval of each comparison from the stored runs.
+
+    RECOUP=PROGRAM test_states.py ROUNDS [FIRST-SEED]
+"""
+import collections
+import math
+import random
+import statistics
+import sys
+import unittest
+
+from intervals import Independent, Paired, Stratified, change_interval, clear_sign
+from small_jobs import JOB, SINK_JOB, Case
+
+COSTS = {'lost_work': 'job_lost_work_ns', 'delay': 'job_effective_delay_ns',
+         'bytes': 'io_faultless_event_store_bytes', 'requests': 'io_faultless_server_requests'}
+RUNS = '''SELECT label, run.*, job_outcome != 'finished' AS bad,
+    job_outcome IN ('hung', 'wrong-output') AS hung, job_outcome = 'wrong-output' AS wrong
+    FROM run JOIN point ON point.id = point_id
+    ORDER BY (SELECT 1.0 * min(at_ns) FROM failover WHERE run_id = run.id)
+        / job_faultless_makespan_ns'''
+SEVERAL_FAULTS = '''faults:
+  - {at: {uniform: {from: 10%, to: 60%}}, kill: jobmanager}
+  - {at: {uniform: {from: 0%, to: 100%}}, kill: taskmanager}
+  - {at: {uniform: {from: 70%, to: 100%}}, kill: jobmanager}
+'''
+
+
+class Comparison:
+    """Of two points, each a map from seeds to runs."""
+
+    def __init__(self, before, after, pairing):
+        self.common = [seed for seed in before if seed in after]
+        self.sides = before, after
+        self.pairing = pairing if self.common else Independent
+        self.n = len(self.common) or min(len(before), len(after))
+
+    def sample(self, column):
+        before, after = ([side[seed][column] for seed in self.common or side]
+                         for side in self.sides)
+        return self.pairing(before, after)
+
+    def cost(self, column):
+        """The state, and the interval if there is one."""
+        sample = self.sample(column)
+        if self.n < 2:
+            is_whole = all(len(side) == 1 for side in self.sides)
+            return 'same' if is_whole and not sample.differs() else 'unknown', None
+        # A few pairs of a shard can agree by chance.
+        if sample.variance(1) == 0 and all(self.n < len(side) for side in self.sides):
+            return 'unknown', None
+        low, high = change_interval(sample)
+        sign = clear_sign(sample, sample.freedom)
+        if sign < 0 and high < 0:
+            state = 'better'
+        elif sign > 0 and (low > 0 or math.isinf(high)):
+            state = 'worse'
+        elif -5 < low <= high < 5 or (self.common and not sample.differs()):
+            state = 'same'
+        else:
+            state = 'unclear'
+        return state, (low, high) if math.isfinite(high) else None
+
+    def outcomes(self):
+        samples = [self.sample(column) for column in ('bad', 'hung', 'wrong')]
+        if not any(sample.differs() for sample in samples):
+            return 'same'
+        bad, hung, wrong = (clear_sign(sample, sample.plain_freedom) for sample in samples)
+        if bad > 0 or wrong > 0:
+            return 'worse'
+        if bad < 0 or wrong < 0:
+            adds_wrong = statistics.mean(samples[-1].after) > statistics.mean(samples[-1].before)
+            return 'unclear' if adds_wrong else 'better'
+        return 'worse' if hung > 0 else 'unclear'
+
+
+class States(Case):
+    seeds = range(1, 2)
+
+    def check_claim(self, claim, expected, name):
+        state, interval = expected
+        self.assertEqual(claim['state'], state, (name, claim, interval))
+        if interval is not None:
+            for key, end in zip(('low_ppm', 'high_ppm'), interval):
+                self.assertAlmostEqual(claim[key] / 1e4, end, delta=0.01 + abs(end) / 1000,
+                                       msg=name)
+
+    def check_database(self, pairing):
+        """Returns the states that it checked."""
+        runs = collections.defaultdict(dict)
+        for run in self.query(RUNS):
+            runs[run['label']][run['seed']] = run
+        result = self.result(codes=(0, 1, 4))
+        settings = self.settings()
+        current = runs['min-pause=3min, flush-interval=1s']
+        states = []
+        for row in result['rows']:
+            label = row['point']
+            expected = Comparison(current, runs[label], pairing).cost(COSTS['lost_work'])
+            self.check_claim(row['lost_change'], expected, label)
+            if runs[label]:
+                self.assertEqual(settings[label]['lost_change_state'], expected[0], label)
+            states.append(expected[0])
+        for name, claims in result['comparisons'].items():
+            comparison = Comparison(runs[claims['baseline']], runs[claims['point']], pairing)
+            self.assertEqual(claims['outcomes']['state'], comparison.outcomes(), name)
+            for metric, column in COSTS.items():
+                self.check_claim(claims[metric], comparison.cost(column), f'{name} {metric}')
+            states += [claims[metric]['state'] for metric in ('outcomes', *COSTS)]
+        return states
+
+    def check(self, job, *words, pairing=Paired, **options):
+        self.user.write('job.yaml', job)
+        states = collections.Counter()
+        for seed in self.seeds:
+            draw = random.Random(f'{self.id()} {seed}')
+            axes = {'min-pause': f'1s, {draw.choice(["30s", "2min", "170s"])}, 3min, 10min',
+                    'flush-interval': f'1s, {draw.choice(["100ms", "3s", "1min"])}'}
+            with self.subTest(seed=seed):
+                self.sweep_file(axes, *words, runs=draw.choice([12, 24, 40]), seed=seed, **options)
+                states.update(self.check_database(pairing))
+        print(dict(states))
+        self.assertGreater(len(states), 1)
+
+    def test_common_seeds(self):
+        self.check(JOB)
+
+    def test_stratified_seeds(self):
+        self.check(JOB, seeds='stratified', pairing=Stratified)
+
+    def test_independent_seeds(self):
+        self.check(JOB, seeds='independent')
+
+    def test_wrong_output(self):
+        self.check(SINK_JOB)
+
+    def test_several_faults(self):
+        self.check(JOB + SEVERAL_FAULTS, failure=None)
+
+    def test_a_large_shard(self):
+        self.check(JOB, '--shard', '1/2')
+
+    def test_a_small_shard(self):
+        self.check(JOB, '--shard', '2/5')
+
+
+if __name__ == '__main__':
+    first = int(sys.argv[2]) if len(sys.argv) > 2 else 1
+    States.seeds = range(first, first + int(sys.argv[1]))
+    unittest.main(argv=sys.argv[:1], verbosity=2)
