@@ -43,7 +43,8 @@ static const struct cli_option sweep_options[] = {
      "retry runs that ended in STATE"},
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
     {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
-    {"verbose", NULL, CLI_FLAG, false, "also show the reasons for the options, and known issues"},
+    {"verbose", NULL, CLI_FLAG, false,
+     "also show all tables, the reasons for the options, and known issues"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
      "use colours (auto, which respects NO_COLOR)"},
     {"hash", "DB", CLI_TEXT, false, "print the hash of a database's content; run nothing"},
@@ -405,7 +406,7 @@ const struct cli_command cli_sweep = {
         "that --failure selects, at times spread over the whole job. A scenario keeps its own "
         "JobManager faults if they repeat or are several, if --set or --vary changes one, or if it "
         "has a statistical bound. Recoup fixes known issues and varies the snapshot pause, flush "
-        "interval, buffer size and timeouts. It prints a table for each setting, and the options "
+        "interval, buffer size and timeouts. It prints the effect of each, and the options "
         "to paste.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
         "--failure and --longest-pause override its keys. --vary, --set, --runs, --seed and "

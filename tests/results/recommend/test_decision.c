@@ -90,7 +90,8 @@ static void generate(struct example *e, uint64_t seed)
                                                .n_runs = n_runs,
                                                .busy_slots = busy_slots,
                                                .method = RESULTS_SATTERTHWAITE};
-        e->rows[row] = (struct decision_row){&e->points[row], below(e, 6) == 0};
+        e->rows[row] =
+            (struct decision_row){.point = &e->points[row], .has_issue = below(e, 6) == 0};
         generate_runs(e, row, noise, can_fail);
     }
     const uint32_t current = below(e, n_rows + 1);
