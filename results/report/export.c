@@ -206,13 +206,16 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         struct survey_estimate ended;
 
-        survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended);
+        survey_estimate_exported(point, m, filter | SURVEY_NOT_HUNG, &ended);
         json_estimate(json, names[m], &ended);
     }
     results_json_put_object(json, "all_runs");
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (m != SURVEY_DELAY && m != SURVEY_MAKESPAN) {
-            json_estimate(json, names[m], &all[m]);
+            struct survey_estimate with_hung;
+
+            survey_estimate_exported(point, m, filter, &with_hung);
+            json_estimate(json, names[m], &with_hung);
         }
     }
     results_json_end_object(json);
