@@ -8,11 +8,14 @@
 #include "results/database/statement.h"
 #include "results/survey/survey.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/estimate.h"
 #include "util/names.h"
 #include "util/stored.h"
 
 #define FAULTS "faults."
 #define UNORDERED_FAULTS_MODEL_MIN 10u // earlier sweeps keep the type of their first fault
+#define WINDOW_SHARE_MAX 0.25          // of the job's duration
+#define WINDOW_FAILURES_MIN 5          // fewer are often close to each other by chance
 
 struct faults {
     char first[MODEL_NAME_MAX + 16];     // "faults.NAME."
@@ -132,7 +135,7 @@ static void read_failure(const struct survey *survey, const struct survey_point 
     }
 }
 
-// Appends the triggers of the faults that strike a process. Returns false if one has a random time.
+// Appends the triggers of the faults that strike a process. Returns false if one can fire any time.
 static bool list_triggers(const char *lines, const char *process, struct results_text *triggers)
 {
     static const char *const keys[] = {"at",     "every", "when.stage", "when.finished",
@@ -150,7 +153,8 @@ static bool list_triggers(const char *lines, const char *process, struct results
             if (!get(lines, fault, keys[k], value, sizeof(value))) {
                 continue;
             }
-            if (value[0] == '{') {
+            if (strcmp(value, SCENARIO_FAILURE_RANDOM_TIME) == 0 ||
+                (value[0] == '{' && strcmp(keys[k], "every") == 0)) {
                 return false;
             }
             results_text_format(triggers, "%s%s %s", triggers->size > 0 ? ", " : "", keys[k],
@@ -160,7 +164,7 @@ static bool list_triggers(const char *lines, const char *process, struct results
     return true;
 }
 
-// Leaves `triggers` empty if the time of the failure is random. What a recovery loses depends on
+// Leaves `triggers` empty if the failure can occur any time. What a recovery loses depends on
 // when the JobManager fails, so random faults of other processes do not spread its moment.
 static void find_triggers(const char *lines, struct results_text *triggers)
 {
@@ -171,6 +175,27 @@ static void find_triggers(const char *lines, struct results_text *triggers)
             return;
         }
     }
+}
+
+// A distribution can be so narrow that it is one moment too. The runs show how much it covers.
+static int read_window(const struct survey *survey, const struct survey_point *point,
+                       struct survey_setup *setup)
+{
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT min(at_ns), max(at_ns), avg(job_faultless_makespan_ns), count(*)"
+                           " FROM failover JOIN run ON run.id = run_id WHERE point_id = ?");
+    results_statement_i64(&s, point->id);
+    if (results_statement_row(&s) && sqlite3_column_int64(s.statement, 3) >= WINDOW_FAILURES_MIN) {
+        const double from_ns = sqlite3_column_double(s.statement, 0);
+        const double to_ns = sqlite3_column_double(s.statement, 1);
+        const struct util_unit unit = util_time_unit(to_ns);
+        if (to_ns - from_ns < WINDOW_SHARE_MAX * sqlite3_column_double(s.statement, 2)) {
+            (void)snprintf(setup->moment, sizeof(setup->moment), "between %.3g and %.3g %s",
+                           from_ns / unit.size, to_ns / unit.size, unit.name);
+        }
+    }
+    return results_statement_release(&s);
 }
 
 // A pooled point has one moment only if all its members have the same.
@@ -193,7 +218,9 @@ static int read_moment(const struct survey *survey, const struct survey_point *p
     }
     const char *all = results_text_string(&triggers);
     const bool is_one_time = util_starts_with(all, "at ") && strchr(all, ',') == NULL;
-    if (triggers.size > 0) {
+    if (code == SQLITE_OK && strchr(all, '{') != NULL) {
+        code = read_window(survey, point, setup);
+    } else if (triggers.size > 0) {
         (void)snprintf(setup->moment, sizeof(setup->moment), "%s",
                        is_one_time ? all : "at the same times or triggers");
     }

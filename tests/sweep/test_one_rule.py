@@ -43,6 +43,14 @@ class OneMoment(Case):
     def test_a_share_of_the_job(self):
         self.check_is_limited(self.sweep_faults('{at: 55%, kill: jobmanager}'))
 
+    def test_a_narrow_window(self):
+        self.check_is_limited(
+            self.sweep_faults('{at: {uniform: {from: 290 s, to: 310 s}}, kill: jobmanager}'))
+
+    def test_a_wide_window_has_no_limit(self):
+        self.sweep_faults('{at: {uniform: {from: 10%, to: 90%}}, kill: jobmanager}')
+        self.check_is_general()
+
     def test_a_trigger(self):
         self.check_is_limited(
             self.sweep_faults('{when: {stage: write, finished: 30%}, kill: jobmanager}'))
@@ -60,6 +68,7 @@ class OneMoment(Case):
     def test_an_objective(self):
         self.sweep_faults(CRASH)
         self.check_screen(self.screen('--minimize', 'lost-work'))
+        self.assertNotIn('Recommended', self.screen('--minimize', 'lost-work'))
         result = self.result('--minimize', 'lost-work')
         self.assertEqual((result['moment'], result['best']['point']), ('at 5 min', SHORT))
 

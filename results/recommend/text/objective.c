@@ -296,9 +296,11 @@ static void tell_confidence(struct teller *t)
 static void tell_best(struct teller *t)
 {
     const struct recommend_point *best = &t->r->points[t->r->best];
+    const bool is_general = !tradeoff_is_for_one_moment(&t->r->study.tradeoffs[t->r->study.shown]);
 
-    heading(t, t->r->objective.is_recommended ? "Recommended"
-                                              : "Best in these runs, but not recommended");
+    heading(t, t->r->objective.is_recommended && is_general
+                   ? "Recommended"
+                   : "Best in these runs, but not recommended");
     say(t, "", RESULTS_GREEN, "%s", best->label);
     tell_point(t, t->r->best);
     tell_confidence(t);
