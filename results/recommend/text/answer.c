@@ -207,8 +207,9 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
         results_text_add(text, "No JobManager failed, so these runs say nothing about recovery.");
         break;
     case TRADEOFF_ALL_FLAGGED:
-        results_text_add(text, "Every setting has a value with a known issue, so nothing "
-                               "is recommended.");
+        results_text_format(
+            text, "Every %ssetting has a value with a known issue, so nothing is recommended.",
+            tradeoff->survey->is_selection ? "selected " : "");
         break;
     case TRADEOFF_HARMFUL:
         describe_dilemma(tradeoff, text);
@@ -283,7 +284,10 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
         const size_t start = text->size;
         claims_describe_gains(change, gains, text);
         text->data[start] = (char)toupper((unsigned char)text->data[start]);
-        results_text_char(text, '.');
+        // The options can be printed in separate places, each with this comment.
+        const bool has_several =
+            survey_distance(tradeoff->survey, change->baseline, change->candidate) > 1;
+        results_text_add(text, has_several ? ", from all tuned options together." : ".");
     } else if (tradeoff->verdict == TRADEOFF_CHOSEN) {
         results_text_add(text, "This value is best for your objective.");
     } else if (change->baseline == NULL) {

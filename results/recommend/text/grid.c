@@ -2,7 +2,7 @@
 //
 // A grid as one table: a column for each value of one setting, and a row for each combination of
 // the others. The cells have the lost work. Every other figure is beside a row or below a column,
-// as a range that covers all its cells.
+// as a range that covers all its cells, or else in a further table of the same shape.
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,13 +14,19 @@
 #define ROWS_MAX 30u
 #define COLUMNS_MAX 8u
 
-enum figure { BAD_RUNS, DELAY, BYTES, REQUESTS, FIGURES };
-enum place { OMITTED, BESIDE_ROWS, BELOW_COLUMNS, IN_CELLS };
+enum figure { LOST_WORK, BAD_RUNS, DELAY, BYTES, REQUESTS, FIGURES };
+enum place { OMITTED, BESIDE_ROWS, BELOW_COLUMNS, IN_CELLS, OWN_TABLE };
 enum mark { CHOSEN, GUESS, RULED_OUT, MISSES_BOUND, MARKS };
 
 static const char symbols[MARKS] = {'*', '?', 'x', '!'};
-static const enum survey_metric metrics[FIGURES] = {
-    [DELAY] = SURVEY_DELAY, [BYTES] = SURVEY_BYTES, [REQUESTS] = SURVEY_REQUESTS};
+static const enum survey_metric metrics[FIGURES] = {[LOST_WORK] = SURVEY_LOST_WORK,
+                                                    [DELAY] = SURVEY_DELAY,
+                                                    [BYTES] = SURVEY_BYTES,
+                                                    [REQUESTS] = SURVEY_REQUESTS};
+
+struct title {
+    char text[32];
+};
 
 struct line { // a row or a column
     const struct survey_point *points[ROWS_MAX];
@@ -154,7 +160,7 @@ static void place_figures(struct grid *g)
         g->places[figure] = follows_rows ? BESIDE_ROWS : BELOW_COLUMNS;
     }
     if (needs_delay(g, g->column_axis)) {
-        g->places[DELAY] = IN_CELLS;
+        g->places[DELAY] = OWN_TABLE;
     }
     for (uint32_t k = 0; g->places[DELAY] == OMITTED && k < g->n_row_axes; k++) {
         g->places[DELAY] = needs_delay(g, g->row_axes[k]) ? BESIDE_ROWS : OMITTED;
@@ -218,17 +224,22 @@ static bool has_mark(const struct grid *g, const struct survey_point *point, enu
     return marks[mark];
 }
 
-static void add_cell(const struct grid *g, const struct survey_point *point,
-                     enum survey_metric metric, struct util_table *cells)
+static void add_cell(const struct grid *g, const struct survey_point *point, enum figure shown,
+                     struct util_table *cells)
 {
     struct results_text cell = {0};
-    const struct survey_estimate *e = &point->all[metric];
+    const struct survey_estimate *e = &point->all[metrics[shown]];
     if (g->places[BAD_RUNS] == IN_CELLS && point->outcomes.bad > 0) {
         results_text_format(&cell, "(%" PRIu32 "/%" PRIu32 ") ", point->outcomes.bad,
                             point->outcomes.runs);
     }
-    results_text_format(&cell, "%s ",
-                        format_mean(g->builder, metric, e->n > 0 ? e->mean : RESULTS_UNKNOWN).text);
+    if (shown == BAD_RUNS) {
+        results_text_format(&cell, "%" PRIu32 "/%" PRIu32 " ", point->outcomes.bad,
+                            point->outcomes.runs);
+    } else {
+        const double mean = e->n > 0 ? e->mean : RESULTS_UNKNOWN;
+        results_text_format(&cell, "%s ", format_mean(g->builder, metrics[shown], mean).text);
+    }
     const size_t unmarked = cell.size;
     for (enum mark mark = 0; mark < MARKS; mark++) {
         if (has_mark(g, point, mark)) {
@@ -258,15 +269,19 @@ static void add_value(const struct grid *g, const struct survey_point *point, ui
 
 // --- the table -----------------------------------------------------------------------------------
 
-static void add_title(const struct grid *g, enum figure figure, struct util_table *cells)
+static struct title title_of(const struct table_builder *b, enum figure figure)
 {
-    if (figure == BAD_RUNS) {
-        util_table_add(cells, table_outcome_heading(g->builder));
-    } else if (figure == DELAY) {
-        util_table_format(cells, "Delay (%s)", g->builder->delay_unit.name);
+    const char *const names[FIGURES] = {"Lost work", table_outcome_heading(b), "Delay", "Written",
+                                        "Requests"};
+    const char *const units[FIGURES] = {
+        [LOST_WORK] = b->work_unit.name, [DELAY] = b->delay_unit.name};
+    struct title title;
+    if (units[figure] != NULL) {
+        (void)snprintf(title.text, sizeof(title.text), "%s (%s)", names[figure], units[figure]);
     } else {
-        util_table_add(cells, figure == BYTES ? "Written" : "Requests");
+        (void)snprintf(title.text, sizeof(title.text), "%s", names[figure]);
     }
+    return title;
 }
 
 static struct sweep_table *begin_table(const struct grid *g)
@@ -286,13 +301,13 @@ static struct sweep_table *begin_table(const struct grid *g)
     }
     for (enum figure figure = 0; figure < FIGURES; figure++) {
         if (g->places[figure] == BESIDE_ROWS) {
-            add_title(g, figure, &table->cells);
+            util_table_add(&table->cells, title_of(g->builder, figure).text);
         }
     }
     return table;
 }
 
-static void add_row(const struct grid *g, const struct line *row, enum survey_metric metric,
+static void add_row(const struct grid *g, const struct line *row, enum figure shown,
                     struct util_table *cells)
 {
     for (uint32_t k = 0; k < g->n_row_axes; k++) {
@@ -301,7 +316,7 @@ static void add_row(const struct grid *g, const struct line *row, enum survey_me
     for (uint32_t c = 0, next = 0; c < g->n_columns; c++) {
         const uint32_t value = g->columns[c].points[0]->values[g->column_axis];
         if (next < row->n && row->points[next]->values[g->column_axis] == value) {
-            add_cell(g, row->points[next++], metric, cells);
+            add_cell(g, row->points[next++], shown, cells);
         } else {
             util_table_add(cells, "-  ");
         }
@@ -315,7 +330,7 @@ static void add_row(const struct grid *g, const struct line *row, enum survey_me
 
 static void add_footer(const struct grid *g, enum figure figure, struct util_table *cells)
 {
-    add_title(g, figure, cells);
+    util_table_add(cells, title_of(g->builder, figure).text);
     for (uint32_t k = 1; k < g->n_row_axes; k++) {
         util_table_add(cells, "");
     }
@@ -325,17 +340,15 @@ static void add_footer(const struct grid *g, enum figure figure, struct util_tab
     util_table_end_row(cells);
 }
 
-static struct sweep_table *add_table(const struct grid *g, enum survey_metric metric)
+static struct sweep_table *add_table(const struct grid *g, enum figure shown)
 {
     const struct table_builder *b = g->builder;
     struct sweep_table *table = begin_table(g);
-    results_text_format(&table->others, "%s (%s), with a column for each ",
-                        metric == SURVEY_DELAY ? "Delay" : "Lost work",
-                        (metric == SURVEY_DELAY ? b->delay_unit : b->work_unit).name);
+    results_text_format(&table->others, "%s, with a column for each ", title_of(b, shown).text);
     results_shown(&table->others, survey_axis_title(&b->survey->axes[g->column_axis]));
     results_text_char(&table->others, ':');
     for (uint32_t r = 0; r < g->n_rows; r++) {
-        add_row(g, &g->rows[r], metric, &table->cells);
+        add_row(g, &g->rows[r], shown, &table->cells);
     }
     for (enum figure figure = 0; figure < FIGURES; figure++) {
         if (g->places[figure] == BELOW_COLUMNS) {
@@ -387,19 +400,17 @@ static void add_legend(const struct grid *g, struct row points, struct results_t
     }
 }
 
-// Moves a figure from the side to where it says as much. Returns false if there is none.
+// Moves one figure out of the rows. Returns false if there is none.
 static bool make_narrower(struct grid *g)
 {
-    for (enum figure figure = REQUESTS; figure >= BYTES; figure--) {
-        if (g->places[figure] == BESIDE_ROWS &&
-            measure_spread(g->columns, g->n_columns, figure) < RESULTS_CLEAR_SHARE) {
-            g->places[figure] = BELOW_COLUMNS;
+    for (enum figure figure = BAD_RUNS; figure < FIGURES; figure++) {
+        if (g->places[figure] == BESIDE_ROWS || g->places[figure] == IN_CELLS) {
+            const bool follows_columns =
+                figure >= BYTES &&
+                measure_spread(g->columns, g->n_columns, figure) < RESULTS_CLEAR_SHARE;
+            g->places[figure] = follows_columns ? BELOW_COLUMNS : OWN_TABLE;
             return true;
         }
-    }
-    if (g->places[DELAY] == BESIDE_ROWS) {
-        g->places[DELAY] = IN_CELLS;
-        return true;
     }
     return false;
 }
@@ -411,18 +422,21 @@ static bool add_grid(struct grid *g, struct row points)
         return false;
     }
     place_figures(g);
-    struct sweep_table *table = add_table(g, SURVEY_LOST_WORK);
+    struct sweep_table *table = add_table(g, LOST_WORK);
     while (table_find_excess(table, b->style) > 0) {
         table_discard(b->out);
         if (!make_narrower(g)) {
             return false;
         }
-        table = add_table(g, SURVEY_LOST_WORK);
+        table = add_table(g, LOST_WORK);
     }
     add_legend(g, points, &table->notes);
-    if (g->places[DELAY] == IN_CELLS) {
-        memset(g->places, 0, sizeof(g->places));
-        table = add_table(g, SURVEY_DELAY);
+    struct grid bare = *g;
+    memset(bare.places, 0, sizeof(bare.places));
+    for (enum figure figure = 0; figure < FIGURES; figure++) {
+        if (g->places[figure] == OWN_TABLE) {
+            table = add_table(&bare, figure);
+        }
     }
     table->outcomes = table_count_outcomes(points);
     return true;

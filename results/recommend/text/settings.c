@@ -98,19 +98,18 @@ static const char *group_text(const struct survey_axis *axis, uint32_t group)
     return axis->n_groups > 0 ? axis->group_texts[group] : axis->texts[group];
 }
 
-// Accounts for all points with a value whose row has failures, and warns if it is to blame.
+// Accounts for the points with a value that fail no more than its row, and warns if it is to blame.
 static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t group,
                           struct row row)
 {
     const struct survey *survey = b->survey;
     struct results_outcomes shown = table_count_outcomes(row);
-    struct results_outcomes all = {0};
     struct results_text *text = &b->out->warnings;
     for (uint32_t i = 0; shown.bad > 0 && i < survey->n_points; i++) {
         if (tradeoff_is_in_grid(survey, i) &&
             group_of(&survey->axes[axis], survey->points[i].values[axis]) == group) {
-            b->is_accounted[i] = true;
-            results_outcomes_merge(&all, &survey->points[i].outcomes);
+            b->is_accounted[i] |= results_outcomes_bad_share(&survey->points[i].outcomes) <=
+                                  results_outcomes_bad_share(&shown);
         }
     }
     // The default sweep tries harmful values on purpose, and its tables mark them.
@@ -118,12 +117,12 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
     bool is_named =
         b->condition == SURVEY_NONE || b->study->survey->conditions[b->condition].is_own;
     // It begins with the failures of the current setting.
-    bool is_told = row.points[0] == survey->current && all.runs == shown.runs;
+    bool is_told = row.points[0] == survey->current;
     // If all rows fail as often, no value is to blame.
     bool is_worse =
         results_outcomes_bad_share(&shown) > results_outcomes_bad_share(&b->center->outcomes) ||
         tradeoff_has_best(b->tradeoff);
-    if (all.bad > 0 && fails_more(b, row) && is_worse && text->size < WARNINGS_MAX &&
+    if (shown.bad > 0 && fails_more(b, row) && is_worse && text->size < WARNINGS_MAX &&
         !survey->is_stepwise && is_named && !is_told) {
         table_begin_sentence(text);
         results_text_add(text, "With ");
@@ -131,7 +130,7 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
         results_text_char(text, '=');
         results_shown(text, group_text(&survey->axes[axis], group));
         results_text_add(text, ", ");
-        results_outcomes_explain(&all, text);
+        results_outcomes_explain(&shown, text);
         results_text_char(text, '.');
     }
 }

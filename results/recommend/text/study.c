@@ -418,7 +418,7 @@ static void print_violations(const struct survey *survey, struct results_page *p
     }
     struct results_violation *kept = util_calloc(most->n_violations, sizeof(*kept));
     const struct survey_point shown = filter_violations(most, shows_all, kept);
-    results_text_add(&lines, "Known issues at the most affected point (");
+    results_text_add(&lines, "Known issues, at the point that they affect most (");
     results_shown(&lines, most->label);
     results_text_add(&lines, "):");
     results_page_line(page);

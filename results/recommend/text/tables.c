@@ -118,8 +118,9 @@ static bool build(struct table_builder *b)
 {
     const struct study *study = b->study;
     const struct survey *survey = study->survey;
-    // A condition has a table for each axis, one for the fixes and one for failing points.
-    size_t most = ((size_t)survey->n_axes + 3) *
+    // A condition has a table for each axis, one for the fixes and one for failing points. A grid
+    // has at least two axes, and up to five tables.
+    size_t most = ((size_t)survey->n_axes + 4) *
                       (study->has_choice && shows_all_conditions(b) ? study->n_with_runs : 1) +
                   survey->n_sensitivities + 2;
     *b->out = (struct sweep_tables){.tables = util_calloc(most, sizeof(*b->out->tables))};

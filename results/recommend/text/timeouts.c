@@ -182,7 +182,8 @@ static int rank(const struct claim *claim)
     return ranks[claim->state];
 }
 
-// Adds the change in delay that a value causes, under the failure for which it is worst.
+// Adds the change in delay that a value causes, under the failure with the most harm, or else
+// with the largest gain.
 static void add_cost(const struct table_builder *b, const struct survey *survey, uint32_t value,
                      struct sweep_table *table)
 {
@@ -197,8 +198,8 @@ static void add_cost(const struct table_builder *b, const struct survey *survey,
         const struct survey_point *point = &survey->points[row.points[i]];
         const struct claim delay =
             claims_compare_metric(find_recommended(survey, point), point, SURVEY_DELAY);
-        if (i == 0 ||
-            results_rank(rank(&delay), delay.change.value, rank(&worst), worst.change.value) > 0) {
+        if (i == 0 || results_rank(rank(&delay), fabs(delay.change.value), rank(&worst),
+                                   fabs(worst.change.value)) > 0) {
             worst = delay;
             failure = failure_of(survey, point);
         }
@@ -211,7 +212,7 @@ static void add_cost(const struct table_builder *b, const struct survey *survey,
         results_text_format(&cost, ": more (%s)", abbreviate(failure));
     }
     table_add_label(&table->cells, survey->axes[0].texts[value], &cost);
-    if (worst.state == CLAIM_BETTER) {
+    if (has_gain(row)) {
         char *name =
             util_format("%s %s", survey_axis_title(&survey->axes[0]), survey->axes[0].texts[value]);
         note_reason(b, row, name, &table->notes);
