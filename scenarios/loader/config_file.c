@@ -364,7 +364,8 @@ static void *extended(struct scenario_loader *loader, const void *items, size_t 
 }
 
 // The place of the scenario's own options.
-static struct config_block own_block(const struct scenario_node *config)
+static struct config_block own_block(const struct scenario_node *config,
+                                     const struct scenario_file *file)
 {
     struct config_block block = {.wrapper = CONFIG_WRAPPER_SCENARIO,
                                  .path = "config",
@@ -372,7 +373,10 @@ static struct config_block own_block(const struct scenario_node *config)
                                  .indent = 2,
                                  .writable = true,
                                  .layout = CONFIG_LAYOUT_ABSENT};
-    if (config != NULL && config->origin == SCENARIO_GIVEN && config->place.column > 0) {
+    // A map that extends the one of `base` has the origin of that, but its own place.
+    if (config != NULL && config->place.column > 0 &&
+        (config->origin == SCENARIO_GIVEN ||
+         (config->origin == SCENARIO_BASE && config->place.file == file))) {
         block.line = config->key_place.line;
         block.indent = config->place.column - 1;
         // Only a map in braces starts on the line of its key.
@@ -391,7 +395,7 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
     struct config_setting *settings =
         extended(loader, all->settings, all->n_settings, config != NULL ? config->count : 0,
                  sizeof(*settings));
-    blocks[all->n_blocks] = own_block(config);
+    blocks[all->n_blocks] = own_block(config, loader->root->place.file);
     const struct scenario_file *own = loader->root->place.file;
     bool is_imported = own != NULL && own->is_imported;
     blocks[all->n_blocks].writable = !is_imported;
