@@ -68,6 +68,19 @@ static bool has_sound_value(const struct survey *survey, uint32_t axis)
     return false;
 }
 
+// An issue with several options in its fix can show on another axis in each point.
+static const struct survey_setting *find_current_issue(const struct survey *survey,
+                                                       const struct hazard *rule)
+{
+    const struct survey_setting *settings = survey->points[survey->fixed].settings;
+    for (uint32_t axis = 0; axis < survey->n_axes; axis++) {
+        if (settings[axis].flagged == rule) {
+            return &settings[axis];
+        }
+    }
+    return NULL;
+}
+
 // Whether the job has the known issue of a value anyway, so that it does not separate the values.
 static bool shares_issue(const struct survey *survey, const struct survey_setting *setting,
                          uint32_t axis)
@@ -77,9 +90,9 @@ static bool shares_issue(const struct survey *survey, const struct survey_settin
     if (survey->fixed == SURVEY_NONE) {
         return rule->is_manual && rule->is_partial;
     }
-    const struct survey_setting *current = &survey->points[survey->fixed].settings[axis];
+    const struct survey_setting *current = find_current_issue(survey, rule);
     // A value that turns a warning into an error would make `lint` fail.
-    if (rule != current->flagged || (setting->is_error && !current->is_error)) {
+    if (current == NULL || (setting->is_error && !current->is_error)) {
         return false;
     }
     // A sweep of a job begins by fixing what it can. A file that has the fixing value must not

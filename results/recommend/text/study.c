@@ -360,10 +360,11 @@ static bool needs_mention(const struct survey_point *point,
         return true;
     }
     // The tables have weighed an issue of a swept value, and its general remedy could contradict
-    // them.
+    // them. The plain fix for a current value is still needed.
     if (point->outcomes.causes.runs[violation->root] > 0) {
         return point->flagged == NULL ||
-               model_root_cause_named(point->flagged->name) != violation->root;
+               model_root_cause_named(point->flagged->name) != violation->root ||
+               (point->is_current && !point->flagged->is_manual);
     }
     if (results_is_late_flush(violation->root, violation->invariant)) {
         return point->causes[MODEL_CAUSE_NOT_RECORDED] >
