@@ -59,8 +59,7 @@ class Choice(unittest.TestCase):
         comment = re.search(r'((?:  # .*\n)+).*min-pause: 0 s', screen)[1]
         before, after = re.search(r'JobManager crash +(\d+) -> +(\d+)', screen).groups()
         self.assertLess(int(after), int(before))
-        self.assertIn(f'after a JobManager crash in {after} of 40 runs instead of {before},',
-                      comment)
+        self.assertIn(f'Wrong output in {after} of 40 runs instead of {before} ', comment)
         self.assertIn('ZERO-PAUSE', comment)
 
     def test_prevented_outcomes_count_the_runs_of_all_pooled_conditions(self):
@@ -70,7 +69,7 @@ class Choice(unittest.TestCase):
         (after, n_runs), (before, _) = self.user.sql(
             'job.db', "SELECT sum(job_outcome = 'wrong-output'), count(*) FROM v_run"
             " WHERE fixes = 'applied' GROUP BY \"min-pause\" ORDER BY 1")
-        self.assertIn(f'Wrong output in {after} of {n_runs} runs instead of {before},',
+        self.assertIn(f'Wrong output in {after} of {n_runs} runs instead of {before} ',
                       self.user.run('recommend', 'job.db', '--across', 'workers').stdout)
 
     def test_an_unfinished_step_recommends_nothing(self):

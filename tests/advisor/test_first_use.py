@@ -10,7 +10,7 @@ import unittest
 
 import wording
 from support import Case
-from test_tables import assert_screen_equals_sql, table
+from test_tables import all_tables, assert_screen_equals_sql, table
 from user import User, plan_of, sample
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
@@ -69,7 +69,7 @@ class OwnJobs(Case):
         for name in sample(('tolls', 'sensors'), 1):
             job = (f'{name}.yaml', '--config', f'{name}-3min.yaml')
             screen = self.user.run('sweep', *job, '--db', f'{name}.db').stdout
-            assert_screen_equals_sql(self, screen, f'{name}.db')
+            assert_screen_equals_sql(self, f'{name}.db')
             self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *job).stdout))
             self.assert_saves_work(f'{name}.db', 50, 90)
 
@@ -78,16 +78,16 @@ class OwnJobs(Case):
             folder = recorded('long') / name
             screen = self.user.run('sweep', folder / f'{name}.json.gz', '--config',
                                    folder / 'untuned.yaml').stdout
-            assert_screen_equals_sql(self, screen, f'{name}.db')
+            assert_screen_equals_sql(self, f'{name}.db')
             self.assertNotIn('recommended, fails', screen)
             # On Flink, a pause of a few seconds saved 62% of the lost work.
             self.assert_saves_work(f'{name}.db', 30, 80)
-            self.assertRegex(screen, r'\n10 s (avoid|fails) ')
+            self.assertRegex(all_tables(self, f'{name}.db'), r'\n10 s (avoid|fails) ')
 
     def test_the_pauses_of_a_long_job_are_all_measured(self):
         shutil.copytree(CASES / 'first-use', self.user.folder, dirs_exist_ok=True)
         screen = self.user.run('sweep', 'daily-sales.yaml', '--db', 'sales.db').stdout
-        assert_screen_equals_sql(self, screen, 'sales.db')
+        assert_screen_equals_sql(self, 'sales.db')
         delays = [delay for delay, in self.user.sql(
             'sales.db', 'SELECT delay_min FROM v_setting WHERE heartbeat_timeout_s AND'
             " failure = 'taskmanager-node-loss' ORDER BY heartbeat_timeout_s")]
@@ -146,16 +146,17 @@ class Nightly(unittest.TestCase):
         self.user.run('check', 'nightly.yaml', '--config', 'small.yaml', '--strict', codes=(1,))
 
     def test_the_default_sweep(self):
-        assert_screen_equals_sql(self, self.sweep, 'nightly.db')
+        assert_screen_equals_sql(self, 'nightly.db')
         wording.check('A short recovery timeout loses the work of live TaskManagers',
-                      wording.notes(self.sweep))
+                      wording.notes(all_tables(self, 'nightly.db')))
         manual = (ROOT / 'docs' / 'sql.md').read_text()
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])
         self.assertIn(40, rows[0], 'the first row has all its runs, and says so')
 
     def test_a_sweep_shows_each_value_and_which_fails(self):
+        tables = all_tables(self, 'varied.db')
         self.assertEqual(
-            {title: [row[0] for row in table(self.varied, title)] for title in
+            {title: [row[0] for row in table(tables, title)] for title in
              ('min-pause', 'flush-interval', 'heartbeat.timeout', 'recovery-timeout')},
             {'min-pause': ['10 s', '3 min current, recommended'],
              'flush-interval': ['100 ms', '1 s current, recommended', '10 s avoid'],

@@ -36,8 +36,10 @@ job:
       duration: {lognormal: {median: 40 s, sigma: 0.3}}
       inputs: [{from: agg}]
 """
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 CRASH = '{at: 50%, kill: jobmanager}'
 TWO_FAILOVERS = '{at: 60%, kill: jobmanager},{at: 95%, node-loss: jobmanager}'
+ANY_TIME = '{uniform: {from: 0%, to: 100%}}'
 SETTINGS = '{path: min-pause, values: [2 s, 3 min]}, {path: flush-interval, values: [1 s, 2 min]}'
 FAILURES = '{path: failure, values: [crash, taskmanager-loss, node-loss]}'
 
@@ -61,7 +63,7 @@ class Statements(unittest.TestCase):
         self.write('{at: 500%, kill: jobmanager}, {at: 70%, kill: taskmanager}',
                    '{path: restart-strategy.type, values: [none, exponential-delay]}',
                    job=JOB.replace('exponential-delay', 'none'))
-        self.assertIn('A bad outcome in 0 of 40 runs instead of 40',
+        self.assertIn('with the simulated faults, the job has a bad outcome in 0 of 40 runs',
                       self.screen('sweep', 'study.yaml'))
 
     def test_failovers_per_run_cover_all_rows(self):
@@ -74,8 +76,9 @@ class Statements(unittest.TestCase):
     def test_rows_of_a_shard_are_not_the_same_because_of_one_common_seed(self):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}')
         self.screen('sweep', 'study.yaml', '--shard', '1/7', '--db', 'shard.db')
-        self.assertNotRegex(self.screen('recommend', 'shard.db', codes=(4,)), r'\d same \d')
-        self.assertRegex(self.screen('sweep', 'study.yaml'), r'\d same \d')
+        self.assertNotRegex(self.screen('recommend', 'shard.db', '--verbose', codes=(4,)),
+                            r'\d same \d')
+        self.assertRegex(self.screen('sweep', 'study.yaml', '--verbose'), r'\d same \d')
 
     def test_a_mean_of_maxima_is_labelled(self):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}')
@@ -85,25 +88,38 @@ class Statements(unittest.TestCase):
                                   '--minimize', 'lost-work max'))
 
     def test_a_pause_that_stays_names_the_faults_that_were_swept(self):
-        self.write(TWO_FAILOVERS)
+        self.write(TWO_FAILOVERS.replace('60%', ANY_TIME),
+                   job=JOB.replace('config:', f'config:\n  {PAUSE}: 2 s'))
         self.assertIn("lose about the same work after the scenario's faults.",
                       self.screen('advise', 'job.yaml'))
+
+    def test_advice_says_why_fixed_times_are_not_tuned(self):
+        self.write(TWO_FAILOVERS)
+        screen = self.screen('advise', 'job.yaml')
+        self.assertIn('so the results hold for that moment only', screen)
+        self.assertNotIn('TUNING', screen)
+
+    def test_a_scenario_with_a_base_gets_no_second_config(self):
+        self.write(CRASH)
+        self.user.write('child.yaml', 'version: 1\nname: child\nbase: job.yaml\n'
+                        'config:\n  heartbeat.timeout: 40 s\n')
+        self.assertIn('Add to config (child.yaml:4)',
+                      self.screen('advise', 'child.yaml', '--no-tune'))
 
     def test_noise_of_independent_seeds_is_not_stated_as_a_gain(self):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}', seeds='independent')
         self.screen('sweep', 'study.yaml')
         screen = self.screen('recommend', 'study.db', '--where', 'failure == node-loss')
-        self.assertRegex(screen, r'less work \(95% CI -\d+% to \d+%\)')
-        self.assertIn('min-pause: No other value seems as good', screen)
+        self.assertRegex(screen, r'neither clearly more nor less work \(95% CI -\d+ to \+\d+%\)')
         self.assertNotIn('less lost work', screen)
 
     def test_the_headline_has_the_lost_work_that_fixes_add(self):
         self.write(TWO_FAILOVERS)
         screen = self.screen('sweep', 'job.yaml', '--vary', 'flush-interval=1s', '--runs', '20')
         (before,), (after,) = self.user.sql(
-            'job.db', 'SELECT lost_slot_hours FROM v_setting WHERE is_current OR is_recommended'
-            ' ORDER BY is_recommended')
-        self.assertIn(f'The cost is {after / before:.1f} times as much lost work', screen)
+            'job.db', 'SELECT lost_slot_hours FROM v_setting JOIN point_origin USING (point_id)'
+            ' WHERE v_setting.is_current OR is_fixed ORDER BY is_fixed')
+        self.assertIn(f'loses {after / before:.1f} times as much work', screen)
 
 
 if __name__ == '__main__':

@@ -110,8 +110,13 @@ class StoredSweep:
         return point
 
 
-def assert_screen_equals_sql(case, screen, database):
+def all_tables(case, database):
+    return case.user.run('recommend', database, '--verbose').stdout
+
+
+def assert_screen_equals_sql(case, database):
     """Finds each row of a default sweep's tables in the database, and compares all its numbers."""
+    screen = all_tables(case, database)
     stored = StoredSweep(case, screen, database)
     points = stored.points
     main = [each for each in points if '/' not in each['sweep']]
@@ -122,10 +127,10 @@ def assert_screen_equals_sql(case, screen, database):
         for line in re.findall(rf'(?m)^{label}  +(.*)', screen):
             stored.same_costs(re.split('  +', line), point)
     # Each table keeps the values that the tables below it have chosen.
-    held = {column: quantity(next(row[0] for row in table(screen, title)
-                                  if row[3] == '-' or 'current' in row[0] and not any(
-                                      other[3] == '-' for other in table(screen, title))))
-            for title, column in SETTINGS} | ({'fixes': 'applied'} if 'fixes' in main[0] else {})
+    (fixed,), = case.user.sql(database, 'SELECT point_id FROM point_origin JOIN v_point'
+                              ' USING (point_id) WHERE is_fixed')
+    held = {column: value for column, value in stored.only(point_id=fixed).items()
+            if column == 'fixes' or column in dict(SETTINGS).values()}
     for title, column in SETTINGS:
         rows = table(screen, title)
         shown = [stored.only(sweep=name, **{**held, column: quantity(row[0])}) for row in rows]
@@ -165,7 +170,7 @@ class Tables(Case):
 
     def test_the_default_sweep_shows_both_sides_of_each_timeout(self):
         for options, election in (SAFE, 'session-timeout'), (KUBERNETES, 'lease-duration'):
-            screen = self.sweep(options, '--runs', 4)
+            screen = self.sweep(options, '--runs', 4, '--verbose')
             page = self.user.run('report', 'a.db', '-o', '-').stdout
             for title, failures in (('heartbeat.timeout', {'taskmanager-node-loss', 'pause'}),
                                     ('recovery-timeout', {'node-loss', 'crash'}),
@@ -236,7 +241,7 @@ class Tables(Case):
 
     def test_a_rejected_value_is_not_chosen_for_a_job_with_recorded_durations(self):
         self.user.write('job.yaml', LARGE_SNAPSHOTS)
-        screen = self.sweep(SAFE, '--runs', 4)
+        screen = self.sweep(SAFE, '--runs', 4, '--verbose')
         self.assertRegex(table(screen, 'flush-interval')[2][0], '10 s (avoid|fails)')
         self.assertEqual(self.equally_good('flush-interval'), ['100 ms', '1 s'])
 
@@ -249,14 +254,14 @@ class Tables(Case):
         self.assertEqual(rows[2][5], rows[1][5], 'it writes no more')
         wording.check('The later tables have the recommended buffer size', wording.notes(screen))
         self.assertIn('job-event.store.write-buffer.size: 4 mb', screen)
-        assert_screen_equals_sql(self, screen, 'a.db')
+        assert_screen_equals_sql(self, 'a.db')
 
     def test_every_number_of_the_screen_is_in_the_database(self):
         for seed in sample(range(1, 7), 2):
             self.user.write('job.yaml', generate_job(seed, waves_max=3, slots_max=12))
             (self.user.folder / 'a.db').unlink(missing_ok=True)
-            screen = self.user.run('sweep', 'job.yaml', '--db', 'a.db', '--runs', 4).stdout
-            assert_screen_equals_sql(self, screen, 'a.db')
+            self.user.run('sweep', 'job.yaml', '--db', 'a.db', '--runs', 4)
+            assert_screen_equals_sql(self, 'a.db')
 
     def test_the_current_value_stays_while_it_is_among_the_equally_good(self):
         self.sweep(SAFE, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)
@@ -337,8 +342,8 @@ class Tables(Case):
 
     def test_a_small_grid_is_printed_whole(self):
         screen = self.sweep(SAFE, '--vary', 'min-pause=10s,3min', '--vary',
-                            'flush-interval=100ms,1s', '--runs', 2)
-        self.assertEqual([(row[0], row[1].split(' ')[0]) for row in table(screen, 'min-pause')],
+                            'flush-interval=100ms,1s', '--runs', 2, '--verbose')
+        self.assertEqual(re.findall(r'(?m)^(\d+ \w+)  +(\d+) m?s ', screen),
                          [('10 s', '100'), ('10 s', '1'), ('3 min', '100'), ('3 min', '1')])
 
 

@@ -343,13 +343,13 @@ expect: {lost-work: {at-most: 1 s}}
         for profile in 'flink-1.20', 'flink-2.1':
             screen = self.user.run('recommend', 'versions.db', '--minimize', 'bytes',
                                    '--profile', profile, '--verbose').stdout
-            self.assertRegex(screen, rf'Recommended\s+version={profile}\n')
+            self.assertRegex(screen, rf'Best in these runs.*\s+version={profile}\n')
             self.assertIn(f'profile {profile}', prose(screen))
 
     def test_a_sweep_file(self):
         user = self.user
-        table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout
-        self.assertEqual(len(re.findall(r'(?m)^\d+ (s|min) .* 0/20 ', table)), 8)
+        table = user.run('sweep', user.write('sweep.yaml', SWEEP), '--verbose').stdout
+        self.assertEqual(len(re.findall(' 0/20 ', table)), 8)
         result = user.json('recommend', 'sweep.db')
         self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
                          ('unconfirmed', '3 min'))
@@ -357,7 +357,7 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertEqual(options(result), {PAUSE: '20 s'})
         least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
         self.assertIn(f'{PAUSE}: 0 s', least)
-        self.assertRegex(least, r'\n0 s +30 s recommended ')
+        self.assertRegex(least, r'\n0 s +30 s +recommended')
         fewest = user.run('recommend', 'sweep.db', '--minimize', 'io-event-store-bytes').stdout
         # A pause of 20 s writes slightly less here, which is no reason for a change.
         self.assertRegex(fewest, r'Recommended\s+min-pause=3min')

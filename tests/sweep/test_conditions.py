@@ -273,7 +273,7 @@ class Studies(Case):
         self.assertIn('48%', wording.comments(screen))
 
     def test_a_small_grid_is_printed_in_full(self):
-        screen = self.user.run('sweep', 'timeouts.yaml').stdout
+        screen = self.user.run('sweep', 'timeouts.yaml', '--verbose').stdout
         self.assertEqual(len(re.findall(r' 0/30 ', screen)), 9)
         self.assertLessEqual(max(map(len, screen.splitlines())), 80)
         self.assertRegex(screen, 'K8S-RACE.* 25 of 30 ')

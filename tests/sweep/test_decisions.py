@@ -97,7 +97,8 @@ class DefaultSweep(unittest.TestCase):
         cls.printed = cls.user.run('sweep', 'short.yaml').stdout
 
     def test_a_configuration_has_one_figure(self):
-        current = re.findall(r'^\S+ \S+ current\D*0/40 +(\S+) +- ', self.printed, re.MULTILINE)
+        tables = self.user.run('recommend', 'short.db', '--verbose').stdout
+        current = re.findall(r'^\S+ \S+ current\D*0/40 +(\S+) +- ', tables, re.MULTILINE)
         self.assertEqual(len(current), 3, self.printed)
         self.assertEqual(len(set(current)), 1, self.printed)
         self.assertEqual(self.user.sql('short.db', 'SELECT DISTINCT runs FROM v_setting'), [(40,)])
@@ -289,7 +290,7 @@ class Timeouts(Case):
                       wording.headline(screen))
 
     def test_the_tables_give_the_reasons_of_the_advice(self):
-        screen = self.screen('sweep', 'wave.yaml', '--longest-pause', '10s')
+        screen = self.screen('sweep', 'wave.yaml', '--longest-pause', '10s', '--verbose')
         self.assertIn('LEADER-LATCH', wording.notes(screen))
         tried = self.user.json('advise', 'wave.yaml', '--longest-pause', '10s')['timeouts']
         self.assertIn('worker-node-lost', {each['death'] for each in tried})

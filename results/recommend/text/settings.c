@@ -420,7 +420,8 @@ static void add_comparison(struct table_builder *b)
     }
 }
 
-// A setting needs its rows if the answer changes it, or is about another metric.
+// A setting needs its rows if the answer changes it, or is about another metric. The headline has
+// already reported an unused option.
 static bool can_omit(const struct table_builder *b, uint32_t axis)
 {
     const struct survey *survey = b->survey;
@@ -431,7 +432,7 @@ static bool can_omit(const struct table_builder *b, uint32_t axis)
             return false;
         }
     }
-    return b->effects[axis] <= EFFECT_SMALL && survey->axes[axis].n_values <= SURVEY_GROUPS_MAX &&
+    return b->effects[axis] <= EFFECT_SMALL && survey->axes[axis].unused == NULL && survey->axes[axis].n_values <= SURVEY_GROUPS_MAX &&
            !b->style->verbose && b->study->objective == NULL;
 }
 
