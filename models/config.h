@@ -49,6 +49,7 @@ struct model_source {
     bool is_input_format; // it has no coordinator, so `present` is false
     bool is_hybrid;       // its restored enumerator fails the job at the first request
     bool is_pruned;       // an input sends it a filter, which only the JobManager's memory holds
+    const char *connector; // its name in scenarios/config/connectors.h, or NULL; not simulated
     int64_t kept_nano;    // the share of the table that the filter keeps; 0: unknown
 };
 
@@ -71,6 +72,13 @@ struct model_stage {
     bool has_known_sink;  // the scenario names its connector
     bool is_published;    // the JobManager moves its files into the table at the end of the job
     bool empties_folder;  // every JobManager deletes what the stage has written so far
+    bool writes_directly; // without a transaction, so each attempt adds its rows to the output
+    bool is_idle_committer; // its producer writes directly, so their edge carries no rows
+    bool forwards_rows;     // one of its forward consumers is not an idle committer
+    // The maximum parallelism of a stage that reads a forward edge and also, all-to-all, a stage
+    // that can start later; otherwise 0. This loses rows on Flink 2.x too.
+    uint32_t late_input_max_parallelism;
+    const char *sink_connector; // its name in scenarios/config/connectors.h, or NULL; not simulated
     uint32_t max_parallelism; // of its vertex in a recorded run; 0: the configured one
     // If it writes a forward edge whose parallelism is `auto`, the consumer's maximum; otherwise 0.
     uint32_t forward_max_parallelism;

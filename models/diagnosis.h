@@ -93,7 +93,9 @@ enum model_root_cause {
     X(PUBLISHED_AGAIN, "published-again")                                                          \
     X(FOLDER_EMPTIED, "output-folder-emptied")                                                     \
     X(APPENDED_AGAIN, "appended-again")                                                            \
-    X(RESULT_EMPTY, "job-result-empty")
+    X(RESULT_EMPTY, "job-result-empty")                                                            \
+    X(WRITTEN_AGAIN, "written-again")                                                              \
+    X(PUBLISHED_TWICE, "rows-published-twice")
 
 enum model_incident {
     MODEL_INCIDENT_NONE, // the outcome is good

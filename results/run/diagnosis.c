@@ -47,6 +47,10 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_PUBLISHED_AGAIN] =
         "a second publication deleted the files of recovered writers",
     [MODEL_INCIDENT_APPENDED_AGAIN] = "the committer began to append its files a second time",
+    [MODEL_INCIDENT_WRITTEN_AGAIN] =
+        "a writer without transactions began to write its rows a second time",
+    [MODEL_INCIDENT_PUBLISHED_TWICE] =
+        "a second publication added the files of writers that had requested their splits again",
     [MODEL_INCIDENT_FOLDER_EMPTIED] = "the new JobManager emptied the output folder",
     [MODEL_INCIDENT_SUBMISSION_REJECTED] = "Flink rejected the job",
     [MODEL_INCIDENT_LOG_NOT_OPENED] =
@@ -94,6 +98,9 @@ static const char *consequence(const struct model_config *config,
     }
     if (diagnosis->incident == MODEL_INCIDENT_PUBLISHED_AGAIN) {
         return "On Flink, only the files that had already been moved are lost.";
+    }
+    if (diagnosis->incident == MODEL_INCIDENT_PUBLISHED_TWICE) {
+        return "On Flink, only the rows that had already been published can be duplicates.";
     }
     if (diagnosis->root == MODEL_ROOT_NO_HA) {
         return "High availability is disabled, so the job cannot recover.";

@@ -29,7 +29,8 @@ enum scenario_commit_kind {
     SCENARIO_COMMIT_UNKNOWN,
     SCENARIO_COMMIT_SAFE,
     SCENARIO_COMMIT_BY_JOB_ID, // safe, because a second commit of the same job ID is dropped
-    SCENARIO_COMMIT_APPENDS, // each attempt of its committer adds the files
+    SCENARIO_COMMIT_APPENDS,   // each attempt of its committer adds the files
+    SCENARIO_COMMIT_DIRECT,    // it has no transactions, so each attempt of a writer adds its rows
     SCENARIO_COMMIT_DUPLICATES // as the stage key `commits` simulates it
 };
 
@@ -60,6 +61,7 @@ struct scenario_connector {
     enum scenario_commit_kind commit;
     const char *commit_evidence;
     bool is_commit_run;
+    bool has_idle_committer;   // the plan has a committer, although there is nothing to commit
     const char *commit_option; // SQL commits in that way only if this option is true
 
     enum scenario_writer_kind writer;

@@ -222,6 +222,7 @@ static void bind_connector(struct scenario_loader *loader, const struct scenario
     }
     enum scenario_source_kind kind =
         scenario_connector_source(connector, source_option_value(loader, connector));
+    stage->source.connector = connector->name;
     stage->source.has_known_connector = kind != SCENARIO_SOURCE_UNKNOWN;
     stage->coordinator.batch_snapshot = kind == SCENARIO_SOURCE_SNAPSHOTS;
     if (kind == SCENARIO_SOURCE_NONE) {
@@ -265,12 +266,16 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
     if (connector == NULL) {
         return;
     }
+    stage->sink_connector = connector->name;
+    stage->writes_directly = connector->commit == SCENARIO_COMMIT_DIRECT;
+    stage->is_idle_committer =
+        connector->has_idle_committer && (stage->commits || stage->is_forward);
     stage->appends_again = connector->commit == SCENARIO_COMMIT_APPENDS;
     bool duplicates = connector->commit == SCENARIO_COMMIT_DUPLICATES || stage->appends_again;
     if (connector->commit == SCENARIO_COMMIT_NONE) {
         scenario_error(loader, named->place, "'%s' is only a source; see `recoup list connectors`",
                        connector->name);
-    } else if (commits != NULL && stage->commits != duplicates) {
+    } else if (commits != NULL && stage->commits != duplicates && !stage->is_idle_committer) {
         scenario_error(loader, commits->key_place,
                        "the sink determines commits; remove one of the two");
     } else if (connector->commit == SCENARIO_COMMIT_UNKNOWN) {

@@ -207,7 +207,9 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_STAGE, "sink", SCENARIO_SPECIAL, "a name from `recoup list connectors`", 0, 0,
      NULL, 0, NONE, NONE,
-     "The connector of the sink that ends with this stage, which decides commits.", NULL},
+     "The connector of the sink that ends with this stage, which decides commits. With kafka, "
+     "forward or commits marks the stage as the committer, and its producer as the writer.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "rerun", SCENARIO_CHOICE, "same|fresh", 0, 0, "same", 0, NONE, NONE,
      "Whether a rerun keeps the first attempt's duration or draws a new one.", NULL},
     {SCENARIO_SECTION_STAGE, "rerun-duration", SCENARIO_LAW, NULL, 0, 0, NULL, 0,
@@ -401,8 +403,7 @@ static const struct scenario_option rows[] = {
      "Time that each coordinator and the shuffle master take for a snapshot. By default, none.",
      NULL},
     {SCENARIO_SECTION_ENGINE, "snapshot-failures", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
-     CONFIG(engine.snapshot_failures_nano), NONE,
-     "Share of those snapshots that fail.", NULL},
+     CONFIG(engine.snapshot_failures_nano), NONE, "Share of those snapshots that fail.", NULL},
     {SCENARIO_SECTION_ENGINE, "unanswered-snapshots", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(engine.unanswered_snapshots_nano), NONE,
      "Share of those snapshots that never get an answer.", NULL},
@@ -444,8 +445,8 @@ static const struct scenario_option rows[] = {
      CONFIG(engine.omits_first), NONE,
      "The first JobManager does not tell librecoup that it is the first.", NULL},
     {SCENARIO_SECTION_ENGINE, "changes-plan", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
-     CONFIG(engine.changes_plan), NONE,
-     "Each JobManager has another digest of the job graph.", NULL},
+     CONFIG(engine.changes_plan), NONE, "Each JobManager has another digest of the job graph.",
+     NULL},
     {SCENARIO_SECTION_ENGINE, "distrusts-storage", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      CONFIG(engine.distrusts_storage), NONE,
      "librecoup may not rely on exclusive creation or consistent listings.", NULL},
@@ -538,7 +539,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_STORAGE, "capacity", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
      CONFIG(storage.capacity_bytes), NONE,
      "A quota for the event log alone. A write that would exceed it fails with ENOSPC. HDFS "
-     "counts all replicas, and a whole block for each open file.", NULL},
+     "counts all replicas, and a whole block for each open file.",
+     NULL},
     {SCENARIO_SECTION_STORAGE, "block-size", SCENARIO_SIZE, NULL, 1, INT64_C(1) << 40, NULL, 0,
      CONFIG(storage.client.block_bytes), NONE, "On HDFS: dfs.blocksize, if it is not 128 mb.",
      NULL},
@@ -547,7 +549,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_STORAGE, "client-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
      CONFIG(storage.client.stall_timeout_ns), NONE,
      "For how long the client retries a transient error, or waits during a freeze, before the "
-     "operation fails. The default depends on the profile.", NULL},
+     "operation fails. The default depends on the profile.",
+     NULL},
     {SCENARIO_SECTION_STORAGE, "price", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Price of each kind of request.", NULL},
 #define PRICE(name)                                                                                \
@@ -624,7 +627,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "freeze", SCENARIO_CHOICE, PROCESSES "|storage|namenode", 0, 0, NULL,
      0, NONE, NONE,
      "Effect: the process pauses, as in a GC pause, or storage operations wait. With namenode, "
-     "only those wait that need the NameNode of HDFS.", NULL},
+     "only those wait that need the NameNode of HDFS.",
+     NULL},
     {SCENARIO_SECTION_FAULT, "slow", SCENARIO_CHOICE, "storage", 0, 0, NULL, 0, NONE, NONE,
      "Effect: storage operations take longer.", NULL},
     {SCENARIO_SECTION_FAULT, "factor", SCENARIO_DECIMAL, NULL, ONE, 1000000 * ONE, NULL, 0,
@@ -641,8 +645,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "heals-after", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      MODEL(fault, lasts_ns), NONE,
      "With partition: only the HA service is unreachable, for this long.", NULL},
-    {SCENARIO_SECTION_FAULT, "fail", SCENARIO_CHOICE, "EIO|ENOSPC|EACCES|ETIMEDOUT|safe-mode", 0,
-     0, NULL, 0, NONE, NONE,
+    {SCENARIO_SECTION_FAULT, "fail", SCENARIO_CHOICE, "EIO|ENOSPC|EACCES|ETIMEDOUT|safe-mode", 0, 0,
+     NULL, 0, NONE, NONE,
      "Effect: the storage answers with this error, which its client may retry. ENOSPC spares "
      "operations that need no space, unless `on` selects them. In safe-mode, HDFS rejects changes "
      "to its metadata.",

@@ -14,7 +14,8 @@ static bool is_forward_edge(const struct model_stage *producer, const struct mod
     bool is_rescaled = consumer->n_inputs > 1 && producer->recorded_parallelism != 0 &&
                        producer->recorded_parallelism != consumer->recorded_parallelism;
     return (input->exchange == RECOUP_POINTWISE || input->is_also_pointwise) && !is_rescaled &&
-           producer->is_auto && consumer->is_auto && (consumer->is_forward || consumer->commits);
+           producer->is_auto && consumer->is_auto &&
+           (consumer->is_forward || consumer->commits || consumer->is_idle_committer);
 }
 
 static uint32_t max_parallelism_of(const struct model_config *config,
@@ -40,7 +41,7 @@ static void check_max_parallelism(struct scenario_loader *loader, const struct s
         scenario_error(loader, given->place,
                        "max-parallelism is below recorded-parallelism; set it to at least %u",
                        (unsigned)stage->recorded_parallelism);
-    } else if (!stage->is_forward && !stage->commits) {
+    } else if (!stage->is_forward && !stage->commits && !stage->is_idle_committer) {
         scenario_warning(loader, given->key_place,
                          "max-parallelism has no effect here; set it on the stage with 'forward'");
     }
@@ -63,6 +64,32 @@ static void bind_overwrite(struct scenario_loader *loader, const struct scenario
                     scenario_node_default(loader, "true", SCENARIO_DEFAULT, note));
 }
 
+// A sink is named at its last stage, but its writer is the one that adds the rows.
+static void find_direct_writer(struct model_stage *stages, struct model_stage *stage)
+{
+    stage->is_idle_committer = stage->is_idle_committer && stage->n_inputs == 1 &&
+                               stage->inputs[0].exchange == RECOUP_POINTWISE;
+    if (stage->is_idle_committer) {
+        stage->writes_directly = false;
+        stages[stage->inputs[0].stage].writes_directly = true;
+    }
+}
+
+static bool has_late_input(const struct model_stage *stages, const struct model_stage *stage)
+{
+    bool has_forward = false, has_late = false;
+    for (uint32_t k = 0; k < stage->n_inputs; k++) {
+        const struct model_input *input = &stage->inputs[k];
+        const struct model_stage *producer = &stages[input->stage];
+        if (is_forward_edge(producer, stage, input)) {
+            has_forward = true;
+        } else if (input->exchange == RECOUP_ALL_TO_ALL && producer->n_inputs > 0) {
+            has_late = true;
+        }
+    }
+    return has_forward && has_late;
+}
+
 void scenario_describe_outputs(struct scenario_loader *loader, struct model_stage *stages)
 {
     struct model_config *config = &loader->draft.config;
@@ -74,6 +101,10 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
     for (uint32_t i = 0; i < config->n_stages; i++, item = item->next) {
         struct model_stage *stage = &stages[i];
         check_max_parallelism(loader, item, stage);
+        find_direct_writer(stages, stage);
+        if (has_late_input(stages, stage)) {
+            stage->late_input_max_parallelism = max_parallelism_of(config, stage);
+        }
         // A stage without a sink writes the table, unless a consumer turns up.
         stage->is_published = stage->is_published || (!stage->has_known_sink && !stage->commits);
         for (uint32_t k = 0; k < stage->n_inputs; k++) {
@@ -86,6 +117,7 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
             }
             if (is_forward_edge(producer, stage, &stage->inputs[k])) {
                 producer->forward_max_parallelism = max_parallelism_of(config, stage);
+                producer->forwards_rows = producer->forwards_rows || !stage->is_idle_committer;
             }
         }
     }

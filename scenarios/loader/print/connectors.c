@@ -19,6 +19,7 @@ static const char *const commits[] = {[SCENARIO_COMMIT_NONE] = NULL,
                                       [SCENARIO_COMMIT_SAFE] = "safe",
                                       [SCENARIO_COMMIT_BY_JOB_ID] = "safe",
                                       [SCENARIO_COMMIT_APPENDS] = "duplicates rows",
+                                      [SCENARIO_COMMIT_DIRECT] = "duplicates rows",
                                       [SCENARIO_COMMIT_DUPLICATES] = "duplicates rows"};
 // The known issue by which a recovery loses the sink's rows.
 static const char *const losses[] = {[SCENARIO_WRITER_UNKNOWN] = NULL,
@@ -43,6 +44,9 @@ static const char *commit_basis(const struct scenario_connector *connector)
 
 static const char *commit_word(const struct scenario_connector *connector)
 {
+    if (connector->writer == SCENARIO_WRITER_PUBLISHED) {
+        return "can duplicate"; // only after a crash during the publication
+    }
     if (losses[connector->writer] != NULL && connector->commit == SCENARIO_COMMIT_SAFE) {
         return "no duplicates"; // it can lose rows, so "safe" would mislead
     }
