@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the job recovery of a Flink version, and compares it with Recoup's.
 
-Each program runs without a failure, and then with crashes of its JobManager. A run that ends badly
-is repeated without job recovery. The same command resumes after an interruption.
+Each program runs without a failure, and then with crashes of its JobManager. Each such run has a
+control, which repeats it without job recovery. The same command resumes after an interruption.
 The exit code is 1 if Flink and Recoup differ or a program did not run, and 2 after an error.
 """
 from __future__ import annotations
@@ -106,8 +106,7 @@ class Search:
                          [run for one in group for run in self.crashes(one)], options)
             self.close()
         controls = [dataclasses.replace(run, folder=run.folder.with_suffix('.off'))
-                    for one in chosen for run in self.crashes(one) if scoring.outcome_of(
-                        recording.result_of(run.folder, self.folder / one.name)) != 'finished']
+                    for one in chosen for run in self.crashes(one)]
         self.execute('Without job recovery', controls, {f'{RECOVERY}.enabled': 'false'})
 
     def records(self, recoup: pathlib.Path, program: Program) -> list[Record]:

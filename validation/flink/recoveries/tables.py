@@ -10,7 +10,8 @@ from blind import Record
 from scoring import HERE, Score
 
 # By the start of a file's name in records/.
-SETS = {'first': 'First runs, fitted', 'search': 'Search, fitted', 'blind': 'New seeds, blind'}
+SETS = {'first': 'First runs, fitted', 'search': 'Search, fitted', 'blind': 'New seeds, blind',
+        'connectors': 'Connectors, fitted'}
 NOT_RUN = ('Hive, Kafka, JDBC, Hudi and Delta', 'Primary keys in Paimon or Iceberg',
            "Iceberg's Sink V2, `INSERT OVERWRITE`")
 
