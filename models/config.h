@@ -78,6 +78,7 @@ struct model_stage {
     // The maximum parallelism of a stage that reads a forward edge and also, all-to-all, a stage
     // that can start later; otherwise 0. This loses rows on Flink 2.x too.
     uint32_t late_input_max_parallelism;
+    bool is_late_input;         // of such a stage
     const char *sink_connector; // its name in scenarios/config/connectors.h, or NULL; not simulated
     uint32_t max_parallelism; // of its vertex in a recorded run; 0: the configured one
     // If it writes a forward edge whose parallelism is `auto`, the consumer's maximum; otherwise 0.
@@ -423,6 +424,8 @@ struct model_config {
     struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt
     int64_t preparation_ns;          // of the job by each new master: main() and listing the inputs
     bool forgets_forward_groups; // Flink 1.20's replay does not restore their parallelism
+    // Flink 2.x without job recovery creates a vertex only after all its producers have finished.
+    bool creates_stages_late;
     bool overwrites;         // a publication first deletes the table's files
     bool caches_result;      // with DataStream.cache(); not simulated
     bool knows_overwrites;   // the scenario or a script says whether it does; not simulated

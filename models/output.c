@@ -9,7 +9,7 @@
 int output_init(struct model_world *w)
 {
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
-        if (w->config->stages[i].commits) {
+        if (w->config->stages[i].commits || w->config->stages[i].writes_directly) {
             w->commits = world_alloc(w, w->n_subtasks, sizeof(*w->commits));
             break;
         }
@@ -79,6 +79,21 @@ void output_commit(struct model_world *w, uint32_t attempt)
             commit_writer(w, writers->gid_first + i, appends_again);
         }
     }
+}
+
+void output_write(struct model_world *w, uint32_t attempt)
+{
+    struct model_commit *commit = &w->commits[world_attempt(w, attempt)->gid];
+
+    if (w->first_commit_ns == 0) {
+        w->first_commit_ns = w->now_ns;
+    }
+    // It replaces a second commit as the cause, because no setting prevents it.
+    if (commit->count > 0 && w->recommit.incident != MODEL_INCIDENT_WRITTEN_AGAIN) {
+        w->recommit = incident_now(w, MODEL_INCIDENT_WRITTEN_AGAIN, MODEL_ROOT_SINK_TWICE);
+    }
+    commit->attempt = attempt;
+    commit->count++;
 }
 
 static uint32_t count_committed_twice(const struct model_world *w,
@@ -178,7 +193,7 @@ static uint32_t report_losses(struct model_world *w, uint32_t index)
     struct model_diagnosis first = {0};
     uint32_t n = 0;
 
-    if (spec->forward_max_parallelism == 0 && !spec->empties_folder && !w->config->overwrites) {
+    if (!unrestored_can_lose_rows(w, index) && !spec->empties_folder && !w->config->overwrites) {
         return 0;
     }
     for (uint32_t i = 0; i < stage->parallelism; i++) {
@@ -193,6 +208,38 @@ static uint32_t report_losses(struct model_world *w, uint32_t index)
         invariants_report(w, "T12", hazards[first.root],
                           "rows of %u of %u subtasks of %s are missing", n, stage->parallelism,
                           spec->name);
+    }
+    return n;
+}
+
+// A file's name has only its subtask and a counter. A writer that gets other splits therefore
+// does not replace its published files. Returns the number of such subtasks, and reports them.
+static uint32_t report_published_twice(struct model_world *w, uint32_t index)
+{
+    const struct model_stage *spec = &w->config->stages[index];
+    const struct model_world_stage *stage = &w->stages[index];
+    uint32_t n = 0;
+
+    if (w->earlier_publication_ns == 0 || !spec->is_published || w->config->overwrites) {
+        return 0;
+    }
+    bool requests_splits =
+        splits_are_pulled(w, index) || spec->source.pools_reruns || spec->source.is_input_format;
+    // A single subtask always gets all splits.
+    if (!requests_splits || stage->parallelism == 1) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < stage->parallelism; i++) {
+        uint32_t attempt = finished_attempt(w, stage->gid_first + i);
+
+        n += world_attempt(w, attempt)->start_ns > w->first_publication_ns ? 1 : 0;
+    }
+    if (n > 0) {
+        diagnose(w, (struct model_diagnosis){MODEL_INCIDENT_PUBLISHED_TWICE, MODEL_ROOT_SINK_TWICE,
+                                             w->publication_ns});
+        invariants_report(w, "T7", "H38",
+                          "the rows of %u of %u subtasks of %s were published twice", n,
+                          stage->parallelism, spec->name);
     }
     return n;
 }
@@ -241,6 +288,9 @@ void output_finish(struct model_world *w, struct model_result *result)
             read += census.repeating;
             result->splits_missing += census.missing;
         }
+        uint32_t published = report_published_twice(w, i);
+
+        committed = published > committed ? published : committed;
         result->tasks_duplicated += committed > read ? committed : read;
     }
 }

@@ -16,10 +16,12 @@ struct model_commit {
     uint32_t count;   // of different attempts
 };
 
-// Allocates the state if the job has a committer. Returns 0 or SIM_ENOMEM.
+// Allocates the state if the job has a committer or a direct writer. Returns 0 or SIM_ENOMEM.
 int output_init(struct model_world *w);
 // An attempt of a committer stage has started, and makes the files of its writers visible.
 void output_commit(struct model_world *w, uint32_t attempt);
+// An attempt of a writer without transactions has started. Its rows are visible at once.
+void output_write(struct model_world *w, uint32_t attempt);
 // At the end of a run: reports the wrong rows of a finished job as invariant violations, and sets
 // the result's tasks_duplicated and splits_missing.
 void output_finish(struct model_world *w, struct model_result *result);

@@ -17,6 +17,8 @@ void unrestored_attempt_starts(struct model_world *w, uint32_t index);
 void unrestored_reader_registers(struct model_world *w, uint32_t stage);
 // A partition report is about to reach the library. This can make the recovery fail.
 void unrestored_report_arrives(struct model_world *w, const struct recoup_event *report);
+// Whether a stage writes an edge that can lose rows.
+bool unrestored_can_lose_rows(const struct model_world *w, uint32_t stage);
 // Whether the forward consumer of a finished attempt has missed some of its rows.
 bool unrestored_loses_rows(const struct model_world *w, uint32_t index);
 

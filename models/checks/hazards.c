@@ -14,8 +14,7 @@ enum {
     RETENTION_BY_CONNECTION = -4,
     RETENTION_TIMER_UNKEYED = -5,
     WORKER_RECOVERY_OFF = -6,
-    HYBRID_SHUFFLE = -7,
-    FORWARD_GROUPS_FORGOTTEN = -8
+    HYBRID_SHUFFLE = -7
 };
 
 struct known_issue {
@@ -69,7 +68,7 @@ static const struct known_issue issues[] = {
     {"H42", IN_FLINK, MODEL_ROOT_FRAME_SIZE},
     {"H43", IN_FLINK, MODEL_ROOT_REPORT_RACE},
     {"H44", RECOUP_POLICY_ON_DAMAGE, MODEL_ROOT_NEXT_RECOVERY},
-    {"H45", FORWARD_GROUPS_FORGOTTEN, MODEL_ROOT_FORWARD_EDGE},
+    {"H45", IN_FLINK, MODEL_ROOT_FORWARD_EDGE},
     {"H46", ALWAYS, MODEL_ROOT_OVERWRITE},
     {"H47", ALWAYS, MODEL_ROOT_OUTPUT_FORMAT},
     {"H48", ALWAYS, MODEL_ROOT_PRUNING_LOST},
@@ -108,8 +107,6 @@ static bool is_active(const struct model_config *config, const char *hazard)
         return !config->worker_policy.recovery_enabled;
     case HYBRID_SHUFFLE:
         return config->hybrid_hangs;
-    case FORWARD_GROUPS_FORGOTTEN:
-        return config->forgets_forward_groups;
     default:
         return config->options.policy[condition] ==
                recoup_policy_info((enum recoup_policy)condition)->flink;

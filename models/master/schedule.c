@@ -366,6 +366,8 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
         return;
     if (w->config->stages[stage].commits)
         output_commit(w, index);
+    if (w->config->stages[stage].writes_directly)
+        output_write(w, index);
     if (attempt->incarnation > 1)
         unrestored_attempt_starts(w, index);
     bool pulls = splits_are_pulled(w, stage);

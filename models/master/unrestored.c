@@ -28,13 +28,61 @@ static bool has_extra_subpartitions(const struct model_world *w, uint32_t stage)
            w->stages[stage].parallelism > 0 && count_subpartitions(w, stage) > 1;
 }
 
+// Whether a forward producer had already decided the consumer's parallelism at that time.
+static bool was_decided_before(const struct model_world *w, uint32_t consumer, int64_t at_ns)
+{
+    const struct model_stage *spec = &w->config->stages[consumer];
+
+    for (uint32_t k = 0; k < spec->n_inputs; k++) {
+        const struct model_input *input = &spec->inputs[k];
+
+        if ((input->exchange == RECOUP_POINTWISE || input->is_also_pointwise) &&
+            w->config->stages[input->stage].forward_max_parallelism != 0 &&
+            w->stages[input->stage].decided_ns < at_ns) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// AdaptiveBatchScheduler does not log when it fixes the parallelism of a forward consumer. A later
+// input had one subpartition for each of its subtasks, but gets the maximum in a replay. The
+// consumer still reads the logged ranges.
+static bool overshoots(const struct model_world *w, const struct recoup_edge_spec *edge)
+{
+    const struct model_world_stage *consumer = &w->stages[edge->consumer];
+
+    return w->config->stages[edge->consumer].late_input_max_parallelism > consumer->parallelism &&
+           edge->exchange == RECOUP_ALL_TO_ALL && consumer->replayed_by == w->master.incarnation &&
+           w->config->profile == RECOUP_PROFILE_FLINK_1_20 && w->config->auto_parallelism.enabled &&
+           was_decided_before(w, edge->consumer, w->stages[edge->producer].decided_ns);
+}
+
+static bool has_overshooting_edge(const struct model_world *w, uint32_t stage)
+{
+    for (uint32_t e = 0; e < w->stages[stage].n_out_edges; e++) {
+        if (overshoots(w, &w->edges[w->stages[stage].out_edges[e]])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool unrestored_can_lose_rows(const struct model_world *w, uint32_t stage)
+{
+    return w->config->stages[stage].forwards_rows || w->config->stages[stage].is_late_input;
+}
+
 // StreamTask replaces the forward partitioner by a rebalancing one, unless the number of
 // subpartitions happens to equal the producer's parallelism.
 bool unrestored_loses_rows(const struct model_world *w, uint32_t index)
 {
     const struct model_attempt *attempt = world_attempt(w, index);
 
-    return attempt->spreads &&
+    if (attempt->overshoots) {
+        return true;
+    }
+    return attempt->spreads && w->config->stages[attempt->stage].forwards_rows &&
            count_subpartitions(w, attempt->stage) != w->stages[attempt->stage].parallelism;
 }
 
@@ -70,6 +118,33 @@ static bool is_rejected(const struct model_world *w, const struct recoup_partiti
            !world_attempt(w, (uint32_t)partition->attempt)->spreads && is_needed(w, partition);
 }
 
+// The same check rejects a late input's partition from before the replay.
+static bool is_too_narrow(const struct model_world *w, const struct recoup_partition *partition)
+{
+    const struct model_world_stage *stage = &w->stages[partition->stage];
+    struct recoup_subtask producer;
+
+    if (!w->config->stages[partition->stage].is_late_input ||
+        partition->subtask >= stage->parallelism) {
+        return false;
+    }
+    recoup_subtask(w->master.job, partition->stage, partition->subtask, &producer);
+    if (!producer.finished || producer.attempt != partition->attempt ||
+        world_attempt(w, (uint32_t)partition->attempt)->overshoots) {
+        return false;
+    }
+    for (uint32_t e = 0; e < stage->n_out_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
+        struct recoup_stage consumer;
+
+        recoup_stage(w->master.job, edge->consumer, &consumer);
+        if (overshoots(w, edge) && consumer.finished < consumer.parallelism) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void unrestored_report_arrives(struct model_world *w, const struct recoup_event *report)
 {
     struct model_master_state *m = &w->master;
@@ -78,7 +153,9 @@ void unrestored_report_arrives(struct model_world *w, const struct recoup_event 
         return;
     }
     for (uint32_t i = 0; i < report->worker_report.n_partitions; i++) {
-        if (is_rejected(w, &report->worker_report.partitions[i])) {
+        const struct recoup_partition *partition = &report->worker_report.partitions[i];
+
+        if (is_rejected(w, partition) || is_too_narrow(w, partition)) {
             m->report_bug = MODEL_ROOT_FORWARD_EDGE;
             recoup__job_corrupt_reports(m->job, false, true);
             return;
@@ -134,6 +211,8 @@ void unrestored_attempt_starts(struct model_world *w, uint32_t index)
     struct model_attempt *attempt = world_attempt(w, index);
 
     attempt->spreads = has_extra_subpartitions(w, attempt->stage);
+    attempt->overshoots =
+        w->config->stages[attempt->stage].is_late_input && has_overshooting_edge(w, attempt->stage);
     if (w->config->stages[attempt->stage].source.is_pruned) {
         update_pruning(w, attempt->stage);
     }

@@ -290,6 +290,7 @@ static void initialize_stages(struct model_world *w, struct model_zombie *z,
         if (!master_may_initialize(w, z->job, i))
             continue;
         w->stages[i].parallelism = master_decide_parallelism(w, i);
+        w->stages[i].decided_ns = w->now_ns;
         event.stage_initialized.stage = i;
         event.stage_initialized.parallelism = w->stages[i].parallelism;
         uint32_t incarnation = z->incarnation;

@@ -332,6 +332,10 @@ static void follow_job(struct scenario_loader *loader, const struct scenario_nod
 static void apply_no_recovery(struct scenario_loader *loader)
 {
     struct recoup_options *options = &loader->draft.config.options;
+    // AdaptiveExecutionHandlerFactory decides by the option, even if nothing can be recovered.
+    loader->draft.config.creates_stages_late =
+        loader->draft.config.profile == RECOUP_PROFILE_FLINK_1_20 && loader->flink >= FLINK_2_0 &&
+        (!options->recovery_enabled || loader->starts_over) && !loader->has_default_scheduler;
     if (loader->no_recovery != NULL && options->recovery_enabled) {
         options->recovery_enabled = false;
         scenario_warning(loader, loader->no_recovery->place,

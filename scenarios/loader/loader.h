@@ -156,6 +156,7 @@ struct scenario_loader {
     enum scenario_flink_version flink; // of `profile`; 0: all
     const struct scenario_node *no_recovery;  // the value that keeps Flink from recording, or NULL
     const char *no_recovery_why;
+    bool has_default_scheduler;
     bool starts_over;                  // each new master starts the job from zero
     struct scenario_trace_column *traces;
     struct scenario_trace_use *trace_uses;

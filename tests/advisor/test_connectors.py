@@ -155,7 +155,7 @@ class Connectors(Case):
                                  codes=codes).stderr
         self.assertIn("did you mean 'iceberg'", run('icebreg', (2, 3)))
         self.assertIn('only a source', run('hybrid', (2, 3)))
-        self.assertIn('not simulated', run('jdbc', (0, 1)))
+        self.assertIn('not simulated', run('hbase', (0, 1)))
         self.assertEqual(self.advice('job.yaml', '--set=job.stages.sum.sink=filesystem')['deaths'],
                          self.advice('job.yaml', '--set', 'job.stages.sum.commits=true')['deaths'])
 

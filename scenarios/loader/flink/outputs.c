@@ -75,19 +75,24 @@ static void find_direct_writer(struct model_stage *stages, struct model_stage *s
     }
 }
 
-static bool has_late_input(const struct model_stage *stages, const struct model_stage *stage)
+// A source starts with the job, but any other input can start after the forward producer.
+static void find_late_inputs(const struct model_config *config, struct model_stage *stages,
+                             struct model_stage *stage)
 {
-    bool has_forward = false, has_late = false;
+    bool has_forward = false;
     for (uint32_t k = 0; k < stage->n_inputs; k++) {
         const struct model_input *input = &stage->inputs[k];
-        const struct model_stage *producer = &stages[input->stage];
-        if (is_forward_edge(producer, stage, input)) {
-            has_forward = true;
-        } else if (input->exchange == RECOUP_ALL_TO_ALL && producer->n_inputs > 0) {
-            has_late = true;
+        has_forward = has_forward || is_forward_edge(&stages[input->stage], stage, input);
+    }
+    for (uint32_t k = 0; has_forward && k < stage->n_inputs; k++) {
+        const struct model_input *input = &stage->inputs[k];
+        struct model_stage *producer = &stages[input->stage];
+        if (input->exchange == RECOUP_ALL_TO_ALL && producer->n_inputs > 0 &&
+            !is_forward_edge(producer, stage, input)) {
+            producer->is_late_input = true;
+            stage->late_input_max_parallelism = max_parallelism_of(config, stage);
         }
     }
-    return has_forward && has_late;
 }
 
 void scenario_describe_outputs(struct scenario_loader *loader, struct model_stage *stages)
@@ -102,9 +107,7 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
         struct model_stage *stage = &stages[i];
         check_max_parallelism(loader, item, stage);
         find_direct_writer(stages, stage);
-        if (has_late_input(stages, stage)) {
-            stage->late_input_max_parallelism = max_parallelism_of(config, stage);
-        }
+        find_late_inputs(config, stages, stage);
         // A stage without a sink writes the table, unless a consumer turns up.
         stage->is_published = stage->is_published || (!stage->has_known_sink && !stage->commits);
         for (uint32_t k = 0; k < stage->n_inputs; k++) {

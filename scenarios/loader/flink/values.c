@@ -285,6 +285,7 @@ void scenario_flink_bind_scheduler(struct scenario_loader *loader,
     }
     record(loader, row, node, node->text);
     if (scheduler < 2) {
+        loader->has_default_scheduler = true;
         no_recovery(loader, node, "the Default scheduler logs no events; remove this option");
     }
 }
