@@ -32,6 +32,7 @@ void import_flink_add_jar(struct import_flink *flink, const char *name)
 {
     SIM_ASSERT(scenario_connectors_count() <= 32);
     flink->has_classpath = true;
+    flink->has_kafka_jar = flink->has_kafka_jar || contains(name, "connector-kafka");
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const struct scenario_connector *connector = scenario_connectors_at(i);
         if (connector->jar != NULL && contains(name, connector->jar) &&
@@ -162,6 +163,45 @@ static const struct scenario_connector *find_sink_before(const json_t *vertices,
     return NULL;
 }
 
+// Whether JDBC is the only connector on the class path whose tables have no catalog of their own.
+static bool has_only_jdbc(const struct import_flink *flink)
+{
+    for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
+        const struct scenario_connector *connector = scenario_connectors_at(i);
+        bool is_installed = (flink->jars >> i & 1) != 0;
+        if (!connector->has_catalog && is_installed != (strcmp(connector->name, "jdbc") == 0)) {
+            return false;
+        }
+    }
+    return !flink->has_other_jars;
+}
+
+// SQL names a SinkFunction after its table. The filesystem connector names its own operator.
+static bool has_sink_function(const char *name, const char *description)
+{
+    return contains(name, "Sink: ") && contains(description, ":Sink(table=[default_catalog.");
+}
+
+// Each writer sends its committer one summary, and one more record for each file or transaction.
+static bool commits_nothing(const json_t *vertex, const struct import_stage *stage)
+{
+    return import_integer(json_object_get(vertex, "metrics"), "read-records", 0) ==
+           (int64_t)stage->parallelism;
+}
+
+// Recognizes the sinks without transactions. Kafka with transactions looks like a FileSink.
+static void find_direct_sink(const struct import_flink *flink, const json_t *vertex,
+                             const char *description, struct import_stage *stage)
+{
+    if (stage->commits && flink->has_kafka_jar && commits_nothing(vertex, stage)) {
+        stage->sink = scenario_connectors_find("kafka");
+        stage->is_sink_unknown = false;
+    } else if (!stage->commits && stage->sink == NULL && has_only_jdbc(flink) &&
+               has_sink_function(import_string(vertex, "name"), description)) {
+        stage->sink = scenario_connectors_find("jdbc");
+    }
+}
+
 // Every sink of the Sink API calls its last operator "Committer", so a FileSink is what remains.
 static void find_sink(const struct import_flink *flink, const json_t *vertices, const json_t *node,
                       const char *name, struct import_stage *stage)
@@ -181,4 +221,5 @@ void import_flink_find_connectors(const struct import_flink *flink, const json_t
 {
     find_source(flink, vertex, import_string(node, "description"), stage);
     find_sink(flink, vertices, node, import_string(vertex, "name"), stage);
+    find_direct_sink(flink, vertex, import_string(node, "description"), stage);
 }

@@ -41,6 +41,7 @@ struct import_flink {
     bool has_classpath;
     uint32_t jars;       // the connectors on the class path, as bits of their indices
     bool has_other_jars; // those of other connectors, or of versions that were not examined
+    bool has_kafka_jar;  // one of those
     uint32_t slots;
     uint32_t max_parallelism;
     bool has_fixed_parallelism;

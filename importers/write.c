@@ -203,13 +203,23 @@ static void put_source(struct writer *w, const struct import_stage *stage)
     }
 }
 
+// An archive does not show the write mode.
+static const char *sink_comment(const struct scenario_connector *sink)
+{
+    if (sink->commit == SCENARIO_COMMIT_APPENDS) {
+        return "  # assumed: it appends; or iceberg-overwrite, iceberg-upsert";
+    }
+    return sink == scenario_connectors_find("jdbc") ? "  # assumed: it appends; or jdbc-upsert"
+                                                    : "";
+}
+
 static void put_sink(struct writer *w, const struct import_stage *stage)
 {
     if (stage->sink != NULL) {
-        bool may_overwrite = stage->sink->commit == SCENARIO_COMMIT_APPENDS;
         results_text_format(w->text, "      sink: %s%s\n", stage->sink->name,
-                            may_overwrite ? "  # assumed: it appends; or iceberg-overwrite" : "");
-    } else if (stage->commits) {
+                            sink_comment(stage->sink));
+    }
+    if (stage->commits) {
         results_text_add(w->text, "      commits: true");
         if (stage->is_sink_unknown) {
             assume(w, IMPORT_ASSUMES_UNKNOWN_SINK);
