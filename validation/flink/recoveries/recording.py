@@ -96,3 +96,11 @@ def record_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Pat
     note = {'note': 'a failed snapshot stopped event logging'} if run['logging_stopped'] else {}
     return {**result_of(folder, reference), **note, 'profile': scenario['profile'],
             'config': config, 'job': job, 'stages': stages}
+
+
+def control_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Path) -> Record:
+    """Without job recovery, Flink 2.x can plan other vertices. Then only the result is kept."""
+    run, result = read_run(folder), result_of(folder, reference)
+    if len(run['phases']) < 2 or not set(run['parallelisms']) <= set(vertex_names(reference)):
+        return result
+    return result | {'stages': record_of(recoup, folder, reference)['stages']}

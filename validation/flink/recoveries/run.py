@@ -120,8 +120,8 @@ class Search:
                             'feature': program.feature,
                             **recording.record_of(recoup, run.folder, reference)})
             if run.folder.with_suffix('.off').exists():
-                records[-1]['control'] = recording.result_of(run.folder.with_suffix('.off'),
-                                                             reference)
+                records[-1]['control'] = recording.control_of(
+                    recoup, run.folder.with_suffix('.off'), reference)
         return records
 
 
@@ -135,16 +135,25 @@ def select(word: str) -> list[Program]:
     raise RuntimeError(f'{word!r} is not a program; see --help')
 
 
-def report(scores: Sequence[scoring.Score]) -> None:
-    print(f'{len(scores)} recoveries: {sum(one.has_same_outcome for one in scores)} have the same '
+def report(title: str, scores: Sequence[scoring.Score]) -> None:
+    print(f'{len(scores)} {title}: {sum(one.has_same_outcome for one in scores)} have the same '
           f'outcome in Recoup, and {sum(one.has_same_reruns for one in scores)} the same reruns.')
     for one in scores:
-        if 'control' in one.record:
+        if 'control' in one.record and one.real_outcome != 'finished':
             print(f'{one.name}: {one.real_outcome} ({one.cause or "not simulated"}), '
                   f'{one.record["missing"]} rows missing and {one.record["extra"]} extra; '
                   f'without job recovery: {scoring.outcome_of(one.record["control"])}')
         if one.difference():
             print(f'{one.name} DIFFERS: {one.difference()}')
+
+
+def compare(recoup: pathlib.Path, records: Sequence[Record]) -> bool:
+    """Replays and reports the records and their controls. Returns whether all agree."""
+    scores = scoring.score_all(recoup, records)
+    controls = scoring.score_all(recoup, scoring.controls_of(records))
+    report('recoveries', scores)
+    report('controls', controls)
+    return not any(one.difference() for one in scores + controls)
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -173,13 +182,12 @@ def main() -> int:
         search.run(chosen)
     records = [record for program in chosen for record in search.records(recoup, program)]
     scoring.store(search.folder / 'records.jsonl.gz', records)
-    scores = scoring.score_all(recoup, records)
-    report(scores)
+    agrees = compare(recoup, records)
     skipped = [program for program in chosen if search.obstacle(program)]
     for program in skipped:
         print(f'{program.name} was NOT RUN with a crash: {search.obstacle(program)}')
     print(f'The records are in {search.folder / "records.jsonl.gz"}')
-    return 1 if skipped or any(one.difference() for one in scores) else 0
+    return 1 if skipped or not agrees else 0
 
 
 if __name__ == '__main__':
