@@ -4,11 +4,12 @@ baseline: busy-checkpoint
 scenario: 32eb81b0c58fb1d1a9f1a1cd7b77ad46
 scenario-file: '../../scenarios/library/busy-checkpoint.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '41d658368ea430fe'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.7.0', why: 'First baseline.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

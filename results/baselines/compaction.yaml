@@ -4,12 +4,13 @@ baseline: compaction
 scenario: 1cbc3c917fd134d11eac1a7859afb247
 scenario-file: '../../scenarios/library/compaction.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '000b6962047eac01'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

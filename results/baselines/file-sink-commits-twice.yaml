@@ -5,9 +5,9 @@ scenario: d1cc65d510a36df740828a88d03d4650
 scenario-file: '../../scenarios/file-sink-commits-twice.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.7.0'
-model: 10
-source-digest: '000b6962047eac01'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
@@ -22,6 +22,7 @@ reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,9 +4,9 @@ baseline: frame-size
 scenario: 6fff7d97858c5e9fb57c0e924435efd1
 scenario-file: '../../scenarios/frame-size.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '000b6962047eac01'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
@@ -18,6 +18,7 @@ reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,9 +4,9 @@ baseline: q88-recovery-off
 scenario: d3d0904d57a085eb2ec48b76dbf30705
 scenario-file: '../../scenarios/tpcds/q88-recovery-off.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '000b6962047eac01'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -28,6 +28,7 @@ reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

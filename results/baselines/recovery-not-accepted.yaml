@@ -4,9 +4,9 @@ baseline: recovery-not-accepted
 scenario: 4459a07193cddb5f70d2c050c3ec5cdd
 scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '000b6962047eac01'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -32,6 +32,7 @@ reasons:
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.6.0', why: 'A recovery point repeats the snapshots that no earlier one has completed.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

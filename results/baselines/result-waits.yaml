@@ -4,13 +4,14 @@ baseline: result-waits
 scenario: f9e4beecee37f72dd63848e7f5e96547
 scenario-file: '../../scenarios/library/result-waits.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '000b6962047eac01'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,14 +4,15 @@ baseline: retries
 scenario: 8c249896aef19c2b5b19a252afd17093
 scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
-recoup: '0.7.0'
-model: 10
-source-digest: '2eadbc09dc95773a'
+recoup: '0.8.0'
+model: 11
+source-digest: 'a4f15bb669e95ebd'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
+  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
 runs:
   - seed: 1
     state: FINISHED
