@@ -29,13 +29,18 @@ class Records(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.sets = {name: [] for name in tables.SETS}
+        cls.controls = {name: [] for name in tables.CONTROLS}
         for path in FILES:
-            cls.sets[path.name.partition('-')[0]] += scoring.score_all(RECOUP, scoring.load(path))
+            name, records = path.name.partition('-')[0], scoring.load(path)
+            cls.sets[name] += scoring.score_all(RECOUP, records)
+            cls.controls[name if name in cls.controls else 'other'] += scoring.score_all(
+                RECOUP, scoring.controls_of(records))
         cls.scores = [one for scores in cls.sets.values() for one in scores]
 
     def test_only_the_accepted_differences_remain(self):
-        self.assertEqual(len({one.name for one in self.scores}), len(self.scores))
-        self.assertEqual({one.name: one.difference() for one in self.scores if one.difference()},
+        scores = self.scores + [one for group in self.controls.values() for one in group]
+        self.assertEqual(len({one.name for one in scores}), len(scores))
+        self.assertEqual({one.name: one.difference() for one in scores if one.difference()},
                          ACCEPTED)
 
     def test_every_bad_outcome_has_a_name(self):
@@ -44,7 +49,8 @@ class Records(unittest.TestCase):
 
     def test_the_manual_has_these_figures(self):
         path = ROOT / 'docs' / 'accuracy.md'
-        text = page.fill(path.read_text(encoding='utf-8'), recoveries=tables.agreement(self.sets),
+        text = page.fill(path.read_text(encoding='utf-8'),
+                         recoveries=tables.agreement(self.sets, self.controls),
                          features=tables.features(self.scores))
         if os.environ.get('RECOUP_UPDATE') == '1':
             path.write_text(text, encoding='utf-8')

@@ -11,6 +11,7 @@ import tempfile
 import yaml  # type: ignore[import]
 
 import install
+import vertices
 from blind import Record
 from jobs import read_rows
 
@@ -27,9 +28,7 @@ def read_run(folder: pathlib.Path) -> Record:
 
 def vertex_names(reference: pathlib.Path) -> dict[str, str]:
     """The names by ID, in topological order."""
-    entries = json.loads((reference / 'archive.json').read_text())['archive']
-    job = next(one for one in entries if re.fullmatch(r'/jobs/\w{32}', one['path']))
-    return {vertex['id']: vertex['name'] for vertex in json.loads(job['json'])['vertices']}
+    return {key: vertex['name'] for key, vertex in vertices.read_graph(reference).items()}
 
 
 def rows_of(folder: pathlib.Path) -> collections.Counter[tuple[str, str]]:
@@ -74,8 +73,9 @@ def history_of(vertex: str, phases: list[Record]) -> Record:
     return {'finished_ms': finished_ms, 'reran': reran}
 
 
-def record_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Path) -> Record:
-    run, names = read_run(folder), vertex_names(reference)
+def describe_run(recoup: pathlib.Path, run: Record, folder: pathlib.Path,
+                 reference: pathlib.Path) -> Record:
+    names = vertex_names(reference)
     if not set(run['parallelisms']) <= set(names):
         raise RuntimeError(f'{folder} has other vertices than {reference}')
     scenario, prefixes = import_job(recoup, reference / 'archive.json')
@@ -98,9 +98,18 @@ def record_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Pat
             'config': config, 'job': job, 'stages': stages}
 
 
+def record_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Path) -> Record:
+    return describe_run(recoup, read_run(folder), folder, reference)
+
+
 def control_of(recoup: pathlib.Path, folder: pathlib.Path, reference: pathlib.Path) -> Record:
     """Without job recovery, Flink 2.x can plan other vertices. Then only the result is kept."""
     run, result = read_run(folder), result_of(folder, reference)
-    if len(run['phases']) < 2 or not set(run['parallelisms']) <= set(vertex_names(reference)):
+    graph = vertices.read_graph(reference)
+    has_same_ids = set(run['parallelisms']) == set(graph) and all(
+        graph[key]['name'] == vertex['name']
+        for phase in run['phases'] for key, vertex in phase.get('vertices', {}).items())
+    known = run if has_same_ids else vertices.rename(run, graph)
+    if known is None or len(run['phases']) < 2:
         return result
-    return result | {'stages': record_of(recoup, folder, reference)['stages']}
+    return result | {'stages': describe_run(recoup, known, folder, reference)['stages']}

@@ -11,9 +11,9 @@ from scoring import HERE, Score
 
 # By the start of a file's name in records/.
 SETS = {'first': 'First runs, fitted', 'search': 'Search, fitted', 'blind': 'New seeds, blind',
-        'connectors': 'Connectors, fitted'}
-NOT_RUN = ('Hive, Kafka, JDBC, Hudi and Delta', 'Primary keys in Paimon or Iceberg',
-           "Iceberg's Sink V2, `INSERT OVERWRITE`")
+        'connectors': 'Connectors, fitted', 'paired': 'More new seeds on 2.3, blind'}
+CONTROLS = {'paired': 'Their controls, scored twice', 'other': 'Other controls, fitted'}
+NOT_RUN = ('Hudi and Delta',)
 
 
 def accepted_differences() -> list[Record]:
@@ -26,15 +26,19 @@ def markdown(head: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
     return '\n'.join([lines[0], '|---' * len(head) + '|', *lines[1:]])
 
 
-def agreement(sets: dict[str, list[Score]]) -> str:
+def agreement(sets: dict[str, list[Score]], controls: dict[str, list[Score]]) -> str:
     rows = []
-    for name, title in SETS.items():
-        scores = [one for one in sets[name] if 'note' not in one.record]
+    groups = {title: sets[name] for name, title in SETS.items()}
+    groups |= {title: controls[name] for name, title in CONTROLS.items()}
+    for title, group in groups.items():
+        scores = [one for one in group if 'note' not in one.record]
         same = sum(one.has_same_reruns for one in scores)
         wrong = [one for one in scores if one.real_outcome == 'wrong-output']
-        rows.append((title, len(scores), sum(bool(one.real_reruns) for one in scores),
+        has_reruns = not any(one.record.get('is_borrowed') for one in scores)
+        rows.append((title, len(scores),
+                     sum(bool(one.real_reruns) for one in scores) if has_reruns else 'unknown',
                      sum(one.has_same_outcome for one in scores),
-                     f'{same} ({same / len(scores):.1%})',
+                     f'{same} ({same / len(scores):.1%})' if has_reruns else 'unknown',
                      f'{sum(one.outcome == "finished" for one in wrong)} of {len(wrong)}'))
     return markdown(('Records', 'Runs', 'With reruns', 'Same outcome', 'Same reruns',
                      'Wrong output that Recoup calls right'), rows)
