@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Both sides of the fixes that can duplicate the rows of a FileSink, and what compaction changes.
+#include <string.h>
+
 #include "advisor/advise/advice.h"
 
 #define AIMED_RUNS_FACTOR 4u // because the commit is often a small part of its window
@@ -10,7 +12,9 @@
 static bool can_compact(const struct model_config *config)
 {
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        bool is_file_sink = config->stages[i].commits && !config->stages[i].appends_again;
+        const char *sink = config->stages[i].sink_connector;
+        bool is_file_sink =
+            config->stages[i].commits && (sink == NULL || strcmp(sink, SCENARIO_FILESYSTEM) == 0);
         for (uint32_t k = 0; is_file_sink && k < config->stages[i].n_inputs; k++) {
             if (config->stages[i].inputs[k].exchange == RECOUP_POINTWISE) {
                 return true;
@@ -51,7 +55,7 @@ void advice_weigh_duplicates(struct advice *advice)
 {
     const struct hazard_finding *tuning = hazard_report_find(&advice->plan, hazard_find("TUNING"));
     struct advise_variant variant = {.plan = &advice->plan};
-    if (!advice->job.context.job.has_committer) {
+    if (!hazard_job_has(&advice->job.context.job, JOB_COMMITTER)) {
         return;
     }
     // Without a held fix, the type is the one that still duplicates rows most often.

@@ -196,7 +196,7 @@ static bool hold_more(struct chooser *c)
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         if (hazard->benefit != NULL && !hazard->prevents_start && !hazard->loses_rows &&
-            hazard->fix != hazard_disable_recovery && hazard != c->rejection.hazard) {
+            !hazard->rules_out_recovery && hazard != c->rejection.hazard) {
             has_skipped = has_skipped || find_fix(c, &c->choice, hazard, &finding);
             c->choice = advice_choice_without(c->choice, hazard);
         }

@@ -41,16 +41,20 @@ static void add_findings(struct advice *advice, const struct hazard_context *con
     hazard_lint(context, &left);
     for (uint32_t i = 0; i < left.n_findings; i++) {
         struct hazard_finding *finding = &left.findings[i];
+        if (finding->held_by != NULL) {
+            finding->exemption = NULL; // unlike lint, advice must say why it omits the fix
+        }
         bool needs_suppression = finding->exemption != NULL && finding->accepted == NULL &&
                                  finding->severity == HAZARD_ERROR;
         // The plan has undone this fix on purpose, and the comment above that change says why.
-        if (finding->exemption == NULL && finding->held_by != NULL &&
+        if (finding->held_by != NULL &&
             hazard_report_find(&advice->plan, finding->held_by) != NULL) {
             continue;
         }
         explain_omission(advice, finding);
-        // If a change brings such a note in, the comment above that change has it.
-        bool needs_check = finding->hazard->is_silent && finding->accepted == NULL &&
+        // If a change brings such a note in, its comment or the verdict on the output has it.
+        bool is_shown = finding->hazard->is_silent || finding->hazard->is_always_shown;
+        bool needs_check = is_shown && finding->accepted == NULL &&
                            hazard_report_find(&advice->findings, finding->hazard) != NULL;
         if (needs_suppression || needs_check || hazard_finding_is_open(finding) ||
             (!context->job.is_known && finding->accepted == NULL)) {

@@ -84,8 +84,14 @@ const char *hazard_first_number(const struct hazard *hazard, char number[HAZARD_
 static struct hazard_check begin(const struct hazard_context *context, const struct hazard *hazard,
                                  struct hazard_finding *finding)
 {
-    *finding = (struct hazard_finding){
-        .hazard = hazard, .severity = hazard->severity, .path = context->config_path};
+    *finding = (struct hazard_finding){.hazard = hazard,
+                                       .severity = hazard->severity,
+                                       .passes_strict = hazard->passes_strict,
+                                       .path = context->config_path};
+    if (hazard->impact == HAZARD_WRONG_OUTPUT) {
+        bool needs_recovery = hazard->rules_out_recovery || hazard->loses_rows;
+        finding->damage = needs_recovery ? HAZARD_DAMAGE_BY_RECOVERY : HAZARD_DAMAGE_BY_RERUN;
+    }
     return (struct hazard_check){.context = context, .finding = finding};
 }
 
@@ -168,33 +174,62 @@ static bool evaluate_after(const struct hazard_check *fixing, const struct hazar
     return applies;
 }
 
+static bool is_precondition(const struct hazard *issue, const struct hazard *fixed)
+{
+    for (size_t i = 0; i < HAZARD_PRECONDITIONS_MAX && fixed->preconditions[i] != NULL; i++) {
+        if (strcmp(fixed->preconditions[i], issue->name) == 0) {
+            return true;
+        }
+    }
+    return fixed->enables_recovery && issue->rules_out_recovery;
+}
+
+static bool can_hold_back(const struct hazard_finding *issue)
+{
+    return hazard_finding_is_open(issue) && !issue->only_warns;
+}
+
+static void hold_back(struct hazard_check *check, const struct hazard_finding *issue)
+{
+    struct hazard_finding *finding = check->finding;
+    finding->fix.n_options = 0;
+    finding->fix.cost[0] = '\0';
+    finding->warning = NULL;
+    finding->held_by = issue->hazard;
+    finding->remedy = issue->remedy != NULL ? issue->remedy : issue->hazard->remedy;
+    (void)snprintf(finding->message, sizeof(finding->message),
+                   "Its fix is held back because of %s. %.400s", issue->hazard->name,
+                   issue->message);
+    // The configuration is then the safe one, so it must not fail a check.
+    if (issue->hazard->rules_out_recovery) {
+        finding->passes_strict = true;
+        finding->exemption = check->context->job.is_known ? issue->hazard->title : NULL;
+    }
+}
+
 static void check_preconditions(struct hazard_check *check)
 {
     struct hazard_finding *finding = check->finding;
-    const char *const *names = finding->hazard->preconditions;
     char doubts[HAZARD_TEXT_SIZE] = "";
-    for (size_t i = 0; i < HAZARD_PRECONDITIONS_MAX && names[i] != NULL; i++) {
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        if (!is_precondition(hazard, finding->hazard)) {
+            continue;
+        }
         struct hazard_finding issue;
         const char *doubt = NULL;
-        struct hazard_check before = begin(check->context, hazard_find(names[i]), &issue);
-        if (evaluate(&before) && hazard_finding_is_open(&issue)) {
+        struct hazard_check before = begin(check->context, hazard, &issue);
+        if (evaluate(&before) && can_hold_back(&issue)) {
             continue; // holding the fix back would not prevent it
         }
-        if (evaluate_after(check, hazard_find(names[i]), &issue, &doubt) &&
-            hazard_finding_is_open(&issue) && !issue.hazard->keeps_recovery) {
-            finding->fix.n_options = 0;
-            finding->fix.cost[0] = '\0';
-            finding->warning = NULL;
-            finding->held_by = issue.hazard;
-            finding->remedy = issue.remedy != NULL ? issue.remedy : issue.hazard->remedy;
-            (void)snprintf(finding->message, sizeof(finding->message),
-                           "Its fix is held back because of %s. %.400s", names[i], issue.message);
+        if (evaluate_after(check, hazard, &issue, &doubt) && can_hold_back(&issue)) {
+            hold_back(check, &issue);
             return;
         }
         if (doubt != NULL) {
             size_t size = strlen(doubts);
             (void)snprintf(doubts + size, sizeof(doubts) - size, "%s%s (%s)",
-                           size > 0 ? ", and " : "", doubt, names[i]);
+                           size > 0 ? ", and " : "", doubt, hazard->name);
         }
     }
     if (doubts[0] != '\0') {
@@ -215,7 +250,8 @@ static void complete(struct hazard_check *check)
     } else if (finding->fix.cost[0] == '\0' && hazard->cost != NULL) {
         hazard_cost(&finding->fix, "%s", hazard->cost);
     }
-    if (finding->fix.n_options > 0) {
+    if (finding->fix.n_options > 0 &&
+        (hazard->enables_recovery || hazard->preconditions[0] != NULL)) {
         check_preconditions(check);
     }
     if (hazard->exemption != NULL && check->context->job.is_known) {
@@ -270,11 +306,17 @@ enum model_root_cause hazard_root_of_number(const char *number)
     return model_root_cause_named(found != NULL ? found->name : NULL);
 }
 
+bool hazard_test(const struct hazard_context *context, const struct hazard *hazard,
+                 struct hazard_finding *finding)
+{
+    struct hazard_check check = begin(context, hazard, finding);
+    return evaluate(&check) && finding->exemption == NULL;
+}
+
 bool hazard_applies(const struct hazard_context *context, const struct hazard *hazard)
 {
     struct hazard_finding finding;
-    struct hazard_check check = begin(context, hazard, &finding);
-    return evaluate(&check) && finding.exemption == NULL;
+    return hazard_test(context, hazard, &finding);
 }
 
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,
@@ -323,8 +365,8 @@ bool hazard_report_fails_strict(const struct hazard_report *report)
 {
     for (uint32_t i = 0; i < report->n_findings; i++) {
         const struct hazard_finding *finding = &report->findings[i];
-        if (hazard_finding_is_open(finding) &&
-            (finding->severity == HAZARD_ERROR || !finding->hazard->passes_strict)) {
+        if (hazard_finding_is_open(finding) && !finding->only_warns &&
+            (finding->severity == HAZARD_ERROR || !finding->passes_strict)) {
             return true;
         }
     }

@@ -20,7 +20,7 @@
 #include "scenarios/loader/failure.h"
 
 #define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
-#define HAZARD_PRECONDITIONS_MAX 5u
+#define HAZARD_PRECONDITIONS_MAX 2u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
 #define HAZARD_ICEBERG_REMEDY                                                                      \
     "For Iceberg, use IcebergSink (table.exec.iceberg.use-v2-sink), but see JOB-ID."
@@ -85,8 +85,7 @@ struct hazard {
     // a `benefit` has it.
     const char *side_effects;
     // The issues that the fix can bring into a healthy job. It is held back while the files show
-    // one of them, unless that `keeps_recovery`. If they leave one open, its `doubt` is added to
-    // the cost.
+    // one of them. If they leave one open, its `doubt` is added to the cost.
     const char *preconditions[HAZARD_PRECONDITIONS_MAX];
     const char *residual;       // how it can still occur with job recovery and all fixes; or NULL
     const char *example;        // arguments of `recoup run` that provoke it, unless a bug has them
@@ -104,7 +103,9 @@ struct hazard {
     bool prevents_start;            // the cluster does not start, or rejects every job
     bool is_silent;                 // it spoils the output unnoticed, so advice shows even a note
     bool loses_rows;                // so its fix is never traded for anything else
-    bool keeps_recovery;            // a precondition whose own fix lets job recovery stay enabled
+    bool rules_out_recovery;        // a job that has it must run without job recovery
+    bool enables_recovery;          // its fix does, so every such issue is a precondition
+    bool is_always_shown;           // its note is about a value that the user has set
     bool is_missing_option;         // it is the lack of an option that every cluster needs
     bool passes_strict;             // its warning must not fail files that earlier releases passed
     bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
@@ -140,9 +141,19 @@ struct hazard_fix {
     char cost[2 * HAZARD_TEXT_SIZE]; // sentences, of which screens show the first; or ""
 };
 
+// What makes the output wrong.
+enum hazard_damage {
+    HAZARD_DAMAGE_NONE, // nothing that the files show
+    HAZARD_DAMAGE_BY_RECOVERY,
+    HAZARD_DAMAGE_BY_RERUN // also without job recovery
+};
+
 struct hazard_finding {
     const struct hazard *hazard;
     enum hazard_severity severity;
+    enum hazard_damage damage; // this and the next start as the entry says; a condition may differ
+    bool passes_strict;
+    bool only_warns;  // it holds back no fix, and passes `lint --strict`
     const char *path; // the file and line of the cause
     uint32_t line;
     char message[HAZARD_TEXT_SIZE]; // the condition with this configuration's values, or ""
@@ -204,6 +215,11 @@ const struct hazard *hazard_of_root(enum model_root_cause root);
 enum model_root_cause hazard_root_of_number(const char *number);
 // Whether the configuration has the hazard's condition, and the job is not exempt.
 bool hazard_applies(const struct hazard_context *context, const struct hazard *hazard);
+// The same, and the finding if it does.
+bool hazard_test(const struct hazard_context *context, const struct hazard *hazard,
+                 struct hazard_finding *finding);
+// Whether a scenario fails its JobManager without job recovery, although the job could have it.
+bool hazard_forgoes_recovery(const struct scenario *scenario);
 
 // Whether a restart limit that satisfies lint can still be too low for this job's cluster or rates.
 bool hazard_restart_limit_is_low(const struct hazard_context *context);

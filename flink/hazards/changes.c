@@ -11,6 +11,7 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
 #include "flink/hazards/superseded.h"
+#include "flink/hazards/verdict.h"
 #include "util/shown.h"
 
 #define COMMENT_COLUMNS 80u
@@ -526,6 +527,16 @@ static void remark_on_hidden_jvm_options(const struct printer *p, const struct c
     }
 }
 
+static void remark_on_output(const struct printer *p)
+{
+    struct results_text verdict = {0};
+    if (hazard_plan_needs_verdict(p->context, p->plan)) {
+        hazard_describe_verdict(p->context, p->plan, &verdict);
+        remark(p, results_text_string(&verdict));
+    }
+    results_text_release(&verdict);
+}
+
 static void print_reasons(const struct printer *p)
 {
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
@@ -580,6 +591,7 @@ void hazard_describe_changes(const struct hazard_context *context, const struct 
     if (has_placeholder) {
         remark(&p, "Replace each YOUR-... placeholder with your own value.");
     }
+    remark_on_output(&p);
     print_other_costs(&p);
     print_reasons(&p);
     results_text_release(&instruction);

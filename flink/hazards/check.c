@@ -23,7 +23,7 @@ struct hazard_context hazard_context_of_scenario(const struct scenario *scenario
 {
     struct hazard_context context = hazard_context_of_config(scenario->flink);
     context.scenario = scenario;
-    context.job = hazard_job_describe(&scenario->config);
+    context.job = hazard_job_describe(scenario);
     if (scenario->cluster == NULL) {
         context.config_path = scenario->path;
     }
@@ -33,6 +33,25 @@ struct hazard_context hazard_context_of_scenario(const struct scenario *scenario
 const struct config *hazard_file(const struct hazard_context *context)
 {
     return context->scenario != NULL ? context->scenario->cluster : context->config;
+}
+
+const struct config_script *hazard_script(const struct hazard_context *context)
+{
+    static const struct config_script none = {0};
+    const struct config *file = hazard_file(context);
+    return file != NULL ? &file->script : &none;
+}
+
+bool hazard_has_sink(const struct hazard_context *context, const char *name)
+{
+    const struct scenario_connector *connector = scenario_connectors_find(name);
+    SIM_ALWAYS(connector != NULL);
+    for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
+        if (config_sink_connector(context->config, at) == connector) {
+            return true;
+        }
+    }
+    return hazard_job_has_sink(&context->job, connector);
 }
 
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block)
@@ -174,6 +193,11 @@ bool hazard_recovers(struct hazard_check *check)
            hazard_supports_recovery(check);
 }
 
+bool hazard_recovery_was_off(const struct hazard_check *check)
+{
+    return scenario_flink_value(check->context->config, CONFIG_MASTER, KEY_RECOVERY).number == 0;
+}
+
 bool hazard_is_object_store(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
@@ -198,6 +222,15 @@ bool hazard_is_streaming(struct hazard_check *check)
            hazard_value_is(check, "execution.runtime-mode", "streaming") ||
            hazard_value_is(check, "scheduler-mode", "reactive") ||
            hazard_value(check, "execution.checkpointing.interval").is_set;
+}
+
+enum config_mode hazard_main_mode(const struct hazard_context *context)
+{
+    const struct config *config = context->config;
+    const struct config_setting *setting = config_find(config, CONFIG_CLIENT, "execution.target");
+    const char *target = setting != NULL ? setting->value : "";
+    bool is_remote = config->mode == CONFIG_MODE_UNKNOWN && strcmp(target, "remote") == 0;
+    return is_remote || strcmp(target, "yarn-per-job") == 0 ? CONFIG_MODE_SESSION : config->mode;
 }
 
 bool hazard_is_shared(const struct hazard_context *context)

@@ -37,6 +37,10 @@ bool hazard_value_is(struct hazard_check *check, const char *key, const char *ch
 
 // The user's configuration file; NULL for a scenario without one, whose preset stands in for it.
 const struct config *hazard_file(const struct hazard_context *context);
+// What the SQL scripts show; zeroed if there is none.
+const struct config_script *hazard_script(const struct hazard_context *context);
+// Whether the job or a script has a sink with the connector of this name.
+bool hazard_has_sink(const struct hazard_context *context, const char *name);
 // The path of the file that contains a block, which may be NULL.
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block);
 // The process bit of a role other than CONFIG_ALL.
@@ -56,10 +60,14 @@ bool hazard_has_dataset_scheduler(struct hazard_check *check);
 bool hazard_supports_recovery(struct hazard_check *check);
 // Whether the JobManager records events and has a successor that replays them.
 bool hazard_recovers(struct hazard_check *check);
+// Whether job recovery is disabled without the applied fixes.
+bool hazard_recovery_was_off(const struct hazard_check *check);
 // Whether the storage makes a file readable only when it is closed.
 bool hazard_is_object_store(struct hazard_check *check);
 // Whether there is no job and the configuration looks like that of a streaming job.
 bool hazard_is_streaming(struct hazard_check *check);
+// Where main() runs. CONFIG_MODE_SESSION: in the client, and so only once.
+enum config_mode hazard_main_mode(const struct hazard_context *context);
 // Whether other jobs run on the cluster: it is a session cluster, or is set up for streaming.
 bool hazard_is_shared(const struct hazard_context *context);
 // Whether a failed task is restarted.

@@ -7,6 +7,7 @@
 
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 
 static void put_processes(struct results_json *json, const char *key, unsigned processes)
 {
@@ -161,6 +162,7 @@ void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct resul
         results_json_put_i64(&json, "errors", report->n_errors);
         results_json_put_i64(&json, "warnings", report->n_warnings);
         results_json_put_i64(&json, "rules_passed", report->n_passed);
+        hazard_verdict_json(&cases[i].context, NULL, &json);
         results_json_put_array(&json, "findings");
         for (uint32_t k = 0; k < report->n_findings; k++) {
             results_json_object(&json);

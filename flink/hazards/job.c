@@ -5,6 +5,8 @@
 
 #include "models/heap.h"
 #include "models/report_race.h"
+#include "scenarios/loader/scenario.h"
+#include "sim/assert.h"
 #include "sim/time_units.h"
 
 #define TAIL_DRAWS 256u
@@ -152,36 +154,101 @@ static bool has_report_race(const struct model_config *config, const uint32_t *p
     return model_race_probability_nano(&config->estimates, config->cluster.workers, partitions) > 0;
 }
 
-// A forward edge counts even at its maximum parallelism, because a smaller input lowers that.
-static void describe_row_losses(const struct model_config *config, struct hazard_job *job)
+_Static_assert(JOB_PROPERTY_COUNT <= 64, "one bit for each property");
+
+bool hazard_job_has(const struct hazard_job *job, enum hazard_property property)
+{
+    return (job->properties >> property & 1) != 0;
+}
+
+static uint64_t connector_bit(const struct scenario_connector *connector)
+{
+    SIM_ASSERT(scenario_connectors_count() <= 64);
+    return UINT64_C(1) << (connector - scenario_connectors_at(0));
+}
+
+bool hazard_job_has_sink(const struct hazard_job *job, const struct scenario_connector *connector)
+{
+    return (job->sinks & connector_bit(connector)) != 0;
+}
+
+static void add_if(struct hazard_job *job, enum hazard_property property, bool condition)
+{
+    job->properties |= (uint64_t)condition << property;
+}
+
+static void describe_stage(const struct model_config *config, const struct model_stage *stage,
+                           struct hazard_job *job)
+{
+    add_if(job, JOB_ADAPTIVE_JOIN, stage->adaptive_join);
+    add_if(job, JOB_INPUT_FORMAT, stage->source.is_input_format);
+    add_if(job, JOB_UNKNOWN_SOURCE, has_unknown_source(stage));
+    add_if(job, JOB_OTHER_SOURCE,
+           stage->source.connector != NULL &&
+               strcmp(stage->source.connector, SCENARIO_OTHER_CONNECTOR) == 0);
+    add_if(job, JOB_PRUNED_SCAN, stage->source.is_pruned);
+    add_if(job, JOB_HYBRID_SOURCE, stage->source.is_hybrid);
+    // A forward edge counts even at its maximum parallelism, because a smaller input lowers that.
+    // A scenario may describe a FileSink's writer and committer as one stage.
+    bool forwards = stage->is_forward || (stage->commits && !stage->appends_again);
+    add_if(job, JOB_FORWARD_EDGE, stage->is_auto && forwards && !stage->is_idle_committer);
+    add_if(job, JOB_FORWARD_UNION, stage->late_input_max_parallelism != 0);
+    add_if(job, JOB_COMMITTER, stage->commits);
+    add_if(job, JOB_COMMIT_BY_JOB_ID, stage->commits_by_job_id);
+    add_if(job, JOB_APPENDING_COMMIT, stage->appends_again);
+    add_if(job, JOB_OUTPUT_FORMAT, stage->empties_folder);
+    add_if(job, JOB_OVERWRITE, stage->is_published && config->overwrites);
+    add_if(job, JOB_UNKNOWN_WRITE_MODE, stage->is_published && !config->knows_overwrites);
+}
+
+// A single subtask always gets the same splits.
+static bool shares_splits(const struct model_stage *stage)
+{
+    const struct model_source *source = &stage->source;
+    bool pulls = source->present && source->assignment == MODEL_ASSIGNMENT_PULL;
+    return stage->parallelism != 1 && (pulls || source->pools_reruns || source->is_input_format);
+}
+
+static void describe_sinks(const struct model_config *config, struct hazard_job *job)
+{
+    bool has_consumer[MODEL_STAGES_MAX] = {false};
+    for (uint32_t i = config->n_stages; i-- > 0;) {
+        const struct model_stage *stage = &config->stages[i];
+        for (uint32_t k = 0; k < stage->n_inputs; k++) {
+            has_consumer[stage->inputs[k].stage] = true;
+        }
+        if (stage->sink_connector != NULL) {
+            job->sinks |= connector_bit(scenario_connectors_find(stage->sink_connector));
+        }
+        add_if(job, JOB_UNKNOWN_SINK, !has_consumer[i] && stage->sink_connector == NULL);
+        add_if(job, JOB_PUBLISHED_SOURCE,
+               stage->is_published && !config->overwrites && shares_splits(stage));
+    }
+    add_if(job, JOB_PUBLICATION, config->publish_ns > 0);
+}
+
+static void describe_properties(const struct model_config *config, struct hazard_job *job)
 {
     bool is_recorded = false;
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        const struct model_stage *stage = &config->stages[i];
-        is_recorded = is_recorded || stage->recorded_parallelism != 0;
-        // A scenario may describe a FileSink's writer and committer as one stage.
-        job->has_forward_edge =
-            job->has_forward_edge || (stage->is_auto && (stage->is_forward || stage->commits));
-        job->overwrites = job->overwrites || (stage->is_published && config->overwrites);
-        job->has_output_format = job->has_output_format || stage->empties_folder;
-        job->has_unknown_sink =
-            job->has_unknown_sink || (stage->is_published && !config->knows_overwrites);
-        job->has_pruned_scan = job->has_pruned_scan || stage->source.is_pruned;
-        job->has_hybrid_source = job->has_hybrid_source || stage->source.is_hybrid;
+        is_recorded = is_recorded || config->stages[i].recorded_parallelism != 0;
+        describe_stage(config, &config->stages[i], job);
     }
-    job->may_overwrite = job->has_unknown_sink && config->publish_ns > 0;
-    job->may_hide_forward_edge = !is_recorded && !config->has_fixed_parallelism;
+    add_if(job, JOB_CACHE, config->caches_result);
+    add_if(job, JOB_CHANGING_NAME, config->changes_name);
+    add_if(job, JOB_UNRECORDED_STAGES, !is_recorded);
+    add_if(job, JOB_UNKNOWN_EDGES, !is_recorded && !config->has_fixed_parallelism);
 }
 
-struct hazard_job hazard_job_describe(const struct model_config *config)
+struct hazard_job hazard_job_describe(const struct scenario *scenario)
 {
+    const struct model_config *config = &scenario->config;
     uint32_t parallelism[MODEL_STAGES_MAX] = {0};
     struct hazard_job job;
     memset(&job, 0, sizeof(job));
     job.is_known = true;
     job.is_dataset = config->is_dataset;
     job.is_pipelined = config->is_pipelined;
-    job.changes_name = config->changes_name;
     job.has_fixed_parallelism = config->has_fixed_parallelism;
     job.slots = config->cluster.slots;
     for (uint32_t i = 0; i < config->n_stages; i++) {
@@ -192,15 +259,11 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         }
         job.max_parallelism = (uint32_t)larger(job.max_parallelism, parallelism[i]);
         job.adaptive_stages += stage->parallelism == 0 && stage->n_inputs > 0 ? 1 : 0;
-        job.has_committer = job.has_committer || stage->commits;
-        job.appends_again = job.appends_again || stage->appends_again;
-        job.commits_by_job_id = job.commits_by_job_id || stage->commits_by_job_id;
-        job.has_unknown_source = job.has_unknown_source || has_unknown_source(stage);
-        job.has_input_format = job.has_input_format || stage->source.is_input_format;
-        job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
-    job.caches_result = config->caches_result;
-    describe_row_losses(config, &job);
+    describe_properties(config, &job);
+    describe_sinks(config, &job);
+    add_if(&job, JOB_SCRIPT_SINK, scenario->has_script_sink);
+    add_if(&job, JOB_STATED_OVERWRITE, config->overwrites && !scenario->has_script_overwrite);
     estimate_durations(config, parallelism, &job);
     job.restart_ns = to_duration(
         (double)high_value(&config->master.restart) + (double)high_value(&config->master.boot) +
@@ -211,7 +274,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     }
     job.session_granted_max_ns = config->ha.session_granted_max_ns;
     job.workers = config->cluster.workers;
-    job.has_report_race = has_report_race(config, parallelism);
+    add_if(&job, JOB_REPORT_RACE, has_report_race(config, parallelism));
     job.report_bytes = model_report_estimate_bytes(config);
     int64_t pauses_ns[HAZARD_PAUSES];
     struct model_heap_estimate estimates[HAZARD_PAUSES];
@@ -235,29 +298,14 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->has_fixed_parallelism =
         job->has_fixed_parallelism && (all->has_fixed_parallelism || !all->is_known);
     all->is_known = true;
+    all->properties |= job->properties;
+    all->sinks |= job->sinks;
     all->max_parallelism = (uint32_t)larger(all->max_parallelism, job->max_parallelism);
     all->max_duration_ns = larger(all->max_duration_ns, job->max_duration_ns);
     all->fixed_duration_ns = larger(all->fixed_duration_ns, job->fixed_duration_ns);
     all->auto_parallelism = (uint32_t)larger(all->auto_parallelism, job->auto_parallelism);
     all->slots = (uint32_t)larger(all->slots, job->slots);
-    all->changes_name = all->changes_name || job->changes_name;
     all->adaptive_stages = (uint32_t)larger(all->adaptive_stages, job->adaptive_stages);
-    all->has_report_race = all->has_report_race || job->has_report_race;
-    all->has_committer = all->has_committer || job->has_committer;
-    all->commits_by_job_id = all->commits_by_job_id || job->commits_by_job_id;
-    all->has_unknown_source = all->has_unknown_source || job->has_unknown_source;
-    all->has_input_format = all->has_input_format || job->has_input_format;
-    all->has_forward_edge = all->has_forward_edge || job->has_forward_edge;
-    all->may_hide_forward_edge = all->may_hide_forward_edge || job->may_hide_forward_edge;
-    all->overwrites = all->overwrites || job->overwrites;
-    all->appends_again = all->appends_again || job->appends_again;
-    all->caches_result = all->caches_result || job->caches_result;
-    all->may_overwrite = all->may_overwrite || job->may_overwrite;
-    all->has_output_format = all->has_output_format || job->has_output_format;
-    all->has_unknown_sink = all->has_unknown_sink || job->has_unknown_sink;
-    all->has_pruned_scan = all->has_pruned_scan || job->has_pruned_scan;
-    all->has_hybrid_source = all->has_hybrid_source || job->has_hybrid_source;
-    all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;
     all->restart_ns = larger(all->restart_ns, job->restart_ns);
     all->reconnect_ns = larger(all->reconnect_ns, job->reconnect_ns);
     all->exit_notice_ns = larger(all->exit_notice_ns, job->exit_notice_ns);

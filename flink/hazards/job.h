@@ -7,8 +7,40 @@
 
 #include "models/config.h"
 #include "models/diagnosis.h"
+#include "scenarios/config/connectors.h"
+
+struct scenario;
 
 #define HAZARD_PAUSES 20u
+
+// What a job can have. Many jobs together have whatever one of them has.
+enum hazard_property {
+    JOB_ADAPTIVE_JOIN,
+    JOB_CACHE,
+    JOB_CHANGING_NAME,
+    JOB_REPORT_RACE,       // it is large enough for that
+    JOB_UNRECORDED_STAGES, // they were not imported
+    JOB_INPUT_FORMAT,
+    JOB_UNKNOWN_SOURCE, // which may be an InputFormat
+    JOB_OTHER_SOURCE,   // it has the Source API, but an unknown connector
+    JOB_PRUNED_SCAN,
+    JOB_HYBRID_SOURCE,
+    JOB_FORWARD_EDGE,  // between stages whose parallelism is `auto`
+    JOB_FORWARD_UNION, // its consumer has a second input that can start later
+    JOB_UNKNOWN_EDGES, // no record shows them, and Flink may choose a parallelism
+    JOB_UNKNOWN_SINK,
+    JOB_SCRIPT_SINK,      // only a script shows its connector
+    JOB_PUBLISHED_SOURCE, // writers that request splits, and whose files the JobManager publishes
+    JOB_COMMITTER,
+    JOB_COMMIT_BY_JOB_ID, // a sink drops the commit of a later run with the same job ID
+    JOB_APPENDING_COMMIT, // committing the same files again duplicates them
+    JOB_OUTPUT_FORMAT,
+    JOB_OVERWRITE,
+    JOB_STATED_OVERWRITE,   // by the scenario, and not by a script
+    JOB_UNKNOWN_WRITE_MODE, // a sink may overwrite files
+    JOB_PUBLICATION,
+    JOB_PROPERTY_COUNT
+};
 
 // Plain data: it may be copied between processes.
 struct hazard_job {
@@ -21,33 +53,25 @@ struct hazard_job {
     bool has_fixed_parallelism; // a record or the user shows that only `auto` stages are adaptive
     bool needs_parallelism;    // simulated: a lower parallelism.default slows the job down
     uint32_t slots;            // of one TaskManager
-    bool has_adaptive_join;
+    uint64_t properties;       // a bit for each enum hazard_property
+    uint64_t sinks;            // a bit for the index of each connector that it writes with
     uint32_t adaptive_stages; // whose parallelism Flink decides after the job has started
     double losses_per_hour;   // of TaskManagers, from the user's rates; 0: not given
-    bool has_committer;
-    bool commits_by_job_id; // a sink drops the commit of a later run with the same job ID
-    bool has_input_format;
-    bool has_unknown_source; // which may be an InputFormat
-    bool has_forward_edge;   // between stages whose parallelism is `auto`
-    bool may_hide_forward_edge; // no record shows its edges, and Flink may choose a parallelism
-    bool overwrites, has_output_format;
-    bool has_unknown_sink; // which may do either
-    bool may_overwrite;    // it has such a sink, and a publication
-    bool appends_again;    // as in struct model_stage
-    bool caches_result;
-    bool has_pruned_scan, has_hybrid_source;
-    bool changes_name;
     bool is_dataset, is_pipelined; // of many jobs: all of them are
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
     int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register
     int64_t exit_notice_ns;         // the same until the platform reports its crash; 0: it does not
     int64_t session_granted_max_ns; // ZooKeeper's maxSessionTimeout; 0: unknown
     uint32_t workers;
-    bool has_report_race;                 // it is large enough for REPORT-RACE
     bool incidents[MODEL_INCIDENT_COUNT]; // simulated: those behind its bad outcomes
     uint64_t report_bytes;              // an estimate of the largest partition report
     uint64_t heap_bytes[HAZARD_PAUSES]; // an estimate of the heap for each of the usual pauses
 };
+
+// Whether the job has a property. An unknown job has none.
+bool hazard_job_has(const struct hazard_job *job, enum hazard_property property);
+// Whether a stage of the job has this sink.
+bool hazard_job_has_sink(const struct hazard_job *job, const struct scenario_connector *connector);
 
 // The usual snapshot pauses, in ascending order from 0.
 int64_t hazard_pause_ns(uint32_t index);
@@ -57,7 +81,7 @@ uint64_t hazard_job_heap_bytes(const struct hazard_job *job, int64_t pause_ns);
 void hazard_job_observe_heap(struct hazard_job *job, int64_t pause_ns, uint64_t bytes);
 
 // Describes the job of a loaded scenario.
-struct hazard_job hazard_job_describe(const struct model_config *config);
+struct hazard_job hazard_job_describe(const struct scenario *scenario);
 
 // Widens `all`, which starts zeroed, so that a remedy computed for it also suits `job`.
 void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job);

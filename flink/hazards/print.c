@@ -125,19 +125,28 @@ void hazard_print_estimate(const struct scenario *scenario, const struct hazard 
 // Runs may not show it: the window can be short, or today's parallelism at its maximum.
 void hazard_print_output_risks(const struct hazard_context *context, struct results_text *text)
 {
-    // The loader warns of such a source in a script.
-    const struct hazard *duplicating =
-        context->job.has_input_format ? hazard_find("INPUT-TWICE") : NULL;
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         struct hazard_finding finding;
-        if ((!hazard->loses_rows && hazard != duplicating) || !hazard_applies(context, hazard)) {
+        if ((!hazard->loses_rows && !hazard->rules_out_recovery) ||
+            !hazard_test(context, hazard, &finding) || finding.damage == HAZARD_DAMAGE_NONE) {
             continue;
         }
-        hazard_remedy(context, hazard, &finding);
         if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0) {
             results_text_format(text, "With the current settings, a recovery can %s rows (%s). ",
                                 hazard->loses_rows ? "lose" : "duplicate", hazard->name);
+        }
+    }
+}
+
+void hazard_print_notes(const struct hazard_context *context, struct results_text *text)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        struct hazard_finding finding;
+        if (hazard->is_always_shown && hazard_test(context, hazard, &finding) &&
+            finding.accepted == NULL) {
+            results_text_format(text, "%s (%s) ", finding.message, hazard->name);
         }
     }
 }

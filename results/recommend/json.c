@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 #include "results/recommend/parts.h"
 #include "results/recommend/study.h"
 #include "scenarios/loader/flink_keys.h"
@@ -316,6 +317,7 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     put_causes(&w);
     put_findings(&w);
     put_lines(&w);
+    hazard_verdict_json(&r->changes.context, &r->changes.plan, &w.json);
     put_conditions(&w);
     study_validity_json(r->survey, &w.json);
     results_json_end_object(&w.json);

@@ -2,6 +2,7 @@
 //
 // The result of a sweep as JSON. docs/results.md describes the fields.
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 #include "results/recommend/study.h"
 
 static void put_setting(struct results_json *json, const struct survey *survey,
@@ -215,6 +216,7 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
     results_json_put_string(&json, "sweep", survey->name);
     put_tradeoff(&json, &study->tradeoffs[study->shown]);
     put_lines(&json, changes);
+    hazard_verdict_json(&changes->context, &changes->plan, &json);
     hazard_suppressions_json(&changes->context, &changes->plan, &json);
     results_json_put_bool(&json, "depends_on_condition", !study->agrees);
     results_json_put_array(&json, "conditions");

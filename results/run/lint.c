@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 #include "results/run/run.h"
 #include "util/allocate.h"
 #include "util/array.h"
@@ -274,6 +275,12 @@ void results_printed_add_case(struct results_printed *printed, const struct haza
     }
 }
 
+static bool is_shown(const struct hazard_finding *finding)
+{
+    return hazard_finding_is_open(finding) ||
+           (finding->hazard->is_always_shown && finding->accepted == NULL);
+}
+
 uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,
                               struct results_printed *printed, struct results_page *page,
                               bool *fails_strict)
@@ -284,8 +291,8 @@ uint32_t results_lint_hazards(const struct scenario *scenario, const char *today
     for (uint32_t i = 0; i < found.report.n_findings; i++) {
         const struct hazard_finding *finding = &found.report.findings[i];
 
-        n += hazard_finding_is_open(finding) ? 1 : 0;
-        if (hazard_finding_is_open(finding) && add_finding(printed, finding)) {
+        n += is_shown(finding) ? 1 : 0;
+        if (is_shown(finding) && add_finding(printed, finding)) {
             hazard_print_finding(&found.context, finding, page);
         }
     }
@@ -304,7 +311,7 @@ static void write_advice(struct results_json *json, const struct scenario *scena
         const struct hazard_finding *finding = &found.report.findings[i];
         char number[HAZARD_NUMBER_SIZE];
 
-        if (hazard_finding_is_open(finding)) {
+        if (is_shown(finding)) {
             results_json_object(json);
             results_json_put_string(json, "hazard", hazard_first_number(finding->hazard, number));
             results_json_put_string(json, "message", finding->message);
@@ -313,6 +320,9 @@ static void write_advice(struct results_json *json, const struct scenario *scena
         }
     }
     results_json_end_array(json);
+    if (found.context.scenario != NULL) {
+        hazard_verdict_json(&found.context, NULL, json);
+    }
     hazard_report_release(&found.report);
 }
 

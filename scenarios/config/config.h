@@ -166,6 +166,23 @@ struct config_source {
     struct config_source *next;
 };
 
+// A statement of a SQL script.
+struct config_place {
+    const char *path;
+    uint32_t line; // 0: there is none
+};
+
+// A kind of sink in a SQL script, with the first statement that writes to it.
+struct config_sink {
+    const struct scenario_connector *connector; // of its table or catalog; NULL: unknown
+    bool overwrites, upserts, is_transactional;
+    bool compacts; // Hive's auto-compaction, which commits in a subtask
+    struct config_place place;
+    struct config_sink *next;
+};
+
+#define CONFIG_TRANSACTION_TIMEOUT_NS INT64_C(3600000000000) // the default of Kafka's sink
+
 // What SQL scripts show besides their options. Zeroed: there is no script.
 struct config_script {
     const char *path;         // of the script that has `second_job_line`
@@ -175,9 +192,10 @@ struct config_script {
         const char *names, *path;  // the first few, and where the first is read
         uint32_t line, count;
     } unknown;
-    bool has_insert;
-    const char *overwrite_path; // of the first INSERT OVERWRITE that the JobManager may publish
-    uint32_t overwrite_line;    // 0: there is none
+    struct config_sink *sinks;
+    int64_t transaction_timeout_ns; // the shortest of a transactional sink; 0: there is none
+    struct config_place deletion;   // of the rows of a table that a later job writes
+    struct config_place creation;   // that fails if the script runs again
     const char *text, *text_path;
     const struct config_script *previous; // that runs before it, as with `sql-client -i`
 };
@@ -292,6 +310,12 @@ const struct config_setting *config_find_above(const struct config *config, cons
 
 // The source of the scripts that is most surely an InputFormat, or NULL.
 const struct config_source *config_find_input_format(const struct config *config);
+
+// The sink that most surely overwrites a filesystem or Hive table, or NULL.
+const struct config_sink *config_find_overwrite(const struct config_script *script);
+// What a scenario's `sink` would name for a sink with these options; NULL if that is unknown.
+const struct scenario_connector *config_sink_connector(const struct config *config,
+                                                       const struct config_sink *sink);
 
 // Whether the file has a place for one role alone, as a compose file has for each service.
 bool config_has_role(const struct config *config, enum config_role role);

@@ -33,7 +33,7 @@ char *sql_text(struct scenario_memory *memory, struct sql_token token);
 bool sql_read_set(struct scenario_memory *memory, struct sql_token first, const char **key,
                   const char **value);
 
-// Finds the tables that `script` and the scripts before it read.
+// Finds the tables that `script` and the scripts before it read and write.
 void config_sql_find_tables(struct scenario_memory *memory, struct config_script *script);
 
 #endif

@@ -7,111 +7,19 @@
 #include <string.h>
 #include <strings.h>
 
-#include "scenarios/config/sql.h"
+#include "scenarios/config/sql_scanner.h"
 #include "util/names.h"
 
 #define UNKNOWN_NAMED_MAX 3u
 #define PLACEHOLDER "< > % = @ - ." // what continues a name such as <db>.orders or @db@.orders
-
-// A node of a hash trie. Its key is "table", "catalog." or "catalog.database.table".
-struct symbol {
-    const char *key;
-    struct symbol *children[4];
-    struct config_source *definitions;
-    bool is_defined, is_reported;
-    bool is_disabled;  // it is an option, which is set to false for some job
-    const char *scope; // of a common table expression: the `start` of its level
-    uint32_t depth;
-};
-
-struct name {
-    const char *catalog, *database, *table;
-    uint32_t parts;
-};
-
-enum clause { CLAUSE_OTHER, CLAUSE_WITH, CLAUSE_SELECT, CLAUSE_FROM };
-
-// A query, or a pair of parentheses in it.
-struct level {
-    const char *start;
-    enum clause clause;
-    struct symbol *expression; // that its WITH clause is defining
-};
-
-struct scanner {
-    struct scenario_memory *memory;
-    struct config_script *result;
-    const char *path, *catalog, *database;
-    struct config_position position;
-    struct symbol *symbols;
-    struct level *levels;
-    uint32_t depth, capacity;
-};
-
-static struct symbol *symbol_of(struct scanner *s, const char *key)
-{
-    uint64_t hash = 0;
-    for (const char *at = key; *at != '\0'; at++) {
-        hash = (hash ^ (uint64_t)tolower((unsigned char)*at)) * UINT64_C(0x9e3779b97f4a7c15);
-    }
-    struct symbol **link = &s->symbols;
-    for (; *link != NULL && strcasecmp((*link)->key, key) != 0; hash <<= 2) {
-        link = &(*link)->children[hash >> 62];
-    }
-    if (*link == NULL) {
-        *link = scenario_allocate(s->memory, sizeof(**link));
-        (*link)->key = key;
-    }
-    return *link;
-}
-
-static struct symbol *qualified(struct scanner *s, struct name name)
-{
-    return symbol_of(
-        s, scenario_print(s->memory, "%.99s.%.99s.%s", name.catalog, name.database, name.table));
-}
-
-static struct symbol *catalog_of(struct scanner *s, const char *name)
-{
-    return symbol_of(s, scenario_print(s->memory, "%.99s.", name));
-}
-
-static struct name take_name(struct scanner *s, struct sql_token *token)
-{
-    struct name name = {s->catalog, s->database, "", 0};
-    for (bool continues = true; continues && sql_is_name(*token); name.parts++) {
-        name.catalog = name.parts >= 2 ? name.database : name.catalog;
-        name.database = name.parts >= 1 ? name.table : name.database;
-        name.table = sql_text(s->memory, *token);
-        *token = sql_token_at(token->end);
-        continues = *token->at == '.';
-        *token = sql_skip(*token, ".");
-    }
-    return name;
-}
-
-// The last value of 'key' = 'value' in the statement or hint at `from`. Either may be NULL.
-static const char *find_option(struct scanner *s, const char *from, const char *key)
-{
-    const char *value = NULL;
-    struct sql_token token = sql_token_at(from != NULL && key != NULL ? from : "");
-    while (key != NULL && strchr(";*", *token.at) == NULL && !sql_is(token, "AS")) {
-        struct sql_token next = sql_token_at(token.end);
-        if (*next.at == '=' && strcasecmp(sql_text(s->memory, token), key) == 0) {
-            value = sql_text(s->memory, sql_token_at(next.end));
-        }
-        token = next;
-    }
-    return value;
-}
 
 // Adds `source` as the options at `from` change it. Lists have no duplicates, so they stay short.
 static void add(struct scanner *s, struct config_source **list, struct config_source source,
                 const char *from)
 {
     const char *key = source.connector != NULL ? source.connector->source_option : NULL;
-    const char *value = find_option(s, from, key);
-    value = value == NULL && key != NULL && symbol_of(s, key)->is_disabled ? "false" : value;
+    const char *value = sql_find_option(s, from, key);
+    value = value == NULL && key != NULL && sql_symbol_of(s, key)->is_disabled ? "false" : value;
     source.kind = value != NULL ? scenario_connector_source(source.connector, value) : source.kind;
     source.next = NULL;
     while (*list != NULL &&
@@ -127,10 +35,12 @@ static void add(struct scanner *s, struct config_source **list, struct config_so
 static bool resolve(struct scanner *s, struct config_source **list, struct name name,
                     const char *from, bool may_be_in_catalog)
 {
-    bool is_known = !may_be_in_catalog || qualified(s, name)->is_defined;
+    bool is_known = !may_be_in_catalog || sql_qualified(s, name)->is_defined;
     const struct config_source *lists[2] = {
-        symbol_of(s, name.table)->definitions,
-        is_known ? NULL : catalog_of(s, name.catalog)->definitions};
+        sql_symbol_of(s, name.table)->definitions,
+        is_known ? NULL : sql_catalog_of(s, name.catalog)->definitions};
+    // Hive's catalog also stores the tables of other connectors.
+    is_known |= lists[1] != NULL && lists[1]->connector != scenario_connectors_find("hive");
     for (size_t i = 0; i < 2; i++) {
         for (const struct config_source *at = lists[i]; at != NULL; at = at->next) {
             add(s, list, *at, from);
@@ -144,7 +54,7 @@ static bool resolve(struct scanner *s, struct config_source **list, struct name 
 static bool add_named(struct scanner *s, struct config_source **list, const char *from,
                       const char *key)
 {
-    const char *named = find_option(s, from, key);
+    const char *named = sql_find_option(s, from, key);
     struct config_source source = {.path = s->path, .line = s->position.line};
     if (named != NULL) {
         source.connector = scenario_connectors_find_sql(named);
@@ -158,17 +68,18 @@ static bool add_named(struct scanner *s, struct config_source **list, const char
 static void read_definition(struct scanner *s, struct sql_token kind)
 {
     struct sql_token rest = sql_skip(sql_token_at(kind.end), "IF NOT EXISTS");
-    struct name name = take_name(s, &rest), parent = name;
+    struct name name = sql_take_name(s, &rest), parent = name;
     const char *options = sql_find(rest, "WITH SET AS").at;
     struct sql_token link = sql_find(rest, "LIKE TO AS"), other = sql_token_at(link.end);
     if (sql_is(kind, "CATALOG")) {
-        (void)add_named(s, &catalog_of(s, name.table)->definitions, options, "type");
+        (void)add_named(s, &sql_catalog_of(s, name.table)->definitions, options, "type");
+        sql_add_options(s, &sql_catalog_of(s, name.table)->table, options);
         return;
     }
     if (sql_is(link, "LIKE") || sql_is(sql_skip(rest, "RENAME"), "TO")) {
-        *(sql_is(link, "LIKE") ? &parent : &name) = take_name(s, &other);
+        *(sql_is(link, "LIKE") ? &parent : &name) = sql_take_name(s, &other);
     }
-    struct symbol *table = symbol_of(s, name.table);
+    struct symbol *table = sql_symbol_of(s, name.table);
     if (sql_is(kind, "TABLE") && !add_named(s, &table->definitions, options, "connector") &&
         !resolve(s, &table->definitions, parent, options, true)) {
         add(s, &table->definitions, (struct config_source){0}, NULL);
@@ -176,7 +87,8 @@ static void read_definition(struct scanner *s, struct sql_token kind)
     for (struct config_source *at = table->definitions; at != NULL; at = at->next) {
         at->kind = sql_is(rest, "RESET") ? SCENARIO_SOURCE_UNKNOWN : at->kind;
     }
-    qualified(s, name)->is_defined = true;
+    sql_define_table(s, name, parent, rest);
+    sql_qualified(s, name)->is_defined = true;
 }
 
 // The name reaches comments in configuration files, so only harmless characters are kept.
@@ -198,8 +110,8 @@ static void report_unknown(struct scanner *s, const char *name)
 // Takes the name at `token`, which is in a table's place.
 static void read_table(struct scanner *s, struct sql_token before, struct sql_token *token)
 {
-    struct name name = take_name(s, token);
-    struct symbol *symbol = symbol_of(s, name.table);
+    struct name name = sql_take_name(s, token);
+    struct symbol *symbol = sql_symbol_of(s, name.table);
     // With a timestamp instead of the other table's column, this is time travel, which scans.
     struct sql_token time = sql_skip(*token, "FOR SYSTEM_TIME AS OF");
     bool is_lookup = sql_is(before, "JOIN") && sql_is(*token, "FOR") &&
@@ -221,31 +133,13 @@ static void read_table(struct scanner *s, struct sql_token before, struct sql_to
 // duplicates rows, so it is worth a note.
 static void note_namesake(struct scanner *s, struct sql_token token)
 {
-    struct symbol *symbol = symbol_of(s, sql_text(s->memory, token));
+    struct symbol *symbol = sql_symbol_of(s, sql_text(s->memory, token));
     for (const struct config_source *at = symbol->definitions; at != NULL; at = at->next) {
         if (!symbol->is_reported && at->connector != NULL &&
             at->connector->source == SCENARIO_SOURCE_INPUT_FORMAT) {
             symbol->is_reported = true;
             report_unknown(s, symbol->key);
         }
-    }
-}
-
-// A table of unknown origin is most likely one of Hive.
-static void read_overwrite(struct scanner *s, struct sql_token target)
-{
-    struct name name = take_name(s, &target);
-    // A table with the same name in another catalog says nothing about this one.
-    const struct config_source *sinks = qualified(s, name)->is_defined
-                                            ? symbol_of(s, name.table)->definitions
-                                            : catalog_of(s, name.catalog)->definitions;
-    bool is_published = sinks == NULL;
-    for (const struct config_source *at = sinks; at != NULL; at = at->next) {
-        is_published |= at->connector == NULL || at->connector->writer == SCENARIO_WRITER_PUBLISHED;
-    }
-    if (is_published && s->result->overwrite_line == 0) {
-        s->result->overwrite_path = s->path;
-        s->result->overwrite_line = s->position.line;
     }
 }
 
@@ -291,19 +185,18 @@ static void read_query(struct scanner *s, struct sql_token token)
             // Hive's dialect can put FROM before INSERT.
             level->clause = sql_is(before, "DISTINCT") ? level->clause : CLAUSE_FROM;
         } else if (sql_is(before, "INSERT")) {
-            s->result->has_insert = true;
-            if (sql_is(token, "OVERWRITE")) {
-                read_overwrite(s, sql_skip(next, "TABLE"));
+            if (sql_is(token, "INTO OVERWRITE")) {
+                sql_read_sink(s, sql_skip(next, "TABLE"), sql_is(token, "OVERWRITE"));
             }
         } else if (level->clause == CLAUSE_WITH && sql_is(before, "WITH ,")) {
-            level->expression = symbol_of(s, sql_text(s->memory, token));
+            level->expression = sql_symbol_of(s, sql_text(s->memory, token));
         } else if (is_table && sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
             next = token;
             read_table(s, before, &next);
         } else if (sql_is_name(token) && sql_is(before, "INTO OVERWRITE") &&
                    !sql_is(token, "TABLE")) {
             next = token;
-            (void)take_name(s, &next);
+            (void)sql_take_name(s, &next);
         } else if (sql_is_name(token) && !sql_is(before, "AS") && !sql_is(next, "( .")) {
             note_namesake(s, token);
         }
@@ -327,13 +220,13 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
     const char *key = NULL, *value = NULL;
     if (sql_is(first, "USE")) {
         struct sql_token second = sql_token_at(first.end), rest = sql_skip(second, "CATALOG");
-        struct name name = take_name(s, &rest);
+        struct name name = sql_take_name(s, &rest);
         s->catalog = sql_is(second, "CATALOG") ? name.table
                      : name.parts > 1          ? name.database
                                                : s->catalog;
         s->database = sql_is(second, "CATALOG") ? "default_database" : name.table;
     } else if (sql_read_set(s->memory, first, &key, &value)) {
-        symbol_of(s, key)->is_disabled |= strcasecmp(value, "false") == 0;
+        sql_symbol_of(s, key)->is_disabled |= strcasecmp(value, "false") == 0;
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET RESET")) {
@@ -353,6 +246,9 @@ static void read_scripts(struct scanner *s, const struct config_script *script, 
     for (struct sql_token first = sql_token_at(script->text); *first.at != '\0';
          first = sql_next_statement(first)) {
         config_position_advance(&s->position, first.at);
+        if (!defines) {
+            sql_read_catalog_change(s, first);
+        }
         read_statement(s, first, defines);
     }
 }
@@ -362,7 +258,9 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     struct scanner s = {.memory = memory, .result = script};
     script->sources = NULL;
     script->unknown.count = 0;
-    script->overwrite_line = 0;
+    script->sinks = NULL;
+    script->transaction_timeout_ns = 0;
+    script->deletion = script->creation = (struct config_place){0};
     // Definitions come first, so that the order of the overlays hides none.
     read_scripts(&s, script, true);
     read_scripts(&s, script, false);

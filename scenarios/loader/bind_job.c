@@ -259,7 +259,7 @@ static void bind_connector(struct scenario_loader *loader, const struct scenario
 static void bind_sink(struct scenario_loader *loader, const struct scenario_node *map,
                       const char *path, struct model_stage *stage)
 {
-    const struct scenario_node *named = scenario_node_find(map, "sink");
+    const struct scenario_node *named = scenario_find_sink(loader, map, stage);
     const struct scenario_node *commits = scenario_node_find(map, "commits");
     const struct scenario_connector *connector =
         named != NULL ? connector_of(loader, named, "set commits instead") : NULL;

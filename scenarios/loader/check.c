@@ -290,34 +290,9 @@ static const struct config_source *find_script_input_format(const struct scenari
     return file != NULL ? config_find_input_format(file) : NULL;
 }
 
-// The advice disables job recovery for these jobs, so no warning may suggest it. The catalogue of
-// known issues depends on the loader, so it cannot be asked here.
-static bool must_not_recover(const struct scenario_loader *loader)
-{
-    const struct model_config *config = &loader->draft.config;
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        if (config->stages[i].empties_folder || config->stages[i].source.is_input_format) {
-            return true;
-        }
-    }
-    return config->overwrites || config->caches_result || find_script_input_format(loader) != NULL;
-}
-
 static void warn_recovery(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
-    bool master_dies = false;
-    for (uint32_t i = 0; i < config->n_faults; i++) {
-        master_dies = master_dies || (config->faults[i].process == MODEL_PROCESS_MASTER &&
-                                      config->faults[i].kind != MODEL_FAULT_GLOBAL);
-    }
-    if (!config->options.recovery_enabled && master_dies && loader->no_recovery == NULL &&
-        !loader->starts_over && !must_not_recover(loader)) {
-        scenario_warning(
-            loader, scenario_no_place(),
-            "recovery is off, so each JobManager failure loses all finished work; see recoup help "
-            "RECOVERY-OFF");
-    }
     if (config->options.recovery_enabled && !config->worker_policy.recovery_enabled) {
         scenario_warning(
             loader, key_place(loader, "recoup.worker.recovery-enabled"),
@@ -362,7 +337,10 @@ static void warn_script_source(struct scenario_loader *loader)
     const struct model_config *model = &loader->draft.config;
     const struct config_source *source = find_script_input_format(loader);
     for (uint32_t i = 0; i < model->n_stages; i++) {
-        source = model->stages[i].source.is_input_format ? NULL : source; // the runs show it
+        // The runs show such a source, and a record shows which kind the connector's version has.
+        bool is_settled = source != NULL && source->connector->input_format_versions != NULL &&
+                          model->stages[i].recorded_parallelism != 0;
+        source = model->stages[i].source.is_input_format || is_settled ? NULL : source;
     }
     if (source != NULL && model->options.recovery_enabled && model->ha.kind != MODEL_HA_NONE) {
         scenario_warning(loader, key_place(loader, "execution.batch.job-recovery.enabled"),

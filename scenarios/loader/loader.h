@@ -160,6 +160,7 @@ struct scenario_loader {
     bool starts_over;                  // each new master starts the job from zero
     struct scenario_trace_column *traces;
     struct scenario_trace_use *trace_uses;
+    bool has_script_sink, has_script_overwrite; // as in struct scenario
     uint64_t listed_values; // in all {values: [...]} so far
 };
 
@@ -441,6 +442,10 @@ void scenario_apply_recorded(struct scenario_loader *loader, const struct scenar
 // Finds the forward edges and the published stages among the bound `stages`, and whether the job
 // overwrites its table.
 void scenario_describe_outputs(struct scenario_loader *loader, struct model_stage *stages);
+// The `sink` of the stage at `map`, as its SQL scripts complete it; or NULL.
+const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
+                                               const struct scenario_node *map,
+                                               const struct model_stage *stage);
 // The index of the stage that `node` names; MODEL_NO_STAGE after an error.
 uint32_t scenario_stage_find(struct scenario_loader *loader, const struct scenario_node *node);
 // Binds `reading`, whose default depends on the producers, so they must be bound (reading.c).

@@ -132,6 +132,8 @@ static void publish(struct scenario_loader *loader)
         scenario->config_paths = paths;
     }
     scenario->missing = scenario->cluster != NULL ? config_missing(scenario->cluster) : NULL;
+    scenario->has_script_sink = loader->has_script_sink;
+    scenario->has_script_overwrite = loader->has_script_overwrite;
     scenario->no_recovery = loader->no_recovery_why;
     scenario->flink = scenario_config_combine(loader, config);
     scenario->cluster_set = file != NULL && file->origin == SCENARIO_OVERRIDE;

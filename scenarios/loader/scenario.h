@@ -107,6 +107,7 @@ struct scenario {
     uint32_t n_expected_findings;
     const struct config *cluster; // what `config-file` describes; NULL without one
     const char *missing;          // what that file does not show, as a phrase; NULL: nothing
+    bool has_script_sink, has_script_overwrite; // a SQL script supplies `sink`, or job.overwrite
     const char *no_recovery;      // why Flink cannot recover this job, as a clause; or NULL
     const char *const *config_paths; // its file and overlays, in order, as they were opened
     uint32_t n_config_paths;

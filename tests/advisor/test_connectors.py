@@ -105,10 +105,10 @@ class Connectors(Case):
                 '--set', 'job.stages.scan.parallelism=12', *more, codes=(0, 1)).stdout
             self.assertEqual('INPUT-TWICE' in screen, is_wrong, (connector, screen))
 
-    def test_the_comment_asks_only_about_an_unknown_source(self):
-        self.assertIn('Check that no source is an InputFormat', self.recovery_cost('job.yaml'))
-        self.assertNotIn('InputFormat', self.recovery_cost(
-            'job.yaml', '--set', 'job.stages.scan.source={connector: paimon}'))
+    def test_the_verdict_asks_only_about_an_unknown_source(self):
+        known = '--set=job.stages.scan.source={connector: paimon}'
+        self.assertIn('source', self.advice('job.yaml')['output']['missing'])
+        self.assertNotIn('source', self.advice('job.yaml', known)['output']['missing'])
 
     def test_the_tables_that_a_script_reads(self):
         def table(connector, more=''):

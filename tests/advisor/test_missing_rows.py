@@ -58,11 +58,11 @@ class Advice(Case):
     def test_the_headline_warns_if_job_recovery_is_enabled(self):
         screen = self.advise('forward.yaml', 'fixed.yaml')
         wording.check('It begins with the rows that can be lost', wording.headline(screen))
-        wording.check('The fix names Flink 2.x', wording.comments(screen))
+        wording.check('The fix names its benefit and its cost', wording.comments(screen))
         self.assertNotIn('your decision', screen)
 
-    def test_an_open_risk_is_a_comment(self):
-        self.assertIn('(OVERWRITE)', wording.comments(self.advise('publish.yaml', 'off.yaml')))
+    def test_an_open_risk_is_in_the_verdict(self):
+        self.assertIn('The output is not tested', self.advise('publish.yaml', 'off.yaml'))
         known = self.advise('publish.yaml', 'off.yaml', '--set=job.overwrite=false')
         self.assertIn(f'{RECOVERY}: true', known)
         self.assertNotIn('OVERWRITE', known)

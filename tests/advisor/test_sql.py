@@ -186,8 +186,8 @@ class Scripts(Case):
         finding = self.findings(script)['INPUT-TWICE']
         self.assertEqual((finding['severity'], finding['line']), ('note', 2))
         self.assertIn('(orders, t, a?b??c) is unknown', str(finding))
-        self.user.run('advise', '--config', 'off.yaml', '--overlay', 'job.sql', '--write')
-        self.assertIn('unknown: orders, t,', unwrapped(self.user.read('off.yaml').replace('#', '')))
+        advice = self.user.json('advise', '--config', 'off.yaml', '--overlay', 'job.sql')
+        self.assertIn('(orders, t,', advice['output']['sentence'])
 
     def test_write_does_not_enable_recovery_for_a_hidden_source(self):
         for tables in TABLES, TABLES.replace('hudi', 'jdbc'):

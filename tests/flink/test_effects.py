@@ -111,7 +111,7 @@ class WrongOutput(Case):
 
     def test_lint_warns_where_it_recommends_recovery(self):
         config = self.write('config.yaml', CLUSTER.replace('true', 'false'))
-        self.assertRegex(prose('lint', '--config', config), 'RECOVERY-OFF.*SINK-TWICE.*INPUT-TWICE')
+        self.assertRegex(prose('lint', '--config', config), 'RECOVERY-OFF.*output wrong')
 
 
 class Publishing(Case):

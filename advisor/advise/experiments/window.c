@@ -35,7 +35,9 @@ static int commit_start_percent(const struct advise_job *job, const struct advis
             }
         }
     }
-    return earliest >= 1 && job->context.job.has_committer ? 0 : (int)(100 * fmax(0, earliest));
+    return earliest >= 1 && hazard_job_has(&job->context.job, JOB_COMMITTER)
+               ? 0
+               : (int)(100 * fmax(0, earliest));
 }
 
 struct advise_window advise_commit_window(const struct advise_job *job,
@@ -47,8 +49,9 @@ struct advise_window advise_commit_window(const struct advise_job *job,
 struct advise_window advise_work_window(const struct advise_job *job,
                                         const struct advise_trial *usual)
 {
-    return job->context.job.has_committer ? window_of(0, commit_start_percent(job, usual))
-                                          : advise_whole_window();
+    return hazard_job_has(&job->context.job, JOB_COMMITTER)
+               ? window_of(0, commit_start_percent(job, usual))
+               : advise_whole_window();
 }
 
 struct advise_window advise_start_window(const struct hazard_job *job)

@@ -77,7 +77,9 @@ void advice_print_duplicates(const struct advice *advice, struct results_page *p
                                       "longer than simulated. "
                                     : "The FileSink's enableCompact did not clearly help. ");
     }
-    results_text_add(&text, context->job.appends_again ? HAZARD_ICEBERG_REMEDY " " : "");
+    results_text_add(&text, hazard_job_has(&context->job, JOB_APPENDING_COMMIT)
+                                ? HAZARD_ICEBERG_REMEDY " "
+                                : "");
     if (holds) {
         results_text_add(&text, "To accept the risk, put this in ");
         results_shown(&text, context->config_path);

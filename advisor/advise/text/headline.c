@@ -139,7 +139,7 @@ static bool describe_fewer_failures(struct headline *h, const char *lead)
 // Whether the plan disables job recovery for a source that a script shows, but not the scenario.
 static bool fixes_unsimulated_source(const struct advice *advice)
 {
-    return !advice->job.context.job.has_input_format &&
+    return !hazard_job_has(&advice->job.context.job, JOB_INPUT_FORMAT) &&
            hazard_report_find(&advice->plan, hazard_find("INPUT-TWICE")) != NULL;
 }
 

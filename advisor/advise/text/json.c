@@ -4,6 +4,7 @@
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 
 static void put_optional(struct results_json *json, const char *key, bool is_known, double value)
 {
@@ -221,6 +222,7 @@ void advice_caveats_json(const struct advice *advice, struct results_json *json)
 {
     hazard_suppressions_json(&advice->job.context, &advice->changes, json);
     put_withheld(json, advice);
+    hazard_verdict_json(&advice->job.context, &advice->changes, json);
     put_findings(json, "risks", &advice->risks);
     hazard_incomplete_json(config_missing(advice->job.context.config), json);
     results_json_put_strings(json, "not_modelled", advice->job.scenario.not_modelled,

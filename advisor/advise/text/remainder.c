@@ -8,6 +8,7 @@
 #include "advisor/advise/text/text.h"
 #include "advisor/advise/timeouts.h"
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 #include "results/run/assumptions.h"
 #include "util/shown.h"
 #include "util/units.h"
@@ -26,9 +27,9 @@ static void print_line(struct results_page *page, const char *label, enum result
 bool advice_is_blocking(const struct advice *advice, const struct hazard_finding *risk)
 {
     // A violated precondition harms every run, although it is only a warning for lint.
-    bool is_severe =
-        risk->severity == HAZARD_ERROR || risk->held_by != NULL ||
-        (risk->hazard->doubt != NULL && !risk->hazard->keeps_recovery);
+    bool is_severe = risk->severity == HAZARD_ERROR || risk->held_by != NULL ||
+                     risk->hazard->rules_out_recovery ||
+                     (risk->hazard->doubt != NULL && !risk->only_warns);
     return is_severe && hazard_finding_is_open(risk) &&
            advice_find_withheld(advice, risk->hazard) == NULL;
 }
@@ -61,13 +62,18 @@ static void print_risks(const struct advice *advice, struct results_page *page)
 {
     struct results_text text = {0};
     uint32_t n_notes = 0;
+    bool has_verdict = hazard_plan_needs_verdict(&advice->job.context, &advice->changes);
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         const struct hazard_finding *risk = &advice->risks.findings[i];
         bool is_note = risk->severity == HAZARD_NOTE;
+        bool is_about_rows = risk->hazard->loses_rows || risk->hazard->rules_out_recovery;
+        if (is_note && is_about_rows && has_verdict && !page->style.verbose) {
+            continue;
+        }
         if (risk->exemption != NULL) {
             describe_exemption(advice, risk, page->style.verbose, &text);
             print_line(page, "Check", RESULTS_YELLOW, &text);
-        } else if (is_note && risk->hazard->is_silent) {
+        } else if (is_note && (risk->hazard->is_silent || risk->hazard->is_always_shown)) {
             results_text_format(&text, "%s (%s)", risk->message, risk->hazard->name);
             print_line(page, "Check", RESULTS_YELLOW, &text);
         } else if (is_note && !page->style.verbose) {

@@ -7,6 +7,7 @@
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
 #include "flink/hazards/print.h"
+#include "flink/hazards/verdict.h"
 #include "scenarios/config/edit.h"
 
 #define SCREEN_LINES 50u
@@ -139,6 +140,9 @@ static void print_screen(const struct advice *advice, const struct advice_write 
     }
     if (write != NULL) {
         advice_print_written(advice, write, page);
+    }
+    if (write != NULL && write->status == ADVICE_WRITE_OK) {
+        hazard_print_verdict(&advice->job.context, &advice->changes, page);
     }
     if (page->style.verbose && advice->job.input.path != NULL) {
         advice_print_details(advice, page);

@@ -82,13 +82,14 @@ static const struct hazard runs_again = {
 static bool job_name_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    if (context->job.changes_name) {
+    if (hazard_job_has(&context->job, JOB_CHANGING_NAME)) {
         check->finding->severity = HAZARD_ERROR;
     }
     hazard_describe(check, KEY_RECOVERY,
                     "Flink 2.3 recovers an application's job only if main() gives it the same name "
                     "again.");
-    return (context->job.changes_name || context->config->mode == CONFIG_MODE_APPLICATION) &&
+    return (hazard_job_has(&context->job, JOB_CHANGING_NAME) ||
+            context->config->mode == CONFIG_MODE_APPLICATION) &&
            hazard_version(check) >= 203 && hazard_recovers(check);
 }
 
@@ -155,7 +156,8 @@ static bool may_repeat_cluster_id(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
     if (file == NULL) { // a scenario alone says nothing on it, so only its sink is a reason to ask
-        return check->context->job.commits_by_job_id && hazard_ha(check) != MODEL_HA_NONE;
+        return hazard_job_has(&check->context->job, JOB_COMMIT_BY_JOB_ID) &&
+               hazard_ha(check) != MODEL_HA_NONE;
     }
     if (has_operator(check) || hazard_ha(check) == MODEL_HA_NONE) {
         return false;
@@ -175,7 +177,7 @@ static bool may_repeat_cluster_id(struct hazard_check *check)
 // What a second run with the same job ID loses, as a sentence; NULL if the files show no harm.
 static const char *find_job_id_harm(struct hazard_check *check)
 {
-    bool drops_commit = check->context->job.commits_by_job_id;
+    bool drops_commit = hazard_job_has(&check->context->job, JOB_COMMIT_BY_JOB_ID);
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const struct scenario_connector *connector = scenario_connectors_at(i);
         drops_commit = drops_commit || (connector->commit == SCENARIO_COMMIT_BY_JOB_ID &&
@@ -189,6 +191,22 @@ static const char *find_job_id_harm(struct hazard_check *check)
                : NULL;
 }
 
+// The path of the event log depends only on the storage folder, the cluster ID and the job ID.
+static void warn_of_old_log(struct hazard_check *check, const char *key)
+{
+    struct hazard_check reading = *check; // the note does not depend on these values
+    if (check->finding->severity != HAZARD_NOTE || !hazard_recovers(&reading)) {
+        return;
+    }
+    hazard_describe(check, key,
+                    "Unless each run has a new %s, it can replay the event log of an abandoned "
+                    "run, and write that run's rows.",
+                    key);
+    check->finding->severity = HAZARD_WARNING;
+    check->finding->damage = HAZARD_DAMAGE_BY_RECOVERY;
+    check->finding->only_warns = true;
+}
+
 static bool overriding_id_applies(struct hazard_check *check, const char *key)
 {
     const char *harm = find_job_id_harm(check);
@@ -197,6 +215,7 @@ static bool overriding_id_applies(struct hazard_check *check, const char *key)
     check->finding->remedy = "Remove that ID, or give each run a new one. It must not change when "
                              "a JobManager is restarted.";
     check->finding->severity = harm != NULL ? HAZARD_WARNING : HAZARD_NOTE;
+    warn_of_old_log(check, key);
     return strchr(hazard_value(check, key).text, '$') == NULL && !hazard_is_streaming(check);
 }
 
@@ -235,6 +254,9 @@ static bool job_id_applies(struct hazard_check *check)
     // A running JobManager shows its own ID, but not whether the next run gets another.
     bool is_one_run = file->n_blocks > 0 && file->blocks[0].wrapper == CONFIG_WRAPPER_ANSWER;
     check->finding->severity = harm != NULL && !is_one_run ? HAZARD_WARNING : HAZARD_NOTE;
+    if (!is_one_run) {
+        warn_of_old_log(check, cluster_id_key(file));
+    }
     return true;
 }
 
@@ -260,7 +282,7 @@ static const struct hazard job_id = {
     .impact = HAZARD_WRONG_OUTPUT,
     .basis = HAZARD_WAS_PARTLY_RUN,
     .severity = HAZARD_NOTE,
-    .title = "every run has the same job ID, so a sink can drop its rows",
+    .title = "every run has the same job ID, so its output can be wrong",
     .description =
         "With high availability, an application's job ID is a hash of its cluster ID. Iceberg's "
         "IcebergSink takes a second run with that ID for a retry, and commits nothing. SQL uses "
@@ -268,11 +290,15 @@ static const struct hazard job_id = {
         "this sink or job-result-store.delete-on-commit: false, and for any " KEY_HA_CLUSTER_ID
         " on YARN. On Flink 2.3, cluster.id takes precedence. The Kubernetes operator draws a new "
         "job ID for each run. An ID in " CONFIG_JOB_ID " or --job-id applies on every "
-        "platform, also under the operator and without high availability.",
+        "platform, also under the operator and without high availability. With job recovery, a "
+        "run can also replay the event log of an abandoned run, and read that run's input. That "
+        "warning does not fail `lint --strict`.",
     .evidence = "A standalone application with ZooKeeper, on Flink 1.20.5 with Iceberg 1.9.2 and "
                 "on 2.3.0 with 1.11.0, one run each: the second load of 800 rows FINISHED and "
                 "added none. With a new cluster ID, it added 800. SQL's default sink was not "
-                "affected on 1.20.5. Native Kubernetes, YARN and the operator were not run.",
+                "affected on 1.20.5. After an abandoned run, 2.3.0 wrote that run's rows, and "
+                "1.20.5 kept restarting. Both were right with a new cluster ID. "
+                "Native Kubernetes, YARN and the operator were not run.",
     .remedy =
         "Give each run a new cluster ID, for example with the date and time in it: " KEY_CLUSTER_ID
         " on native Kubernetes, and otherwise " KEY_HA_CLUSTER_ID
@@ -356,5 +382,77 @@ static const struct hazard one_execute = {
     .doubt = one_execute_doubt,
 };
 
-const struct hazard *const hazards_of_applications[] = {&runs_again, &job_name, &job_id,
-                                                        &one_execute, NULL};
+// --- MAIN-AGAIN ----------------------------------------------------------------------------------
+
+#define MAIN_REMEDY                                                                                \
+    "For Paimon, use CREATE TABLE IF NOT EXISTS and INSERT OVERWRITE. For files or Hive, "         \
+    "create and clear the output before you start the application, and use INSERT INTO."
+
+static bool main_again_applies(struct hazard_check *check)
+{
+    const struct config_script *script = hazard_script(check->context);
+    struct hazard_finding *finding = check->finding;
+    enum config_mode mode = hazard_main_mode(check->context);
+    bool deletes = script->deletion.line != 0 && hazard_recovers(check);
+    const struct config_place *place = deletes ? &script->deletion : &script->creation;
+    if (place->line == 0 || mode == CONFIG_MODE_SESSION || hazard_ha(check) == MODEL_HA_NONE) {
+        return false;
+    }
+    hazard_describe(check, KEY_RECOVERY,
+                    "In application mode, a new JobManager runs the script again. %s",
+                    deletes ? "It then deletes the output of recovered writers."
+                            : "Its CREATE then fails, with or without job recovery.");
+    finding->path = place->path;
+    finding->line = place->line;
+    // Only the user can rule out application mode, so no fix may enable job recovery before that.
+    if (mode == CONFIG_MODE_UNKNOWN && deletes && hazard_recovery_was_off(check)) {
+        finding->remedy = MAIN_REMEDY " On a session cluster, set execution.target to remote.";
+    } else if (mode == CONFIG_MODE_UNKNOWN) {
+        finding->severity = HAZARD_NOTE;
+    }
+    finding->damage = deletes ? HAZARD_DAMAGE_BY_RECOVERY : HAZARD_DAMAGE_NONE;
+    finding->only_warns = !deletes;
+    return true;
+}
+
+static void main_again_fix(struct hazard_check *check)
+{
+    if (check->finding->severity != HAZARD_NOTE && !check->finding->only_warns) {
+        hazard_disable_recovery(check);
+    }
+}
+
+static const struct hazard main_again = {
+    .name = "MAIN-AGAIN",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_PARTLY_RUN,
+    .severity = HAZARD_WARNING,
+    .title = "an application's main() is not safe to repeat",
+    .benefit = "Prevents missing rows when the script deletes its output again.",
+    .description = "In application mode, every new JobManager runs main() from its start. If that "
+                   "clears the output folder, or drops, truncates or replaces the table, the rows "
+                   "of recovered writers are lost. The job ends as FINISHED, or its committer "
+                   "fails. A shorter snapshot pause makes that likelier. A CREATE without IF NOT "
+                   "EXISTS in a persistent catalog fails the application after any failover, also "
+                   "without job recovery. Session clusters are not affected.",
+    .evidence = "Standalone applications on Flink 1.20.5 and 2.3.0: clearing the folder lost 38% "
+                "of the rows in 4 of 4 crashes, and dropping or replacing a Paimon table failed "
+                "the job. All were right without job recovery. CREATE TABLE AS failed on both "
+                "versions, and the remedy for Paimon was right on both. TRUNCATE and statements "
+                "on databases and partitions were not run.",
+    .remedy = MAIN_REMEDY,
+    .cost = "A crash then restarts the job; to keep job recovery, delete before the application "
+            "starts, or for Paimon use CREATE TABLE IF NOT EXISTS and INSERT OVERWRITE.",
+    .caveat = "Recoup sees only SQL scripts, so check any other main() yourself. The rule is a "
+              "note if the files show no deployment mode. Only a deletion fails `lint --strict`.",
+    .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
+    .is_verified = true,
+    .is_silent = true,
+    .loses_rows = true,
+    .rules_out_recovery = true,
+    .applies = main_again_applies,
+    .fix = main_again_fix,
+};
+
+const struct hazard *const hazards_of_applications[] = {&runs_again,  &job_name,   &job_id,
+                                                        &one_execute, &main_again, NULL};

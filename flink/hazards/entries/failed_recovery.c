@@ -7,7 +7,7 @@
 static bool report_race_applies(struct hazard_check *check)
 {
     const struct hazard_job *job = &check->context->job;
-    if ((job->is_known && !job->has_report_race) || !hazard_recovers(check) ||
+    if ((job->is_known && !hazard_job_has(job, JOB_REPORT_RACE)) || !hazard_recovers(check) ||
         hazard_value(check, SCENARIO_REMOTE_THREADS_MAX_KEY).number == 1) {
         return false;
     }

@@ -12,7 +12,7 @@ static bool output_format_applies(struct hazard_check *check)
     hazard_describe(check, KEY_RECOVERY,
                     "The job writes with a FileOutputFormat that overwrites. A new JobManager "
                     "deletes the files of finished writers, which do not run again.");
-    return check->context->job.has_output_format && hazard_recovers(check);
+    return hazard_job_has(&check->context->job, JOB_OUTPUT_FORMAT) && hazard_recovers(check);
 }
 
 static const struct hazard output_format = {
@@ -35,6 +35,7 @@ static const struct hazard output_format = {
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .loses_rows = true,
+    .rules_out_recovery = true,
     .applies = output_format_applies,
     .fix = hazard_disable_recovery,
 };
@@ -44,32 +45,30 @@ static const struct hazard output_format = {
 static bool overwrite_applies(struct hazard_check *check)
 {
     const struct hazard_job *job = &check->context->job;
-    const struct config *file = hazard_file(check->context);
-    bool is_in_script = file != NULL && file->script.overwrite_line != 0;
-    hazard_describe(check, KEY_RECOVERY,
-                    "The job overwrites a table. If that is a filesystem or Hive table, a crash "
-                    "while it is published deletes the rows of recovered writers.");
-    if (is_in_script) {
-        check->finding->path = file->script.overwrite_path;
-        check->finding->line = file->script.overwrite_line;
+    const struct config_script *script = hazard_script(check->context);
+    const struct config_sink *sink = config_find_overwrite(script);
+    hazard_describe(check, KEY_RECOVERY, "%s",
+                    sink != NULL && sink->compacts
+                        ? "The job overwrites a Hive table with compaction. If its committer runs "
+                          "again after a recovery, it deletes all published rows."
+                        : "The job overwrites a table. If that is a filesystem or Hive table, a "
+                          "crash while it is published deletes the rows of recovered writers.");
+    if (sink != NULL) {
+        check->finding->path = sink->place.path;
+        check->finding->line = sink->place.line;
+        check->finding->passes_strict =
+            sink->connector == NULL && !hazard_job_has(job, JOB_STATED_OVERWRITE);
     }
-    if (!job->overwrites && job->may_overwrite && (file == NULL || !file->script.has_insert)) {
+    if (!hazard_job_has(job, JOB_OVERWRITE) && hazard_job_has(job, JOB_UNKNOWN_WRITE_MODE) &&
+        hazard_job_has(job, JOB_PUBLICATION) && script->sinks == NULL) {
         hazard_describe(check, KEY_RECOVERY,
                         "If a sink overwrites files, a recovery can lose rows.");
         check->finding->severity = HAZARD_NOTE;
         return hazard_recovers(check);
     }
     // A job has taken the script into account, and may say that its table is of another kind.
-    return (job->is_known ? job->overwrites : is_in_script) && hazard_recovers(check);
-}
-
-static const char *overwrite_doubt(struct hazard_check *check)
-{
-    const struct hazard_job *job = &check->context->job;
-    const struct config *file = hazard_file(check->context);
-    bool shows_sinks =
-        (file != NULL && file->script.has_insert) || (job->is_known && !job->has_unknown_sink);
-    return shows_sinks ? NULL : "no sink overwrites files";
+    return (job->is_known ? hazard_job_has(job, JOB_OVERWRITE) : sink != NULL) &&
+           hazard_recovers(check);
 }
 
 static void overwrite_fix(struct hazard_check *check)
@@ -82,32 +81,35 @@ static void overwrite_fix(struct hazard_check *check)
 static const struct hazard overwrite = {
     .name = "OVERWRITE",
     .impact = HAZARD_WRONG_OUTPUT,
-    .basis = HAZARD_WAS_PARTLY_RUN,
+    .basis = HAZARD_WAS_RUN,
     .numbers = "H46",
     .severity = HAZARD_WARNING,
     .title = "a crash while INSERT OVERWRITE publishes loses rows",
     .benefit = "Prevents missing rows from INSERT OVERWRITE.",
-    .description = "For a filesystem or Hive table, the JobManager moves the files into place "
-                   "after the last writer has finished. If it crashes meanwhile, its successor "
-                   "publishes again, and first deletes the files that were already moved. "
-                   "Recovered writers do not write them again, and the job ends as FINISHED. A "
-                   "shorter snapshot pause loses more rows. For a DataStream job that overwrites, "
-                   "see OUTPUT-FORMAT.",
+    .description =
+        "For a filesystem or Hive table, the JobManager moves the files into place "
+        "after the last writer has finished. If it crashes meanwhile, its successor "
+        "publishes again, and first deletes the files that were already moved. "
+        "Recovered writers do not write them again, and the job ends as FINISHED. A "
+        "shorter snapshot pause loses more rows. With auto-compaction, Hive publishes in "
+        "a subtask, which empties the table if it runs again after its commit. For a "
+        "DataStream job that overwrites, see OUTPUT-FORMAT.",
     .evidence = "Flink 1.20.5 and 2.3.0, with 1,000 partitions: 4 of 4 crashes during the "
                 "publication lost 3% to 17% of the rows. None were lost without job recovery (one "
-                "run), or with INSERT INTO (four runs). Hive was read in the source.",
-    .remedy = "Do not use job recovery, or write to an empty table or partition with INSERT INTO.",
+                "run), or with INSERT INTO (four runs). Hive on 1.20.5 lost rows too. With "
+                "compaction on HDFS, 2 of 2 crashes after the commit left no rows.",
+    .remedy = "Do not use job recovery, or write to a new table or partition with INSERT INTO. "
+              "Do not empty it in an application's main() or script (MAIN-AGAIN).",
     .cost = RESTART_COST,
     .caveat = "An archive does not show the statement. Pass the script with --overlay, or set "
               "job.overwrite. A table whose connector the script does not show counts as a Hive "
-              "table. This warning does not fail `lint --strict`.",
+              "table, but does not fail `lint --strict`.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
     .loses_rows = true,
-    .passes_strict = true,
+    .rules_out_recovery = true,
     .applies = overwrite_applies,
-    .doubt = overwrite_doubt,
     .fix = overwrite_fix,
 };
 
@@ -115,43 +117,37 @@ static const struct hazard overwrite = {
 
 static bool forgets_forward_groups(struct hazard_check *check)
 {
-    return hazard_version(check) < 200 && hazard_recovers(check) &&
-           hazard_decides_parallelism(check);
+    bool is_affected =
+        hazard_version(check) < 200 || hazard_job_has(&check->context->job, JOB_FORWARD_UNION);
+    return is_affected && hazard_recovers(check) && hazard_decides_parallelism(check);
 }
 
 static bool forward_edge_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    if (context->job.has_forward_edge) {
+    if (hazard_job_has(&context->job, JOB_FORWARD_EDGE)) {
         hazard_describe(check, KEY_AUTO_PARALLELISM,
                         "Flink decides the parallelism of a forward edge of this job. If that is "
-                        "below its maximum, a recovery on Flink 1.20 can lose all its rows.");
+                        "below its maximum, a recovery can lose all its rows.");
         return forgets_forward_groups(check);
     }
     hazard_describe(check, KEY_RECOVERY,
                     "On Flink 1.20, a recovery can lose all rows of a FileSink or another forward "
                     "edge, unless the job sets its parallelism.");
+    check->finding->damage = HAZARD_DAMAGE_NONE;
     bool has_job = context->job.is_known || context->scenario != NULL;
     check->finding->severity = has_job ? HAZARD_NOTE : HAZARD_WARNING;
-    bool has_committer = context->job.has_committer || context->job.commits_by_job_id;
-    return (has_job ? context->job.may_hide_forward_edge && has_committer
+    bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER) ||
+                         hazard_job_has(&context->job, JOB_COMMIT_BY_JOB_ID);
+    return (has_job ? hazard_job_has(&context->job, JOB_UNKNOWN_EDGES) && has_committer
                     : !hazard_is_streaming(check)) &&
            forgets_forward_groups(check);
-}
-
-static const char *forward_edge_doubt(struct hazard_check *check)
-{
-    const struct hazard_job *job = &check->context->job;
-    bool is_open = !job->is_known || (job->may_hide_forward_edge && !job->has_forward_edge);
-    return is_open && hazard_version(check) < 200 && hazard_decides_parallelism(check)
-               ? "every FileSink and forward edge has its parallelism set"
-               : NULL;
 }
 
 // Only a job shows which parallelism to set, and most SQL jobs need no change at all.
 static void forward_edge_fix(struct hazard_check *check)
 {
-    if (check->context->job.has_forward_edge) {
+    if (hazard_job_has(&check->context->job, JOB_FORWARD_EDGE)) {
         hazard_disable_auto_parallelism(check);
     }
 }
@@ -162,21 +158,22 @@ static const struct hazard forward_edge = {
     .basis = HAZARD_WAS_RUN,
     .numbers = "H45",
     .severity = HAZARD_ERROR,
-    .title = "on Flink 1.20, a recovered job can finish with missing rows",
-    .benefit = "Prevents missing rows after a recovery; Flink 2.x does not need it.",
+    .title = "a recovered job with a forward edge can finish with missing rows",
+    .benefit = "Prevents missing rows after a recovery.",
     .description = "Vertices that a forward edge connects, such as a FileSink's writer and "
                    "committer, share one parallelism. If Flink 1.20 decided it, the new JobManager "
                    "prepares the producer for the consumer's maximum parallelism instead. The "
                    "producer spreads its rows over several subpartitions, of which the consumer "
                    "reads one. The job ends as FINISHED with few or no rows, or its committer "
                    "keeps failing. If finished producers are still needed, the recovery fails "
-                   "first.",
+                   "first. Flink 2.x has the fault only if the consumer has a second input.",
     .evidence = "Flink 1.20.5: 5 of 5 crashes left a FileSink without rows. Nothing was missing "
                 "without job recovery, at the maximum parallelism, or on 2.0.1 and 2.3.0. "
+                "With a second input, 2.3.0 lost 73% of the rows in 2 of 2 crashes. "
                 "validation/flink/rows/ has the runs of both fixes.",
     .remedy = "Set " KEY_AUTO_PARALLELISM " to false and set parallelism.default in the client. "
-              "Alternatively, call setParallelism on the FileSink and on every other forward edge, "
-              "or use Flink 2.x.",
+              "Alternatively, call setParallelism on the FileSink and on every other forward edge. "
+              "Flink 2.x fixes a FileSink, but not a consumer with a second input.",
     .cost = HAZARD_FIXED_PARALLELISM_COST,
     .caveat = "A run at the maximum parallelism loses nothing, but a smaller input lowers the "
               "parallelism. SQL has a forward edge with a committing Sink V2, but none of 94 "
@@ -187,14 +184,51 @@ static const struct hazard forward_edge = {
     .is_verified = true,
     .is_silent = true,
     .loses_rows = true,
-    .keeps_recovery = true,
     .passes_strict = true,
     .has_policy = true,
     .applies = forward_edge_applies,
-    .doubt = forward_edge_doubt,
     .fix = forward_edge_fix,
 };
 
-// The fixes that disable job recovery come first, because they make the last one unnecessary.
+// --- KAFKA-TIMEOUT -------------------------------------------------------------------------------
+
+static bool kafka_timeout_applies(struct hazard_check *check)
+{
+    const struct hazard_job *job = &check->context->job;
+    int64_t timeout_ns = hazard_script(check->context)->transaction_timeout_ns;
+    timeout_ns = timeout_ns != 0 ? timeout_ns : CONFIG_TRANSACTION_TIMEOUT_NS;
+    hazard_describe(check, KEY_RECOVERY,
+                    "Kafka's transaction.timeout.ms (taken as %s) must cover a writer and a "
+                    "failover, or the rows of recovered writers are lost.",
+                    hazard_duration(timeout_ns).text);
+    // No failover has a bound, so a long timeout keeps the warning.
+    if (timeout_ns >= CONFIG_TRANSACTION_TIMEOUT_NS &&
+        timeout_ns > job->max_duration_ns + job->restart_ns) {
+        check->finding->damage = HAZARD_DAMAGE_NONE;
+    }
+    return hazard_has_sink(check->context, "kafka-exactly-once") && hazard_recovers(check);
+}
+
+static const struct hazard kafka_timeout = {
+    .name = "KAFKA-TIMEOUT",
+    .impact = HAZARD_WRONG_OUTPUT,
+    .basis = HAZARD_WAS_RUN,
+    .severity = HAZARD_WARNING,
+    .title = "Kafka transactions that expire in a failover lose their rows",
+    .description = "Kafka aborts a transaction that is not committed in time. A recovered writer "
+                   "does not write its rows again, and the committer only logs the error. The job "
+                   "ends as FINISHED.",
+    .evidence = "Flink 2.3.0 with connector 5.0: 2 of 2 failovers that outlasted a timeout of 60 s "
+                "left no rows. None were missing with the default of 1 h, or without job recovery.",
+    .remedy = "Set the sink's properties.transaction.timeout.ms above the time from a writer's "
+              "start to its commit, plus the longest failover. The brokers' "
+              "transaction.max.timeout.ms must allow that.",
+    .caveat = "Recoup does not simulate it. This warning does not fail `lint --strict`.",
+    .loses_rows = true,
+    .passes_strict = true,
+    .applies = kafka_timeout_applies,
+};
+
+// The fixes that disable job recovery come first, because they make the others unnecessary.
 const struct hazard *const hazards_of_missing_rows[] = {&output_format, &overwrite, &forward_edge,
-                                                        NULL};
+                                                        &kafka_timeout, NULL};

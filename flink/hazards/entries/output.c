@@ -5,11 +5,25 @@
 #include "flink/hazards/heap.h"
 #include "util/text.h"
 
+#define DIRECT_REMEDY                                                                              \
+    "Give a JDBC table a primary key. For Kafka, let the readers remove duplicates."
+
+// `import` names the newer versions of a connector "other".
+static bool is_recorded_with_source_api(const struct hazard_job *job)
+{
+    return hazard_job_has(job, JOB_OTHER_SOURCE) && !hazard_job_has(job, JOB_UNRECORDED_STAGES) &&
+           !hazard_job_has(job, JOB_UNKNOWN_SOURCE);
+}
+
 // A script does not show a connector's version, so a table that depends on it is only a note.
 static bool describe_script(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
     const struct config_source *source = file != NULL ? config_find_input_format(file) : NULL;
+    if (source != NULL && source->connector->input_format_versions != NULL &&
+        is_recorded_with_source_api(&check->context->job)) {
+        source = NULL;
+    }
     if (file == NULL || (source == NULL && file->script.unknown.count == 0)) {
         return false;
     }
@@ -30,9 +44,7 @@ static bool describe_script(struct hazard_check *check)
                     results_text_string(&text));
     results_text_release(&text);
     // Only the user can rule out that version, so no fix may enable job recovery for it.
-    struct hazard_context unfixed = *check->context;
-    unfixed.applied = NULL;
-    bool is_new = source != NULL && !hazard_lookup(&unfixed, CONFIG_MASTER, KEY_RECOVERY).number;
+    bool is_new = source != NULL && hazard_recovery_was_off(check);
     if (is_new && !is_certain) {
         check->finding->remedy = "If `recoup help INPUT-TWICE` does not list your version of the "
                                  "connector, enable job recovery yourself.";
@@ -48,21 +60,8 @@ static bool input_twice_applies(struct hazard_check *check)
     hazard_describe(check, KEY_RECOVERY,
                     "The job has an InputFormat source, whose splits are all read again after a "
                     "recovery.");
-    return (check->context->job.has_input_format || describe_script(check)) &&
+    return (hazard_job_has(&check->context->job, JOB_INPUT_FORMAT) || describe_script(check)) &&
            hazard_recovers(check);
-}
-
-static const char *input_twice_doubt(struct hazard_check *check)
-{
-    static const char doubt[] = "no source is an InputFormat, such as Hudi or JDBC";
-    const struct hazard_job *job = &check->context->job;
-    const struct config *file = hazard_file(check->context);
-    // The message of a note is not used for a precondition, so it can hold this text.
-    if (check->finding->severity == HAZARD_NOTE && file != NULL && file->script.unknown.count > 0) {
-        hazard_describe(check, KEY_RECOVERY, "%s; unknown: %s", doubt, file->script.unknown.names);
-        return check->finding->message;
-    }
-    return !job->is_known || job->has_unknown_source || describe_script(check) ? doubt : NULL;
 }
 
 void hazard_disable_recovery(struct hazard_check *check)
@@ -85,49 +84,91 @@ static const struct hazard input_twice = {
                    "a warning, or a note if the connector or its version is unknown.",
     .evidence = "12 rows instead of 8 in 2 of 2 crashes on Flink 1.20.5 and 1 of 1 on 2.3.0. With "
                 "job recovery disabled: 8 rows. Iceberg 1.9.2 with its legacy source: 1,500 rows "
-                "instead of 800. Hudi, HBase and JDBC were read in the source.",
+                "instead of 800. JDBC 3.3 duplicated rows, and 4.1 did not. Hudi and HBase were "
+                "read in the source.",
     .remedy = "Disable job recovery until the job uses a connector with the Source API (FLIP-27).",
     .cost = "A crash then restarts the job from the beginning. To keep job recovery, replace the "
             "InputFormat source instead.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
+    .rules_out_recovery = true,
     .applies = input_twice_applies,
-    .doubt = input_twice_doubt,
     .fix = hazard_disable_recovery,
 };
 
 // An object store loses the events of the running stage whatever the options are.
 static bool can_narrow_window(struct hazard_check *check)
 {
-    if (check->context->job.appends_again) {
+    const struct hazard_job *job = &check->context->job;
+    if (check->finding->remedy != NULL || hazard_job_has(job, JOB_APPENDING_COMMIT)) {
         return false;
     }
     return hazard_recovers(check) && !hazard_is_object_store(check);
 }
 
-static bool sink_twice_applies(struct hazard_check *check)
+static void describe_early_commit(struct hazard_check *check)
 {
-    static const char risk[] =
-        "A crash while the sink commits can duplicate rows. Check the output after a failover.";
     const struct hazard_context *context = check->context;
-    if (!context->job.has_committer) {
-        return false;
+    const char *risk =
+        "A crash while the sink commits can duplicate rows. Check the output after a failover.";
+    struct hazard_check reading = *check; // the rule applies whatever these values are
+    if (hazard_version(check) >= 200 && hazard_recovers(&reading)) {
+        check->finding->damage = HAZARD_DAMAGE_BY_RECOVERY;
+        risk = "With job recovery, Flink 2.x commits while other writers run, so a crash can "
+               "duplicate rows. Check the output after a failover.";
     }
-    if (context->job.appends_again) {
-        check->finding->remedy = HAZARD_ICEBERG_REMEDY;
-        hazard_describe(check, KEY_MIN_PAUSE,
-                        "A failure during Iceberg's commit can append all rows again. "
-                        "With Iceberg's Sink V2 (sink: iceberg) or INSERT OVERWRITE (sink: "
-                        "iceberg-overwrite), it does not.");
-    } else if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
+    if (hazard_has_sink(context, "kafka-exactly-once")) {
+        check->finding->remedy = "Let the topic's readers remove duplicates. On Flink 2.x, "
+                                 "disabling job recovery limits the risk to the final commit.";
+    }
+    if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,
                         "%s A snapshot pause of 0 s would make it rarer, but needs %s.", risk,
                         hazard_heap_words_for(context, 0).text);
     } else {
         hazard_describe(check, KEY_MIN_PAUSE, "%s", risk);
     }
-    return true;
+}
+
+static bool publishes_source(const struct hazard_context *context)
+{
+    return hazard_job_has(&context->job, JOB_PUBLISHED_SOURCE) &&
+           (hazard_job_has(&context->job, JOB_PUBLICATION) ||
+            hazard_has_sink(context, "sql-filesystem") || hazard_has_sink(context, "hive"));
+}
+
+static bool sink_twice_applies(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    struct hazard_finding *finding = check->finding;
+    struct hazard_check reading = *check;
+    bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER);
+    // Earlier releases passed the other cases, and they lose no rows.
+    finding->passes_strict = !has_committer || hazard_job_has(&context->job, JOB_SCRIPT_SINK);
+    if (hazard_job_has(&context->job, JOB_APPENDING_COMMIT) ||
+        (hazard_has_sink(context, "iceberg-append") && !hazard_has_sink(context, "iceberg"))) {
+        finding->remedy = HAZARD_ICEBERG_REMEDY;
+        hazard_describe(check, KEY_MIN_PAUSE,
+                        "A failure during Iceberg's commit can append all rows again. "
+                        "With Iceberg's Sink V2 (sink: iceberg) or INSERT OVERWRITE (sink: "
+                        "iceberg-overwrite), it does not.");
+    } else if (has_committer || hazard_has_sink(context, "kafka-exactly-once")) {
+        describe_early_commit(check);
+    } else if (hazard_has_sink(context, "jdbc") || hazard_has_sink(context, "kafka")) {
+        finding->remedy = DIRECT_REMEDY;
+        hazard_describe(check, KEY_RECOVERY,
+                        "The sink has no transactions, so every writer that runs again repeats its "
+                        "rows, with or without job recovery.");
+    } else if (publishes_source(context) && hazard_ha(check) != MODEL_HA_NONE) {
+        finding->remedy = "Check the output after a failover at the end of the job.";
+        hazard_describe(check, KEY_HA_TYPE,
+                        "A crash while INSERT INTO publishes its files can duplicate rows, because "
+                        "writers that run again get other splits.");
+    } else {
+        return false;
+    }
+    return !hazard_is_streaming(&reading);
 }
 
 static void sink_twice_fix(struct hazard_check *check)
@@ -159,11 +200,16 @@ static const struct hazard sink_twice = {
     .severity = HAZARD_WARNING,
     .title = "a sink can commit rows twice",
     .benefit = "Makes duplicate rows after a crash rarer.",
-    .description = "A FileSink commits the files of one writer while other writers still run. A "
-                   "writer that runs again after that writes the same rows under new file names, "
-                   "and the job ends as FINISHED. This happens with and without job recovery. "
-                   "Iceberg's default sink appends all rows again if its committer runs twice. "
-                   "SQL's filesystem connector, IcebergSink and Paimon are not affected.",
+    .description =
+        "A FileSink commits the files of one writer while other writers still run. A "
+        "writer that runs again after that writes the same rows under new file names, "
+        "and the job ends as FINISHED. So does Kafka with transactions. On Flink 2.x, only "
+        "job recovery makes them commit that early. A JDBC table without a primary key "
+        "and Kafka's default sink repeat the rows of every writer that runs again. "
+        "Iceberg's default sink appends all rows again if its committer runs twice. "
+        "INSERT INTO a filesystem or Hive table can duplicate rows after a crash during "
+        "its publication, if the writers also read the source. Upserts, IcebergSink and "
+        "Paimon are not affected.",
     .evidence =
         "Flink 1.20 and 2.3, for 15,000 rows: about 23,450 in 3 of 3 crashes with the "
         "default snapshot pause or without recovery, 15,892 with a snapshot pause of 0 s, and "
@@ -171,16 +217,18 @@ static const struct hazard sink_twice = {
         "0 of 6 failures before the commit duplicated rows, on both versions. During the "
         "commit on 2.3.0, 2 of 2 TaskManager losses did, and 3 of 3 crashes failed the job. "
         "Iceberg's FlinkSink doubled all rows after a crash just after its commit, on 1.20.5 and "
-        "2.3.0, with and without job recovery.",
+        "2.3.0, with and without job recovery. On 2.3.0, a FileSink or Kafka duplicated rows in 8 "
+        "of 8 crashes among the writers, and in 0 of 8 without job recovery. JDBC appends, Kafka's "
+        "default sink and an interrupted publication duplicated rows either way.",
     .remedy = "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "
               "ConcatFileCompactor for row formats. No file is then committed before all writers "
               "have finished. With the event log on replicated HDFS, a snapshot pause of 0 s and a "
               "short flush interval also narrow the window, if the heap allows it "
-              "(HEAP). " HAZARD_ICEBERG_REMEDY,
+              "(HEAP). " HAZARD_ICEBERG_REMEDY " " DIRECT_REMEDY,
     .caveat = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
               "added 0.9 s. A failure during its commit still duplicates rows or fails the job, so "
               "check the output after a failover. A snapshot pause of 0 s can stop event logging "
-              "(ZERO-PAUSE).",
+              "(ZERO-PAUSE). Only a committer in a scenario fails `lint --strict`.",
     .last_resort = "Use FileSink's enableCompact, or check the output after a failover.",
     .cost = "Every finished subtask then writes a snapshot of all sources, which can stop event "
             "logging (ZERO-PAUSE). FileSink's enableCompact is the better remedy.",
@@ -198,10 +246,10 @@ static const struct hazard sink_twice = {
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
     struct hazard_finding finding = {0};
-    if (context->job.has_committer) {
+    if (hazard_job_has(&context->job, JOB_COMMITTER)) {
         hazard_remedy(context, &sink_twice, &finding);
     }
-    return context->job.has_committer && finding.accepted == NULL;
+    return hazard_job_has(&context->job, JOB_COMMITTER) && finding.accepted == NULL;
 }
 
 const struct hazard *const hazards_of_output[] = {&input_twice, &sink_twice, NULL};

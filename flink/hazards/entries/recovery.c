@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "flink/hazards/check.h"
+#include "scenarios/loader/scenario.h"
 
 #define KEY_CONSTRAINT "jobmanager.partition.hybrid.partition-data-consume-constraint"
 
@@ -28,7 +29,7 @@ static bool recovery_off_applies(struct hazard_check *check)
     }
     hazard_describe(check, KEY_RECOVERY,
                     "Job recovery is disabled. `recoup advise` lists the other options that it "
-                    "needs to be safe.");
+                    "needs, and says whether a recovery can make the output wrong.");
     return hazard_value(check, KEY_RECOVERY).number == 0;
 }
 
@@ -43,24 +44,18 @@ static void recovery_off_fix(struct hazard_check *check)
     // A scenario's profile does not prove which version runs with the user's file.
     bool is_unstated =
         hazard_file(check->context) != NULL && check->context->config->version[0] == '\0';
-    bool may_be_2x = is_unstated || version >= 200 || job->has_adaptive_join;
+    bool may_be_2x = is_unstated || version >= 200 || hazard_job_has(job, JOB_ADAPTIVE_JOIN);
     hazard_set(check, HAZARD_CLUSTER | (may_be_2x ? HAZARD_CLIENT : 0), KEY_RECOVERY, "true");
-    hazard_cost(fix, "Every run writes an event log. A FileSink can duplicate rows with or without "
-                     "it (SINK-TWICE).");
+    hazard_cost(fix, "Every run writes an event log.");
     if (may_be_2x) {
         hazard_cost(fix, ADAPTIVE_JOIN_COST);
     }
-    if (job->has_adaptive_join) {
+    if (hazard_job_has(job, JOB_ADAPTIVE_JOIN)) {
         check->finding->warning =
             "This job has an adaptive join. " ADAPTIVE_JOIN_COST
             " Recoup does not simulate this cost, so measure the job before you enable recovery.";
     }
     hazard_limit_early_hangs(check);
-}
-
-static const char *recovery_off_exemption(const struct hazard_job *job)
-{
-    return job->has_input_format ? "the job has an InputFormat source (see INPUT-TWICE)" : NULL;
 }
 
 static const struct hazard recovery_off = {
@@ -77,22 +72,36 @@ static const struct hazard recovery_off = {
               " to true on the JobManager and the TaskManagers. On Flink 2.x, also set it in every "
               "client.",
     .cost = "Every run writes an event log. " ADAPTIVE_JOIN_COST,
-    .caveat = "Do not enable it for a job with an InputFormat source (INPUT-TWICE) or a sink that "
-              "overwrites (OVERWRITE, OUTPUT-FORMAT). On Flink 1.20, see FORWARD-EDGE first. "
-              "Streaming jobs use checkpoints instead.",
+    .caveat = "Some jobs must run without it; see docs/enable.md. If the files show such a job, "
+              "the fix is held back, and `lint --strict` passes. Streaming jobs use checkpoints "
+              "instead.",
     .side_effects = "Every run writes an event log, and deletes it at its end. On Flink 2.x, joins "
                     "are no longer adaptive, and they fail unless the client has the option too "
                     "(CLIENT-OFF). A job that was healthy after a restart from the beginning can "
                     "now duplicate or lose rows. A storage error at the job's start now "
                     "fails the job, despite a restart strategy.",
-    .preconditions = {"INPUT-TWICE", "OUTPUT-FORMAT", "OVERWRITE", "CACHE-HANG", "FORWARD-EDGE"},
+    .enables_recovery = true,
     .example = "scenarios/recovery-off.yaml",
     .example_result = "Recovered 0 of 80 finished subtasks",
     .harms = HAZARD_HARM_DELAY | HAZARD_HARM_EARLY_HANG,
     .applies = recovery_off_applies,
-    .exemption = recovery_off_exemption,
     .fix = recovery_off_fix,
 };
+
+bool hazard_forgoes_recovery(const struct scenario *scenario)
+{
+    const struct model_config *config = &scenario->config;
+    bool fails_over = false;
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        fails_over = fails_over || (config->faults[i].process == MODEL_PROCESS_MASTER &&
+                                    config->faults[i].kind != MODEL_FAULT_GLOBAL);
+    }
+    if (!fails_over || config->options.recovery_enabled || scenario->no_recovery != NULL) {
+        return false;
+    }
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    return hazard_applies(&context, &recovery_off);
+}
 
 static bool workers_off_applies(struct hazard_check *check)
 {

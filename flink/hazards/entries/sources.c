@@ -2,13 +2,14 @@
 //
 // Hazards by which a source or a cache makes a recovery slow or useless, without wrong output.
 #include "flink/hazards/check.h"
+#include "scenarios/loader/scenario.h"
 
 static bool pruning_lost_applies(struct hazard_check *check)
 {
     hazard_describe(check, KEY_RECOVERY,
                     "After a recovery, a pruned scan reads its whole table. That can take longer "
                     "than a restart of the job.");
-    return check->context->job.has_pruned_scan && hazard_recovers(check);
+    return hazard_job_has(&check->context->job, JOB_PRUNED_SCAN) && hazard_recovers(check);
 }
 
 static const struct hazard pruning_lost = {
@@ -35,7 +36,7 @@ static bool hybrid_source_applies(struct hazard_check *check)
     hazard_describe(check, KEY_RECOVERY,
                     "A crash after the first reader of the HybridSource has finished, and before "
                     "the last, restarts the whole job.");
-    return check->context->job.has_hybrid_source && hazard_recovers(check);
+    return hazard_job_has(&check->context->job, JOB_HYBRID_SOURCE) && hazard_recovers(check);
 }
 
 static const struct hazard hybrid_source = {
@@ -62,7 +63,7 @@ static bool cache_hang_applies(struct hazard_check *check)
     hazard_describe(check, KEY_RECOVERY,
                     "The job caches a result. After a recovery, a subtask that reads a recovered "
                     "part of it waits indefinitely. The simulated runs do not show that.");
-    return check->context->job.caches_result && hazard_recovers(check);
+    return hazard_job_has(&check->context->job, JOB_CACHE) && hazard_recovers(check);
 }
 
 static const struct hazard cache_hang = {
@@ -83,9 +84,19 @@ static const struct hazard cache_hang = {
               "recovery. An attached client then runs it again without the cache.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
+    .rules_out_recovery = true,
     .applies = cache_hang_applies,
     .fix = hazard_disable_recovery,
 };
+
+static bool zero_pause_applies(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    bool is_flink = scenario == NULL || scenario->config.profile == RECOUP_PROFILE_FLINK_1_20;
+    hazard_describe(check, KEY_MIN_PAUSE,
+                    "The current snapshot pause of 0 s can stop event logging. Prefer 1 s.");
+    return is_flink && hazard_recovers(check) && hazard_value(check, KEY_MIN_PAUSE).number == 0;
+}
 
 static const struct hazard zero_pause = {
     .name = "ZERO-PAUSE",
@@ -101,6 +112,8 @@ static const struct hazard zero_pause = {
                 "with 1 s to 3 min.",
     .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s.",
     .caveat = "The samples are too small to show that longer snapshot pauses are free of it.",
+    .is_always_shown = true,
+    .applies = zero_pause_applies,
 };
 
 const struct hazard *const hazards_of_sources[] = {&pruning_lost, &hybrid_source, &cache_hang,

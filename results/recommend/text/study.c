@@ -442,6 +442,7 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     }
     if (changes->context.scenario != NULL) {
         hazard_print_output_risks(&changes->context, &text);
+        hazard_print_notes(&changes->context, &text);
     }
     if (text.size > 0) {
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);

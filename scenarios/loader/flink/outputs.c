@@ -53,13 +53,14 @@ static void bind_overwrite(struct scenario_loader *loader, const struct scenario
     const struct scenario_node *options = scenario_node_find(loader->root, "config");
     const struct config *file = options != NULL ? options->cluster : NULL;
     config->knows_overwrites = scenario_node_find(job, "overwrite") != NULL;
-    if (config->knows_overwrites || file == NULL || file->script.overwrite_line == 0) {
+    if (config->knows_overwrites || file == NULL || config_find_overwrite(&file->script) == NULL) {
         return;
     }
     // A stored scenario has no script, so it needs the key.
     struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
     note->source = "INSERT OVERWRITE in the SQL script";
     config->overwrites = config->knows_overwrites = true;
+    loader->has_script_overwrite = true;
     scenario_record(loader, "job.overwrite", "true",
                     scenario_node_default(loader, "true", SCENARIO_DEFAULT, note));
 }

@@ -264,9 +264,10 @@ static void every_fix_has_a_case(void **state)
     (void)state;
     for (uint32_t h = 0; h < hazard_count(); h++) {
         const struct hazard *hazard = hazard_at(h);
-        // The tests of the advice cover a fix that only saves time, and one that no run shows.
+        // The tests of the advice cover a fix that only saves time, and those that disable
+        // recovery.
         bool covered = hazard->fix == NULL || hazard == hazard_find("RESTART-DELAY") ||
-                       hazard == hazard_find("CACHE-HANG");
+                       hazard->rules_out_recovery;
         for (size_t i = 0; i < COUNT(simulated); i++) {
             covered = covered || strcmp(simulated[i].name, hazard->name) == 0;
         }
@@ -290,9 +291,7 @@ static void every_fix_states_its_effects_and_preconditions(void **state)
         for (size_t i = 0; i < HAZARD_PRECONDITIONS_MAX && hazard->preconditions[i] != NULL; i++) {
             const struct hazard *issue = hazard_find(hazard->preconditions[i]);
             assert_non_null(issue);
-            // The doubt of OVERWRITE covers every sink, and an archive always shows a cache.
-            assert_true(issue->doubt != NULL || issue == hazard_find("OUTPUT-FORMAT") ||
-                        issue == hazard_find("CACHE-HANG"));
+            assert_true(issue->doubt != NULL);
             assert_null(issue->preconditions[0]); // their evaluation must not recurse
         }
     }

@@ -412,10 +412,6 @@ static void Warnings(void **state)
 {
     struct scenario s;
     (void)state;
-    support_load_more(&s, "faults: [{at: 1 s, kill: master}]\n");
-    assert_u64(s.n_warnings, 1);
-    assert_non_null(strstr(s.warnings[0].text, "recovery is off"));
-    scenario_release(&s);
     support_load_more(&s,
                       "profile: flink-1.20\nconfig:\n  execution.batch.job-recovery.enabled: true\n"
                       "  recoup.worker.recovery-enabled: false\n");

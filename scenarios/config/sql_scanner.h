@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The state of a scan for the tables that SQL scripts read (sql_tables.c) and write (sql_sinks.c).
+#ifndef RECOUP_SCENARIOS_CONFIG_SQL_SCANNER_H
+#define RECOUP_SCENARIOS_CONFIG_SQL_SCANNER_H
+
+#include "scenarios/config/sql.h"
+
+// The WITH or SET clauses that apply to a table, from the last to the first.
+struct option_clause {
+    const char *at;
+    const struct option_clause *previous;
+};
+
+struct table {
+    const struct option_clause *options;
+    bool has_primary_key;
+    bool is_ambiguous; // its definitions name different connectors
+};
+
+// A node of a hash trie. Its key is "table", "catalog." or "catalog.database.table".
+struct symbol {
+    const char *key;
+    struct symbol *children[4];
+    struct config_source *definitions;
+    bool is_defined, is_reported;
+    bool is_disabled;  // it is an option, which is set to false for some job
+    const char *scope; // of a common table expression: the `start` of its level
+    uint32_t depth;
+    struct table table;           // of a qualified name or a catalog
+    struct config_place deletion; // the last statement so far that deletes its rows
+    bool is_dropped;
+};
+
+struct name {
+    const char *catalog, *database, *table;
+    uint32_t parts;
+};
+
+enum clause { CLAUSE_OTHER, CLAUSE_WITH, CLAUSE_SELECT, CLAUSE_FROM };
+
+// A query, or a pair of parentheses in it.
+struct level {
+    const char *start;
+    enum clause clause;
+    struct symbol *expression; // that its WITH clause is defining
+};
+
+struct scanner {
+    struct scenario_memory *memory;
+    struct config_script *result;
+    const char *path, *catalog, *database;
+    struct config_position position;
+    struct symbol *symbols;
+    struct level *levels;
+    uint32_t depth, capacity;
+};
+
+// The symbol of a key, of a table's whole name, or of a catalog. Each is created on first use.
+struct symbol *sql_symbol_of(struct scanner *s, const char *key);
+struct symbol *sql_qualified(struct scanner *s, struct name name);
+struct symbol *sql_catalog_of(struct scanner *s, const char *name);
+// Moves `token` past a name, and completes that with the current catalog and database.
+struct name sql_take_name(struct scanner *s, struct sql_token *token);
+// The last value of 'key' = 'value' in the statement or hint at `from`. Either may be NULL.
+const char *sql_find_option(struct scanner *s, const char *from, const char *key);
+
+// Lays the options at `from` over those of a table or catalog.
+void sql_add_options(struct scanner *s, struct table *table, const char *from);
+// Notes the definition that continues at `rest`. It extends `parent`, which may be `name` itself.
+void sql_define_table(struct scanner *s, struct name name, struct name parent,
+                      struct sql_token rest);
+// Adds the table at `target` to the sinks.
+void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites);
+// Notes what a statement creates or deletes. Statements must come in the order in which they run.
+void sql_read_catalog_change(struct scanner *s, struct sql_token first);
+
+#endif

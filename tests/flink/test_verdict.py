@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The verdict on a job's output, and the records of real Flink on which "tested" rests."""
+import gzip
+import json
+import re
+import unittest
+
+from outputs import (APPLICATION, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE, ROOT, SOURCE, OutputCase,
+                     catalog, table)
+
+PAIMON = catalog('paimon') + INTO
+# What each recorded program wrote to, and the name of its writers' stage.
+PROGRAMS = {
+    'paimon-append': (PAIMON, 'hash-aggregate'),
+    'paimon-overwrite': (catalog('paimon') + OVERWRITE, 'hash-aggregate'),
+    'paimon-fixed': (table('paimon', key=KEY) + INTO, 'sink'),
+    'paimon-keyed-overwrite': (table('paimon', key=KEY) + OVERWRITE, 'sink'),
+    'iceberg-v2': ("SET 'table.exec.iceberg.use-v2-sink' = 'true';" + catalog('iceberg') + INTO,
+                   'hash-aggregate'),
+    'iceberg-overwrite': (catalog('iceberg') + OVERWRITE, 'hash-aggregate'),
+    'iceberg-upsert': (table('iceberg', ", 'write.upsert.enabled' = 'true'", KEY) + INTO, 'sink'),
+    'hive-into': (catalog('hive') + INTO, 'hash-aggregate'),
+    'kafka-source': (table('filesystem') + INTO, 'hash-aggregate')}
+
+
+def read_records():
+    for path in sorted(ROOT.glob('validation/flink/recoveries/records/*.jsonl.gz')):
+        with gzip.open(path) as lines:
+            yield from map(json.loads, lines)
+
+
+class Verdict(OutputCase):
+    def check_record(self, record, writer):
+        self.assertEqual((record['state'], record['missing'], record['extra']), ('FINISHED', 0, 0))
+        self.assertGreater(record['rows'], 0)
+        stage, = (each for each in record['stages'] if each['name'] == writer)
+        self.assertEqual(len(stage['finished_ms']), 1, 'crashes')
+        self.assertGreater(len(stage['finished_ms'][0]), len(stage['reran'][0]), 'recovered')
+
+    def test_every_tested_sink_has_a_record(self):
+        source = (ROOT / 'flink/hazards/verdict.c').read_text()
+        rows = source.partition('tested_sinks[] = {\n')[2].partition('};')[0].splitlines()
+        records = list(read_records())
+        self.assertTrue(rows)
+        for row in rows:
+            with self.subTest(row):
+                major, minor, run = re.search(r' (\d)0?(\d+), "(.+)"', row).groups()
+                script, writer = PROGRAMS[run.partition('+')[0]]
+                found = [each for each in records if each.get('run') == run
+                         and each['flink'].startswith(f'{major}.{minor}.')]
+                self.assertTrue(found)
+                self.check_record(found[0], writer)
+                self.given(script)
+                output = self.lint(f'profile=flink-{major}.{minor}')['output']
+                self.assertEqual(output['verdict'], 'tested')
+                self.assertIn(run, output['records'])
+
+    def test_anything_else_is_not_tested(self):
+        named = JOB.replace('write,', 'write, sink: paimon,')
+        for gap, *files in (
+                ('sink', ''), ('sink', SOURCE + INTO),
+                ('source', table('paimon') + 'INSERT INTO t SELECT * FROM elsewhere;'),
+                ('source', '', {}, named.replace('filesystem', 'other')),
+                ('write-mode', '', {}, named.replace('paimon', 'hive')),
+                ('forward-edges', '', {}, named.replace('fixed-parallelism: true', '')),
+                ('deployment-mode', PAIMON, {'execution.target': None}),
+                ('main', '', APPLICATION, named), ('real-run', PAIMON, APPLICATION),
+                ('real-run', PAIMON, {}, JOB.replace('1.20', '2.0')),
+                ('real-run', table('hive', ", 'auto-compaction' = 'true'") + INTO),
+                ('job-recovery', PAIMON, OFF)):
+            with self.subTest(gap):
+                self.given(*files)
+                output = self.lint()['output']
+                self.assertEqual((output['verdict'], output['missing'][0]), ('not-tested', gap))
+
+    def test_a_configuration_alone_is_not_tested(self):
+        self.given()
+        output = self.user.json('lint', '--config=flink.yaml')['configurations'][0]['output']
+        self.assertEqual((output['verdict'], output['missing']), ('not-tested', ['job', 'version']))
+
+    def test_an_issue_has_its_cause(self):
+        for sink, version, options, cause in (
+                ('filesystem', '2.3', {}, 'job-recovery'), ('filesystem', '2.3', OFF, 'any-rerun'),
+                ('filesystem', '1.20', {}, 'any-rerun'), ('jdbc', '2.3', {}, 'any-rerun')):
+            self.given(options=options)
+            output = self.lint(f'job.stages.write.sink={sink}',
+                               f'profile=flink-{version}')['output']
+            self.assertEqual(output['verdict'], 'can-be-wrong')
+            self.assertEqual(output['issues'], [{'rule': 'SINK-TWICE', 'cause': cause}])
+
+    def test_advice_prints_it_once_if_it_enables_job_recovery(self):
+        for script, verdict in ((PAIMON, 'tested'), ('', 'not-tested')):
+            self.given(script, OFF)
+            output = json.loads(self.advise('--format=json'))['output']
+            self.assertEqual(output['verdict'], verdict)
+            self.assertEqual(self.advise().count(output['sentence']), 1)
+            self.assertEqual(self.advise('--write').count(output['sentence']), 1)
+            self.assertNotIn(output['sentence'], self.advise())
+
+    def test_a_sweep_prints_it_if_it_shortens_the_snapshot_pause(self):
+        job = JOB.replace('8, duration: 5 min', '80, duration: 1 min')
+        self.given(PAIMON, {PAUSE: '1 h'}, job)
+        sweep = self.user.run('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=30')
+        output = self.user.json('recommend', 'job.db')['output']
+        self.assertEqual(output['verdict'], 'tested')
+        self.assertIn(output['sentence'], ' '.join(sweep.stdout.split()))
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)
