@@ -88,6 +88,9 @@ static void add_stage(struct model_digest *digest, const struct model_stage *ori
     take_law(digest, &stage.output);
     model_digest_add(digest, stage.inputs, stage.n_inputs * sizeof(*stage.inputs));
     stage.inputs = NULL;
+    // The names are not simulated, and other members hold what they stand for.
+    stage.source.connector = NULL;
+    stage.sink_connector = NULL;
     model_digest_add(digest, &stage, sizeof(stage));
 }
 
