@@ -82,6 +82,7 @@ struct advice_choice {
     const struct hazard *skipped[ADVICE_SKIPPED_MAX + 1]; // ends with NULL
     bool raises_parallelism;                              // to what the job has in the simulation
     bool delays_restart;                                  // until a lost TaskManager is noticed
+    bool disables_recovery;                               // although the user has enabled it
     struct advice_tolerances timeouts;
 };
 
@@ -98,6 +99,12 @@ struct advice_candidate {
     struct results_summary summary;
 };
 
+// The crashes with high availability alone, and with job recovery.
+struct advice_recovery {
+    bool is_known; // false if a known issue rules out job recovery, or the user must decide
+    struct results_summary without, with;
+};
+
 // Where most of the work is lost with the recommended options.
 struct advice_loss {
     const struct model_stage *stage; // in its running subtasks; or NULL
@@ -109,6 +116,7 @@ struct advice {
     struct hazard_report findings; // of the current configuration
     struct hazard_report plan;     // the recommended fixes
     struct hazard_report with_held; // the same with those that can duplicate rows; or empty
+    enum scenario_failure_type held_for; // after which all of those together add the most
     struct hazard_report changes;  // the plan, and the exempt errors to suppress
     struct hazard_report risks;    // what remains with the plan
     struct advice_withheld *withheld;
@@ -123,7 +131,9 @@ struct advice {
     struct advice_remedy remedies[ADVICE_REMEDIES_MAX]; // by the delay that remains
     uint32_t n_remedies;
     struct advice_loss loss;
+    struct advice_recovery recovery;
     struct advice_duplicates duplicates;
+    struct advice_duplicates crash_duplicates; // if the former are for another type of failure
     struct advise_monthly month_current, month_recommended; // if the input has rates
     bool is_tuned; // the default sweep ran, whether or not it changed the plan
     char good_pauses[ADVICE_TITLE_SIZE]; // the equally good pauses if the current one stays

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "advisor/advise/recovery.h"
 #include "sim/assert.h"
 
 bool advice_choice_skips(const struct advice_choice *choice, const struct hazard *hazard)
@@ -29,6 +30,11 @@ static void build_fixes(const struct hazard_context *context, const struct advic
                         struct hazard_report *plan)
 {
     const struct hazard *restart = hazard_find("NO-RESTART");
+    // First, because it makes the fixes of a recovery unnecessary.
+    if (choice->disables_recovery) {
+        const struct hazard_finding removal = advice_recovery_removal(context);
+        hazard_report_add(plan, &removal);
+    }
     if (!advice_choice_skips(choice, restart) && hazard_restart_limit_is_low(context)) {
         struct hazard_finding finding;
         hazard_remedy(context, restart, &finding);

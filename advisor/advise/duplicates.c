@@ -24,10 +24,10 @@ static bool can_compact(const struct model_config *config)
     return false;
 }
 
-static void measure(struct advice *advice, enum advice_sink_row row, struct advise_variant variant)
+static void measure(struct advice *advice, struct advice_duplicates *duplicates,
+                    enum advice_sink_row row, struct advise_variant variant)
 {
     struct advise_job *job = &advice->job;
-    struct advice_duplicates *duplicates = &advice->duplicates;
     const enum scenario_failure_type type = duplicates->failure;
     const struct advise_trials ordinary =
         advise_simulate(job, &variant, ADVISE_ONLY(type) | ADVISE_ONLY(SCENARIO_FAILURE_NONE));
@@ -51,32 +51,37 @@ static void measure(struct advice *advice, enum advice_sink_row row, struct advi
     }
 }
 
-void advice_weigh_duplicates(struct advice *advice)
+static void weigh(struct advice *advice, struct advice_duplicates *duplicates)
 {
     const struct hazard_finding *tuning = hazard_report_find(&advice->plan, hazard_find("TUNING"));
     struct advise_variant variant = {.plan = &advice->plan};
+    measure(advice, duplicates, ADVICE_SINK_PLAN, variant);
+    if (advice->with_held.n_findings > 0) {
+        variant = (struct advise_variant){.plan = &advice->with_held,
+                                          .extra = tuning != NULL ? &tuning->fix : NULL};
+        measure(advice, duplicates, ADVICE_SINK_HELD, variant);
+    }
+    if (can_compact(&advice->job.scenario.config)) {
+        int without = advice->with_held.n_findings > 0 ? ADVICE_SINK_HELD : ADVICE_SINK_PLAN;
+        variant.compacts = true;
+        measure(advice, duplicates, ADVICE_SINK_COMPACT, variant);
+        duplicates->does_compaction_help = duplicates->rows[ADVICE_SINK_COMPACT].wrong <
+                                           COMPACTION_SHARE_MAX * duplicates->rows[without].wrong;
+    }
+}
+
+void advice_weigh_duplicates(struct advice *advice)
+{
     if (!hazard_job_has(&advice->job.context.job, JOB_COMMITTER)) {
         return;
     }
     // Without a held fix, the type is the one that still duplicates rows most often.
-    advice->duplicates.failure = advice_worst_type(advice, true);
-    for (uint32_t i = 0; i < advice->n_withheld; i++) {
-        if (advice->withheld[i].harm == ADVISE_HARM_SECOND_COMMIT) {
-            advice->duplicates.failure = advice->withheld[i].failure;
-        }
-    }
-    measure(advice, ADVICE_SINK_PLAN, variant);
-    if (advice->with_held.n_findings > 0) {
-        variant = (struct advise_variant){.plan = &advice->with_held,
-                                          .extra = tuning != NULL ? &tuning->fix : NULL};
-        measure(advice, ADVICE_SINK_HELD, variant);
-    }
-    if (can_compact(&advice->job.scenario.config)) {
-        struct advice_duplicates *duplicates = &advice->duplicates;
-        int without = advice->with_held.n_findings > 0 ? ADVICE_SINK_HELD : ADVICE_SINK_PLAN;
-        variant.compacts = true;
-        measure(advice, ADVICE_SINK_COMPACT, variant);
-        duplicates->does_compaction_help = duplicates->rows[ADVICE_SINK_COMPACT].wrong <
-                                           COMPACTION_SHARE_MAX * duplicates->rows[without].wrong;
+    advice->duplicates.failure =
+        advice->with_held.n_findings > 0 ? advice->held_for : advice_worst_type(advice, true);
+    weigh(advice, &advice->duplicates);
+    // Most fixes are for a crash, so the decision on them needs that side too.
+    if (advice->with_held.n_findings > 0 && advice->duplicates.failure != SCENARIO_FAILURE_KILLED) {
+        advice->crash_duplicates.failure = SCENARIO_FAILURE_KILLED;
+        weigh(advice, &advice->crash_duplicates);
     }
 }

@@ -5,6 +5,7 @@
 
 #include "advisor/advise/choice.h"
 #include "advisor/advise/plan.h"
+#include "advisor/advise/recovery.h"
 #include "advisor/advise/tuning.h"
 
 // Half of what counts as clear, because other seeds could make such a difference clear.
@@ -90,6 +91,7 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     advice_choose_plan(advice);
     advice_tune(advice);
     advice_measure(advice);
+    advice_measure_recovery(advice);
     advice_review_plan(advice);
     advice_review_runs(advice);
     advice_weigh_duplicates(advice);

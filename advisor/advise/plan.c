@@ -25,6 +25,8 @@
 // paired runs until its confidence interval excludes the limit, so "not seen" does not count as
 // safe. After 320 runs the mean decides.
 //
+// Job recovery that is already enabled is tested too, and disabled if clearly worse (recovery.c).
+//
 // A second commit differs from the other harms in two ways. Almost any fix can cause it, by letting
 // a run continue that would have failed. So the entries that name it go first, and all others if
 // that is not enough. And it is a trade and not a defect, so these fixes are "held", and the user
@@ -41,6 +43,7 @@
 // to one of the limits above.
 #include "advisor/advise/plan.h"
 
+#include "advisor/advise/recovery.h"
 #include "advisor/advise/timeouts.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
@@ -197,7 +200,9 @@ static bool hold_more(struct chooser *c)
         const struct hazard *hazard = hazard_at(i);
         if (hazard->benefit != NULL && !hazard->prevents_start && !hazard->loses_rows &&
             !hazard->rules_out_recovery && hazard != c->rejection.hazard) {
-            has_skipped = has_skipped || find_fix(c, &c->choice, hazard, &finding);
+            // A choice that disables job recovery keeps that fix although its rule is skipped.
+            has_skipped = has_skipped || (!advice_choice_skips(&c->choice, hazard) &&
+                                          find_fix(c, &c->choice, hazard, &finding));
             c->choice = advice_choice_without(c->choice, hazard);
         }
     }
@@ -233,34 +238,42 @@ static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned
     return type != NO_TYPE ? type : advice_test(c->advice, NULL, &c->choice, aimed);
 }
 
+// Records the fixes that the choice has just lost, with the type that they are held for.
+static void record_held(struct chooser *c, enum scenario_failure_type harmed)
+{
+    struct advice *advice = c->advice;
+    struct advice_withheld veto = {.harm = ADVISE_HARM_SECOND_COMMIT, .failure = harmed};
+    for (uint32_t i = 0; i < advice->with_held.n_findings; i++) {
+        struct hazard_finding kept;
+        veto.finding = advice->with_held.findings[i];
+        if (!advice_holds(advice, veto.finding.hazard) &&
+            !find_fix(c, &c->choice, veto.finding.hazard, &kept)) {
+            advice_withhold(advice, &veto);
+        }
+    }
+}
+
 static void veto_second_commits(struct chooser *c)
 {
     struct advice *advice = c->advice;
     const unsigned types =
         (advise_usual_types(&advice->job) | ADVISE_ONLY(SCENARIO_FAILURE_WORKER_NODE_LOST)) &
         ~ADVISE_ONLY(NONE);
-    struct advice_withheld veto = {.harm = ADVISE_HARM_SECOND_COMMIT,
-                                   .failure = find_second_commit(c, types)};
-    if (veto.failure == NO_TYPE) {
+    enum scenario_failure_type harmed = find_second_commit(c, types);
+    const uint32_t n_withheld = advice->n_withheld;
+    if (harmed == NO_TYPE) {
         return;
     }
+    advice->held_for = harmed;
     advice_build_plan(advice, &c->choice, &advice->with_held);
-    for (bool is_safe = false; !is_safe && hold_more(c);) {
+    while (harmed != NO_TYPE && hold_more(c)) {
         // A fix may have been harmless only together with a restart strategy that is now held.
         veto_fixes(c, HAZARD_HARM_FAILURES, true);
-        is_safe = find_second_commit(c, types) == NO_TYPE;
-    }
-    bool has_held = false;
-    for (uint32_t i = 0; i < advice->with_held.n_findings; i++) {
-        struct hazard_finding kept;
-        veto.finding = advice->with_held.findings[i];
-        if (!find_fix(c, &c->choice, veto.finding.hazard, &kept)) {
-            advice_withhold(advice, &veto);
-            has_held = true;
-        }
+        record_held(c, harmed);
+        harmed = find_second_commit(c, types);
     }
     // A fix for missing rows is never held, so the user may have nothing to decide.
-    if (!has_held) {
+    if (advice->n_withheld == n_withheld) {
         hazard_report_release(&advice->with_held);
     }
 }
@@ -301,6 +314,7 @@ void advice_choose_plan(struct advice *advice)
     for (unsigned harm = HAZARD_HARM_SLOWER; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
         veto_fixes(&c, (enum hazard_harm)harm, false);
     }
+    advice_review_recovery(advice, &c.choice);
     if (hazard_forbids_duplicates(&job->context)) {
         veto_second_commits(&c);
     }

@@ -26,27 +26,41 @@ static void print_held_options(const struct advice *advice, struct results_page 
     }
 }
 
-static void print_table(const struct advice_duplicates *duplicates, struct results_page *page)
+static void add_shares(const struct advice_duplicates *duplicates, int row,
+                       struct util_table *table)
+{
+    util_table_format(table, "%.0f%%", 100 * duplicates->rows[row].unfinished);
+    // The runs cannot show that a window of seconds is safe.
+    util_table_format(
+        table, duplicates->rows[row].wrong > 0 || row == ADVICE_SINK_PLAN ? "%.1f%%" : "rare",
+        100 * duplicates->rows[row].wrong);
+}
+
+static void add_rows(const struct advice_duplicates *duplicates, struct util_table *table)
 {
     static const char *const labels[2][ADVICE_SINK_ROWS] = {
         {"As recommended", "", "With enableCompact"},
         {"Without these options", "With them", "With them and enableCompact"}};
-    struct util_table table;
-    util_table_init(&table, "lrr");
-    util_table_format(&table, "After %s", scenario_failure_info(duplicates->failure)->phrase);
-    util_table_add(&table, "Failed");
-    util_table_add(&table, "Duplicate rows");
+    if (!duplicates->rows[ADVICE_SINK_PLAN].is_known) {
+        return;
+    }
+    util_table_format(table, "After %s", scenario_failure_info(duplicates->failure)->phrase);
+    util_table_add(table, "Failed");
+    util_table_add(table, "Duplicate rows");
     for (int row = 0; row < ADVICE_SINK_ROWS; row++) {
         if (duplicates->rows[row].is_known) {
-            util_table_add(&table, labels[duplicates->rows[ADVICE_SINK_HELD].is_known][row]);
-            util_table_format(&table, "%.0f%%", 100 * duplicates->rows[row].unfinished);
-            // The runs cannot show that a window of seconds is safe.
-            util_table_format(&table,
-                              duplicates->rows[row].wrong > 0 || row == ADVICE_SINK_PLAN ? "%.1f%%"
-                                                                                         : "rare",
-                              100 * duplicates->rows[row].wrong);
+            util_table_add(table, labels[duplicates->rows[ADVICE_SINK_HELD].is_known][row]);
+            add_shares(duplicates, row, table);
         }
     }
+}
+
+static void print_table(const struct advice *advice, struct results_page *page)
+{
+    struct util_table table;
+    util_table_init(&table, "lrr");
+    add_rows(&advice->duplicates, &table);
+    add_rows(&advice->crash_duplicates, &table);
     util_table_finish(&table, 0, page->text);
 }
 
@@ -68,7 +82,7 @@ void advice_print_duplicates(const struct advice *advice, struct results_page *p
                          "After a failure, the FileSink can commit rows twice (SINK-TWICE).\n");
     }
     if (duplicates->rows[ADVICE_SINK_PLAN].is_known) {
-        print_table(duplicates, page);
+        print_table(advice, page);
     }
     if (compacts) {
         results_text_add(&text, duplicates->does_compaction_help
@@ -95,10 +109,20 @@ void advice_print_duplicates(const struct advice *advice, struct results_page *p
     }
 }
 
+static void put_shares(const struct advice_duplicates *duplicates, int row,
+                       struct results_json *json)
+{
+    results_json_put_rounded(json, "unfinished_ppm", 1e6 * duplicates->rows[row].unfinished);
+    results_json_put_rounded(json, "wrong_output_ppm", 1e6 * duplicates->rows[row].wrong);
+}
+
+// Scripts find an item by its `options`, so the crash is a member of it and no further item.
 void advice_duplicates_json(const struct advice *advice, struct results_json *json)
 {
     static const char *const names[] = {"recommended", "with-withheld", "with-compaction"};
     const struct advice_duplicates *duplicates = &advice->duplicates;
+    const struct advice_duplicates *crash =
+        duplicates->failure == SCENARIO_FAILURE_KILLED ? duplicates : &advice->crash_duplicates;
     results_json_put_array(json, "duplicates");
     for (int row = 0; row < ADVICE_SINK_ROWS; row++) {
         if (duplicates->rows[row].is_known) {
@@ -106,9 +130,12 @@ void advice_duplicates_json(const struct advice *advice, struct results_json *js
             results_json_put_string(json, "options", names[row]);
             results_json_put_string(json, "death",
                                     scenario_failure_info(duplicates->failure)->name);
-            results_json_put_rounded(json, "unfinished_ppm",
-                                     1e6 * duplicates->rows[row].unfinished);
-            results_json_put_rounded(json, "wrong_output_ppm", 1e6 * duplicates->rows[row].wrong);
+            put_shares(duplicates, row, json);
+            if (crash->rows[row].is_known) {
+                results_json_put_object(json, scenario_failure_info(crash->failure)->name);
+                put_shares(crash, row, json);
+                results_json_end_object(json);
+            }
             results_json_end_object(json);
         }
     }

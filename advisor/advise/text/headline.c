@@ -166,7 +166,8 @@ static void describe_gain(struct headline *h, uint32_t n)
     const struct advice *advice = h->advice;
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
     enum results_cost cost = claim_is_clear(&crash->claims[DELAY]) ? DELAY : RESULTS_COST_LOST_WORK;
-    bool is_cheaper = crash->claims[cost].state == CLAIM_BETTER && !crash->has_cost;
+    bool is_cheaper = crash->claims[cost].state == CLAIM_BETTER &&
+                      (!crash->has_cost || advice->choice.disables_recovery);
     int i = find_total(advice, true);
     results_text_format(&h->text, n == 1 ? "the change below " : "the %" PRIu32 " changes below ",
                         n);

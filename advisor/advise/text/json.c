@@ -251,6 +251,7 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
     put_or_zero(&json, "undisturbed_ns",
                 advice->effects[SCENARIO_FAILURE_KILLED].current.costs[RESULTS_COST_FAULTLESS].p50);
     advice_effects_json(advice, &json);
+    advice_recovery_json(advice, &json);
     put_optional(&json, "period_ns", job->input.rates.types != 0, (double)advice_period_ns(advice));
     advise_monthly_json(&job->input, "month_today", &advice->month_current, &json);
     advise_monthly_json(&job->input, "month_with_lines", &advice->month_recommended, &json);

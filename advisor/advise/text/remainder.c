@@ -49,10 +49,11 @@ static void describe_exemption(const struct advice *advice, const struct hazard_
     }
 }
 
-// The decision on duplicate rows has already named these.
+// The decisions on job recovery and on duplicate rows have already named these.
 static bool is_decided_above(const struct advice *advice, const struct hazard *hazard)
 {
     return advice_holds(advice, hazard) ||
+           (hazard == hazard_find("RECOVERY-OFF") && advice->choice.disables_recovery) ||
            (hazard == hazard_find("SINK-TWICE") &&
             (advice->with_held.n_findings > 0 ||
              advice->duplicates.rows[ADVICE_SINK_COMPACT].is_known));
@@ -290,6 +291,8 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
     if (advice->n_remedies > 0 && remedies_max > 0) {
         advice_print_remedies(advice, remedies_max, page);
     }
+    advice_describe_recovery(advice, &next);
+    print_line(page, "Recovery", RESULTS_PLAIN, &next);
     advice_describe_remaining(advice, &next);
     print_line(page, "Remains", RESULTS_YELLOW, &next);
     results_fault_counts_describe(&advice->faults, &next);

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What job recovery itself gains after a crash, compared with high availability alone.
+#ifndef RECOUP_ADVISOR_ADVISE_RECOVERY_H
+#define RECOUP_ADVISOR_ADVISE_RECOVERY_H
+
+#include "advisor/advise/advice.h"
+
+// The change that disables job recovery because it does harm. Its rule is TUNING, since only the
+// runs show that.
+struct hazard_finding advice_recovery_removal(const struct hazard_context *context);
+// Disables job recovery in a choice if the user has enabled it, and it is clearly worse.
+void advice_review_recovery(struct advice *advice, struct advice_choice *choice);
+// Fills `recovery` from the plan. A part of advice_find.
+void advice_measure_recovery(struct advice *advice);
+
+#endif

@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The advice tests job recovery itself, and shows a crash among the sides of held fixes."""
+import unittest
+
+import formats
+from support import SAFE, Case, unwrapped
+
+RECOVERY = 'execution.batch.job-recovery.enabled'
+HEAD = """version: 1
+name: job
+profile: flink-1.20
+config-file: config.yaml
+cluster: {workers: 2, slots: 2}
+job:
+  stages:
+"""
+PRUNED = HEAD + """\
+    - {name: days, parallelism: 1, duration: 10 s, output: 1 mb, source: {connector: filesystem}}
+    - {name: facts, parallelism: 12, duration: 4 min, output: 9 mb, inputs: [{from: days}],
+       source: {connector: hive-pruned, filter-keeps: 10%}}
+    - {name: join, parallelism: 4, duration: 3 min, inputs: [{from: facts}, {from: days}]}
+"""
+PLAIN = HEAD + """\
+    - {name: read, parallelism: 8, duration: 2 min, output: 9 mb, source: {connector: filesystem}}
+    - {name: write, parallelism: 8, duration: {uniform: {from: 2 min, to: 4 min}},
+       inputs: [{from: read}]}
+"""
+SINK = PLAIN.replace('slots: 2', 'slots: 4').replace('to: 4 min', 'to: 9 min') + """\
+    - {name: commit, parallelism: 8, duration: 1 s, commits: true,
+       inputs: [{from: write, exchange: pointwise}]}
+"""
+
+
+class RecoveryGain(Case):
+    def advice_for(self, job, options):
+        self.user.write('job.yaml', job)
+        self.user.write('config.yaml', formats.flat(options))
+        result = self.user.json('advise', 'job.yaml', '--no-tune')
+        return result, {line['key']: line['value'] for line in result['lines']}
+
+    def crash_means(self, *words):
+        """The delay, the lost work and the share of wrong output, from other seeds."""
+        (self.user.folder / 'runs.db').unlink(missing_ok=True)
+        self.user.run('run', 'job.yaml', '--failure=crash', '--runs=400', '--seed=7',
+                      '--db=runs.db', *words, codes=(0, 1))
+        return self.user.sql('runs.db', 'SELECT avg(effective_delay_ns), avg(job_lost_work_ns),'
+                             " avg(job_outcome = 'wrong-output') FROM run")[0]
+
+    def check_sides(self, result):
+        for side, value in ('without', 'false'), ('with', 'true'):
+            delay_ns, lost_ns, _ = self.crash_means(f'--set={RECOVERY}={value}')
+            shown = result['job_recovery'][side]
+            self.assertAlmostEqual(shown['effective_delay_ns'] / delay_ns, 1, delta=0.15)
+            self.assertAlmostEqual(shown['lost_work_ns'] / lost_ns, 1, delta=0.15)
+
+    def test_recovery_that_helps_stays(self):
+        result, lines = self.advice_for(PLAIN, SAFE)
+        self.assertNotIn(RECOVERY, lines)
+        self.check_sides(result)
+
+    def test_recovery_that_harms_is_disabled_and_stays_so(self):
+        result, lines = self.advice_for(PRUNED, SAFE)
+        self.assertEqual(lines[RECOVERY], 'false')
+        self.check_sides(result)
+        screen = unwrapped(self.user.run('advise', 'job.yaml', '--write').stdout)
+        self.assertIn('reduces the delay of a crash', screen)
+        self.assertRegex(screen, 'with high availability alone; .* with job recovery')
+        again = self.user.json('advise', 'job.yaml')
+        self.assertEqual(again['lines'], [])
+        self.check_sides(again)
+
+    def test_no_gain_is_shown_where_recovery_loses_rows(self):
+        result, lines = self.advice_for(PLAIN.replace('job:', 'job:\n  overwrite: true'), SAFE)
+        self.assertEqual(lines[RECOVERY], 'false')
+        self.assertIsNone(result['job_recovery'])
+
+    def test_held_fixes_show_their_effect_on_a_crash(self):
+        options = {key: value for key, value in SAFE.items()
+                   if key == RECOVERY or key.startswith('high-availability')}
+        result, lines = self.advice_for(SINK, options)
+        self.assertEqual(lines, {})
+        rows = {row['options']: row['killed'] for row in result['duplicates']}
+        self.assertGreater(rows['recommended']['unfinished_ppm'], 200_000)
+        self.assertEqual(rows['with-withheld']['unfinished_ppm'], 0)
+        self.assertAlmostEqual(rows['recommended']['wrong_output_ppm'] / 1e6,
+                               self.crash_means()[2], delta=0.03)
+        held_for = {each['rule']: each['death'] for each in result['withheld']}
+        self.assertNotIn('worker', held_for['WORKER-TIMER'])
+        self.assertIn('After a JobManager crash ',
+                      self.user.run('advise', 'job.yaml', '--no-tune').stdout)
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)
