@@ -12,17 +12,19 @@ static int predict(struct cli_advisor *advisor, const struct advise_input *input
 {
     struct advise_job job;
     if (advise_job_open(&job, input) == ADVISE_OK) {
-        char at[16];
+        char crash[MODEL_NAME_MAX + 80];
         cli_signals_watch(&advisor->shared.signals);
         struct advise_trials usual =
             advise_simulate(&job, &(struct advise_variant){0}, ADVISE_ONLY(SCENARIO_FAILURE_NONE));
         struct results_summary summary = advise_summarize(&job, usual.of[SCENARIO_FAILURE_NONE]);
         hazard_print_output_risks(&job.context, &drill->output_risks);
         drill_aim(drill, &job.scenario.config, summary.costs[RESULTS_COST_FAULTLESS].p50);
-        (void)snprintf(at, sizeof(at), "%.4f%%", 100 * drill->crash_share);
-        struct advise_trials trials = advise_simulate(&job, &(struct advise_variant){.at = at},
-                                                      ADVISE_ONLY(SCENARIO_FAILURE_KILLED));
-        drill->summary = advise_summarize(&job, trials.of[SCENARIO_FAILURE_KILLED]);
+        (void)snprintf(crash, sizeof(crash),
+                       "faults=[{when: {stage: \"%s\", finished: 50%%}, kill: master}]",
+                       drill->sink);
+        struct advise_trials trials = advise_simulate(&job, &(struct advise_variant){.set = crash},
+                                                      ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO));
+        drill->summary = advise_summarize(&job, trials.of[SCENARIO_FAILURE_SCENARIO]);
     }
     int code = cli_advisor_check(advisor, &job);
     advise_job_release(&job);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "advisor/postmortem/drill_target.h"
+#include "flink/hazards/check.h"
 #include "models/heap.h"
 #include "util/shell.h"
 #include "util/units.h"
@@ -95,12 +96,13 @@ static const struct platform {
     [DRILL_STANDALONE] = {"a standalone cluster", "process ID", {
         [STEP_START] = {"Run all commands in Flink's directory on the leading JobManager's host.",
          PREPARE},
-        [STEP_KILL] = {"The last command restarts a session cluster's JobManager. In application "
-         "mode, replace it with your standalone-job.sh command.",
+        [STEP_KILL] = {"The last command starts it again, in the same deployment mode.",
          "PID=$(only_one $(pgrep -af '^[^ ]*java .*ClusterEntry' | sed 's/$/ /' |\n"
          "    grep -F -e \"--configDir ${DRILL_CONF_DIR:?} \" |\n"
          "    cut -d' ' -f1 | " LEADER_FILTER ")) &&\n"
-         "  kill -9 \"$PID\" && FLINK_CONF_DIR=\"$DRILL_CONF_DIR\" bin/jobmanager.sh start\n"},
+         "  if pgrep -af java | grep -q \"^$PID .*ApplicationClusterEntry\"\n"
+         "  then START=${DRILL_START:?}; else START='bin/jobmanager.sh start'; fi &&\n"
+         "  kill -9 \"$PID\" && (export FLINK_CONF_DIR=\"$DRILL_CONF_DIR\"; eval \"$START\")\n"},
         [STEP_COLLECT] = {"First copy the logs of the other hosts to the folder $LOGS.",
          "cp log/*.log* \"${LOGS:?}\"\n"}}},
     // clang-format on
@@ -115,6 +117,7 @@ static const struct {
     {"DRILL_CONTAINER", "the name of the leading JobManager's container"},
     {"DRILL_APP", "the application ID, as shown by yarn application -list"},
     {"DRILL_CONF_DIR", "the absolute path of the cluster's configuration directory"},
+    {"DRILL_START", "your bin/standalone-job.sh start command, if the job is an application"},
 };
 
 static void describe_variables(struct results_text commands[STEP_COUNT], struct results_text *text)
@@ -141,7 +144,7 @@ static const char *median(char buffer[RESULTS_PAGE_WIDTH_MIN],
 }
 
 // Most ways of losing rows need a crash while the writers run. Earlier stages can overlap, so the
-// middle of the writers is measured from the end of the job.
+// start of the writers is measured from the end of the job.
 void drill_aim(struct drill *drill, const struct model_config *config, double duration_ns)
 {
     uint32_t parallelism[MODEL_STAGES_MAX] = {0};
@@ -156,27 +159,69 @@ void drill_aim(struct drill *drill, const struct model_config *config, double du
         parallelism[i] = model_expected_parallelism(config, i, parallelism);
         double stage_ns =
             fmax(1, parallelism[i] / slots) * (double)sim_law_mean_approximate(&stage->duration);
-        remaining_ns = is_committer ? remaining_ns + stage_ns : stage_ns / 2;
+        remaining_ns = is_committer ? remaining_ns + stage_ns : stage_ns;
         if (!is_committer) {
             memcpy(drill->sink, stage->name, sizeof(drill->sink));
         }
     }
     remaining_ns += (double)config->publish_ns;
-    drill->crash_share = duration_ns > remaining_ns ? 1 - remaining_ns / duration_ns : 0.5;
+    drill->start_share = duration_ns > remaining_ns ? 1 - remaining_ns / duration_ns : 0;
 }
 
-static void describe_wait(const struct drill *drill, struct results_text *text)
+// A session cluster does not run main() again, so it cannot stand in for an application.
+static void describe_start(const struct config *config, struct results_text *text)
+{
+    static const char *const modes[] = {
+        [CONFIG_MODE_UNKNOWN] =
+            "in the deployment mode of production. In application mode, each new JobManager runs "
+            "main() again, which a session cluster does not test",
+        [CONFIG_MODE_SESSION] = "in session mode, as in production",
+        [CONFIG_MODE_APPLICATION] =
+            "in application mode and with its real main(), which each new JobManager runs again"};
+
+    results_text_format(text, "Start the job with this configuration on a staging cluster, %s.",
+                        modes[config->mode]);
+}
+
+// Flink takes a snapshot only when a subtask finishes, and recovers no writer that finished later.
+static void describe_snapshot(struct hazard_check *check, struct results_text *text)
+{
+    const int64_t pause_ns = hazard_value(check, KEY_MIN_PAUSE).number;
+    const int64_t flush_ns = hazard_value(check, KEY_FLUSH_INTERVAL).number;
+
+    if (hazard_is_object_store(check)) {
+        results_text_add(
+            text, " On an object store, a writer is recovered only once its whole stage has "
+                  "finished. To test the output, wait for that, and crash before the job ends.");
+        return;
+    }
+    if (pause_ns > NS_PER_S) {
+        results_text_format(text,
+                            " To be in a snapshot, one must have finished at least %s after the "
+                            "writers started. If they are faster, set " KEY_MIN_PAUSE
+                            " to 1 s for the drill.",
+                            hazard_duration(pause_ns).text);
+    }
+    results_text_format(text, " Then wait a little over %s, until the snapshot is flushed.",
+                        hazard_duration(flush_ns).text);
+}
+
+static void describe_wait(const struct drill *drill, struct hazard_check *check,
+                          struct results_text *text)
 {
     const struct results_spread *duration = &drill->summary.costs[RESULTS_COST_FAULTLESS];
     char buffer[RESULTS_UNITS_SIZE];
 
-    results_text_add(text, "Wait until the sink's writers are about half done.");
+    results_text_add(
+        text, "Wait until Flink's web UI shows about half of the sink's writers as FINISHED.");
     if (duration->n > 0) {
         results_text_format(
-            text, " That is stage %s, after about %s.", drill->sink,
-            results_duration(buffer, (int64_t)(duration->p50 * drill->crash_share)));
+            text, " That is stage %s, which starts after about %s.", drill->sink,
+            results_duration(buffer, (int64_t)(duration->p50 * drill->start_share)));
     }
-    results_text_add(text, " Note the number of FINISHED subtasks in Flink's web UI.");
+    if (hazard_recovers(check)) {
+        describe_snapshot(check, text);
+    }
 }
 
 static void describe_kill(const struct platform *platform, struct results_text *text)
@@ -204,7 +249,8 @@ static void describe_prediction(const struct results_summary *summary, struct re
                                "beginning, or is RUNNING without a running subtask.");
         return;
     }
-    results_text_add(text, "Predicted by simulation: ");
+    results_text_add(
+        text, "For a crash just as half of the writers have finished, predicted by simulation: ");
     results_outcomes_describe(&summary->outcomes, text);
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
         results_text_format(text, "%s %s %s", i == 0 ? ". Medians:" : ";",
@@ -235,10 +281,11 @@ void drill_text(const struct drill *drill, const struct results_style *style,
     struct results_text commands[STEP_COUNT] = {0};
     struct results_text texts[STEP_COUNT] = {0};
     struct results_page page;
+    const struct hazard_context context = hazard_context_of_config(drill->config);
+    struct hazard_check check = {.context = &context};
 
-    results_text_add(&texts[STEP_START],
-                     "Start the job with this configuration on a staging cluster.");
-    describe_wait(drill, &texts[STEP_WAIT]);
+    describe_start(drill->config, &texts[STEP_START]);
+    describe_wait(drill, &check, &texts[STEP_WAIT]);
     describe_kill(platform, &texts[STEP_KILL]);
     describe_prediction(&drill->summary, &texts[STEP_WATCH]);
     results_text_add(&texts[STEP_COLLECT], "When the job has ended, analyse the logs.");
@@ -247,6 +294,11 @@ void drill_text(const struct drill *drill, const struct results_style *style,
                      "Compare the sorted rows of both outputs, or their count and a checksum. The "
                      "drill has passed only if they are equal, because a job that lost rows also "
                      "ends as FINISHED.");
+    results_text_add(&texts[STEP_COMPARE],
+                     hazard_recovers(&check)
+                         ? " If the line \"Writers\" of step 5 shows no recovered writer, the "
+                           "output was not tested; repeat the drill with a later crash."
+                         : " Job recovery is off, so the output of a recovery is not tested.");
     for (size_t i = 0; i < STEP_COUNT; i++) {
         if (platform->steps[i].text != NULL) {
             results_text_format(&texts[i], " %s", platform->steps[i].text);

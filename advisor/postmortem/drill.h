@@ -13,12 +13,12 @@ struct drill {                  // everything here is borrowed
     const struct config *config;
     const char *job;                // the scenario's path, or NULL
     char sink[MODEL_NAME_MAX];      // the stage that writes the output; "" without a job
-    double crash_share;             // of the job's duration, at which that stage runs
+    double start_share;             // of the job's duration, at which that stage starts
     struct results_text output_risks; // lost or duplicate rows; the caller releases it
     struct results_summary summary; // of runs with that crash; has no runs without a job
 };
 
-// Sets the sink and the time of the crash, for a job that takes `duration_ns` without a failure.
+// Sets the sink and the time of its start, for a job that takes `duration_ns` without a failure.
 void drill_aim(struct drill *drill, const struct model_config *config, double duration_ns);
 
 // Appends the instructions.

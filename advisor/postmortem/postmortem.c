@@ -123,6 +123,30 @@ static void put_outage(struct results_text *page, const struct story_failover *f
     }
 }
 
+// Until the job has finished, a writer that seems recovered may still run again.
+static bool knows_writers(const struct story *story, const struct story_failover *f)
+{
+    return f->end != STORY_NONE && strcmp(story->events[f->end].state, "FINISHED") == 0;
+}
+
+static void put_writers(struct results_text *page, const struct story *story,
+                        const struct story_failover *f)
+{
+    if (!knows_writers(story, f)) {
+        return;
+    }
+    if (f->kept_writers == 0) {
+        results_text_add(page, "Writers   none was recovered in these logs, so the output of a "
+                               "recovery was not tested\n");
+    } else {
+        results_text_format(
+            page,
+            "Writers   %" PRIu32 " of %" PRIu32
+            " finished writers were recovered; only the rows show if the output is right\n",
+            f->kept_writers, f->finished_writers);
+    }
+}
+
 static void put_kept(struct results_text *page, const struct story *story,
                      const struct judge_verdict *v, const struct story_failover *f)
 {
@@ -168,6 +192,7 @@ static void put_kept(struct results_text *page, const struct story *story,
         results_text_add(page, v->dropped ? "; then their partitions were deleted" : "");
     }
     results_text_add(page, v->failed ? ", and the job FAILED\n" : "\n");
+    put_writers(page, story, f);
 }
 
 static void put_outcome(struct results_text *page, const struct judge_verdict *v)
@@ -333,6 +358,7 @@ static void json_failover(struct results_json *json, const struct story *story,
     }
     results_json_put_u64(json, "finished", f->finished);
     results_json_put_u64(json, "ran_again", f->rerun);
+    results_json_put_optional(json, "recovered_writers", knows_writers(story, f), f->kept_writers);
     results_json_put_bool(json, "recovery_failed", verdict.recovery_failed);
     results_json_put_bool(json, "outputs_deleted", verdict.dropped);
     results_json_put_bool(json, "log_begins_late", f->begins_late);

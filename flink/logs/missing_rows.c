@@ -54,6 +54,12 @@ void missing_rows_observe(struct missing_rows *state, const struct story *story,
     if ((event->roles & SIGN_ROLE_SOURCE) != 0) {
         observe_source(state, event, is_scheduled);
     }
+    if ((event->roles & SIGN_ROLE_OUTPUT) != 0) {
+        (void)subtasks_set(&state->outputs, event->vertex, event->subtask, !is_scheduled);
+        if (is_scheduled) {
+            (void)subtasks_set(&state->inherited, event->vertex, event->subtask, false);
+        }
+    }
     if ((event->roles & SIGN_ROLE_PUBLISHED) != 0) {
         (void)subtasks_set(&state->writers, event->vertex, event->subtask, !is_scheduled);
         if (is_scheduled) {
@@ -62,8 +68,22 @@ void missing_rows_observe(struct missing_rows *state, const struct story *story,
     }
 }
 
+static void hand_over_writers(struct missing_rows *state, struct story_failover *failover)
+{
+    failover->finished_writers = state->n_inherited;
+    failover->kept_writers = failover->recovers_ms != 0 ? state->inherited.count : 0;
+    for (uint32_t i = 0; i < state->outputs.capacity; i++) {
+        const struct subtask_slot *slot = &state->outputs.slots[i];
+        if (slot->used) {
+            (void)subtasks_set(&state->inherited, slot->vertex, slot->subtask, slot->in);
+        }
+    }
+    state->n_inherited = state->inherited.count;
+}
+
 void missing_rows_conclude(struct missing_rows *state, struct story_failover *failover)
 {
+    hand_over_writers(state, failover);
     failover->revived = state->revived.count;
     // Flink logs nothing about a publication, which begins when the last subtask has finished.
     if (state->has_scheduled && state->active.count == 0) {
@@ -81,6 +101,8 @@ void missing_rows_release(struct missing_rows *state)
 {
     subtasks_release(&state->forward);
     subtasks_release(&state->sources);
+    subtasks_release(&state->outputs);
+    subtasks_release(&state->inherited);
     subtasks_release(&state->writers);
     subtasks_release(&state->moved);
     subtasks_release(&state->active);

@@ -16,6 +16,9 @@ struct missing_rows {
     // Of the current JobManager:
     struct subtasks active;  // subtasks that it has scheduled, and that have not finished
     struct subtasks revived; // source subtasks of which it has recovered a superseded attempt
+    struct subtasks outputs; // the finished writers of any sink
+    struct subtasks inherited; // those of earlier JobManagers that have not run again
+    uint32_t n_inherited;      // at this JobManager's start
     bool has_scheduled;
 };
 

@@ -163,6 +163,22 @@ static uint32_t count_list(const char *list)
     return count;
 }
 
+// The committers of Paimon and Iceberg are chained to an empty sink, which writes nothing.
+static bool writes_output(const char *line)
+{
+    static const char *const writers[] = {"Writer", "batch_writer"};
+    const char *committer = strstr(line, "Committer");
+
+    for (size_t i = 0; i < sizeof(writers) / sizeof(writers[0]); i++) {
+        const char *writer = strstr(line, writers[i]);
+
+        if (writer != NULL && (committer == NULL || writer < committer)) {
+            return true;
+        }
+    }
+    return committer == NULL && strstr(line, "Sink: ") != NULL;
+}
+
 static unsigned read_roles(const char *line)
 {
     bool is_input_format =
@@ -176,6 +192,7 @@ static unsigned read_roles(const char *line)
                         strstr(sink, "Committer") == NULL;
 
     return (is_published ? SIGN_ROLE_PUBLISHED : 0U) |
+           (writes_output(line) ? SIGN_ROLE_OUTPUT : 0U) |
            (strstr(line, "Source: ") != NULL ? SIGN_ROLE_SOURCE : 0U) |
            (strstr(line, "IcebergFilesCommitter") != NULL ? SIGN_ROLE_APPENDER : 0U) |
            (is_pre_commit ? SIGN_ROLE_PRE_COMMIT : 0U) |

@@ -89,7 +89,8 @@ enum sign_role {
     SIGN_ROLE_SOURCE = 16,
     SIGN_ROLE_PUBLISHED = 32, // a sink whose files the JobManager may publish
     SIGN_ROLE_FORWARD = 64,   // of PARALLELISM: the vertex is in a forward group
-    SIGN_ROLE_APPENDER = 128  // a committer whose every attempt adds the rows
+    SIGN_ROLE_APPENDER = 128, // a committer whose every attempt adds the rows
+    SIGN_ROLE_OUTPUT = 256    // it writes the rows of a sink of any kind
 };
 
 // What one line tells.

@@ -95,6 +95,7 @@ struct story_failover {
     uint32_t appended_twice;  // committers of Iceberg's default sink that ran again
     uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
     uint32_t published_again; // recovered writers whose files an earlier JobManager was publishing
+    uint32_t finished_writers, kept_writers; // at the death; of these, not scheduled again
     uint32_t revived;         // recovered source subtasks that an earlier JobManager had discarded
     uint32_t forward_group;   // event, from 1: the narrowest replayed one that ran again; 0: none
     bool begins_late;         // the start of the job is not in the logs

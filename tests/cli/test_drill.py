@@ -13,6 +13,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / 'records'))
+
+from records import recorded  # noqa: E402 - found through the line above
+
 RECOUP, ROOT = (Path(path).resolve() for path in sys.argv[1:3])
 FILE = "it's $(kill 1).yaml"
 # The file `pods` has "NAMESPACE SELECTOR NAME" per line, and `containers` has "SERVICE ID".
@@ -62,7 +66,8 @@ class Drill(unittest.TestCase):
                                'containers': containers, 'calls': ''}.items():
                 (folder / file).write_text(text)
             (folder / 'mock').chmod(0o700)
-            for tool in 'kubectl docker yarn ssh pgrep kill sleep recoup jobmanager.sh cp'.split():
+            for tool in ('kubectl docker yarn ssh pgrep kill sleep recoup jobmanager.sh cp'
+                         ' standalone-job.sh').split():
                 (folder / 'bin' / tool).symlink_to(folder / 'mock')
             for tool in 'cat cut find grep mktemp sed seq'.split():
                 (folder / 'bin' / tool).symlink_to(shutil.which(tool))
@@ -164,6 +169,30 @@ class Drill(unittest.TestCase):
         self.assertNotIn('jobmanager.sh', self.calls)
         self.assertEqual(self.kills(config, processes='5 java --configDir /conf2\n' + own,
                                     DRILL_CONF_DIR='/conf'), ['kill -9 6'])
+
+    def test_an_application_is_not_restarted_as_a_session_cluster(self):
+        config = 'high-availability.type: zookeeper\n'
+        own = {'processes': '6 java StandaloneApplicationClusterEntryPoint --configDir /conf\n',
+               'DRILL_CONF_DIR': '/conf'}
+        self.assertEqual(self.kills(config, **own), [])
+        self.assertEqual(self.kills(config, **own, DRILL_START='bin/standalone-job.sh start'),
+                         ['kill -9 6'])
+        self.assertIn('standalone-job.sh start', self.calls)
+        self.assertNotIn('jobmanager.sh', self.calls)
+
+    def test_the_crash_waits_for_a_durable_snapshot(self):
+        for scheme, phrase in ('hdfs', 'at least 3 min after'), ('s3', 'its whole stage'):
+            self.kills('high-availability.type: zookeeper\n'
+                       f'high-availability.storageDir: {scheme}://ha/flink\n'
+                       'execution.batch.job-recovery.enabled: true\n')
+            self.assertIn(phrase, ' '.join(self.text.split()))
+
+    def test_postmortem_counts_the_recovered_writers_of_real_drills(self):
+        for name, writers in ('clear-insert', 3), ('clear-insert-long-pause', 0):
+            command = [RECOUP, 'postmortem', recorded('drills') / name]
+            result = json.loads(subprocess.check_output([*command, '--format=json']))
+            self.assertEqual(result['failovers'][0]['recovered_writers'], writers)
+            self.assertEqual(b'was not tested' in subprocess.check_output(command), writers == 0)
 
     def test_the_prediction_begins_with_bad_outcomes(self):
         arguments = 'docs/examples/deployment.yaml', 'docs/examples/my-job.yaml', '--runs', '20'
