@@ -86,7 +86,7 @@ class OwnJobs(Case):
 
     def test_the_pauses_of_a_long_job_are_all_measured(self):
         shutil.copytree(CASES / 'first-use', self.user.folder, dirs_exist_ok=True)
-        screen = self.user.run('sweep', 'daily-sales.yaml', '--db', 'sales.db').stdout
+        self.user.run('sweep', 'daily-sales.yaml', '--db', 'sales.db')
         assert_screen_equals_sql(self, 'sales.db')
         delays = [delay for delay, in self.user.sql(
             'sales.db', 'SELECT delay_min FROM v_setting WHERE heartbeat_timeout_s AND'

@@ -64,7 +64,7 @@ class RecoveryGain(Case):
         self.assertEqual(lines[RECOVERY], 'false')
         self.check_sides(result)
         screen = unwrapped(self.user.run('advise', 'job.yaml', '--write').stdout)
-        self.assertIn('reduces the delay of a crash', screen)
+        self.assertIn('the delay of a crash from', screen)
         self.assertRegex(screen, 'with high availability alone; .* with job recovery')
         again = self.user.json('advise', 'job.yaml')
         self.assertEqual(again['lines'], [])

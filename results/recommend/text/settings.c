@@ -432,8 +432,9 @@ static bool can_omit(const struct table_builder *b, uint32_t axis)
             return false;
         }
     }
-    return b->effects[axis] <= EFFECT_SMALL && survey->axes[axis].unused == NULL && survey->axes[axis].n_values <= SURVEY_GROUPS_MAX &&
-           !b->style->verbose && b->study->objective == NULL;
+    return b->effects[axis] <= EFFECT_SMALL && survey->axes[axis].unused == NULL &&
+           survey->axes[axis].n_values <= SURVEY_GROUPS_MAX && !b->style->verbose &&
+           b->study->objective == NULL;
 }
 
 // Lists the axes that tables show, and marks the omitted ones. Returns the number of the former.
