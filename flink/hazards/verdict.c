@@ -53,10 +53,10 @@ static const struct {
     const char *unseen; // what Recoup cannot see; NULL if the gap is of another kind
 } gaps[GAP_COUNT] = {
     [GAP_JOB] = {"job", "the job"},
-    [GAP_SOURCE] = {"source", "a source's connector"},
+    [GAP_SOURCE] = {"source", "a source"},
     [GAP_SINK] = {"sink", "the sink"},
     [GAP_WRITE_MODE] = {"write-mode", "the write mode"},
-    [GAP_EDGES] = {"forward-edges", "forward edges"},
+    [GAP_EDGES] = {"forward-edges", "the edges"},
     [GAP_VERSION] = {"version", "Flink's version"},
     [GAP_MODE] = {"deployment-mode", "the deployment mode"},
     [GAP_MAIN] = {"main", "main()"},
@@ -261,7 +261,7 @@ static void describe(const struct verdict *verdict, struct results_text *text)
     }
     results_text_char(text, '.');
     if (verdict->lacks[GAP_MAIN] || verdict->lacks[GAP_MODE]) {
-        results_text_add(text, " An application's main() must be safe to repeat (MAIN-AGAIN).");
+        results_text_add(text, " An application's main() must be repeatable (MAIN-AGAIN).");
     } else if (verdict->state == NOT_TESTED && !verdict->lacks[GAP_RECOVERY]) {
         results_text_add(text, " Test it with recoup advise --drill.");
     }
