@@ -70,7 +70,13 @@ void output_commit(struct model_world *w, uint32_t attempt)
         const struct model_world_stage *writers = &w->stages[edge->producer];
         uint32_t first = 0;
         uint32_t count = writers->parallelism;
+        bool shares_writers = edge->exchange != RECOUP_POINTWISE || count < stage->parallelism;
 
+        // Such a sink has one committer, even if a scenario gives it to a wider stage.
+        if (appends_again && shares_writers &&
+            committer->gid + 1 < stage->gid_first + stage->parallelism) {
+            continue;
+        }
         if (edge->exchange == RECOUP_POINTWISE) {
             recoup_pointwise_producers(writers->parallelism, stage->parallelism,
                                        committer->gid - stage->gid_first, &first, &count);
