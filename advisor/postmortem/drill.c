@@ -143,6 +143,14 @@ static const char *median(char buffer[RESULTS_PAGE_WIDTH_MIN],
     return spread->n > 0 ? results_cost_format(buffer, cost, (int64_t)spread->p50) : "unknown";
 }
 
+// A scenario can also name the sink at its writers, which read a shuffle with many subtasks.
+static bool only_commits(const struct model_stage *stage, uint32_t parallelism)
+{
+    return stage->n_inputs > 0 && !stage->is_published && !stage->empties_folder &&
+           !stage->writes_directly && (stage->commits || stage->has_known_sink) &&
+           (parallelism == 1 || stage->inputs[0].exchange == RECOUP_POINTWISE);
+}
+
 // Most ways of losing rows need a crash while the writers run. Earlier stages can overlap, so the
 // start of the writers is measured from the end of the job.
 void drill_aim(struct drill *drill, const struct model_config *config, double duration_ns)
@@ -153,10 +161,9 @@ void drill_aim(struct drill *drill, const struct model_config *config, double du
 
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
-        bool is_committer = stage->n_inputs > 0 && !stage->is_published && !stage->empties_folder &&
-                            (stage->commits || stage->has_known_sink);
 
         parallelism[i] = model_expected_parallelism(config, i, parallelism);
+        bool is_committer = only_commits(stage, parallelism[i]);
         double stage_ns =
             fmax(1, parallelism[i] / slots) * (double)sim_law_mean_approximate(&stage->duration);
         remaining_ns = is_committer ? remaining_ns + stage_ns : stage_ns;
