@@ -57,6 +57,14 @@ static void put_lines(struct results_json *json, const struct tradeoff_changes *
     results_json_end_array(json);
 }
 
+// Scripts look up a setting in these lists even if most of its runs fail.
+static bool has_empty_range(const struct tradeoff *tradeoff, uint32_t axis)
+{
+    const struct survey *survey = tradeoff->survey;
+    return tradeoff->verdict == TRADEOFF_HARMFUL && survey_has_unified_rule(survey) &&
+           survey->axes[axis].is_log_setting;
+}
+
 static void put_possible_choices(struct results_json *json, const struct tradeoff *tradeoff)
 {
     const struct survey *survey = tradeoff->survey;
@@ -69,6 +77,9 @@ static void put_possible_choices(struct results_json *json, const struct tradeof
             for (uint32_t v = low; v <= high; v++) {
                 results_json_string(json, survey_stored_value(survey, a, v));
             }
+            results_json_end_array(json);
+        } else if (has_empty_range(tradeoff, a)) {
+            results_json_put_array(json, survey->axes[a].name);
             results_json_end_array(json);
         }
     }
@@ -124,12 +135,12 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
     results_json_put_object(json, "equally_good");
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         bool is_good[SURVEY_GROUPS_MAX];
-        if (!tradeoff_has_range(tradeoff, a)) {
+        if (!tradeoff_has_range(tradeoff, a) && !has_empty_range(tradeoff, a)) {
             continue;
         }
         (void)tradeoff_find_good_values(tradeoff, a, is_good);
         results_json_put_array(json, survey->axes[a].name);
-        for (uint32_t v = 0; v < survey->axes[a].n_values; v++) {
+        for (uint32_t v = 0; v < SURVEY_GROUPS_MAX; v++) {
             if (is_good[v]) {
                 results_json_string(json, survey_stored_value(survey, a, v));
             }
