@@ -333,7 +333,7 @@ const struct cli_command cli_lint = {
         "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
         "invalid. With --strict, it is 1 if any rule reports an error or a warning, in a "
         "configuration or in a scenario. Notes and suppressed rules never fail, nor do the "
-        "warnings of REPORT-RACE, FORWARD-EDGE, OVERWRITE, PRUNING-LOST and HYBRID-SOURCE.\n\n",
+        "warnings of REPORT-RACE, FORWARD-EDGE and the others that docs/ci.md lists.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

@@ -134,7 +134,7 @@ static void judge_sinks(const struct hazard_context *context, struct verdict *ve
     }
     if (sinks == NULL && job->is_known) {
         verdict->lacks[GAP_SINK] = hazard_job_has(job, JOB_UNKNOWN_SINK) || job->sinks == 0;
-        verdict->lacks[GAP_WRITE_MODE] =
+        verdict->lacks[GAP_WRITE_MODE] |=
             !verdict->lacks[GAP_SINK] && hazard_job_has(job, JOB_UNKNOWN_WRITE_MODE);
     }
 }
@@ -159,7 +159,13 @@ static void find_gaps(const struct hazard_context *context, struct verdict *verd
                          (context->scenario == NULL || context->scenario->lacks_profile);
     lacks[GAP_MODE] = hazard_main_mode(context) == CONFIG_MODE_UNKNOWN;
     lacks[GAP_MAIN] = hazard_main_mode(context) == CONFIG_MODE_APPLICATION && !is_sql;
-    lacks[GAP_RUN] = is_application || hazard_job_has(job, JOB_CACHE) || hazard_is_hybrid(&check);
+    // Each job of a script can have other options, of which only the last are known.
+    lacks[GAP_WRITE_MODE] =
+        script->hides_writes || script->second_job_line != 0 ||
+        (hazard_file(context) != NULL && config_missing(hazard_file(context)) != NULL);
+    lacks[GAP_RUN] = is_application ||
+                     hazard_value_is(&check, "execution.runtime-mode", "streaming") ||
+                     hazard_job_has(job, JOB_CACHE) || hazard_is_hybrid(&check);
     lacks[GAP_RECOVERY] = !hazard_recovers(&check);
     judge_sinks(context, verdict);
 }

@@ -193,6 +193,7 @@ struct config_script {
         uint32_t line, count;
     } unknown;
     struct config_sink *sinks;
+    bool hides_writes; // a table or a statement may write in a way that `sinks` does not show
     int64_t transaction_timeout_ns; // the shortest of a transactional sink; 0: there is none
     struct config_place deletion;   // of the rows of a table that a later job writes
     struct config_place creation;   // that fails if the script runs again

@@ -15,6 +15,8 @@ struct option_clause {
 struct table {
     const struct option_clause *options;
     bool has_primary_key;
+    bool is_described; // a script has its whole definition
+    bool is_reset;     // some of its options no longer apply
     bool is_ambiguous; // its definitions name different connectors
 };
 

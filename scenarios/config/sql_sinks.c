@@ -65,6 +65,8 @@ void sql_define_table(struct scanner *s, struct name name, struct name parent,
     table->has_primary_key = is_redefined && connector != NULL
                                  ? table->has_primary_key && has_primary_key(rest)
                                  : table->has_primary_key || has_primary_key(rest);
+    table->is_described |= table == &sql_qualified(s, parent)->table && sql_is(rest, "( WITH AS");
+    table->is_reset |= sql_is(rest, "RESET");
     table->is_ambiguous |=
         connector != NULL && !equals(option_of(s, table, "connector"), connector);
 }
@@ -101,12 +103,17 @@ static void read_write_mode(struct scanner *s, const struct table *table, struct
     } else if (is_connector(sink->connector, "iceberg")) {
         const char *hint = option_of(s, table, "upsert-enabled");
         sink->upserts =
+            !table->is_reset &&
             equals(hint != NULL ? hint : option_of(s, table, "write.upsert.enabled"), "true");
     } else if (is_connector(sink->connector, "hive")) {
         sink->compacts = equals(option_of(s, table, "auto-compaction"), "true");
     } else {
-        sink->upserts = table->has_primary_key;
+        sink->upserts = table->has_primary_key || option_of(s, table, "primary-key") != NULL;
     }
+    // Paimon's other types of table have other sinks, and Iceberg can overwrite by a hint.
+    s->result->hides_writes |= !table->is_described || table->is_reset ||
+                               option_of(s, table, "type") != NULL ||
+                               option_of(s, table, "overwrite-enabled") != NULL;
 }
 
 static bool is_same_kind(const struct config_sink *a, const struct config_sink *b)

@@ -218,6 +218,9 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
 {
     struct sql_token kind = sql_skip(first, "CREATE OR REPLACE ALTER TEMPORARY MATERIALIZED");
     const char *key = NULL, *value = NULL;
+    s->result->hides_writes |=
+        sql_is(first, "DELETE UPDATE MERGE CALL") ||
+        (sql_is(first, "EXECUTE") && sql_is(sql_token_at(first.end), "PLAN"));
     if (sql_is(first, "USE")) {
         struct sql_token second = sql_token_at(first.end), rest = sql_skip(second, "CATALOG");
         struct name name = sql_take_name(s, &rest);
@@ -259,6 +262,7 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     script->sources = NULL;
     script->unknown.count = 0;
     script->sinks = NULL;
+    script->hides_writes = false;
     script->transaction_timeout_ns = 0;
     script->deletion = script->creation = (struct config_place){0};
     // Definitions come first, so that the order of the overlays hides none.

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/config/config.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/metrics.h"
@@ -181,6 +182,24 @@ static void put_value(const struct path *path, uint32_t i, struct scenario_node 
     scenario_node_put(map, value);
 }
 
+static bool has_script(const struct scenario_loader *loader)
+{
+    const struct scenario_node *options = scenario_node_find(loader->root, "config");
+    return options != NULL && options->cluster != NULL && options->cluster->script.text != NULL;
+}
+
+// The script may be all that shows that the job can lose rows.
+static void replace_config_file(struct scenario_loader *loader, struct scenario_node *value)
+{
+    const bool had_script = has_script(loader);
+    scenario_config_file_apply(loader, value, SCENARIO_CONFIG);
+    if (had_script && !has_script(loader)) {
+        scenario_warning(loader, value->place,
+                         "this replaces the scenario's SQL script too, so its tables are not "
+                         "checked; add the script with --overlay");
+    }
+}
+
 static void path_apply(const struct path *path, struct scenario_node *value)
 {
     struct scenario_node *at = path->loader->root;
@@ -204,7 +223,7 @@ static void path_apply(const struct path *path, struct scenario_node *value)
             }
             if (i == 0 && strcmp(value->key, "config-file") == 0 &&
                 scenario_config_file_is_valid(value)) {
-                scenario_config_file_apply(path->loader, value, SCENARIO_CONFIG);
+                replace_config_file(path->loader, value);
             }
             return;
         }

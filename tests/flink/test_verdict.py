@@ -8,18 +8,19 @@ import unittest
 from outputs import (APPLICATION, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE, ROOT, SOURCE, OutputCase,
                      catalog, table)
 
-PAIMON = catalog('paimon') + INTO
+DEFINE = 'CREATE TABLE IF NOT EXISTS t (n INT);\n'
+PAIMON = catalog('paimon') + DEFINE + INTO
 # What each recorded program wrote to, and the name of its writers' stage.
 PROGRAMS = {
     'paimon-append': (PAIMON, 'hash-aggregate'),
-    'paimon-overwrite': (catalog('paimon') + OVERWRITE, 'hash-aggregate'),
+    'paimon-overwrite': (catalog('paimon') + DEFINE + OVERWRITE, 'hash-aggregate'),
     'paimon-fixed': (table('paimon', key=KEY) + INTO, 'sink'),
     'paimon-keyed-overwrite': (table('paimon', key=KEY) + OVERWRITE, 'sink'),
-    'iceberg-v2': ("SET 'table.exec.iceberg.use-v2-sink' = 'true';" + catalog('iceberg') + INTO,
-                   'hash-aggregate'),
-    'iceberg-overwrite': (catalog('iceberg') + OVERWRITE, 'hash-aggregate'),
+    'iceberg-v2': ("SET 'table.exec.iceberg.use-v2-sink' = 'true';" + catalog('iceberg') + DEFINE
+                   + INTO, 'hash-aggregate'),
+    'iceberg-overwrite': (catalog('iceberg') + DEFINE + OVERWRITE, 'hash-aggregate'),
     'iceberg-upsert': (table('iceberg', ", 'write.upsert.enabled' = 'true'", KEY) + INTO, 'sink'),
-    'hive-into': (catalog('hive') + INTO, 'hash-aggregate'),
+    'hive-into': (catalog('hive') + DEFINE + INTO, 'hash-aggregate'),
     'kafka-source': (table('filesystem') + INTO, 'hash-aggregate')}
 
 
@@ -62,6 +63,12 @@ class Verdict(OutputCase):
                 ('source', table('paimon') + 'INSERT INTO t SELECT * FROM elsewhere;'),
                 ('source', '', {}, named.replace('filesystem', 'other')),
                 ('write-mode', '', {}, named.replace('paimon', 'hive')),
+                ('write-mode', catalog('paimon') + INTO), ('write-mode', PAIMON + INTO),
+                ('write-mode', PAIMON + "EXECUTE PLAN 'more.json';"),
+                ('write-mode', PAIMON + "SET 'unclosed = 1;"),
+                ('write-mode', table('paimon', ", 'type' = 'format-table'") + INTO),
+                ('real-run', table('paimon', ", 'primary-key' = 'n'") + INTO, {},
+                 JOB.replace('1.20', '2.3')),
                 ('forward-edges', '', {}, named.replace('fixed-parallelism: true', '')),
                 ('deployment-mode', PAIMON, {'execution.target': None}),
                 ('main', '', APPLICATION, named), ('real-run', PAIMON, APPLICATION),
@@ -72,6 +79,20 @@ class Verdict(OutputCase):
                 self.given(*files)
                 output = self.lint()['output']
                 self.assertEqual((output['verdict'], output['missing'][0]), ('not-tested', gap))
+
+    def test_a_script_gives_its_sink_to_the_writers_of_a_scenario(self):
+        self.given(table('iceberg') + INTO)
+        usual = self.user.json('run', 'job.yaml', '--set=faults=[]')
+        self.assertEqual(usual['job']['outcome'], 'finished')
+        drill = self.user.run('advise', '--drill', 'job.yaml', '--config=flink.yaml',
+                              '--set=job.stages.write.sink=paimon', '--runs=2').stdout
+        self.assertIn('That is stage write,', ' '.join(drill.split()))
+
+    def test_a_script_is_not_dropped_silently(self):
+        self.given(table('filesystem') + OVERWRITE)
+        for overlay in [], ['--overlay=job.sql']:
+            done = self.user.run('run', 'job.yaml', '--config=flink.yaml', *overlay, codes=(0, 1))
+            self.assertEqual("replaces the scenario's SQL script" in done.stderr, not overlay)
 
     def test_a_configuration_alone_is_not_tested(self):
         self.given()
