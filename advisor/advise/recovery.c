@@ -15,7 +15,7 @@ struct hazard_finding advice_recovery_removal(const struct hazard_context *conte
     struct hazard_finding removal = {.hazard = hazard_find("TUNING"), .severity = HAZARD_NOTE};
     hazard_disable_recovery(&(struct hazard_check){.context = context, .finding = &removal});
     hazard_cost(&removal.fix,
-                "After a crash, this job does better if it restarts from the beginning.");
+                "After a crash, this job ends sooner or more reliably if it starts over.");
     return removal;
 }
 

@@ -54,14 +54,14 @@ class Answers(Workspace):
 
     def test_tables_name_their_units_and_the_other_settings(self):
         self.describe(SHORT, 'cluster: {workers: 1}')
-        screen = self.output('sweep', 'job.yaml', '--runs', 10)
+        screen = self.output('sweep', 'job.yaml', '--runs', 10, '--verbose')
         self.assertRegex(screen, r'\n\nWith min-pause 3 min, buffer-size 1 mb:\nflush-interval .*\n'
                                  r' +slot-\w+ +95% CI +\w+\n')
         self.assertRegex(screen, r'\n2 mb .* same ')
         self.assertNotRegex(screen, r'  0% ')
 
-    def test_a_timeout_that_looks_better_has_its_reason(self):
-        screen = self.recoup('sweep', 'daily.yaml', '--runs', 8, '--set',
+    def test_a_timeout_that_is_too_short_has_its_reason(self):
+        screen = self.recoup('sweep', 'daily.yaml', '--runs', 8, '--verbose', '--set',
                              'cluster.reconnect={uniform: {from: 0 s, to: 60 s}}')
         self.assertRegex(screen, r'2 min was not chosen: [^.]*\(WAIT-SHORT\)')
 

@@ -266,7 +266,8 @@ static void describe_costs(struct headline *h)
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         if (type != worst && severity_of(&effects[type]) > 1) {
             results_text_format(&h->text, "%s %s",
-                                n_others++ == 0 ? " More runs also end badly" : " and",
+                                n_others++ == 0 ? " Failed runs or wrong output also increase"
+                                                : " and",
                                 scenario_failure_occasion(type).text);
         }
     }
