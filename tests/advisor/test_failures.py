@@ -218,8 +218,9 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         advice = self.wide()
         self.assertNotIn(AUTO, values(advice))
         self.assertEqual(advice['withheld'][0]['harm'], 'slower')
-        hang, = [risk for risk in advice['risks'] if risk['rule'] == 'STORE-HANG']
-        self.assertRegex(hang['sentence'], 'not among the changes, because it makes every run')
+        # Without that fix, most recoveries hang, so the job is better off starting over.
+        self.assertEqual(advice['withheld'][0]['rule'], 'STORE-HANG')
+        self.assertEqual(values(advice)[RECOVERY], 'false')
         self.configure({**S3, RECOVERY: 'false'})
         self.assertNotIn(RECOVERY, values(self.wide()))
 

@@ -130,7 +130,7 @@ job:
     def test_the_drill_aims_at_the_sink_and_compares_the_output(self):
         screen = self.user.run('advise', '--drill', 'forward.yaml', '--config=fixed.yaml').stdout
         steps = re.split(r'(?m)^\d  ', screen)
-        wording.check('The crash comes in the middle of the stage write, at 10 min', steps[2])
+        wording.check('The crash comes while the stage write runs', steps[2])
         wording.check('The last step compares the output', steps[-1])
 
 
