@@ -291,8 +291,11 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
     if (advice->n_remedies > 0 && remedies_max > 0) {
         advice_print_remedies(advice, remedies_max, page);
     }
-    advice_describe_recovery(advice, &next);
-    print_line(page, "Recovery", RESULTS_PLAIN, &next);
+    // Remedies are listed if TaskManager failures cost the most, and then matter more than crashes.
+    if (advice->n_remedies == 0 || advice->choice.disables_recovery || page->style.verbose) {
+        advice_describe_recovery(advice, &next);
+        print_line(page, "Recovery", RESULTS_PLAIN, &next);
+    }
     advice_describe_remaining(advice, &next);
     print_line(page, "Remains", RESULTS_YELLOW, &next);
     results_fault_counts_describe(&advice->faults, &next);
