@@ -728,7 +728,7 @@ class Outcomes(Case):
         (job,) = self.report(old, worker, new.log)
         self.check(job, 'FINISHED', 50, [])
         self.assertEqual(self.rules(), [])
-        self.assertIn('Recovered 1 of 1 finished subtasks Unknown', self.text)
+        self.assertIn('Recovered 1 of 1 finished subtasks Writers', self.text)
 
     def test_the_options_name_the_cause_of_lost_events(self):
         pause = 'execution.batch.job-recovery.snapshot.min-pause'
