@@ -180,8 +180,8 @@ static void describe_start(const struct config *config, struct results_text *tex
 {
     static const char *const modes[] = {
         [CONFIG_MODE_UNKNOWN] =
-            "in the deployment mode of production. In application mode, each new JobManager runs "
-            "main() again, which a session cluster does not test",
+            ("in the deployment mode of production. In application mode, each new JobManager runs "
+             "main() again, which a session cluster does not test"),
         [CONFIG_MODE_SESSION] = "in session mode, as in production",
         [CONFIG_MODE_APPLICATION] =
             "in application mode and with its real main(), which each new JobManager runs again"};
