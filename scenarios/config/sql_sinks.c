@@ -3,7 +3,6 @@
 // The tables that SQL scripts write, create and delete. Options can hold secrets, so no result
 // contains their text.
 #define _POSIX_C_SOURCE 200809L
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -84,10 +83,20 @@ static struct symbol *database_of(struct scanner *s, struct name name)
 
 // --- sinks ---------------------------------------------------------------------------------------
 
+// strtoll depends on the locale, which the inputs of a simulation must not.
+static int64_t read_timeout_ms(const char *text)
+{
+    int64_t ms = 0;
+    for (text += strspn(text, " \t+"); *text >= '0' && *text <= '9' && ms <= INT32_MAX; text++) {
+        ms = ms * 10 + (*text - '0');
+    }
+    return ms;
+}
+
 static void note_transaction_timeout(struct scanner *s, const struct table *table)
 {
     const char *text = option_of(s, table, "properties.transaction.timeout.ms");
-    int64_t ms = text != NULL ? strtoll(text, NULL, 10) : 0;
+    int64_t ms = text != NULL ? read_timeout_ms(text) : 0;
     int64_t ns = ms > 0 && ms <= INT32_MAX ? ms * NS_PER_MS : CONFIG_TRANSACTION_TIMEOUT_NS;
     if (s->result->transaction_timeout_ns == 0 || ns < s->result->transaction_timeout_ns) {
         s->result->transaction_timeout_ns = ns;
