@@ -100,6 +100,10 @@ def check_sweep(user, seed):
         labels = {f'{name}={value.replace(" ", "")}' for name, value in values.items()}
         rows = rows_of(user, 'whole.db', settings, labels)
         assert rows and rows == rows_of(user, 'alone.db', settings, set()), (seed, values, rows)
+        if part['verdict'] == 'harmful':
+            # The axes stay in the JSON for programs that index them, but no value is good.
+            assert not any(part['equally_good'].values()), (seed, part)
+            continue
         for name, good in part['equally_good'].items():
             # A current value that stays for lack of evidence is not among the good ones.
             has_guess = any(row['verdict'] == 'best-guess' for row in selected['rows'])
