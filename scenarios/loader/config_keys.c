@@ -376,6 +376,9 @@ static struct scenario_option policy_row(struct scenario_loader *loader,
     case RECOUP_POLICY_DURATION:
         row.type = SCENARIO_DURATION;
         break;
+    case RECOUP_POLICY_INTEGER:
+        row.type = SCENARIO_COUNT64;
+        break;
     }
     return row;
 }
