@@ -3,11 +3,13 @@
 // `recoup fuzz`: searches for failures with random faults, and shrinks them.
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "campaigns/fuzz/fuzz.h"
 #include "cli/many.h"
 #include "cli/output.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/redact.h"
 
 #define NS_PER_S INT64_C(1000000000)
 #define SECONDS_DEFAULT 60
@@ -15,6 +17,7 @@
 static const struct cli_option fuzz_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a value in every run: min-pause=10s"},
     {"for", "TIME", CLI_TEXT, false, "search time, such as 30s, 5min or 2h (60s)"},
     {"runs", "N", CLI_NUMBER(1, UINT32_MAX), false, "make N runs instead, which is repeatable"},
     {"seed", "N", CLI_SEED, false, "random seed of the search (1)"},
@@ -54,6 +57,66 @@ static int read_options(struct fuzz *fuzz, const struct cli_arguments *arguments
     return CLI_DONE;
 }
 
+// Whether "PATH=VALUE" sets `key` or a part of it.
+static bool sets_key(const char *set, const char *key)
+{
+    size_t length = strlen(key);
+    return strncmp(set, key, length) == 0 && strspn(set + length, "=.[ ") > 0;
+}
+
+static int check_set(const char *set)
+{
+    static const struct {
+        const char *key, *remedy;
+    } reserved[] = {
+        {"faults", "use recoup run to choose the faults"},
+        {"stop-at", "remove this --set"},
+        {"seed", "use --seed"},
+        {"profile", "use --profile"},
+    };
+    for (size_t i = 0; i < sizeof(reserved) / sizeof(reserved[0]); i++) {
+        if (sets_key(set, reserved[i].key)) {
+            cli_complain("--set: fuzz sets '%s' for each run; %s", reserved[i].key,
+                         reserved[i].remedy);
+            return CLI_USAGE;
+        }
+    }
+    return CLI_DONE;
+}
+
+// `words` receives the options that repeat the overrides, and must outlive `fuzz`.
+static int read_overrides(struct cli_many *many, struct fuzz *fuzz, struct results_text *words)
+{
+    const struct cli_arguments *arguments = many->arguments;
+    int code = CLI_DONE;
+    results_text_add(words, results_text_string(&many->overrides.config_words));
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const struct cli_given *given = &arguments->given[i];
+        if (strcmp(fuzz_options[given->option].name, "set") == 0) {
+            code = cli_worse(code, check_set(given->value));
+            fuzz->is_audit_set = fuzz->is_audit_set || sets_key(given->value, "engine.audit");
+            results_text_add(words, " --set ");
+            scenario_set_quote(words, given->value);
+        }
+    }
+    fuzz->overrides = many->overrides.scenario;
+    fuzz->override_words = results_text_string(words);
+    return code;
+}
+
+// Warnings about generated values are omitted, because the user cannot act on them.
+static int check_sample(const struct fuzz *fuzz, struct scenario *sample)
+{
+    int status = scenario_or_exit(fuzz_load_sample(fuzz, sample));
+    cli_complain_input(sample->errors, sample->n_errors, NULL);
+    for (uint32_t i = 0; i < sample->n_warnings; i++) {
+        if (strcmp(sample->warnings[i].file, FUZZ_GENERATED_FILE) != 0) {
+            cli_complain_input(&sample->warnings[i], 1, "warning");
+        }
+    }
+    return status == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+}
+
 static int load_given(struct cli_many *many, struct fuzz *fuzz, struct scenario *scenario)
 {
     char profile[64];
@@ -61,8 +124,6 @@ static int load_given(struct cli_many *many, struct fuzz *fuzz, struct scenario 
     (void)snprintf(profile, sizeof(profile), "profile=%s",
                    fuzz->profile != NULL ? fuzz->profile : "");
     fuzz->given = scenario;
-    fuzz->overrides = many->overrides.scenario;
-    fuzz->config_words = results_text_string(&many->overrides.config_words);
     return cli_many_load(many, sets, fuzz->profile != NULL ? 2 : 1, scenario);
 }
 
@@ -79,7 +140,9 @@ static int exit_code(const struct fuzz *fuzz, bool is_interrupted)
     if (fuzz->n_groups > 0) { // unexplained failures come first
         return fuzz->groups[0].failure.hazard[0] == '\0' ? CLI_BUG : CLI_FAILED;
     }
-    return is_interrupted || fuzz->runs_incomplete > 0 ? CLI_INCOMPLETE : CLI_DONE;
+    bool has_skipped_all = fuzz->runs == 0 && fuzz->runs_skipped > 0;
+    return is_interrupted || has_skipped_all || fuzz->runs_incomplete > 0 ? CLI_INCOMPLETE
+                                                                          : CLI_DONE;
 }
 
 static int run_campaign(struct cli_many *many, struct fuzz *fuzz)
@@ -121,17 +184,24 @@ static int fuzz_execute(const struct cli_program *program, const struct cli_argu
     struct cli_many many;
     struct scenario scenario = {0};
     struct fuzz fuzz = {0};
+    struct results_text override_words = {0};
     int code = cli_many_init(&many, program, arguments, 0);
     if (code == CLI_DONE) {
         code = read_options(&fuzz, arguments);
     }
+    if (code == CLI_DONE) {
+        code = read_overrides(&many, &fuzz, &override_words);
+    }
     if (code == CLI_DONE && arguments->n_words > 0) {
         code = load_given(&many, &fuzz, &scenario);
+    } else if (code == CLI_DONE && fuzz.overrides.n_sets > 0) {
+        code = check_sample(&fuzz, &scenario);
     }
     if (code == CLI_DONE) {
         code = run_campaign(&many, &fuzz);
     }
     fuzz_release(&fuzz);
+    results_text_release(&override_words);
     scenario_release(&scenario);
     cli_many_release(&many);
     return code;

@@ -10,6 +10,7 @@
 
 #define SMALL_STAGES_MAX 3u
 #define SMALL_FAULTS_MAX 3u
+#define SAMPLES_MAX 200u
 
 static bool fail(struct fuzz *fuzz, const char *message)
 {
@@ -27,7 +28,7 @@ void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     if (fuzz->profile != NULL) {
         hazard_overrides_add(sets, "profile=%s", fuzz->profile);
     }
-    if (model_can_audit(&fuzz->given->config)) {
+    if (!fuzz->is_audit_set && model_can_audit(&fuzz->given->config)) {
         hazard_overrides_add(sets, "engine.audit=true");
     }
     results_text_release(&faults);
@@ -55,9 +56,22 @@ static int draw_run(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     fuzz_draw_scenario(fuzz->seed, run, fuzz->profile != NULL ? fuzz->profile : "flink-1.20", draw,
                        &text);
     if (scenario != NULL) {
-        status = scenario_parse(scenario, "fuzz.yaml", text.data, text.size, NULL);
+        struct scenario_overrides overrides = {.sets = fuzz->overrides.sets,
+                                               .n_sets = fuzz->overrides.n_sets};
+        status = scenario_parse(scenario, FUZZ_GENERATED_FILE, text.data, text.size, &overrides);
     }
     results_text_release(&text);
+    return status;
+}
+
+int fuzz_load_sample(const struct fuzz *fuzz, struct scenario *scenario)
+{
+    struct fuzz_draw draw;
+    int status = draw_run(fuzz, 0, &draw, scenario);
+    for (uint64_t run = 1; run < SAMPLES_MAX && status == SCENARIO_INVALID; run++) {
+        scenario_release(scenario);
+        status = draw_run(fuzz, run, &draw, scenario);
+    }
     return status;
 }
 
@@ -127,6 +141,22 @@ static bool add_example(struct fuzz_group *group, struct fuzz_example example)
     return at == 0;
 }
 
+// An override can contradict a drawn value. Any other invalid scenario ends the search.
+static bool skip_run(struct fuzz *fuzz, uint64_t run, const char *reason, int reason_bytes)
+{
+    if (fuzz->given != NULL || fuzz->overrides.n_sets == 0) {
+        (void)snprintf(fuzz->message, sizeof(fuzz->message), "cannot load run %" PRIu64 ": %.*s",
+                       run + 1, reason_bytes, reason);
+        return false;
+    }
+    if (fuzz->runs_skipped == 0 || run < fuzz->first_skipped_run) {
+        fuzz->first_skipped_run = run;
+        (void)snprintf(fuzz->skip_reason, sizeof(fuzz->skip_reason), "%.*s", reason_bytes, reason);
+    }
+    fuzz->runs_skipped++;
+    return true;
+}
+
 // Runs end in any order, so everything here is a sum or a minimum.
 static bool search_done(void *context, uint64_t run, const struct campaign_outcome *outcome)
 {
@@ -134,13 +164,12 @@ static bool search_done(void *context, uint64_t run, const struct campaign_outco
     const struct fuzz_verdict *verdict = &fuzz->verdict;
     struct fuzz_draw draw;
     if (outcome->end == CAMPAIGN_ANSWERED && outcome->bytes[0] == REPLY_INVALID) {
-        (void)snprintf(fuzz->message, sizeof(fuzz->message), "cannot load run %" PRIu64 ": %.*s",
-                       run + 1, (int)outcome->size - 1, (const char *)outcome->bytes + 1);
-        return false;
+        return skip_run(fuzz, run, (const char *)outcome->bytes + 1, (int)outcome->size - 1);
     }
     fuzz_verdict_receive(outcome, &fuzz->verdict);
     (void)draw_run(fuzz, run, &draw, NULL);
     fuzz->runs++;
+    fuzz->runs_unaudited += verdict->lacks_audit ? 1 : 0;
     fuzz->runs_incomplete += fuzz_verdict_is_incomplete(verdict) ? 1 : 0;
     if (verdict->has_result) {
         results_outcomes_add(&fuzz->outcomes, verdict->outcome, verdict->cause);

@@ -11,6 +11,7 @@
 #include "results/run/cost.h"
 
 #define FUZZ_EXAMPLES_MAX 8u
+#define FUZZ_GENERATED_FILE "generated scenario" // its name in the messages of the loader
 
 struct fuzz_example {
     uint64_t run;
@@ -32,8 +33,9 @@ struct fuzz_group { // the runs with one failure
 struct fuzz {
     // Inputs, all borrowed.
     const struct scenario *given; // the user's scenario, without faults; NULL: draw whole ones
-    struct scenario_overrides overrides; // with which `given` was loaded
-    const char *config_words;            // the options behind them, for commands; may be NULL
+    struct scenario_overrides overrides; // of `given`; its sets also change drawn scenarios
+    const char *override_words;          // the options behind them, for commands; may be NULL
+    bool is_audit_set;                   // the overrides decide on engine.audit
     const char *profile;          // NULL: that of `given`, or flink-1.20
     const char *folder;
     uint64_t seed;
@@ -45,6 +47,10 @@ struct fuzz {
     // Results.
     uint64_t runs;
     uint64_t runs_incomplete; // ended by events-max or a lack of memory
+    uint64_t runs_unaudited;
+    uint64_t runs_skipped; // the overrides made their scenarios invalid; not part of `runs`
+    uint64_t first_skipped_run;
+    char skip_reason[320]; // of that run
     int64_t search_ns;
     struct results_outcomes outcomes;
     uint64_t reached[FUZZ_KINDS][FUZZ_PHASES];
@@ -59,6 +65,9 @@ struct fuzz {
     struct fuzz_verdict verdict;
 };
 
+// Loads the first drawn scenario that is valid with the overrides, so that a wrong override is
+// reported before the search. Returns a code of scenario_load. Release `scenario` in any case.
+int fuzz_load_sample(const struct fuzz *fuzz, struct scenario *scenario);
 // Creates the output folder, so that a wrong path is reported before the search.
 bool fuzz_open(struct fuzz *fuzz);
 // Makes runs until a limit is reached or `events.drain` returns true.

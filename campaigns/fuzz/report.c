@@ -35,7 +35,7 @@ static void add_original(const struct fuzz *fuzz, uint64_t run, struct results_t
     fuzz_overrides(fuzz, run, &draw, &sets);
     results_text_add(text, "    Your job: recoup run ");
     results_shell_file(text, fuzz->given->path);
-    results_text_add(text, fuzz->config_words != NULL ? fuzz->config_words : "");
+    results_text_add(text, fuzz->override_words != NULL ? fuzz->override_words : "");
     results_text_format(text, " --seed %" PRIu64, draw.seed);
     for (uint32_t i = 0; i < sets.n_sets; i++) {
         results_text_add(text, " --set ");
@@ -93,6 +93,18 @@ static void add_coverage(const struct fuzz *fuzz, struct results_text *text)
     util_table_finish(&table, 2, text);
 }
 
+static void add_audit(const struct fuzz *fuzz, struct results_page *page)
+{
+    struct results_text words = {0};
+    results_text_format(&words,
+                        "The audit of the event log (engine.audit) was off in %" PRIu64
+                        " of %" PRIu64 " run%s. It needs job recovery, and the profile hardened "
+                        "with none of its policies turned off.",
+                        fuzz->runs_unaudited, fuzz->runs, plural(fuzz->runs));
+    results_page_line(page);
+    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &words);
+}
+
 static void add_next_steps(const struct fuzz_group *group, struct results_text *text)
 {
     if (group->path.size > 0) {
@@ -142,6 +154,14 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
                             "raise events-max or try -j 1.",
                             fuzz->runs_incomplete);
     }
+    if (fuzz->runs_skipped > 0) {
+        results_text_format(&words,
+                            " Skipped %" PRIu64
+                            " generated scenario%s that --set made invalid, first in run %" PRIu64
+                            " (%s).",
+                            fuzz->runs_skipped, plural(fuzz->runs_skipped),
+                            fuzz->first_skipped_run + 1, fuzz->skip_reason);
+    }
     results_page_paragraph(&page, "", 0, RESULTS_PLAIN, &words);
     results_causes_print(&fuzz->outcomes.causes, &page);
     for (uint32_t i = 0; i < fuzz->n_groups; i++) {
@@ -152,6 +172,9 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
         add_group(fuzz, group, &page);
     }
     add_coverage(fuzz, text);
+    if (fuzz->runs_unaudited > 0) {
+        add_audit(fuzz, &page);
+    }
     if (fuzz->n_groups > 0) {
         add_next_steps(&fuzz->groups[0], text);
     }

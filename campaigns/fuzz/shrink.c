@@ -14,7 +14,7 @@
 #define ADDED_LINES 4u // version, name, about and expect
 
 struct shrinker {
-    const char *name;
+    const struct scenario *original;
     const struct fuzz_failure *failure;
     bool is_isolated;
     struct sim_arena *arena;
@@ -45,13 +45,45 @@ static bool still_fails(struct shrinker *s, const struct scenario *scenario)
     return fuzz_verdict_find(&s->candidate, s->failure) != NULL;
 }
 
+// Whether the value is from the user's --set. The campaign's own overrides may shrink.
+static bool is_setting(const struct scenario_value *value)
+{
+    return value->origin == SCENARIO_OVERRIDE &&
+           strncmp(value->path, "faults", strlen("faults")) != 0 &&
+           strcmp(value->path, "seed") != 0 && strcmp(value->path, "engine.audit") != 0;
+}
+
+static bool states_value(const struct scenario *scenario, const struct scenario_value *wanted)
+{
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        if (strcmp(value->path, wanted->path) == 0) {
+            return value->origin != SCENARIO_PRESET && value->origin != SCENARIO_DEFAULT &&
+                   strcmp(value->value, wanted->value) == 0;
+        }
+    }
+    return false;
+}
+
+// The file must show the failure under the settings that the user is testing.
+static bool keeps_settings(const struct shrinker *s, const struct scenario *candidate)
+{
+    for (uint32_t i = 0; i < s->original->n_values; i++) {
+        const struct scenario_value *value = &s->original->values[i];
+        if (is_setting(value) && states_value(s->best, value) && !states_value(candidate, value)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static enum attempt try_edit(struct shrinker *s, const struct scenario *from,
                              enum scenario_edit edit, uint32_t index)
 {
     struct scenario *next = &s->slots[s->best == &s->slots[0] ? 1 : 0];
     results_text_clear(&s->text);
     results_text_add(&s->text, "version: 1\nname: ");
-    util_yaml_scalar(&s->text, s->name);
+    util_yaml_scalar(&s->text, s->original->name);
     results_text_char(&s->text, '\n');
     if (!scenario_simplify(from, edit, index, false, &s->text)) {
         return NO_EDIT;
@@ -60,7 +92,7 @@ static enum attempt try_edit(struct shrinker *s, const struct scenario *from,
     scenario_release(next);
     if (scenario_or_exit(scenario_parse(next, "shrunk.yaml", s->text.data, s->text.size, NULL)) !=
             SCENARIO_OK ||
-        !still_fails(s, next)) {
+        (edit != SCENARIO_EDIT_NONE && !keeps_settings(s, next)) || !still_fails(s, next)) {
         return REJECTED;
     }
     s->best = next;
@@ -123,7 +155,7 @@ bool fuzz_shrink(const struct scenario *scenario, const struct fuzz_failure *fai
                  struct results_text *body)
 {
     struct shrinker *s = util_calloc(1, sizeof(*s));
-    s->name = scenario->name;
+    s->original = scenario;
     s->failure = failure;
     s->is_isolated = is_isolated;
     s->arena = arena;

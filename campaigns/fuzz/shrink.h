@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reduces a scenario to a smaller one with the same failure.
+// Reduces a scenario to a smaller one with the same failure and the same values from --set.
 #ifndef RECOUP_CAMPAIGNS_FUZZ_SHRINK_H
 #define RECOUP_CAMPAIGNS_FUZZ_SHRINK_H
 

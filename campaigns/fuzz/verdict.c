@@ -126,6 +126,8 @@ void fuzz_verdict_read(const struct scenario *scenario, int error,
 {
     clear(verdict);
     verdict->n_stages = scenario->config.n_stages;
+    verdict->lacks_audit =
+        !scenario->config.engine.is_audited || !model_can_audit(&scenario->config);
     if (error == 0) {
         read_result(result, verdict);
     } else if (error != SIM_ENOMEM) {

@@ -28,6 +28,7 @@ struct fuzz_failure {
 struct fuzz_verdict {
     bool has_result; // false: the run aborted or ran out of memory
     bool is_limited; // it reached the scenario's events-max
+    bool lacks_audit; // engine.audit was off or had no effect; false after a crash
     enum model_job_state state;
     enum model_outcome outcome;
     enum model_root_cause cause; // of a bad outcome

@@ -113,6 +113,30 @@ class Fuzz(unittest.TestCase):
         for name in set(self.files()) - {'H35-W1.yaml'}:
             self.assert_reproduced(name)
 
+    def test_settings_reach_the_runs_and_the_files(self):
+        sets = '--set', 'min-pause=17s', '--set', 'cluster.workers=5'
+        for folder, job in ('generated', ()), ('given', (self.job(),)):
+            out = self.call('fuzz', *job, '--runs', 3, *sets, '-o', folder, codes=(3,),
+                            program=FINDING).stdout
+            self.assertIn('unexplained-T8.yaml', self.files(folder))
+            for text in self.files(folder).values():
+                self.assertRegex(text, r'(?s)min-pause: 17 s.*workers: 5')
+        self.assertRegex(out, 'Your job: .*' + ' '.join(sets))
+
+    def test_contradicted_scenarios_are_skipped(self):
+        out = self.call('fuzz', '--profile', 'hardened', '--runs', 20, '--set',
+                        'job.stages.s3.parallelism=2', codes=(0, 1)).stdout
+        self.assertRegex(' '.join(out.split()), r'Skipped 1?\d generated scenarios.*s3')
+
+    def test_runs_without_the_audit_are_reported(self):
+        job = self.job(more='config: {execution.batch.job-recovery.enabled: true}\n')
+        command = 'fuzz', '--profile', 'hardened', '--runs', 2
+        self.assertNotIn('audit', self.call(*command, job).stdout)
+        for setting in 'engine.audit=false', 'config.recoup.snapshot.timeout=0s':
+            for words in (), (job,):
+                self.assertIn('(engine.audit) was off in 2 of 2 runs',
+                              self.call(*command, *words, '--set', setting).stdout)
+
     def test_prescribed_failures_are_no_findings(self):
         job = self.job(more='ha: none\nconfig: {restart-strategy.type: none}\n')
         self.assertRegex(self.call('fuzz', job, '--runs', 20).stdout, r'[1-9]\d* of\s+20\sruns')
@@ -153,7 +177,9 @@ class Fuzz(unittest.TestCase):
 
     def test_bad_input(self):
         for arguments in (('--for', '10'), ('--for', '0s'), ('--for', '-1s'), ('--runs', 0),
-                          ('--for', '1s', '--runs', 1), ('--profile', 'x'), ('missing.yaml',)):
+                          ('--for', '1s', '--runs', 1), ('--profile', 'x'), ('missing.yaml',),
+                          ('--set', 'x'), ('--set', 'cluster.wrokers=1'), ('--set', 'faults=[]'),
+                          ('--set', 'min-pause=soon'), ('--set', 'profile=hardened')):
             self.call('fuzz', *arguments, codes=(2,))
         self.assertIn('-o', self.call('fuzz', '-o', 'times.csv', codes=(7,)).stderr)
 
