@@ -445,12 +445,13 @@ struct model_config {
     uint64_t events_max; // 0: without a limit; else the run ends as TIMEOUT, `limited` set
 };
 
-// Whether the policies promise what engine.audit checks. They must be those of `hardened`, with
-// any snapshot timeout but 0.
+// Whether the policies promise what engine.audit checks. Every policy that `hardened` turns on must
+// be on. An experimental policy, which it leaves off, may have any value and must keep the
+// promises.
 static inline bool model_can_audit(const struct model_config *config)
 {
     for (enum recoup_policy i = 0; i < RECOUP_POLICY_COUNT; i++)
-        if ((config->options.policy[i] == 0) != (recoup_policy_info(i)->hardened == 0))
+        if (config->options.policy[i] == 0 && recoup_policy_info(i)->hardened != 0)
             return false;
     return config->profile == RECOUP_PROFILE_HARDENED && config->options.recovery_enabled;
 }

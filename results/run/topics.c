@@ -75,12 +75,13 @@ static void print_hazards_that_mention(const char *name, struct results_page *pa
 static void print_policies(const char *name, struct results_page *page)
 {
     static const char kind[] = "policy of the hardened profile, not available in Flink";
+    static const char experimental[] = "experimental policy, not available in Flink";
     for (int i = 0; i < RECOUP_POLICY_COUNT; i++) {
         const struct recoup_policy_info *policy = recoup_policy_info((enum recoup_policy)i);
         char key[96];
         (void)snprintf(key, sizeof(key), "recoup.%s", policy->key);
         if (strcmp(key, name) == 0 || hazard_numbers_include(policy->hazards, name)) {
-            define(page, key, kind, policy->doc);
+            define(page, key, policy->hardened != 0 ? kind : experimental, policy->doc);
         }
     }
     for (uint32_t i = 0; i < scenario_worker_policies_count(); i++) {

@@ -305,8 +305,8 @@ static enum scenario_units units_read(const struct scenario_option *row, const c
     return SCENARIO_UNITS_NO_NUMBER;
 }
 
-static const char *units_text(struct scenario_loader *loader, const struct scenario_option *row,
-                              int64_t value)
+const char *scenario_scalar_text(struct scenario_loader *loader, const struct scenario_option *row,
+                                 int64_t value)
 {
     char text[SCENARIO_UNITS_TEXT];
     switch (row->type) {
@@ -381,10 +381,12 @@ static bool bounds_check(struct scenario_loader *loader, const struct scenario_o
         scenario_error(loader, node->place, "%s must be more than 0", row->key);
     } else if (row->min == row->max) {
         scenario_error(loader, node->place, "%s must be %s, not %s", row->key,
-                       units_text(loader, row, row->min), scenario_quote(loader, node->text));
+                       scenario_scalar_text(loader, row, row->min),
+                       scenario_quote(loader, node->text));
     } else {
         scenario_error(loader, node->place, "%s must be from %s to %s, not %s", row->key,
-                       units_text(loader, row, row->min), units_text(loader, row, row->max),
+                       scenario_scalar_text(loader, row, row->min),
+                       scenario_scalar_text(loader, row, row->max),
                        scenario_quote(loader, node->text));
     }
     return false;
@@ -428,7 +430,7 @@ bool scenario_bind_scalar(struct scenario_loader *loader, const struct scenario_
     if (!bounds_check(loader, row, node, *value)) {
         return false;
     }
-    *canonical = units_text(loader, row, *value);
+    *canonical = scenario_scalar_text(loader, row, *value);
     return true;
 }
 

@@ -359,10 +359,10 @@ static const char *policy_choices(struct scenario_loader *loader,
     return text.text != NULL ? text.text : "";
 }
 
-// A policy as a row of the table, so that it is typed as everything else.
-static struct scenario_option policy_row(struct scenario_loader *loader,
-                                         const struct recoup_policy_info *info, const char *key)
+struct scenario_option scenario_policy_row(struct scenario_loader *loader,
+                                           const struct recoup_policy_info *info)
 {
+    const char *key = scenario_print(&loader->memory, POLICY_PREFIX "%s", info->key);
     struct scenario_option row = {.section = SCENARIO_SECTION_CONFIG, .key = key, .offset = 0};
     switch (info->kind) {
     case RECOUP_POLICY_BOOLEAN:
@@ -378,20 +378,10 @@ static struct scenario_option policy_row(struct scenario_loader *loader,
         break;
     case RECOUP_POLICY_INTEGER:
         row.type = SCENARIO_COUNT64;
+        row.max = INT64_MAX;
         break;
     }
     return row;
-}
-
-static const char *policy_text(struct scenario_loader *loader, const struct scenario_option *row,
-                               int64_t value)
-{
-    char text[SCENARIO_UNITS_TEXT];
-    if (row->type == SCENARIO_CHOICE) {
-        return scenario_choice_text(loader, row->choices, value);
-    }
-    scenario_units_duration_text(value, text);
-    return scenario_copy_text(&loader->memory, text);
 }
 
 static void bind_policies(struct scenario_loader *loader, const struct scenario_node *map)
@@ -400,19 +390,18 @@ static void bind_policies(struct scenario_loader *loader, const struct scenario_
     const char *detail = flink ? "profile flink-1.20" : "profile hardened";
     for (int p = 0; p < RECOUP_POLICY_COUNT; p++) {
         const struct recoup_policy_info *info = recoup_policy_info((enum recoup_policy)p);
-        const char *key = scenario_print(&loader->memory, POLICY_PREFIX "%s", info->key);
-        struct scenario_option row = policy_row(loader, info, key);
-        const struct scenario_node *node = scenario_node_find(map, key);
+        struct scenario_option row = scenario_policy_row(loader, info);
+        const struct scenario_node *node = scenario_node_find(map, row.key);
         int64_t fallback = flink ? info->flink : info->hardened;
         if (node == NULL) {
-            node = fallback_node(loader, policy_text(loader, &row, fallback), detail,
+            node = fallback_node(loader, scenario_scalar_text(loader, &row, fallback), detail,
                                  "Recoup's policies");
         }
         int64_t value = 0;
         const char *canonical = "";
         if (scenario_bind_scalar(loader, &row, node, &value, &canonical)) {
             loader->draft.config.options.policy[p] = value;
-            const char *path = scenario_key_path(loader, "config", key);
+            const char *path = scenario_key_path(loader, "config", row.key);
             if ((uint32_t)p < recoup__policies_always_stored() || value != fallback) {
                 scenario_record(loader, path, canonical, node);
             } else {

@@ -412,6 +412,9 @@ bool scenario_bind_row(struct scenario_loader *loader, const struct scenario_opt
 // Types a scalar only (no law, no text); the canonical text goes to `canonical`.
 bool scenario_bind_scalar(struct scenario_loader *loader, const struct scenario_option *row,
                           const struct scenario_node *node, int64_t *value, const char **canonical);
+// The canonical text of a value, which scenario_bind_scalar reads back.
+const char *scenario_scalar_text(struct scenario_loader *loader, const struct scenario_option *row,
+                                 int64_t value);
 // The parser of scenario_bind_scalar, without its messages.
 bool scenario_scalar_read(const struct scenario_option *row, const char *text, int64_t *value);
 void scenario_type_error(struct scenario_loader *loader, const struct scenario_node *node,
@@ -474,6 +477,10 @@ void scenario_follow_platform(struct scenario_loader *loader);
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config);
 // Applies an option that says how JobManagers are started. Returns whether it has an effect.
 bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node);
+
+// A policy of librecoup as a row of the option table, so that it is parsed and printed like one.
+struct scenario_option scenario_policy_row(struct scenario_loader *loader,
+                                           const struct recoup_policy_info *info);
 
 // The worker model's policies (H35 to H37), for lists.
 struct scenario_worker_policy_text {

@@ -5,6 +5,9 @@ target_compile_options(campaigns_test_planted PRIVATE
 target_link_options(campaigns_test_new_policy PRIVATE LINKER:--wrap=recoup__policies_always_stored)
 target_compile_options(campaigns_test_new_policy PRIVATE
     $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
+target_link_options(campaigns_test_experimental_policy PRIVATE LINKER:--wrap=recoup_policy_info)
+target_compile_options(campaigns_test_experimental_policy PRIVATE
+    $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
 target_link_options(campaigns_test_policies_off PRIVATE LINKER:--wrap=recoup_create)
 target_compile_options(campaigns_test_policies_off PRIVATE
     $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)

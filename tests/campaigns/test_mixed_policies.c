@@ -26,7 +26,8 @@ static void add_policy(struct results_text *set, enum recoup_policy policy, bool
     } else if (info->kind == RECOUP_POLICY_BOOLEAN) {
         results_text_add(set, value != 0 ? "true" : "false");
     } else {
-        results_text_format(set, "%" PRId64 " ns", value);
+        results_text_format(set, "%" PRId64 "%s", value,
+                            info->kind == RECOUP_POLICY_DURATION ? " ns" : "");
     }
 }
 

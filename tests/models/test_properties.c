@@ -88,6 +88,8 @@ static void turn_policy(struct results_text *text, uint32_t policy, bool to_hard
     results_text_format(text, "recoup.%s: ", info->key);
     if (info->kind == RECOUP_POLICY_DURATION)
         results_text_format(text, "%lld ms\n", (long long)(value / MILLI));
+    else if (info->kind == RECOUP_POLICY_INTEGER)
+        results_text_format(text, "%lld\n", (long long)value);
     else if (info->kind == RECOUP_POLICY_BOOLEAN)
         results_text_add(text, value != 0 ? "true\n" : "false\n");
     else

@@ -60,8 +60,10 @@ static void limits_of_options(void **state)
     ASSERT_LIMIT(s, options.write_buffer_bytes, 1, 0, "write_buffer_bytes");
     ASSERT_LIMIT(s, options.write_buffer_bytes, SIZE_MAX / 2, SIZE_MAX / 2 + 1, "write_buffer");
     for (unsigned i = 0; i < RECOUP_POLICY_COUNT; i++) {
+        enum recoup_policy_kind kind = recoup_policy_info((enum recoup_policy)i)->kind;
+
         ASSERT_LIMIT(s, options.policy[i], 0, -1, "policy");
-        if (recoup_policy_info((enum recoup_policy)i)->kind != RECOUP_POLICY_DURATION) {
+        if (kind == RECOUP_POLICY_BOOLEAN || kind == RECOUP_POLICY_CHOICE) {
             ASSERT_LIMIT(s, options.policy[i], 1, 2, "policy");
             ASSERT_LIMIT(s, options.policy[i], 1, 4, "policy");
         }

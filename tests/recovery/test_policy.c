@@ -13,10 +13,11 @@ static void every_row_is_complete(void **state)
 {
     (void)state;
     for (unsigned i = 0; i < RECOUP_POLICY_COUNT; i++) {
+        bool is_experimental = info(i)->flink == 0 && info(i)->hardened == 0;
         unsigned n = 0;
 
         assert_true(strlen(info(i)->key) > 0);
-        assert_true(info(i)->hazards[0] == 'H');
+        assert_true(info(i)->hazards[0] == 'H' || is_experimental);
         assert_true(info(i)->doc[strlen(info(i)->doc) - 1] == '.');
         while (n < 4 && info(i)->choices[n] != NULL) {
             n++;
@@ -29,9 +30,9 @@ static void every_row_is_complete(void **state)
         } else {
             assert_u64(n, 0);
             assert_i64(info(i)->flink, 0);
-            assert_true(info(i)->hardened > 0);
+            assert_true(info(i)->hardened >= 0);
         }
-        assert_true(info(i)->flink != info(i)->hardened);
+        assert_true(info(i)->flink != info(i)->hardened || is_experimental);
     }
 }
 

@@ -123,31 +123,14 @@ enum scenario_section scenario_row_section(const struct scenario_option *row)
 const char *scenario_policy_choices_text(struct scenario_loader *loader,
                                          const struct recoup_policy_info *info)
 {
-    struct scenario_buffer text = {0};
-    if (info->kind == RECOUP_POLICY_DURATION) {
-        return "duration";
-    }
-    if (info->kind == RECOUP_POLICY_BOOLEAN) {
-        return "true or false";
-    }
-    for (size_t i = 0;
-         i < sizeof(info->choices) / sizeof(info->choices[0]) && info->choices[i] != NULL; i++) {
-        scenario_buffer_print(&loader->memory, &text, "%s%s", i == 0 ? "one of " : ", ",
-                              info->choices[i]);
-    }
-    return text.text != NULL ? text.text : "";
+    const struct scenario_option row = scenario_policy_row(loader, info);
+    return info->kind == RECOUP_POLICY_BOOLEAN ? scenario_type_text(SCENARIO_BOOLEAN)
+                                               : scenario_row_value_text(loader, &row);
 }
 
 const char *scenario_policy_value_text(struct scenario_loader *loader,
                                        const struct recoup_policy_info *info, int64_t value)
 {
-    char text[SCENARIO_UNITS_TEXT];
-    if (info->kind == RECOUP_POLICY_BOOLEAN) {
-        return value != 0 ? "true" : "false";
-    }
-    if (info->kind == RECOUP_POLICY_CHOICE) {
-        return info->choices[value];
-    }
-    scenario_units_duration_text(value, text);
-    return scenario_copy_text(&loader->memory, text);
+    const struct scenario_option row = scenario_policy_row(loader, info);
+    return scenario_scalar_text(loader, &row, value);
 }
