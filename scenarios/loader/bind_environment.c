@@ -134,29 +134,6 @@ static void bind_ha(struct scenario_loader *loader)
 
 // --- storage -------------------------------------------------------------------------------------
 
-// The profile of a URI's scheme; -1: none is known. A path without scheme is a local one.
-static int scheme_profile(const char *uri)
-{
-    static const struct {
-        const char *scheme;
-        int kind;
-    } rows[] = {
-        {"hdfs", MODEL_STORAGE_HDFS}, {"viewfs", MODEL_STORAGE_HDFS}, {"s3", MODEL_STORAGE_S3},
-        {"s3a", MODEL_STORAGE_S3},    {"s3p", MODEL_STORAGE_S3},      {"s3n", MODEL_STORAGE_S3},
-        {"gs", MODEL_STORAGE_GCS},    {"file", MODEL_STORAGE_POSIX},  {"nfs", MODEL_STORAGE_NFS},
-    };
-    size_t size = strcspn(uri, ":/");
-    if (uri[size] != ':') {
-        return MODEL_STORAGE_POSIX;
-    }
-    for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-        if (strlen(rows[i].scheme) == size && strncmp(rows[i].scheme, uri, size) == 0) {
-            return rows[i].kind;
-        }
-    }
-    return -1;
-}
-
 static const struct scenario_option *storage_row(const char *key)
 {
     return scenario_options_find(SCENARIO_SECTION_STORAGE, key);
@@ -176,24 +153,51 @@ static const struct scenario_node *profile_default(struct scenario_loader *loade
     if (loader->draft.storage_dir == NULL) {
         return scenario_preset_node(loader, "storage");
     }
-    int kind = scheme_profile(loader->draft.storage_dir);
-    if (kind < 0) {
+    const struct scenario_storage_scheme *scheme =
+        scenario_storage_scheme_of(loader->draft.storage_dir);
+    // An assumed profile comes with further values, so it applies only if `storage` is absent.
+    if (scheme == NULL || scheme->source != NULL) {
         const struct scenario_node *node = storage_dir_node(loader);
         scenario_error(loader, node != NULL ? node->place : scenario_no_place(),
                        "no storage profile is known for the scheme of '%s'; write 'storage: ...'",
                        scenario_quote(loader, loader->draft.storage_dir));
         return NULL;
     }
-    return config_origin_node(loader,
-                              scenario_choice_text(loader, storage_row("profile")->choices, kind),
-                              "high-availability.storageDir");
+    return config_origin_node(loader, scheme->written, "high-availability.storageDir");
 }
 
 // file: may be a mounted server, and ideal is a choice to leave the world's storage aside.
-static bool contradicts(int kind, int from_scheme)
+static bool contradicts(enum model_storage_kind kind, const struct scenario_storage_scheme *scheme)
 {
-    return from_scheme >= 0 && kind != from_scheme && kind != MODEL_STORAGE_IDEAL
-           && !(from_scheme == MODEL_STORAGE_POSIX && kind == MODEL_STORAGE_NFS);
+    return scheme != NULL && kind != scheme->kind && kind != MODEL_STORAGE_IDEAL &&
+           !(scheme->kind == MODEL_STORAGE_POSIX && kind == MODEL_STORAGE_NFS);
+}
+
+// Compares a given profile with the scheme of the storage directory. Returns false after an error.
+static bool check_scheme(struct scenario_loader *loader, const struct scenario_node *given,
+                         enum model_storage_kind kind)
+{
+    const char *uri = loader->draft.storage_dir;
+    const char *name = scenario_storage_profile(kind)->name;
+    const struct scenario_storage_scheme *scheme =
+        uri != NULL ? scenario_storage_scheme_of(uri) : NULL;
+    if (!contradicts(kind, scheme) ||
+        overrides_option(loader, given, "high-availability.storageDir", true)) {
+        return true;
+    }
+    // The profile of this scheme is only an assumption, and the user may know a better one.
+    if (scheme->source != NULL) {
+        scenario_warning(loader, given->place,
+                         "storage is %s, but high-availability.storageDir is on %s://, which "
+                         "Recoup models like %s; remove 'storage' unless this is intended",
+                         name, scheme->scheme, scenario_storage_profile(scheme->kind)->name);
+        return true;
+    }
+    scenario_error(loader, given->place,
+                   "storage is %s, but config's high-availability.storageDir is '%s'; set or "
+                   "vary high-availability.storageDir instead",
+                   name, scenario_quote(loader, uri));
+    return false;
 }
 
 static bool bind_profile(struct scenario_loader *loader, const struct scenario_node *given,
@@ -206,13 +210,7 @@ static bool bind_profile(struct scenario_loader *loader, const struct scenario_n
         *kind = 0;
         return false;
     }
-    const char *uri = loader->draft.storage_dir;
-    if (given != NULL && uri != NULL && contradicts((int)*kind, scheme_profile(uri)) &&
-        !overrides_option(loader, node, "high-availability.storageDir", true)) {
-        scenario_error(loader, node->place,
-                       "storage is %s, but config's high-availability.storageDir is '%s'; set or "
-                       "vary high-availability.storageDir instead",
-                       canonical, scenario_quote(loader, uri));
+    if (given != NULL && !check_scheme(loader, given, (enum model_storage_kind) * kind)) {
         return false;
     }
     scenario_record(loader, "storage.profile", canonical, node);

@@ -128,6 +128,31 @@ static void HaTypesAndSchemes(void **state)
     }
 }
 
+static void AssumedSchemesOnlyWarn(void **state)
+{
+    static const struct {
+        const char *scheme, *storage;
+        bool warns;
+    } rows[] = {
+        {"oss", "hdfs", true},   {"wasb", "hdfs", true},  {"wasbs", "gcs", true},
+        {"webhdfs", "s3", true}, {"abfs", "s3", true},    {"abfss", "s3", true},
+        {"oss", "s3", false},    {"oss", "ideal", false}, {"unknown", "s3", false},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+        struct scenario s;
+        char more[256];
+        (void)snprintf(more, sizeof(more),
+                       "profile: hardened\nstorage: %s\n"
+                       "config: {high-availability.storageDir: %s://b/ha}\n",
+                       rows[i].storage, rows[i].scheme);
+        support_load_more(&s, more);
+        assert_text(support_value(&s, "storage.profile")->value, rows[i].storage);
+        assert_int_equal(mentions(&s, "remove 'storage'"), rows[i].warns);
+        scenario_release(&s);
+    }
+}
+
 // What does not contradict: a mounted server behind file:, and an ideal storage.
 static void CompatibleStorage(void **state)
 {
@@ -490,11 +515,17 @@ static void RestartStrategies(void **state)
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
-        cmocka_unit_test(LegacyFile),          cmocka_unit_test(NestedFile),
-        cmocka_unit_test(ProfileMustBeChosen), cmocka_unit_test(NotModelledKeys),
-        cmocka_unit_test(HaTypesAndSchemes),   cmocka_unit_test(CompatibleStorage),
-        cmocka_unit_test(SecretsAreNeverShown), cmocka_unit_test(SecretsOfOverrides),
-        cmocka_unit_test(UrlsLoseTheirUser), cmocka_unit_test(SizesHaveLimits),
+        cmocka_unit_test(LegacyFile),
+        cmocka_unit_test(NestedFile),
+        cmocka_unit_test(ProfileMustBeChosen),
+        cmocka_unit_test(NotModelledKeys),
+        cmocka_unit_test(HaTypesAndSchemes),
+        cmocka_unit_test(CompatibleStorage),
+        cmocka_unit_test(AssumedSchemesOnlyWarn),
+        cmocka_unit_test(SecretsAreNeverShown),
+        cmocka_unit_test(SecretsOfOverrides),
+        cmocka_unit_test(UrlsLoseTheirUser),
+        cmocka_unit_test(SizesHaveLimits),
         cmocka_unit_test(PrefixesMustBeKnown),
         cmocka_unit_test(TheNewerNameCounts),
         cmocka_unit_test(ValuesAreFlinks),
