@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // A batch master that survives being killed, in one file. It runs a toy job of two stages on one
-// worker with four slots: 40 subtasks "map", whose outputs 8 subtasks "reduce" all read. A subtask
-// is a timer that writes a small file; the files stand for the partitions that workers hold, so
-// they outlive the master, as workers do.
+// worker with four slots. 40 subtasks "map" read the splits of a source, and 8 subtasks "reduce"
+// read all their outputs. A subtask is a timer that writes a small file. The files stand for the
+// partitions that workers hold, so they outlive the master. At the end, DIRECTORY/result has each
+// of the source's rows, the numbers 0 to 599, exactly once.
 //
 //     master DIRECTORY [MILLISECONDS_PER_SUBTASK [RECORDING]]
 //
@@ -26,6 +27,17 @@
 enum { MAP, REDUCE, STAGES };
 enum { MAPS = 40, REDUCES = 8, SLOTS = 4, WORKER = 0, HELD_MAX = 1000,
        RESETS_MAX = 16, ANSWERS_MAX = 16 };
+enum { SPLITS_PER_MAP = 3, SPLITS = MAPS * SPLITS_PER_MAP, ROWS_PER_SPLIT = 5 };
+enum { UNASSIGNED = UINT8_MAX };
+
+struct coordinator {        // of the source; its bytes are its snapshot
+    uint8_t owners[SPLITS]; // the map that is reading or has read each split, or UNASSIGNED
+};
+
+struct snapshot { // taken, but not yet given to the library
+    uint32_t id, coordinator;
+    struct coordinator source;
+};
 
 struct slot { // runs one attempt
     uv_timer_t timer;
@@ -33,6 +45,7 @@ struct slot { // runs one attempt
     bool busy;
     uint32_t stage, subtask;
     uint64_t attempt;
+    uint32_t splits[SPLITS_PER_MAP], n_splits; // that this attempt has received
 };
 
 struct master {
@@ -46,10 +59,12 @@ struct master {
     bool ended;        // an earlier master committed the result, and died before its log was gone
     bool running;      // RECOVERED (or there is nothing to recover) has come
     bool report;       // answers that wait for next_event
-    uint32_t snapshots[ANSWERS_MAX], n_snapshots;
+    struct snapshot snapshots[ANSWERS_MAX];
+    uint32_t n_snapshots;
     uint32_t resets[RESETS_MAX], n_resets;
     struct recoup_partition held[HELD_MAX]; // the worker's partitions, for its report
     struct slot slots[SLOTS];
+    struct coordinator source;
     int exit_code;
 };
 
@@ -65,6 +80,68 @@ static struct master *master_of(struct recoup_host_engine *engine)
 }
 
 // ---------------------------------------------------------------------------------------------
+// The source's coordinator. Maps ask for one split at a time, so a rerun can get other splits.
+
+// Gives a map its next split. Returns false if the subtask has nothing more to read.
+static bool assign_split(struct coordinator *source, struct slot *slot)
+{
+    if (slot->n_splits == SPLITS_PER_MAP) {
+        return false;
+    }
+    for (uint32_t split = 0; split < SPLITS; split++) {
+        if (source->owners[split] == UNASSIGNED) {
+            source->owners[split] = (uint8_t)slot->subtask;
+            slot->splits[slot->n_splits++] = split;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool contains(struct recoup_range range, uint32_t stage, uint32_t subtask)
+{
+    return stage == range.stage && subtask >= range.first && subtask - range.first < range.count;
+}
+
+// A reset discards the output of its subtasks, so all their splits must be read again.
+static void return_splits(struct coordinator *source, struct recoup_range range)
+{
+    for (uint32_t split = 0; split < SPLITS; split++) {
+        if (contains(range, MAP, source->owners[split])) {
+            source->owners[split] = UNASSIGNED;
+        }
+    }
+}
+
+// The snapshot is a copy, because it must have the state of this moment, whenever it is delivered.
+static void take_snapshot(struct recoup_host_engine *engine, uint32_t snapshot,
+                          uint32_t coordinator)
+{
+    struct master *m = master_of(engine);
+
+    if (m->n_snapshots == ANSWERS_MAX) {
+        die("snapshot", "too many at once");
+    }
+    m->snapshots[m->n_snapshots++] = (struct snapshot){snapshot, coordinator, m->source};
+}
+
+// The snapshot also has the splits of maps that were running. A reset of those maps follows.
+static void restore_coordinator(struct recoup_host_engine *engine, uint32_t coordinator,
+                                const void *data, size_t size)
+{
+    struct master *m = master_of(engine);
+
+    if (coordinator == RECOUP_SHUFFLE) {
+        return;
+    }
+    if (size != sizeof m->source) {
+        die("restore", "the snapshot has the wrong size");
+    }
+    memcpy(&m->source, data, size);
+    printf("coordinator %" PRIu32 " gets %zu bytes\n", coordinator, size);
+}
+
+// ---------------------------------------------------------------------------------------------
 // The worker: outputs are files DIRECTORY/out/<stage>.<subtask>.<attempt>.
 
 static void output_path(const struct master *m, char *path, size_t size, uint32_t stage,
@@ -74,14 +151,67 @@ static void output_path(const struct master *m, char *path, size_t size, uint32_
              attempt);
 }
 
+static uint64_t output_bytes(const struct master *m, uint32_t stage, uint32_t subtask,
+                             uint64_t attempt)
+{
+    char path[4096];
+    struct stat status;
+
+    output_path(m, path, sizeof path, stage, subtask, attempt);
+    return stat(path, &status) == 0 ? (uint64_t)status.st_size : 0;
+}
+
+// Copies one of `n_parts` parts of a finished stage's rows. The library knows which attempts count.
+static void copy_rows(const struct master *m, uint32_t stage, uint32_t part, uint32_t n_parts,
+                      FILE *output)
+{
+    const struct recoup_job *job = recoup_host_job(m->host);
+    struct recoup_stage info;
+
+    recoup_stage(job, stage, &info);
+    for (uint32_t subtask = 0; subtask < info.parallelism; subtask++) {
+        struct recoup_subtask state;
+        char path[4096], row[16];
+
+        recoup_subtask(job, stage, subtask, &state);
+        output_path(m, path, sizeof path, stage, subtask, state.attempt);
+        FILE *input = fopen(path, "r");
+        while (input != NULL && fgets(row, sizeof row, input) != NULL) {
+            if (strtoul(row, NULL, 10) % n_parts == part) {
+                fputs(row, output);
+            }
+        }
+        if (input == NULL || ferror(input) || fclose(input) != 0) {
+            die(path, strerror(errno)); // a real engine reports the lost partition and continues
+        }
+    }
+}
+
+static FILE *create_file(const char *path)
+{
+    FILE *file = fopen(path, "w");
+
+    if (file == NULL) {
+        die(path, strerror(errno));
+    }
+    return file;
+}
+
 static void write_output(const struct master *m, const struct slot *slot)
 {
     char path[4096];
-    FILE *file;
 
     output_path(m, path, sizeof path, slot->stage, slot->subtask, slot->attempt);
-    file = fopen(path, "w");
-    if (file == NULL || fprintf(file, "output\n") < 0 || fclose(file) != 0) {
+    FILE *file = create_file(path);
+    for (uint32_t i = 0; i < slot->n_splits; i++) {
+        for (uint32_t row = 0; row < ROWS_PER_SPLIT; row++) {
+            fprintf(file, "%" PRIu32 "\n", slot->splits[i] * ROWS_PER_SPLIT + row);
+        }
+    }
+    if (slot->stage == REDUCE) {
+        copy_rows(m, MAP, slot->subtask, REDUCES, file);
+    }
+    if (ferror(file) || fclose(file) != 0) {
         die(path, strerror(errno));
     }
 }
@@ -97,7 +227,7 @@ static uint32_t list_outputs(struct master *m)
     snprintf(path, sizeof path, "%s/out", m->directory);
     stream = opendir(path);
     while (stream != NULL && (entry = readdir(stream)) != NULL) {
-        struct recoup_partition partition = {.bytes = 7, .worker = WORKER};
+        struct recoup_partition partition = {.worker = WORKER};
 
         if (sscanf(entry->d_name, "%" SCNu32 ".%" SCNu32 ".%" SCNx64, &partition.stage,
                    &partition.subtask, &partition.attempt) == 3
@@ -105,6 +235,7 @@ static uint32_t list_outputs(struct master *m)
             if (n == HELD_MAX) {
                 die(path, "holds too many outputs");
             }
+            partition.bytes = output_bytes(m, MAP, partition.subtask, partition.attempt);
             m->held[n++] = partition;
         }
     }
@@ -133,7 +264,7 @@ static void on_finished(uv_timer_t *timer)
     event.subtask_finished.subtask = slot->subtask;
     event.subtask_finished.attempt = slot->attempt;
     event.subtask_finished.worker = WORKER;
-    event.subtask_finished.bytes = 7;
+    event.subtask_finished.bytes = output_bytes(m, slot->stage, slot->subtask, slot->attempt);
     event.subtask_finished.has_partition = slot->stage == MAP;
     error = recoup_host_step(m->host, &event, &number);
     if (error != 0) {
@@ -142,6 +273,20 @@ static void on_finished(uv_timer_t *timer)
     printf("finished %" PRIu32 ".%" PRIu32 " event %" PRIu64 "\n", slot->stage, slot->subtask,
            number);
     schedule(m);
+}
+
+// A map asks for a split when it starts, and whenever it has read one.
+static void read_next_split(uv_timer_t *timer)
+{
+    struct slot *slot = timer->data;
+    struct master *m = slot->master;
+    uint64_t split_ms = (m->task_ms + SPLITS_PER_MAP - 1) / SPLITS_PER_MAP;
+
+    if (assign_split(&m->source, slot)) {
+        uv_timer_start(timer, read_next_split, split_ms, 0);
+    } else {
+        on_finished(timer);
+    }
 }
 
 static bool is_running(const struct master *m, uint32_t stage, uint32_t subtask)
@@ -185,9 +330,10 @@ static void commit_result(const struct master *m)
 
     snprintf(path, sizeof path, "%s/result", m->directory);
     snprintf(fresh, sizeof fresh, "%s/result.new", m->directory);
-    file = fopen(fresh, "w");
-    if (file == NULL || fprintf(file, "done\n") < 0 || fflush(file) != 0
-        || fsync(fileno(file)) != 0 || fclose(file) != 0 || rename(fresh, path) != 0) {
+    file = create_file(fresh);
+    copy_rows(m, REDUCE, 0, 1, file);
+    if (ferror(file) || fflush(file) != 0 || fsync(fileno(file)) != 0 || fclose(file) != 0 ||
+        rename(fresh, path) != 0) {
         die(path, strerror(errno));
     }
 }
@@ -213,7 +359,12 @@ static void schedule(struct master *m)
         if (!slot->busy && find_ready(m, &slot->stage, &slot->subtask)) {
             slot->busy = true;
             slot->attempt = m->epoch << 32 | ++m->attempts; // duty D8: never used before
-            uv_timer_start(&slot->timer, on_finished, m->task_ms, 0);
+            slot->n_splits = 0;
+            if (slot->stage == MAP) {
+                uv_timer_start(&slot->timer, read_next_split, 0, 0);
+            } else {
+                uv_timer_start(&slot->timer, on_finished, m->task_ms, 0);
+            }
         }
     }
 }
@@ -237,10 +388,16 @@ static bool next_event(struct recoup_host_engine *engine, struct recoup_event *e
         event->resets_done.reset = m->resets[m->n_resets - 1];
         return true;
     }
-    if (m->n_snapshots > 0) { // of the shuffle master, which has no state here
+    if (m->n_snapshots > 0) {
+        const struct snapshot *snapshot = &m->snapshots[m->n_snapshots - 1];
+
         event->type = RECOUP_EVENT_SNAPSHOT;
-        event->snapshot.snapshot = m->snapshots[m->n_snapshots - 1];
-        event->snapshot.coordinator = RECOUP_SHUFFLE;
+        event->snapshot.snapshot = snapshot->id;
+        event->snapshot.coordinator = snapshot->coordinator;
+        if (snapshot->coordinator != RECOUP_SHUFFLE) { // the shuffle master has no state here
+            event->snapshot.data = &snapshot->source;
+            event->snapshot.size = sizeof snapshot->source;
+        }
         return true;
     }
     return false;
@@ -267,17 +424,6 @@ static void stepped(struct recoup_host_engine *engine, const struct recoup_event
     }
 }
 
-static void take_snapshot(struct recoup_host_engine *engine, uint32_t snapshot,
-                          uint32_t coordinator)
-{
-    struct master *m = master_of(engine);
-
-    if (coordinator != RECOUP_SHUFFLE || m->n_snapshots == ANSWERS_MAX) {
-        die("snapshot", "not expected");
-    }
-    m->snapshots[m->n_snapshots++] = snapshot;
-}
-
 static void reset_subtasks(struct recoup_host_engine *engine, uint32_t reset, bool confirm,
                            const struct recoup_reset_range *ranges, uint32_t n_ranges)
 {
@@ -287,10 +433,10 @@ static void reset_subtasks(struct recoup_host_engine *engine, uint32_t reset, bo
         struct recoup_range range = ranges[i].range;
         printf("reset %" PRIu32 ".%" PRIu32 "+%" PRIu32 "\n", range.stage, range.first,
                range.count);
+        return_splits(&m->source, range);
         for (unsigned s = 0; s < SLOTS; s++) { // duties D11 and D13: what runs there is cancelled
             struct slot *slot = &m->slots[s];
-            if (slot->busy && slot->stage == range.stage && slot->subtask >= range.first
-                && slot->subtask - range.first < range.count) {
+            if (slot->busy && contains(range, slot->stage, slot->subtask)) {
                 uv_timer_stop(&slot->timer);
                 slot->busy = false;
             }
@@ -320,14 +466,6 @@ static void mark_finished(struct recoup_host_engine *engine, const struct recoup
     for (uint32_t i = range->first; i < range->first + range->count; i++) {
         printf("kept %" PRIu32 ".%" PRIu32 "\n", range->stage, i);
     }
-}
-
-static void restore_coordinator(struct recoup_host_engine *engine, uint32_t coordinator,
-                                const void *data, size_t size)
-{
-    (void)engine;
-    (void)data;
-    printf("coordinator %" PRIu32 " gets %zu bytes\n", coordinator, size);
 }
 
 static void ask_workers(struct recoup_host_engine *engine, bool on)
@@ -423,6 +561,7 @@ static void recovery_failed(struct recoup_host_engine *engine, int error)
     if (error == RECOUP_EFENCED) {
         die("another master leads", "duty D12: this one ends");
     }
+    memset(m->source.owners, UNASSIGNED, sizeof m->source.owners); // a restored snapshot is void
     uv_timer_start(&m->slots[0].timer, begin, 0, 0); // from scratch, unprotected
 }
 
@@ -499,6 +638,7 @@ static void prepare(struct master *m, const char *directory)
     m->engine = commands;
     m->directory = directory;
     m->exit_code = 1;
+    memset(m->source.owners, UNASSIGNED, sizeof m->source.owners);
     snprintf(path, sizeof path, "%s/out", directory);
     if ((mkdir(directory, 0777) != 0 && errno != EEXIST)
         || (mkdir(path, 0777) != 0 && errno != EEXIST)) {
@@ -524,9 +664,14 @@ int main(int argc, char **argv)
 {
     static const struct recoup_stage_spec stages[STAGES] = {{MAPS, 0}, {REDUCES, 0}};
     static const struct recoup_edge_spec edges[] = {{MAP, REDUCE, RECOUP_ALL_TO_ALL}};
-    struct recoup_graph graph = {.digest = "toy job, plan 1", // identity of the job and its plan
-                                 .n_stages = STAGES, .stages = stages,
-                                 .n_edges = 1, .edges = edges};
+    static const struct recoup_coordinator_spec source = {.stage = MAP, .batch_snapshot = true};
+    struct recoup_graph graph = {.digest = "toy job, plan 2", // identity of the job and its plan
+                                 .n_stages = STAGES,
+                                 .stages = stages,
+                                 .n_edges = 1,
+                                 .edges = edges,
+                                 .n_coordinators = 1,
+                                 .coordinators = &source};
     struct recoup_options options;
     struct recoup_host_config config = {.graph = &graph, .options = &options};
     struct recoup_event start = {.type = RECOUP_EVENT_START};
@@ -542,7 +687,11 @@ int main(int argc, char **argv)
     prepare(&m, argv[1]);
     recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
     options.recovery_enabled = true;
+    options.snapshot_min_pause_ns = 0;    // the snapshot is small, so every finish gets one
     options.flush_interval_ns = 20000000; // 20 ms: what a kill may cost
+    // The only worker reports at once, so a missing partition will not appear later.
+    options.worker_recovery_timeout_ns = 500000000;
+    options.worker_detection_ns = 0;
     snprintf(log, sizeof log, "%s/log", argv[1]);
     config.loop = &m.loop;
     config.directory = log;

@@ -6,9 +6,12 @@
 
 Each life is killed when it has said so many lines. What a life was told to be durable, and what it
 had itself recovered, the next one must keep; it may keep nothing that never finished, and it must
-take nothing back. A disk so slow that nothing was durable before the kills shows nothing: then
-another job follows, whose subtasks take longer.
+reset nothing that it kept. The result must have each row of the source exactly once. A disk so slow
+that nothing was durable before the kills shows nothing: then another job follows, whose subtasks
+take longer.
 """
+import collections
+import glob
 import os
 import re
 import shutil
@@ -18,12 +21,28 @@ import tempfile
 from lives import live
 
 LINES = [3, 10, 2, 14, 25, 7, 12, 31, 18]  # said before the kill, life by life
+ROWS = 600
 TASK_MS = (3, 12, 48, 192, 768)
 FINISHED = re.compile(r'finished (\d+\.\d+) event (\d+)$')
 
 
 class Failure(Exception):
     pass
+
+
+def reset_subtasks(lines):
+    ranges = re.findall(r'^reset (\d+)\.(\d+)\+(\d+)$', '\n'.join(lines), re.M)
+    return {f'{stage}.{int(first) + i}'
+            for stage, first, count in ranges for i in range(int(count))}
+
+
+def check_rows(directory):
+    with open(os.path.join(directory, 'result'), encoding='utf-8') as result:
+        found = collections.Counter(int(row) for row in result)
+    expected = collections.Counter(range(ROWS))
+    if found != expected:
+        raise Failure(f'missing rows: {sorted(expected - found)}\n'
+                      f'extra rows: {sorted(found - expected)}')
 
 
 def check_life(lines, must, may):
@@ -35,7 +54,8 @@ def check_life(lines, must, may):
         raise Failure('acknowledged, and forgotten: %s\n%s' % (sorted(must - kept), lines))
     if kept - may:
         raise Failure('kept, and never finished: %s\n%s' % (sorted(kept - may), lines))
-    bad = [line for line in lines if line.startswith(('reset', 'unprotected', 'the log'))]
+    bad = [line for line in lines if line.startswith(('unprotected', 'the log'))]
+    bad += sorted(kept & reset_subtasks(lines))
     if bad:
         raise Failure('not expected: %s' % bad)
     return kept
@@ -66,6 +86,7 @@ def run(master, directory, task_ms):
         kills += 1
         may |= unsaid(may)
     check_end(lines, directory)
+    check_rows(directory)
     return kills, kept
 
 
@@ -87,6 +108,16 @@ def clear_what_is_left(master, directory):
     check_end(lines, directory)
 
 
+def lose_partition(master, directory, task_ms):
+    """A finished map loses its partition during a crash, so its splits must be read again."""
+    live([master, directory, str(task_ms)], lambda said: len(acknowledged(said)[1]) >= 6)
+    for path in glob.glob(os.path.join(directory, 'out', '0.1.*')):
+        os.remove(path)
+    lines, _ = live([master, directory, '1'], lambda said: False)
+    check_end(lines, directory)
+    check_rows(directory)
+
+
 def unsaid(known):
     """Subtasks that may have finished without a line that got out: the next ones in order."""
     order = ['0.%d' % i for i in range(40)] + ['1.%d' % i for i in range(8)]
@@ -99,6 +130,7 @@ def main():
         try:
             kills, kept = run(sys.argv[1], directory, task_ms)
             clear_what_is_left(sys.argv[1], os.path.join(directory, 'left'))
+            lose_partition(sys.argv[1], os.path.join(directory, 'lost'), 10 * task_ms)
         except Failure as failure:
             print('%s\nthe job is in %s' % (failure, directory))
             return 1
