@@ -129,11 +129,18 @@ static bool is_replaced_in_place(const struct cursor *at)
     return at->replaces != 0 && !is_plain_line(at->option->block, at->option->replaces);
 }
 
+// Whether the option is a policy for a scenario file that Recoup has not seen.
+static bool is_unplaced_policy(const struct hazard_option *option)
+{
+    return is_unseen(option->block) && scenario_key_is_policy(option->key);
+}
+
 // Whether the option belongs to the one snippet of this block.
 static bool adds_to(const struct cursor *at, const struct config_block *block)
 {
     const struct config_block *own = at->option->block;
     return !is_replaced_in_place(at) && !at->option->is_for_job &&
+           !is_unplaced_policy(at->option) &&
            (own == block || (is_unseen(own) && is_unseen(block)));
 }
 
@@ -482,6 +489,32 @@ static void print_other_places(const struct printer *p)
     }
 }
 
+static void print_unplaced_policies(const struct printer *p)
+{
+    results_text_add(p->instruction, "Set in the config section of a scenario file");
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if (is_unplaced_policy(at.option)) {
+            print_line(p, 2, at.text);
+        }
+    }
+    end_snippet(p);
+}
+
+static void remark_on_policies(const struct printer *p)
+{
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if (scenario_key_is_policy(at.option->key)) {
+            struct results_text text = {0};
+            results_text_format(&text,
+                                "%s is not available in Flink. The results assume this policy, "
+                                "which changes only the simulation.",
+                                at.option->key);
+            remark(p, results_text_string(&text));
+            results_text_release(&text);
+        }
+    }
+}
+
 // The purposes that no comment in a snippet has shown.
 static void print_other_costs(const struct printer *p)
 {
@@ -588,6 +621,8 @@ void hazard_describe_changes(const struct hazard_context *context, const struct 
     }
     print_separate_suppressions(&p);
     print_other_places(&p);
+    print_unplaced_policies(&p);
+    remark_on_policies(&p);
     if (has_placeholder) {
         remark(&p, "Replace each YOUR-... placeholder with your own value.");
     }

@@ -97,6 +97,22 @@ static void place_for_job(const struct config *file, struct hazard_option option
     add_option(fix, &option);
 }
 
+// Flink would ignore a policy, so its only place is the scenario's own `config`.
+static void place_policy(const struct hazard_context *context, enum config_role role,
+                         struct hazard_option option, struct hazard_fix *fix)
+{
+    const struct config *config = context->config;
+    const struct config_setting *current = config_find(config, role, option.key);
+    for (uint32_t i = 0; i < config->n_blocks; i++) {
+        if (config->blocks[i].wrapper == CONFIG_WRAPPER_SCENARIO && config->blocks[i].writable) {
+            option.block = &config->blocks[i];
+            option.replaces = current != NULL && current->block == i ? current : NULL;
+        }
+    }
+    option.processes = hazard_process_of(role);
+    add_option(fix, &option);
+}
+
 unsigned hazard_processes_of(const char *key)
 {
     enum config_scope scope = config_key_scope(key);
@@ -139,7 +155,7 @@ void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix
 {
     static const enum config_role roles[] = {CONFIG_MASTER, CONFIG_WORKERS, CONFIG_CLIENT};
     const struct config *config = context->config;
-    const struct config *file = strcmp(key, KEY_WORKER_RECOVERY) != 0 ? hazard_file(context) : NULL;
+    const struct config *file = hazard_file(context);
     enum scenario_flink_version version = scenario_flink_release(config->version);
     struct hazard_option option = {.key = scenario_flink_name_in(key, version)};
     // A template sets a later key, so a second line would be a duplicate.
@@ -150,6 +166,10 @@ void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix
     for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
         if ((processes & hazard_process_of(roles[i])) == 0 ||
             has_value(context, roles[i], &option)) {
+            continue;
+        }
+        if (scenario_key_is_policy(key)) {
+            place_policy(context, roles[i], option, fix);
             continue;
         }
         if (is_job_option(key) && hazard_is_shared(context)) {

@@ -44,6 +44,7 @@ void hazard_option_json(const struct hazard_context *context, const struct hazar
     uint32_t line = has_place ? block->line : 0;
     results_json_put_optional(json, "place_line", line != 0, line);
     results_json_put_bool(json, "for_job", option->is_for_job);
+    results_json_put_bool(json, "in_flink", !scenario_key_is_policy(option->key));
 }
 
 void hazard_incomplete_json(const char *missing, struct results_json *json)

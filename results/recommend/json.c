@@ -266,17 +266,18 @@ static void put_findings(struct writer *w)
     results_json_end_array(&w->json);
 }
 
-static void put_lines(struct writer *w)
+static void put_options(struct writer *w, const char *name, bool are_policies)
 {
     const struct recommendation *r = w->r;
 
-    results_json_key(&w->json, "configuration");
+    results_json_key(&w->json, name);
     results_json_object(&w->json);
     for (uint32_t i = 0; i < r->changes.plan.n_findings; i++) {
         const struct hazard_fix *fix = &r->changes.plan.findings[i].fix;
 
         for (uint32_t k = 0; k < fix->n_options; k++) {
-            if (hazard_plan_option(&r->changes.plan, fix->options[k].key) == &fix->options[k]) {
+            if (scenario_key_is_policy(fix->options[k].key) == are_policies &&
+                hazard_plan_option(&r->changes.plan, fix->options[k].key) == &fix->options[k]) {
                 results_json_put_string(&w->json, fix->options[k].key, fix->options[k].value);
             }
         }
@@ -316,7 +317,8 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     put_effects(&w);
     put_causes(&w);
     put_findings(&w);
-    put_lines(&w);
+    put_options(&w, "configuration", false);
+    put_options(&w, "policies", true);
     hazard_verdict_json(&r->changes.context, &r->changes.plan, &w.json);
     put_conditions(&w);
     study_validity_json(r->survey, &w.json);

@@ -162,7 +162,7 @@ static int read_reasons(struct reader *r, const struct survey *survey)
     return results_statement_release(&s);
 }
 
-// Adds a fix "PATH=VALUE" that has no reason, if it sets a Flink option.
+// Adds a fix "PATH=VALUE" that has no reason, if it sets a Flink option or a policy.
 static int read_unexplained(struct reader *r, const char *set)
 {
     static const char prefix[] = "config.";
@@ -174,6 +174,7 @@ static int read_unexplained(struct reader *r, const char *set)
     // JVM options are not in the option table.
     const char *key = strncmp(path, prefix, strlen(prefix)) == 0 ? path + strlen(prefix) : NULL;
     key = scenario_flink_key_of_path(path) != NULL ? scenario_flink_key_of_path(path) : key;
+    key = scenario_key_is_policy(path) ? path : key;
     key = key != NULL && strcmp(key, KEY_WORKER_RECOVERY) == 0 ? KEY_RECOVERY : key;
     if (key == NULL || set[length] != '=' || hazard_plan_option(r->plan, key) != NULL) {
         return SQLITE_OK;

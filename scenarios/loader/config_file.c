@@ -151,8 +151,14 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
         const struct config_setting *setting = &config->settings[i];
         enum config_role role = config->blocks[setting->block].role;
         char clause[SCENARIO_CLAUSE_SIZE];
+        struct scenario_place place = {files[setting->block], setting->line, setting->column};
+        if (scenario_key_is_policy(setting->key)) {
+            scenario_warning(loader, place,
+                             "'%s' is not available in Flink and changes only the simulation; move "
+                             "this policy to the scenario's config",
+                             setting->key);
+        }
         if (scenario_flink_ignores(config, setting, clause, sizeof(clause))) {
-            struct scenario_place place = {files[setting->block], setting->line, setting->column};
             scenario_warning(loader, place, "%s", clause);
         } else if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
             config_put(loader, files[setting->block], setting, setting->key, origin, map);

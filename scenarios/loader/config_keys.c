@@ -98,7 +98,7 @@ static enum recoup_policy library_policy(const char *key)
     return RECOUP_POLICY_COUNT;
 }
 
-static bool is_policy(const char *key)
+bool scenario_key_is_policy(const char *key)
 {
     for (size_t i = 0; i < WORKER_POLICIES; i++) {
         if (strcmp(worker_policies[i].key, key) == 0) {
@@ -211,7 +211,7 @@ static void classify(struct scenario_loader *loader, const struct scenario_node 
         scenario_warning(loader, node->key_place,
                          "'%s' has no effect in config, because Flink has no short names; set %s",
                          node->key, scenario_full_name(SCENARIO_NAMES_PATH, node->key));
-    } else if (row == NULL && !is_policy(node->key)) {
+    } else if (row == NULL && !scenario_key_is_policy(node->key)) {
         if (scenario_config_key_is_modelled_prefix(node->key)) {
             unknown_config_key(loader, node);
         } else {

@@ -71,6 +71,8 @@ const struct scenario_flink_key *scenario_flink_keys_find(const char *key);
 // The present name of the option that a path of --set or of an axis refers to, with or without the
 // prefix "config." or by a short name; NULL if the path is not an option of the table.
 const char *scenario_flink_key_of_path(const char *path);
+// Whether a key of `config` is a policy of Recoup, and therefore not an option of Flink.
+bool scenario_key_is_policy(const char *key);
 
 struct scenario_unused { // "USER does not use NAME"
     char user[40];

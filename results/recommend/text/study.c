@@ -11,6 +11,7 @@
 #include "results/database/source_digest.h"
 #include "results/recommend/original.h"
 #include "results/recommend/text/parts.h"
+#include "scenarios/loader/flink_keys.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/shown.h"
@@ -300,6 +301,17 @@ static void describe_result(const struct study *study, struct results_text *text
     }
 }
 
+static bool recommends_policy(const struct tradeoff *tradeoff)
+{
+    for (uint32_t a = 0; tradeoff_has_best(tradeoff) && a < tradeoff->survey->n_axes; a++) {
+        const char *key = tradeoff_option_of(tradeoff->survey->axes[a].path, "");
+        if (key != NULL && scenario_key_is_policy(key) && tradeoff_changes_axis(tradeoff, a)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void study_describe_headline(const struct study *study, struct results_text *text)
 {
     study_describe_unused_options(study->survey, text);
@@ -307,6 +319,10 @@ void study_describe_headline(const struct study *study, struct results_text *tex
     const struct tradeoff *shown = &study->tradeoffs[study->shown];
     if (study->survey->source != NULL && study->n_with_runs == 1 && tradeoff_has_best(shown)) {
         describe_worst_condition(shown->survey, shown->balanced, text);
+    }
+    if (recommends_policy(shown)) {
+        table_begin_sentence(text);
+        results_text_add(text, "This needs a policy that Flink lacks.");
     }
     study_describe_bounds(study, text);
 }
