@@ -9,7 +9,9 @@
 #include "util/json.h"
 
 #define STAGES_MAX 5u
+#define CHAIN_STAGES_MIN 3u
 #define NS_PER_MS 1000000
+#define MS_PER_S UINT64_C(1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
 #define SPAN "<1|5|14|30|45|70|200|400> s"
 #define SELECTION                                                                                  \
@@ -17,11 +19,17 @@
     ", on: store.read|, on: store.remove>"
 #define TARGET "<|||||, target: 0|, target: 0|, target: each>"
 
-enum { KIND_KILL_MASTER = 0, KIND_TERMINATE_WORKER = 3 };
+enum {
+    KIND_KILL_MASTER = 0,
+    KIND_KILL_WORKER = 1,
+    KIND_TERMINATE_WORKER = 3,
+    KIND_FAIL_STORAGE = 13,
+    KIND_FREEZE_STORAGE = 14,
+};
 
 static const struct fuzz_kind kinds[] = {
     [KIND_KILL_MASTER] = {"kill master", MODEL_FAULT_KILL, 6, true, "kill: master"},
-    {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
+    [KIND_KILL_WORKER] = {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
     {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <0|1|30> s"},
     [KIND_TERMINATE_WORKER] = {"terminate worker", MODEL_FAULT_TERMINATE, 1, false,
                                "terminate: worker" TARGET},
@@ -37,9 +45,10 @@ static const struct fuzz_kind kinds[] = {
     {"restart ZooKeeper", MODEL_FAULT_RESTART, 1, false, "restart: zookeeper, for: " SPAN},
     {"store error", MODEL_FAULT_STORE_ERROR, 2, true,
      "fail: <EIO|ENOSPC|EACCES|ETIMEDOUT>, count: <1|1|2|5|20>"},
-    {"fail storage", MODEL_FAULT_STORE_ERROR, 2, false,
-     "fail: <EIO|ENOSPC|ENOSPC|EACCES|ETIMEDOUT>, for: " SPAN SELECTION},
-    {"freeze storage", MODEL_FAULT_FREEZE, 2, false, "freeze: storage, for: " SPAN SELECTION},
+    [KIND_FAIL_STORAGE] = {"fail storage", MODEL_FAULT_STORE_ERROR, 2, false,
+                           "fail: <EIO|ENOSPC|ENOSPC|EACCES|ETIMEDOUT>, for: " SPAN SELECTION},
+    [KIND_FREEZE_STORAGE] = {"freeze storage", MODEL_FAULT_FREEZE, 2, false,
+                             "freeze: storage, for: " SPAN SELECTION},
     {"slow storage", MODEL_FAULT_SLOW, 1, false,
      "slow: storage, factor: <1.5|20|1000>, for: " SPAN SELECTION},
     {"global failure", MODEL_FAULT_GLOBAL, 1, true, "restart: job"},
@@ -60,13 +69,19 @@ static const char *const options[] = {
     "high-availability.zookeeper.client.tolerate-suspended-connections: true",
 };
 
+// These replace the options above. The master gives up on workers early, and they outlast that.
+static const char late_worker_options[] =
+    "  execution.batch.job-recovery.previous-worker.recovery.timeout: <0|10|20> s\n"
+    "  heartbeat.timeout: 5 s\n"
+    "  heartbeat.interval: 1 s\n"
+    "  cluster.registration.initial-timeout: 2 min\n"
+    "  taskmanager.registration.timeout: 1 h\n";
+
 // Two thirds of the scenarios have an engine that differs from Flink's, in some of these ways.
 static const struct {
     uint32_t percent;
     const char *text;
 } engine_keys[] = {
-    {45, "snapshot-time: <50 ms|3 s|10 s|15 s|{uniform: {from: 0 s, to: 30 s}}|"
-         "{exponential: {mean: 8 s}}|{mixture: [[0.8, 0 s], [0.2, 2 min]]}>"},
     {25, "snapshot-failures: <2|10|30|100>%"},
     {40, "timer-delay: <1 ms|300 ms|2 s|15 s>"},
     {25, "queue-limit: <200 b|2 kb|20 kb|400 kb>\n  obeys-throttle: <true|true|false>"},
@@ -102,7 +117,64 @@ static const struct {
                      "  payload: <1 b|1048575 b|1 mb>\n"},
 };
 
+struct planned_fault {
+    uint32_t kinds;                // a set of rows, of which one is drawn
+    uint32_t gap_min_s, gap_max_s; // after the previous fault, or after the start of the job
+    const char *trigger;           // replaces the gap, unless it is NULL
+};
+
+// A situation that independent draws seldom produce. It fixes some values, and the rest is drawn.
+struct focus {
+    uint32_t percent; // of the small `hardened` scenarios
+    bool has_only_crashes;
+    bool is_chain;         // of stages that take minutes, so that planned faults hit a running job
+    bool has_late_workers; // they report after the new master has stopped waiting
+    uint32_t n_planned;    // the first faults
+    struct planned_fault planned[FUZZ_FAULTS_MAX];
+};
+
+#define CRASH (1u << KIND_KILL_MASTER)
+#define WORKER_LOSS (1u << KIND_KILL_WORKER | 1u << KIND_TERMINATE_WORKER)
+#define STORAGE_OUTAGE (1u << KIND_FAIL_STORAGE | 1u << KIND_FREEZE_STORAGE)
+
+static const struct focus no_focus = {0};
+static const struct focus focuses[] = {
+    // Nothing but the master fails, so the library has no excuse for lost work.
+    {.percent = 8, .has_only_crashes = true},
+    {.percent = 8, .has_only_crashes = true, .is_chain = true},
+    // The storage is down when a master starts.
+    {.percent = 6,
+     .is_chain = true,
+     .n_planned = 2,
+     .planned = {{CRASH, 0, 200, NULL}, {STORAGE_OUTAGE, 0, 20, NULL}}},
+    // Masters replay a log with resets.
+    {.percent = 10,
+     .is_chain = true,
+     .n_planned = 4,
+     .planned = {{WORKER_LOSS, 40, 240, NULL},
+                 {CRASH, 5, 120, NULL},
+                 {WORKER_LOSS, 20, 150, NULL},
+                 {CRASH, 5, 120, NULL}}},
+    // Workers are lost while late partitions are adopted, and the next master replays the result.
+    {.percent = 8,
+     .is_chain = true,
+     .has_late_workers = true,
+     .n_planned = 3,
+     .planned = {{CRASH, .trigger = "when: {stage: s1, finished: <50|60>%}"},
+                 {WORKER_LOSS, .trigger = "during: reconcile"},
+                 {WORKER_LOSS, .trigger = "during: reconcile, nth: <1|2|3>"}}},
+    {.percent = 10,
+     .is_chain = true,
+     .has_late_workers = true,
+     .n_planned = 4,
+     .planned = {{CRASH, 120, 240, NULL},
+                 {WORKER_LOSS, 25, 70, NULL},
+                 {WORKER_LOSS, 0, 20, NULL},
+                 {CRASH, 20, 150, NULL}}},
+};
+
 struct generator {
+    const struct focus *focus;
     enum shape shape;
     bool is_hardened;
     bool aims_at_recovery; // a crash comes first, and workers fail while they report
@@ -153,6 +225,25 @@ static void add(struct generator *g, const char *pattern)
     }
 }
 
+// Advances `last_ms` by a multiple of 0.1 s, and appends it as a trigger.
+static void add_time(struct generator *g, uint64_t gap_max_ms, uint64_t *last_ms)
+{
+    *last_ms += 100 + below(g, gap_max_ms) / 100 * 100;
+    results_text_format(g->text, "at: %" PRIu64 ".%" PRIu64 " s", *last_ms / 1000,
+                        *last_ms % 1000 / 100);
+}
+
+static void add_planned_trigger(struct generator *g, const struct planned_fault *planned,
+                                uint64_t *last_ms)
+{
+    if (planned->trigger != NULL) {
+        add(g, planned->trigger);
+        return;
+    }
+    *last_ms += planned->gap_min_s * MS_PER_S;
+    add_time(g, (planned->gap_max_s - planned->gap_min_s) * MS_PER_S, last_ms);
+}
+
 static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint64_t *last_ms)
 {
     bool is_error = kind->kind == MODEL_FAULT_STORE_ERROR && kind->can_follow_store;
@@ -183,9 +274,7 @@ static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint6
         // Timed faults follow each other closely, so that they hit the recovery from earlier ones.
         static const uint64_t gaps_ms[] = {2000, 20000, 60000, 150000};
         uint64_t gap_ms = gaps_ms[below(g, COUNT(gaps_ms))];
-        *last_ms += 100 + below(g, *last_ms == 0 ? g->duration_ms : gap_ms) / 100 * 100;
-        results_text_format(g->text, "at: %" PRIu64 ".%" PRIu64 " s", *last_ms / 1000,
-                            *last_ms % 1000 / 100);
+        add_time(g, *last_ms == 0 ? g->duration_ms : gap_ms, last_ms);
     }
 }
 
@@ -199,6 +288,18 @@ static const char *draw_effect(struct generator *g, const struct fuzz_kind *kind
         return "freeze: namenode, for: " SPAN SELECTION;
     }
     return kind->effect;
+}
+
+static uint8_t draw_kind(struct generator *g, uint32_t set)
+{
+    uint8_t rows[FUZZ_KINDS] = {0};
+    uint32_t n_rows = 0;
+    for (uint8_t k = 0; k < FUZZ_KINDS; k++) {
+        if ((set >> k & 1) != 0) {
+            rows[n_rows++] = k;
+        }
+    }
+    return rows[below(g, n_rows)];
 }
 
 // Each scenario uses a random subset of the kinds, so that rare kinds also occur together.
@@ -219,15 +320,26 @@ static void add_faults(struct generator *g, struct fuzz_draw *draw)
     }
     uint64_t last_ms = 0;
     draw->n_faults = 1 + (uint32_t)below(g, FUZZ_FAULTS_MAX);
+    if (draw->n_faults < g->focus->n_planned) {
+        draw->n_faults = g->focus->n_planned;
+    }
     for (uint32_t i = 0; i < draw->n_faults; i++) {
         uint8_t k = 0;
         for (uint64_t rest = below(g, total); k + 1u < FUZZ_KINDS && rest >= weights[k]; k++) {
             rest -= weights[k];
         }
-        k = g->aims_at_recovery && i == 0 ? KIND_KILL_MASTER : k;
-        draw->kinds[i] = k;
+        if (g->focus->has_only_crashes || (g->aims_at_recovery && i == 0)) {
+            k = KIND_KILL_MASTER;
+        }
         add(g, i == 0 ? "[{" : ", {");
-        add_trigger(g, &kinds[k], &last_ms);
+        if (i < g->focus->n_planned) {
+            const struct planned_fault *planned = &g->focus->planned[i];
+            k = draw_kind(g, planned->kinds);
+            add_planned_trigger(g, planned, &last_ms);
+        } else {
+            add_trigger(g, &kinds[k], &last_ms);
+        }
+        draw->kinds[i] = k;
         add(g, ", ");
         add(g, draw_effect(g, &kinds[k]));
         add(g, "}");
@@ -303,6 +415,23 @@ static void add_small_stage(struct generator *g, uint32_t stage)
     add(g, stage + 1 == g->n_stages ? "<|||||, commits: true>}\n" : "}\n");
 }
 
+// The durations vary, so that a fault finds the stages partly finished.
+static void add_chain_stage(struct generator *g, uint32_t stage)
+{
+    results_text_format(g->text, "    - {name: s%" PRIu32, stage);
+    add(g, ", duration: {uniform: {from: <10|40> s, to: <90|150> s}}, output: 1 mb, "
+           "<||rerun: fresh, >parallelism: ");
+    add(g, g->focus->has_late_workers ? "<5|8|8|12>" : "<2|3|5|8>");
+    if (stage > 0) {
+        add_inputs(g, stage);
+        add(g, "<|||, coordinator: {batch-snapshot: true, state: 1 kb}|"
+               ", coordinator: {batch-snapshot: false}>}\n");
+    } else {
+        add(g, "<|, source: {batch-snapshot: true, splits: 16, assignment: fixed}|"
+               ", source: {batch-snapshot: true, splits: 16, assignment: pull}>}\n");
+    }
+}
+
 // Appends `pattern` for a share of the scenarios.
 static void add_sometimes(struct generator *g, uint32_t percent, const char *pattern)
 {
@@ -346,11 +475,18 @@ static void add_cluster(struct generator *g)
                             : "preset: kubernetes<|-standby>\n");
     add_sometimes(g, g->has_zookeeper ? 0 : 25,
                   "ha: <{detect: 0 s}|{detect: 2 s}|{detect: 2 s}|{detect: 1 min}|none>\n");
-    add(g,
-        g->shape == SHAPE_WIDE ? "cluster: {workers: <6|16|70>" : "cluster: {workers: <1|2|3|6>");
-    add(g, ", slots: <1|2|4>, restart: <10|10|10|0|60> s<||||, asked: once|, asked: twice>");
+    add(g, "cluster: {workers: ");
+    if (g->focus->has_late_workers) {
+        add(g, "<4|6>, slots: 2"); // so that each worker has partitions of every stage
+    } else {
+        add(g, g->shape == SHAPE_WIDE ? "<6|16|70>" : "<1|2|3|6>");
+        add(g, ", slots: <1|2|4>");
+    }
+    add(g, ", restart: <10|10|10|0|60> s<||||, asked: once|, asked: twice>");
     add_sometimes(g, 20, ", deploy: <0 s|3 s|{uniform: {from: 0 s, to: 1 s}}>");
-    if (g->aims_at_recovery) {
+    if (g->focus->has_late_workers) {
+        add(g, ", reconnect: {uniform: {from: 0 s, to: <30|60> s}}");
+    } else if (g->aims_at_recovery) {
         add(g, ", reconnect: {uniform: {from: 0 s, to: <1|20|70> s}}");
     } else {
         add_sometimes(g, 20, ", reconnect: <100 ms|3 s|35 s|{uniform: {from: 0 s, to: 1 min}}>");
@@ -373,7 +509,8 @@ static void add_environment(struct generator *g)
     add(g, chance(g, 80) ? "fixed-delay\n  restart-strategy.fixed-delay.attempts: 1000000\n"
                          : "<none|fixed-delay|failure-rate|exponential-delay>\n");
     add_sometimes(g, 25, sizes[g->shape].buffer);
-    for (uint32_t i = 0; i < COUNT(options); i++) {
+    add(g, g->focus->has_late_workers ? late_worker_options : "");
+    for (uint32_t i = 0; !g->focus->has_late_workers && i < COUNT(options); i++) {
         if (chance(g, 25)) {
             add(g, "  ");
             add(g, options[i]);
@@ -395,6 +532,14 @@ static void add_engine(struct generator *g)
     add_sometimes(g, 20, sizes[g->shape].read);
     // Flink has no timeout for snapshots, so it would log nothing more.
     add_sometimes(g, g->is_hardened ? 15 : 0, "  unanswered-snapshots: <3|30|50|100>%\n");
+    // The snapshot timeout of `hardened` is 10 s.
+    if (g->focus != &no_focus && chance(g, 25)) {
+        add(g, "  snapshot-time: <12 s|25 s|40 s|3 min>\n");
+    } else {
+        add_sometimes(g, 45,
+                      "  snapshot-time: <50 ms|3 s|10 s|15 s|{uniform: {from: 0 s, to: 30 s}}|"
+                      "{exponential: {mean: 8 s}}|{mixture: [[0.8, 0 s], [0.2, 2 min]]}>\n");
+    }
     for (uint32_t i = 0; i < COUNT(engine_keys); i++) {
         if (chance(g, engine_keys[i].percent)) {
             add(g, "  ");
@@ -417,6 +562,24 @@ static enum shape draw_shape(struct generator *g)
     return chance(g, 15) ? SHAPE_WIDE : SHAPE_SMALL;
 }
 
+static const struct focus *draw_focus(struct generator *g)
+{
+    if (!g->is_hardened || g->shape != SHAPE_SMALL) {
+        return &no_focus;
+    }
+    // A stream of its own, so that a change of the table leaves the other scenarios as they are.
+    uint64_t rest = 0;
+    sim_random_peek(g->seed, 1, g->run, 0, &rest);
+    rest %= 100;
+    for (uint32_t i = 0; i < COUNT(focuses); i++) {
+        if (rest < focuses[i].percent) {
+            return &focuses[i];
+        }
+        rest -= focuses[i].percent;
+    }
+    return &no_focus;
+}
+
 void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct fuzz_draw *draw,
                         struct results_text *text)
 {
@@ -424,13 +587,19 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
     results_text_format(text, "version: 1\nname: fuzz\nprofile: %s\n", profile);
     g.is_hardened = strcmp(profile, "hardened") == 0;
     g.shape = draw_shape(&g);
+    g.focus = draw_focus(&g);
     g.aims_at_recovery = chance(&g, g.is_hardened ? 25 : 5);
     add_environment(&g);
     g.n_stages = g.shape == SHAPE_SMALL ? 1 + (uint32_t)below(&g, STAGES_MAX) : 3;
+    if (g.focus->is_chain && g.n_stages < CHAIN_STAGES_MIN) {
+        g.n_stages = CHAIN_STAGES_MIN;
+    }
     g.duration_ms = (g.shape == SHAPE_WIDE ? UINT64_C(10000) : UINT64_C(40000)) * g.n_stages;
     add(&g, "job:\n<|||  jar: 200 mb\n>  stages:\n");
     for (uint32_t i = 0; i < g.n_stages; i++) {
-        if (g.shape == SHAPE_SMALL) {
+        if (g.focus->is_chain) {
+            add_chain_stage(&g, i);
+        } else if (g.shape == SHAPE_SMALL) {
             add_small_stage(&g, i);
         } else if (g.shape == SHAPE_WIDE) {
             add_wide_stage(&g, i);
@@ -449,7 +618,8 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
 void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *config,
                       int64_t duration_ns, struct fuzz_draw *draw, struct results_text *text)
 {
-    struct generator g = {.seed = seed,
+    struct generator g = {.focus = &no_focus,
+                          .seed = seed,
                           .run = run,
                           .text = text,
                           .is_hardened = config->profile == RECOUP_PROFILE_HARDENED,

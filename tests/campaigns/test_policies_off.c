@@ -12,7 +12,7 @@
 #include "scenarios/loader/scenario.h"
 
 #define SEED 86
-#define RUNS_MAX 300
+#define RUNS_MAX 1500
 
 int __real_recoup_create(const struct recoup_config *config, struct recoup_job **job);
 int __wrap_recoup_create(const struct recoup_config *config, struct recoup_job **job);
