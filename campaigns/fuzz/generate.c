@@ -75,6 +75,7 @@ static const char late_worker_options[] =
     "  heartbeat.timeout: 5 s\n"
     "  heartbeat.interval: 1 s\n"
     "  cluster.registration.initial-timeout: 2 min\n"
+    "  cluster.registration.max-timeout: 2 min\n"
     "  taskmanager.registration.timeout: 1 h\n";
 
 // Two thirds of the scenarios have an engine that differs from Flink's, in some of these ways.
