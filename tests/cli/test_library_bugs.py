@@ -54,6 +54,7 @@ class Guide(unittest.TestCase):
     def test_its_commands_work(self):
         """The builds are made beforehand, so `cmake --build` selects the one with the patch."""
         page = (ROOT / 'docs' / 'library' / 'testing.md').read_text(encoding='utf-8')
+        page = page.split('\n## Try a new policy\n')[0]  # docs.policy_guide follows that section
         lines = ''.join(re.findall(r'^```sh\n(.*?)^```', page, re.M | re.S)).splitlines()
         with tempfile.TemporaryDirectory() as name:
             folder = pathlib.Path(name)

@@ -16,6 +16,8 @@ endif()
 recoup_test(docs.cli_reference IN quick
     COMMAND diff -u ${PROJECT_SOURCE_DIR}/docs/reference/cli.md
     ${PROJECT_BINARY_DIR}/packaging/manual/pages/cli.md)
+recoup_test(docs.policy_guide IN release COST 80 WORDING
+    PYTHON test_policy_guide.py ${CMAKE_C_COMPILER_LAUNCHER})
 recoup_test(docs.links IN release PYTHON links.py ${PROJECT_SOURCE_DIR})
 recoup_test(docs.queries IN quick PYTHON queries.py ${recoup} ${PROJECT_SOURCE_DIR})
 # It makes about a thousand runs, which only an optimized build can afford.
