@@ -69,6 +69,24 @@ static void note_action(struct probe *probe, const struct recoup_action *action)
     }
 }
 
+static void note_end(struct probe *probe)
+{
+    struct model_world *w = probe->w;
+
+    watch_check_inputs_kept(w, probe->job);
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        for (uint32_t i = 0; i < w->stages[s].parallelism; i++) {
+            struct recoup_subtask kept, held;
+
+            recoup_subtask(probe->job, s, i, &kept);
+            recoup_subtask(w->master.job, s, i, &held);
+            if (held.finished && !(kept.finished && kept.attempt == held.attempt)) {
+                audit_of(w)->stages[s].n_lost++;
+            }
+        }
+    }
+}
+
 // What the successor does wrong with a subtask whose last change is durable, or NULL.
 static const char *mistake(struct model_world *w, uint32_t stage, uint32_t index, uint64_t durable)
 {
@@ -119,16 +137,15 @@ static bool check_stage(struct model_world *w, uint32_t stage, uint64_t durable,
     return true;
 }
 
-// A successor must recover the events up to `durable`, or with UINT64_MAX, every change.
-static void check_successor(struct model_world *w, uint64_t durable)
+bool watch_audit_probe(struct model_world *w, uint64_t durable)
 {
     struct watch_audit *audit = audit_of(w);
-    struct probe probe = {.w = w, .on_action = note_action};
+    struct probe probe = {.w = w, .on_action = note_action, .on_end = note_end};
     const char *status = durable == UINT64_MAX ? "stops without an error" : "reports protection";
 
     // A master that has not recovered a log, or begun its own, promises nothing.
     if (!audit->has_state || audit->has_violation) {
-        return;
+        return false;
     }
     for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
         audit->subtasks[gid].is_restored = false;
@@ -146,6 +163,13 @@ static void check_successor(struct model_world *w, uint64_t durable)
     for (uint32_t s = 0; s < w->config->n_stages && !audit->has_violation && w->error == 0; s++) {
         audit->has_violation = !check_stage(w, s, durable, status);
     }
+    return !audit->has_violation && w->error == 0;
+}
+
+void watch_audit_sample(struct watch_audit *audit, uint64_t *occasions)
+{
+    *occasions += 1;
+    audit->is_due = audit->is_due || (*occasions & (*occasions - 1)) == 0;
 }
 
 // --- masters that must be rejected ---------------------------------------------------------------
@@ -208,11 +232,8 @@ static void note_command(struct model_world *w, const struct recoup_action *acti
             note_changed(w, action->adopt_subtasks.ranges[i], newest);
         }
     } else if (action->type == RECOUP_ACTION_DURABLE) {
-        // A probe reads the whole log, so the intervals between regular ones double.
         audit->durable = action->durable.event;
-        audit->acknowledgements++;
-        audit->is_due =
-            audit->is_due || (audit->acknowledgements & (audit->acknowledgements - 1)) == 0;
+        watch_audit_sample(audit, &audit->acknowledgements);
     } else if (action->type == RECOUP_ACTION_RECOVERED) {
         audit->has_state = action->recovered.kind == RECOUP_RECOVERED_LOG;
         audit->is_due = true;
@@ -220,7 +241,7 @@ static void note_command(struct model_world *w, const struct recoup_action *acti
                action->type == RECOUP_ACTION_REMOVE) {
         audit->is_due = true;
     } else if (action->type == RECOUP_ACTION_STOPPED && action->stopped.error == 0) {
-        check_successor(w, UINT64_MAX);
+        (void)watch_audit_probe(w, UINT64_MAX);
     }
 }
 
@@ -237,13 +258,14 @@ void watch_audit_step(struct model_world *w, const struct recoup_event *event,
         note_command(w, &update->actions[i], stats.events_accepted);
         is_removing = is_removing || update->actions[i].type == RECOUP_ACTION_REMOVE;
     }
+    watch_kept_work_step(w, update, &stats);
     // A checkpoint replaces the older files only when they are gone.
     if (!audit->is_due || event->type != RECOUP_EVENT_IO || is_removing || !stats.protected_now ||
         audit->durable == 0 || recoup_phase(w->master.job) != RECOUP_PHASE_RUNNING) {
         return;
     }
     audit->is_due = false;
-    check_successor(w, audit->durable);
+    (void)watch_audit_probe(w, audit->durable);
     if (!audit->has_tried_rejections) {
         audit->has_tried_rejections = true;
         check_rejected(w, PROBE_OTHER_JOB, RECOUP_EFOREIGN);

@@ -14,7 +14,10 @@ void watch_points_start(struct model_world *w)
     struct watch_points *points = &w->invariants.own->watch.points;
 
     sim_chunks_truncate(&points->list, 0);
-    points->settled = points->count = points->incomplete = points->durable = points->promised = 0;
+    *points = (struct watch_points){.list = points->list,
+                                    .needed = points->needed,
+                                    .stages = points->stages,
+                                    .requested_ns = w->now_ns};
     if (points->needed != NULL) {
         memset(points->needed, 0, w->n_subtasks * sizeof(*points->needed));
         memset(points->stages, 0, w->config->n_stages * sizeof(*points->stages));
@@ -28,6 +31,7 @@ void watch_points_finished(struct model_world *w, struct recoup_range range)
     if (points->needed == NULL) {
         return;
     }
+    points->last_needed = points->count + 1;
     points->stages[range.stage].needed = points->count + 1;
     for (uint32_t i = range.first; i < range.first + range.count; i++) {
         points->needed[w->stages[range.stage].gid_first + i] = points->count + 1;
@@ -57,8 +61,22 @@ void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event)
                                   .id = id,
                                   .missing = 1};
     points->count++;
+    points->incomplete_ns = points->incomplete == 0 ? w->now_ns : points->incomplete_ns;
     points->incomplete++;
     points->requested_ns = w->now_ns;
+    points->has_missed = points->has_missed || event == 0;
+}
+
+void watch_points_timer(struct model_world *w)
+{
+    struct watch_points *points = &w->invariants.own->watch.points;
+    int64_t timeout_ns = w->config->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT];
+
+    points->timer_ns = w->now_ns;
+    if (timeout_ns > 0 && points->incomplete > 0 &&
+        w->now_ns - points->incomplete_ns >= timeout_ns) {
+        points->has_missed = true;
+    }
 }
 
 static struct watch_point *find(struct watch_points *points, uint32_t id)
@@ -78,6 +96,28 @@ static struct watch_point *find(struct watch_points *points, uint32_t id)
     return sim_chunks_at(&points->list, low);
 }
 
+static void note_answer(struct model_world *w, struct watch_point *point,
+                        const struct recoup_event *event)
+{
+    struct watch_points *points = &w->invariants.own->watch.points;
+    uint32_t coordinator = event->snapshot.coordinator;
+
+    if (event->snapshot.failed) {
+        point->has_failure = true;
+        points->has_missed = true;
+    } else if (points->needed != NULL) {
+        uint32_t *last = coordinator == RECOUP_SHUFFLE
+                             ? &points->last_delivered
+                             : &points->stages[w->coordinators.list[coordinator].stage].delivered;
+
+        *last = point->id > *last ? point->id : *last;
+    }
+    if (point->missing == 0 && !point->has_failure && point->id > points->answered) {
+        points->answered = point->id;
+        points->answered_ns = w->now_ns;
+    }
+}
+
 void watch_point_answered(struct model_world *w, const struct recoup_event *event)
 {
     struct invariant_watch *watch = &w->invariants.own->watch;
@@ -90,6 +130,7 @@ void watch_point_answered(struct model_world *w, const struct recoup_event *even
     point->carrier = event->snapshot.failed ? 0 : point->carrier;
     point->missing--;
     watch->points.incomplete -= point->missing == 0 ? 1 : 0;
+    note_answer(w, point, event);
     if (point->missing > 0 || point->carrier == 0) {
         return;
     }
@@ -159,6 +200,7 @@ void watch_points_restored(struct model_world *w)
     struct invariant_watch *watch = &w->invariants.own->watch;
     const struct sim_chunks *requests = &watch->restores.snapshots;
 
+    watch->points.has_missed = true;
     for (uint64_t i = sim_chunks_count(requests); watch->points.needed != NULL && i-- > 0;) {
         const struct watch_snapshot *request = sim_chunks_at(requests, i);
         struct watch_stage_cover *cover =
@@ -192,6 +234,29 @@ static uint32_t needed_on(const struct model_world *w, const struct recoup_edge_
     return needed;
 }
 
+// The last point that can be durable for a stage. The host is not told which records save the
+// snapshots of a missed point. From then on, only their delivery is checked here, and R17 reads the
+// log.
+static uint32_t last_durable(const struct model_world *w, uint32_t stage)
+{
+    const struct watch_points *points = &w->invariants.own->watch.points;
+    bool has_missed = (points->has_missed || recoup__job_overflows(w->master.job) > 0) &&
+                      w->config->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] != 0;
+
+    if (w->config->stages[stage].coordinator.batch_snapshot) {
+        return has_missed ? points->stages[stage].delivered : points->stages[stage].durable;
+    }
+    return has_missed ? points->last_delivered : points->durable;
+}
+
+static bool has_ended_logging(struct model_world *w)
+{
+    const struct invariant_incarnation *master = invariant_incarnation_of(w, w->master.incarnation);
+
+    return master->lost && !w->invariants.own->watch.writer.is_fenced &&
+           (master->failed || w->config->options.policy[RECOUP_POLICY_ON_ERROR] == 0);
+}
+
 void watch_check_release_covered(struct model_world *w, const struct recoup_partition *partition)
 {
     const struct watch_points *points = &w->invariants.own->watch.points;
@@ -200,11 +265,9 @@ void watch_check_release_covered(struct model_world *w, const struct recoup_part
     for (uint32_t e = 0; points->needed != NULL && e < stage->n_out_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
         const struct model_stage *consumer = &w->config->stages[edge->consumer];
-        uint32_t durable = consumer->coordinator.batch_snapshot
-                               ? points->stages[edge->consumer].durable
-                               : points->durable;
 
-        if (needed_on(w, edge, partition->subtask) > durable) {
+        if (needed_on(w, edge, partition->subtask) > last_durable(w, edge->consumer) &&
+            !has_ended_logging(w)) {
             invariants_report(w, "W9", NULL,
                               "the partition of %s[%u] is released before a durable recovery "
                               "point covers its consumers in %s",

@@ -151,6 +151,9 @@ void probe_run(struct probe *probe, enum probe_kind kind)
     host.bytes = allocate(w, READ_BYTES);
     if (host.names != NULL && host.bytes != NULL && recoup_create(&config, &probe->job) == 0) {
         replay(&host, kind == PROBE_OLD_EPOCH ? 0 : w->master.incarnation + UINT64_C(1));
+        if (probe->on_end != NULL && w->error == 0) {
+            probe->on_end(probe);
+        }
     }
     SIM_ALWAYS(probe->job != NULL || w->error != 0);
     recoup_destroy(probe->job);

@@ -14,11 +14,13 @@ enum probe_kind {
 };
 
 struct probe {
-    // Set by the caller. `on_action` gets every command, and may be NULL.
+    // Set by the caller. `on_action` gets every command, and `on_end` the final state. Both may be
+    // NULL.
     struct model_world *w;
     void (*on_action)(struct probe *probe, const struct recoup_action *action);
+    void (*on_end)(struct probe *probe);
 
-    struct recoup_job *job;          // valid in on_action
+    struct recoup_job *job;          // valid in the callbacks
     int error;                       // of RECOVERY_FAILED
     bool is_stalled;                 // the replay neither ended nor failed
     bool has_changed_log;            // it appended to a file, or removed one of another master

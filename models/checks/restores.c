@@ -32,11 +32,13 @@ void watch_snapshot_requested(struct model_world *w, const struct recoup_event *
         w->error = SIM_ENOMEM;
         return;
     }
-    SIM_ASSERT(event->type == RECOUP_EVENT_SUBTASK_FINISHED);
+    uint32_t attempt = event->type == RECOUP_EVENT_SUBTASK_FINISHED
+                           ? (uint32_t)event->subtask_finished.attempt
+                           : MODEL_NONE;
     *snapshot = (struct watch_snapshot){.incarnation = w->master.incarnation,
                                         .id = action->take_snapshot.snapshot,
                                         .coordinator = action->take_snapshot.coordinator,
-                                        .attempt = (uint32_t)event->subtask_finished.attempt,
+                                        .attempt = attempt,
                                         .event = (uint32_t)update->event};
 }
 
@@ -150,7 +152,7 @@ static void check_restored(struct model_world *w, uint32_t coordinator, uint64_t
         const struct watch_snapshot *snapshot = sim_chunks_at(snapshots, i);
 
         if (snapshot->coordinator == coordinator && snapshot->digest == digest) {
-            if (has_its_event(w, snapshot)) {
+            if (snapshot->attempt == MODEL_NONE || has_its_event(w, snapshot)) {
                 return;
             }
             is_known = true;

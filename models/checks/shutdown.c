@@ -3,7 +3,8 @@
 // What happens to the log after the run. No result depends on it, so it has a clock of its own and
 // no latencies.
 //
-// Progress (L6). Without further faults, events or answers, the last master must catch up and stop.
+// Progress (L6). Without further faults, events or answers, the last master must catch up.
+// Coverage (L7, W10). Its snapshots are then answered, so it must cover every finish, and stop.
 // Clean-up (S14). It stops with `clear`. Operations fail and masters crash at random, and each
 // successor continues with what is left.
 #include "models/checks/internal.h"
@@ -23,6 +24,9 @@ struct shutdown {
     struct recoup_action operation;
     bool is_busy, is_stopped, has_ended, has_failure;
     bool is_throttled, is_audited;
+    bool answers_snapshots;
+    uint64_t next_request; // the first in watch_restores.snapshots that awaits its answer
+    uint32_t open_point;   // whose snapshots were requested and not answered; 0: none
     uint64_t durable;
     bool clears_at_once; // without waiting for the replay
     int error;           // of STOPPED
@@ -60,6 +64,10 @@ static void step(struct shutdown *c, struct recoup_event event)
     }
     for (uint32_t i = 0; i < update.n_actions; i++) {
         note_action(c, &update.actions[i]);
+        if (update.actions[i].type == RECOUP_ACTION_TAKE_SNAPSHOT && c->answers_snapshots) {
+            watch_snapshot_requested(c->w, &event, &update, &update.actions[i]);
+            c->open_point = update.actions[i].take_snapshot.snapshot;
+        }
     }
     if (c->is_audited) {
         watch_audit_step(c->w, &event, &update);
@@ -90,6 +98,34 @@ static bool perform(struct shutdown *c)
 
 // --- progress ------------------------------------------------------------------------------------
 
+// Answers the next request. The shuffle master is asked last.
+static void answer_snapshot(struct shutdown *c)
+{
+    const struct sim_chunks *requests = &c->w->invariants.own->watch.restores.snapshots;
+    // No coordinator is restored from it, so it only needs to be unique.
+    const uint64_t content[] = {UINT64_MAX, c->open_point, c->next_request};
+    struct recoup_event event = {.type = RECOUP_EVENT_SNAPSHOT,
+                                 .snapshot = {.snapshot = c->open_point,
+                                              .coordinator = RECOUP_SHUFFLE,
+                                              .data = content,
+                                              .size = sizeof(content)}};
+
+    if (c->next_request < sim_chunks_count(requests)) {
+        const struct watch_snapshot *request = sim_chunks_at(requests, c->next_request++);
+
+        event.snapshot.coordinator = request->coordinator;
+    } else {
+        c->open_point = 0;
+    }
+    watch_snapshot_delivered(c->w, &event);
+    step(c, event);
+}
+
+static int64_t later(int64_t time_ns, int64_t by_ns)
+{
+    return by_ns < RECOUP_NEVER - time_ns ? time_ns + by_ns : RECOUP_NEVER - 1;
+}
+
 // Completes operations and fires timers up to `end_ns`. Returns false if that never ends.
 static bool run_until(struct shutdown *c, int64_t end_ns)
 {
@@ -100,6 +136,8 @@ static bool run_until(struct shutdown *c, int64_t end_ns)
 
         if (c->is_busy && !c->is_stopped) {
             (void)perform(c);
+        } else if (c->open_point != 0) {
+            answer_snapshot(c);
         } else if (deadline_ns <= end_ns) {
             w->now_ns = deadline_ns > w->now_ns ? deadline_ns : w->now_ns;
             step(c, (struct recoup_event){.type = RECOUP_EVENT_TIMER});
@@ -121,7 +159,7 @@ static const char *catch_up(struct shutdown *c)
     struct recoup_stats stats;
 
     for (size_t i = 0; i < sizeof(waits_ns) / sizeof(waits_ns[0]); i++) {
-        end_ns = waits_ns[i] < RECOUP_NEVER - end_ns ? end_ns + waits_ns[i] : RECOUP_NEVER - 1;
+        end_ns = later(end_ns, waits_ns[i]);
     }
     if (!run_until(c, end_ns)) {
         return "become idle";
@@ -137,6 +175,25 @@ static const char *catch_up(struct shutdown *c)
     bool awaits_sync = w->config->storage.durable_at == RECOUP_DURABLE_AT_SYNC;
     if (stats.bytes_waiting > 0 || (!awaits_sync && c->durable < stats.events_accepted)) {
         return "make its events durable";
+    }
+    return NULL;
+}
+
+static const char *cover_finishes(struct shutdown *c)
+{
+    struct model_world *w = c->w;
+    const struct invariant_watch *watch = &w->invariants.own->watch;
+    struct recoup_stats stats;
+
+    c->answers_snapshots = true;
+    c->next_request = sim_chunks_count(&watch->restores.snapshots);
+    if (!run_until(c, later(w->now_ns, watch_coverage_delay_ns(w)))) {
+        return "stop taking snapshots";
+    }
+    recoup_stats(w->master.job, &stats);
+    // A fenced master must leave everything to its successor.
+    if (stats.protected_now || invariant_incarnation_of(w, w->master.incarnation)->failed) {
+        watch_check_caught_up(w, stats.protected_now);
     }
     return NULL;
 }
@@ -158,6 +215,7 @@ static void check_progress(struct shutdown *c)
     c->is_audited = true;
     const char *omission = catch_up(c);
 
+    omission = omission != NULL ? omission : cover_finishes(c);
     omission = omission != NULL ? omission : stop_and_keep(c);
     if (omission != NULL) {
         invariants_report(c->w, "L6", NULL, "after the last fault, JobManager %u does not %s",

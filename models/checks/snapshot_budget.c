@@ -5,15 +5,19 @@
 #include "models/checks/internal.h"
 #include "sim/banned.h"
 
-void watch_check_budget(struct model_world *w, uint32_t stage, bool takes_snapshot)
+void watch_check_budget(struct model_world *w, const struct recoup_event *event,
+                        bool takes_snapshot)
 {
     struct watch_budget *budget = &w->invariants.own->watch.budget;
     int64_t pause_ns = w->now_ns - budget->taken_ns;
-    struct recoup_stage state;
 
     // A checkpoint can postpone the snapshot of a stage's end to a later finish.
-    recoup_stage(w->master.job, stage, &state);
-    budget->is_forced = budget->is_forced || state.finished == state.parallelism;
+    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
+        struct recoup_stage state;
+
+        recoup_stage(w->master.job, event->subtask_finished.stage, &state);
+        budget->is_forced = budget->is_forced || state.finished == state.parallelism;
+    }
     if (!takes_snapshot) {
         return;
     }

@@ -60,6 +60,7 @@ static const struct model_invariant_info invariants[] = {
      true},
     {"R16", "a recovery restores forward groups, dynamic filters and a HybridSource's position",
      "H45 H48 H49", true},
+    {"R17", "if only JobManagers fail, no recovery needs a released partition", "", true},
     {"T1", "no subtask finishes twice without a reset in between", "", true},
     {"T2", "a reset also resets all subtasks that consumed the result", "H29", true},
     {"T3", "a subtask starts only when its inputs are available", "", true},
@@ -84,12 +85,14 @@ static const struct model_invariant_info invariants[] = {
     {"W7", "a partition report fits into one message", "H42", true},
     {"W8", "partition reports are handled one at a time", "H43", true},
     {"W9", "with release-after: recovery-point, a release waits for a durable one", "", true},
+    {"W10", "a partition that no successor can need is released", "", true},
     {"L1", "when faults stop, the job reaches a final state", "H7 H18 H24 H40 H44", true},
     {"L2", "recovery time stays within the scenario's limit", "", false},
     {"L3", "no crash loop", "", false},
     {"L4", "the event queue is never empty while work remains", "H7 H18 H24 H40 H44", true},
     {"L5", "no busy loop occurs at one instant of simulated time", "", true},
     {"L6", "when faults stop, THROTTLE ends, the log catches up, and STOP completes", "", true},
+    {"L7", "when faults stop, every finish becomes recoverable without a further one", "", true},
 };
 
 static const struct model_invariant_coverage coverages[] = {

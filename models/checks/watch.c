@@ -74,7 +74,7 @@ static void watch_event(struct model_world *w, const struct recoup_event *event)
         watch_points_finished(w, (struct recoup_range){event->subtask_finished.stage,
                                                        event->subtask_finished.subtask, 1});
     } else if (event->type == RECOUP_EVENT_TIMER) {
-        watch->points.timer_ns = w->now_ns;
+        watch_points_timer(w);
     } else if (event->type == RECOUP_EVENT_GLOBAL_FAILURE) {
         watch->writer.has_global_failure = true;
     } else if (event->type == RECOUP_EVENT_START) {
@@ -113,8 +113,8 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
             watch_action(w, &update->actions[i]);
         }
     }
-    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
-        watch_check_budget(w, event->subtask_finished.stage, takes_snapshot);
+    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED || takes_snapshot) {
+        watch_check_budget(w, event, takes_snapshot);
     }
     if (watch->restores.failed_event != 0) {
         watch_check_failed_snapshot(w);

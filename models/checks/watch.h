@@ -14,7 +14,7 @@ struct watch_snapshot {
     uint32_t incarnation;
     uint32_t id; // the library's
     uint32_t coordinator;
-    uint32_t attempt; // whose finish it belongs to
+    uint32_t attempt; // whose finish it belongs to; MODEL_NONE: a timer asked for it
     uint32_t event;   // of that finish
 };
 
@@ -34,7 +34,7 @@ struct watch_closure {
     uint64_t *edge_seen; // by edge: takings_seen after the last check of all its consumers
 };
 
-// The snapshots that one finish asked for. They are numbered from 1 for each master.
+// The snapshots that one finish or timer asked for. They are numbered from 1 for each master.
 struct watch_point {
     int64_t requested_ns;
     uint64_t event;         // of the finish
@@ -42,11 +42,13 @@ struct watch_point {
     uint64_t first_request; // in watch_restores.snapshots
     uint32_t id;            // the library's
     uint32_t missing;       // snapshots that were not answered yet
+    bool has_failure;
 };
 
 struct watch_stage_cover {
     uint32_t needed;  // the first point after the last finish of the stage
     uint32_t durable; // the last durable point with a snapshot of its coordinator
+    uint32_t delivered; // the last point for which its coordinator has delivered
 };
 
 struct watch_points {
@@ -60,6 +62,12 @@ struct watch_points {
     uint64_t promised_event;
     int64_t requested_ns; // of the last one
     int64_t timer_ns;     // the last TIMER event
+    uint32_t last_needed; // the first point after the last finish
+    uint32_t last_delivered; // the last one for which the shuffle master has delivered
+    uint32_t answered;       // the last one for which all have delivered
+    int64_t answered_ns;
+    int64_t incomplete_ns; // since when some point has been incomplete
+    bool has_missed;       // a point did not reach the log together with a finish
     // NULL unless releases wait for recovery points.
     uint32_t *needed; // by gid: the first point after its finish; 0: it was recovered
     struct watch_stage_cover *stages;
@@ -114,6 +122,8 @@ struct audit_stage {
     uint64_t changed;
     uint32_t parallelism;       // in the last probe
     struct watch_origin origin; // of the snapshot that it restored
+    uint32_t n_lost;            // finishes of the master that it did not keep
+    bool restarts;              // no successor can keep a finish of it
 };
 
 struct watch_audit {
@@ -121,7 +131,10 @@ struct watch_audit {
     struct audit_subtask *subtasks; // by gid
     struct audit_stage *stages;
     // Of this master:
-    uint64_t durable, acknowledgements;
+    uint64_t durable;
+    uint64_t acknowledgements, releases, late_points; // occasions for a probe
+    uint32_t checkpoint_point; // the last point requested before a checkpoint ended
+    bool has_checked_inputs;
     bool has_state, is_due, has_violation, has_tried_rejections;
     bool is_waiting, has_concluded; // the wait for workers
 };
@@ -129,6 +142,7 @@ struct watch_audit {
 struct invariant_watch {
     uint32_t loss_reports; // RECORDS_LOST actions of this master
     uint64_t loss_epoch, loss_event; // up to which the last of them says that the log was read
+    bool has_other_loss;             // in this run, than that of a master
     struct watch_restores restores;
     struct watch_budget budget;
     struct watch_closure closure;
@@ -153,7 +167,7 @@ void watch_recovered(struct model_world *w, bool is_comparable);
 void watch_check_replay_totals(struct model_world *w);
 // S14, for a REMOVE action.
 void watch_check_removal(struct model_world *w, const struct recoup_action *action);
-// Records a TAKE_SNAPSHOT action that the finish `event` caused.
+// Records a TAKE_SNAPSHOT action of the step with `event`.
 void watch_snapshot_requested(struct model_world *w, const struct recoup_event *event,
                               const struct recoup_update *update,
                               const struct recoup_action *action);
@@ -170,8 +184,9 @@ void watch_check_failed_snapshot(struct model_world *w);
 void watch_check_restored_snapshots(struct model_world *w);
 // N3, at RECOVERED.
 void watch_check_restored_splits(struct model_world *w);
-// N6, after a step that reported a finish of `stage`.
-void watch_check_budget(struct model_world *w, uint32_t stage, bool takes_snapshot);
+// N6, after a step that reported a finish or asked for snapshots.
+void watch_check_budget(struct model_world *w, const struct recoup_event *event,
+                        bool takes_snapshot);
 // T2, for the resets that were carried out since the last call.
 void watch_check_closure(struct model_world *w);
 
@@ -185,6 +200,8 @@ void watch_points_finished(struct model_world *w, struct recoup_range range);
 void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event);
 // Records a SNAPSHOT event.
 void watch_point_answered(struct model_world *w, const struct recoup_event *event);
+// Records a TIMER event.
+void watch_points_timer(struct model_world *w);
 // Follows the storage, which has made more events durable.
 void watch_points_stored(struct model_world *w);
 // Follows PROTECTION_RESTORED, whose checkpoint has the last snapshots that were delivered.
@@ -211,8 +228,26 @@ void watch_audit_init(struct model_world *w);
 // S18 and R15, after each step of an audited master.
 void watch_audit_step(struct model_world *w, const struct recoup_event *event,
                       const struct recoup_update *update);
-// R5, W2 and W3, after that.
+// Counts an occasion for a probe. A probe reads the whole log, so the intervals between them
+// double.
+void watch_audit_sample(struct watch_audit *audit, uint64_t *occasions);
+// S18: a successor must recover the events up to `durable`, or with UINT64_MAX, every change.
+// Returns whether a probe ran and found no violation.
+bool watch_audit_probe(struct model_world *w, uint64_t durable);
+// R5, W2 and W3, after watch_audit_step().
 void watch_audit_wait(struct model_world *w, const struct recoup_event *event);
+
+// --- kept_work.c ---------------------------------------------------------------------------------
+
+// R17, for a master or a probe that has just replayed the log.
+void watch_check_inputs_kept(struct model_world *w, const struct recoup_job *successor);
+// R17 and L7, after each step of an audited master.
+void watch_kept_work_step(struct model_world *w, const struct recoup_update *update,
+                          const struct recoup_stats *stats);
+// The longest time until a finish is covered, if snapshots and the storage answer at once.
+int64_t watch_coverage_delay_ns(const struct model_world *w);
+// L7 and W10, when that time has passed after the run.
+void watch_check_caught_up(struct model_world *w, bool is_logging);
 
 // --- restored.c ----------------------------------------------------------------------------------
 

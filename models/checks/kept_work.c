@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Checks that enough work is kept. The other invariants accept a successor that keeps nothing.
+//
+//   R17  While only masters have failed, a successor needs no partition that was released.
+//   L7   Every finish becomes recoverable, without a further finish.
+//   W10  A partition that no successor can need is released.
+#include "models/checks/internal.h"
+#include "recovery/imitation.h"
+#include "sim/time_units.h"
+
+#include "sim/banned.h"
+
+// These repeat what the manual promises, so that a change of the library's constants is noticed.
+#define RETRY_MAX_NS (80 * NS_PER_S)
+#define SAVE_INTERVAL_NS NS_PER_S
+
+static struct watch_audit *audit_of(const struct model_world *w)
+{
+    return &w->invariants.own->watch.audit;
+}
+
+// Whether `job` has finished all consumers of a subtask.
+static bool is_consumed(const struct model_world *w, const struct recoup_job *job, uint32_t stage,
+                        uint32_t subtask)
+{
+    struct recoup_stage producer, consumer;
+
+    recoup_stage(job, stage, &producer);
+    for (uint32_t e = 0; e < w->stages[stage].n_out_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[w->stages[stage].out_edges[e]];
+        uint32_t first, count;
+
+        recoup_stage(job, edge->consumer, &consumer);
+        if (consumer.initialized && consumer.finished == consumer.parallelism) {
+            continue;
+        }
+        if (!consumer.initialized || edge->exchange == RECOUP_ALL_TO_ALL) {
+            return false;
+        }
+        recoup_pointwise_consumers(producer.parallelism, consumer.parallelism, subtask, &first,
+                                   &count);
+        for (uint32_t i = first; i < first + count; i++) {
+            struct recoup_subtask reader;
+
+            recoup_subtask(job, edge->consumer, i, &reader);
+            if (!reader.finished) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+// --- R17 -----------------------------------------------------------------------------------------
+
+void watch_check_inputs_kept(struct model_world *w, const struct recoup_job *successor)
+{
+    if (w->invariants.own->watch.has_other_loss ||
+        recoup_phase(successor) != RECOUP_PHASE_WAITING) {
+        return;
+    }
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        for (uint32_t i = 0; w->stages[s].n_out_edges > 0 && i < w->stages[s].capacity; i++) {
+            struct recoup_subtask kept;
+
+            recoup_subtask(successor, s, i, &kept);
+            if (kept.finished &&
+                (world_attempt(w, (uint32_t)kept.attempt)->checks & INVARIANT_RELEASED) != 0 &&
+                !is_consumed(w, successor, s, i)) {
+                w->invariants.own->watch.has_other_loss = true; // report it once
+                invariants_report(w, "R17", NULL,
+                                  "a recovery needs the partition of %s[%u], which a JobManager "
+                                  "has released",
+                                  w->config->stages[s].name, i);
+                return;
+            }
+        }
+    }
+}
+
+// After these, a consumer runs again for a reason that no master could foresee.
+static bool is_other_loss(const struct recoup_action *action)
+{
+    if (action->type != RECOUP_ACTION_RESET_SUBTASKS) {
+        return action->type == RECOUP_ACTION_RECOVERY_FAILED;
+    }
+    for (uint32_t i = 0; i < action->reset_subtasks.n_ranges; i++) {
+        if (action->reset_subtasks.ranges[i].reason == RECOUP_RESET_PARTITION_MISSING) {
+            return true;
+        }
+    }
+    return action->reset_subtasks.confirm;
+}
+
+// --- L7 ------------------------------------------------------------------------------------------
+
+int64_t watch_coverage_delay_ns(const struct model_world *w)
+{
+    int64_t pause_ns = w->config->options.snapshot_min_pause_ns;
+    int64_t timeout_ns = w->config->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT];
+    int64_t longer_ns = pause_ns > timeout_ns ? pause_ns : timeout_ns;
+    int64_t margin_ns = RETRY_MAX_NS + SAVE_INTERVAL_NS;
+
+    return longer_ns < RECOUP_NEVER - margin_ns ? longer_ns + margin_ns : RECOUP_NEVER;
+}
+
+// A finish that no answered request covers needs a timer.
+static void check_request_scheduled(struct model_world *w)
+{
+    const struct watch_points *points = &w->invariants.own->watch.points;
+    int64_t deadline_ns = recoup_deadline(w->master.job);
+
+    if (points->last_needed > points->last_delivered && deadline_ns > w->now_ns &&
+        deadline_ns - points->requested_ns > watch_coverage_delay_ns(w)) {
+        audit_of(w)->has_violation = true;
+        invariants_report(w, "L7", NULL,
+                          "JobManager %u has a finish without a snapshot, and no timer to take one",
+                          w->master.incarnation);
+    }
+}
+
+// Once the log has caught up, the next probe must find the last complete snapshots, however late
+// they were. A checkpoint that began in the meantime can make them unusable.
+static void promise_late_point(struct model_world *w, const struct recoup_stats *stats)
+{
+    struct watch_points *points = &w->invariants.own->watch.points;
+    struct watch_audit *audit = audit_of(w);
+
+    if (points->answered > points->promised && points->answered > audit->checkpoint_point &&
+        audit->durable == stats->events_accepted &&
+        w->now_ns - points->answered_ns > SAVE_INTERVAL_NS &&
+        recoup_deadline(w->master.job) > w->now_ns && recoup__job_overflows(w->master.job) == 0) {
+        points->promised = points->answered;
+        points->promised_event = audit->durable;
+        watch_audit_sample(audit, &audit->late_points);
+    }
+}
+
+void watch_kept_work_step(struct model_world *w, const struct recoup_update *update,
+                          const struct recoup_stats *stats)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+    struct watch_audit *audit = &watch->audit;
+    enum recoup_phase phase = recoup_phase(w->master.job);
+
+    if (phase == RECOUP_PHASE_WAITING && !audit->has_checked_inputs) {
+        audit->has_checked_inputs = true;
+        watch_check_inputs_kept(w, w->master.job);
+    }
+    for (uint32_t i = 0; i < update->n_actions; i++) {
+        watch->has_other_loss = watch->has_other_loss || is_other_loss(&update->actions[i]);
+        if (update->actions[i].type == RECOUP_ACTION_RELEASE && !watch->has_other_loss) {
+            watch_audit_sample(audit, &audit->releases);
+        }
+    }
+    if (!stats->protected_now || recoup__job_in_checkpoint(w->master.job)) {
+        audit->checkpoint_point = watch->points.count;
+    } else if (phase == RECOUP_PHASE_RUNNING && !w->ended && !audit->has_violation) {
+        check_request_scheduled(w);
+        promise_late_point(w, stats);
+    }
+}
+
+// --- when the master has caught up ---------------------------------------------------------------
+
+// The documented exception: an incomplete stage whose coordinator has no snapshots, and all that
+// follows it.
+static void find_restarting_stages(struct model_world *w, bool is_logging)
+{
+    struct audit_stage *stages = audit_of(w)->stages;
+
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        struct recoup_stage held;
+
+        recoup_stage(w->master.job, s, &held);
+        stages[s].restarts = is_logging && w->stages[s].coordinator != MODEL_NONE &&
+                             !w->config->stages[s].coordinator.batch_snapshot &&
+                             held.finished < held.parallelism;
+        for (uint32_t e = 0; e < w->stages[s].n_in_edges; e++) {
+            stages[s].restarts |= stages[w->edges[w->stages[s].in_edges[e]].producer].restarts;
+        }
+    }
+}
+
+static void check_released(struct model_world *w, uint32_t stage)
+{
+    for (uint32_t e = 0; e < w->stages[stage].n_out_edges; e++) {
+        if (audit_of(w)->stages[w->edges[w->stages[stage].out_edges[e]].consumer].restarts) {
+            return;
+        }
+    }
+    for (uint32_t i = 0; i < w->stages[stage].parallelism; i++) {
+        struct recoup_subtask held;
+
+        recoup_subtask(w->master.job, stage, i, &held);
+        if (held.available && is_consumed(w, w->master.job, stage, i)) {
+            invariants_report(w, "W10", NULL,
+                              "JobManager %u keeps the partition of %s[%u], which no successor "
+                              "can need",
+                              w->master.incarnation, w->config->stages[stage].name, i);
+            return;
+        }
+    }
+}
+
+void watch_check_caught_up(struct model_world *w, bool is_logging)
+{
+    const struct audit_stage *stages = audit_of(w)->stages;
+    bool is_probed = is_logging && watch_audit_probe(w, audit_of(w)->durable);
+
+    find_restarting_stages(w, is_logging);
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        if (is_probed && stages[s].n_lost > 0 && !stages[s].restarts) {
+            invariants_report(w, "L7", NULL,
+                              "after the last fault, JobManager %u leaves %u of the finishes in %s "
+                              "unrecoverable",
+                              w->master.incarnation, stages[s].n_lost, w->config->stages[s].name);
+            return;
+        }
+        if (w->config->release_partitions) {
+            check_released(w, s);
+        }
+    }
+}
