@@ -80,6 +80,13 @@ class Policies(unittest.TestCase):
         answer = self.recommend('--minimize', 'lost-work')
         self.assertEqual((answer['configuration'], answer['policies']), ({}, {KEY: VALUE}))
 
+    def test_the_configuration_of_a_scenario_without_a_flink_file_has_the_policy(self):
+        self.write('job.yaml', JOB.replace('config-file: flink.yaml', 'profile: hardened\n'
+                                           'config: {execution.batch.job-recovery.enabled: true, '
+                                           f'{KEY}: all}}'))
+        self.sweep('study.yaml')
+        self.assertEqual(self.recommend('--minimize', 'lost-work')['configuration'], {KEY: VALUE})
+
     def test_flink_options_still_go_to_the_flink_file(self):
         self.write('study.yaml', SWEEP.replace(
             ']}]', '], with: [{path: flush-interval, values: [1 s, 2 s]}]}]'))
