@@ -388,23 +388,6 @@ static void mark_agreed(struct recoup_job *job, const struct recoup_event *event
     }
 }
 
-// The record of a finish that counts again: as that of any finish.
-static void finish_record(const struct recoup_job *job, uint32_t stage, uint32_t subtask,
-                          struct recoup__record *record)
-{
-    const struct recoup__subtask *t = recoup__state_subtask(&job->state, stage, subtask);
-    *record = (struct recoup__record){.type = RECOUP__RECORD_FINISHED};
-    RECOUP_ASSERT(stage < job->graph.n_stages);
-    record->finished.stage = stage;
-    record->finished.subtask = subtask;
-    record->finished.attempt = t->attempt;
-    record->finished.worker = t->worker;
-    record->finished.has_partition = (t->flags & RECOUP__HAS_PARTITION) != 0;
-    record->finished.bytes = t->bytes;
-    record->finished.payload =
-        recoup__payloads_get(&job->state.payloads, t->payload, &record->finished.payload_bytes);
-}
-
 // Room for everything that adopting the chosen subtasks writes and pushes.
 static int reserve(struct recoup_job *job, uint32_t n)
 {
@@ -418,7 +401,7 @@ static int reserve(struct recoup_job *job, uint32_t n)
             if ((flags_of(job, s, i) & RECOUP__CHOSEN) == 0) {
                 continue;
             }
-            finish_record(job, s, i, &record);
+            recoup__job_finish_record(job, s, i, &record);
             int rc = recoup__record_size(&record, &size);
             RECOUP_ASSERT(rc == 0); // it has been written before
             (void)rc;
@@ -456,17 +439,14 @@ static bool adopt_one(struct recoup_job *job, uint32_t stage, uint32_t subtask, 
     if (recoup__job_behind_boundary(job)) {
         t->flags |= RECOUP__WRITTEN; // as in recoup__job_subtask_finished
     }
-    finish_record(job, stage, subtask, &record);
+    recoup__job_finish_record(job, stage, subtask, &record);
     bool done = recoup__state_stage_done(&job->state, stage);
     unsigned flags = last && (cut || done) ? RECOUP__WRITE_CUT : 0u;
     int rc = recoup__job_write(job, &record, flags, sequence);
     RECOUP_CHECK(&job->memory, rc == 0); // room has been reserved
-    if (job->store != NULL) {
-        // The snapshots that follow cover it; the next finish takes them, whatever the pause.
-        recoup__snapshots_finished(&job->snapshots, stage);
-        job->snapshots.taken = false;
-    }
-    recoup__releases_finished(&job->releases, stage, subtask, finish.take);
+    recoup__job_finish_written(job, stage, subtask, *sequence);
+    // The snapshots that cover it do not wait for the pause.
+    job->snapshots.taken = false;
     return done;
 }
 

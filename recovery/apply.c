@@ -3,6 +3,7 @@
 // From the picture of the log to the job's state (specification 4.4): stages are initialized, the
 // tail without a recovery point is dropped, finishes are marked, coordinators are restored, and
 // what their restoring forces is reset.
+#include "recovery/coverage.h"
 #include "recovery/job.h"
 
 #include <string.h>
@@ -236,16 +237,12 @@ static void add_for_stage(struct recoup_job *job, uint32_t stage)
     if (node->coordinator_count == 0 || s->parallelism == 0) {
         return;
     }
-    bool all_support = node->supporting == node->coordinator_count;
-    if (!all_support && s->finished == s->parallelism) {
-        s->time_bomb = true;
-        return;
-    }
-    if (!all_support) {
+    if (!recoup__coverage_keeps_stage(&job->graph, stage, s->finished == s->parallelism)) {
         recoup__closure_add(&job->closure, stage, 0, s->parallelism,
                             RECOUP_RESET_COORDINATOR_UNSUPPORTED);
         return;
     }
+    s->time_bomb = node->supporting < node->coordinator_count;
     for (uint32_t i = 0; i < s->parallelism; i++) {
         if (!recoup__state_is_finished(&job->state, stage, i)) {
             recoup__closure_add(&job->closure, stage, i, 1, RECOUP_RESET_UNFINISHED);

@@ -95,6 +95,55 @@ int recoup__job_write(struct recoup_job *job, const struct recoup__record *recor
     return recoup__store_write(job->store, &job->actions, job->now_ns, record, flags, sequence);
 }
 
+void recoup__job_finish_record(const struct recoup_job *job, uint32_t stage, uint32_t subtask,
+                               struct recoup__record *record)
+{
+    const struct recoup__subtask *t = recoup__state_subtask(&job->state, stage, subtask);
+    *record = (struct recoup__record){.type = RECOUP__RECORD_FINISHED};
+    RECOUP_ASSERT(stage < job->graph.n_stages);
+    record->finished.stage = stage;
+    record->finished.subtask = subtask;
+    record->finished.attempt = t->attempt;
+    record->finished.worker = t->worker;
+    record->finished.has_partition = (t->flags & RECOUP__HAS_PARTITION) != 0;
+    record->finished.bytes = t->bytes;
+    record->finished.payload =
+        recoup__payloads_get(&job->state.payloads, t->payload, &record->finished.payload_bytes);
+}
+
+void recoup__job_finish_written(struct recoup_job *job, uint32_t stage, uint32_t subtask,
+                                uint64_t sequence)
+{
+    struct recoup__stamp *stamp = &job->state.stages[stage].stamps[subtask];
+
+    if (job->store != NULL) {
+        // A dropped finish is part of the next checkpoint, which becomes durable as a whole.
+        uint64_t event = sequence != 0 ? sequence : recoup__store_accepted(job->store) + 1;
+
+        // The replay numbers finishes with 32 bits, too.
+        (void)RECOUP_CHECK(&job->memory, event < UINT32_MAX);
+        stamp->event = (uint32_t)event;
+        job->repair.needed_take = stamp->take;
+        recoup__snapshots_finished(&job->snapshots, stage);
+    }
+    recoup__releases_finished(&job->releases, stage, subtask, stamp->take);
+}
+
+uint32_t recoup__job_take_snapshots(struct recoup_job *job, const uint32_t *coordinators,
+                                    uint32_t n)
+{
+    uint32_t take = recoup__snapshots_taken(&job->snapshots, job->now_ns);
+    RECOUP_ASSERT(RECOUP_ERGO(n > 0, coordinators[n - 1] == RECOUP_SHUFFLE));
+    RECOUP_ASSERT(n > 0);
+    for (uint32_t i = 0; i < n; i++) {
+        struct recoup_action *action =
+            recoup__actions_push(&job->actions, RECOUP_ACTION_TAKE_SNAPSHOT);
+        action->take_snapshot.snapshot = take;
+        action->take_snapshot.coordinator = coordinators[i];
+    }
+    return take;
+}
+
 void recoup__job_forget_recovery(struct recoup_job *job)
 {
     RECOUP_ASSERT(job->workers_silent <= job->workers_size);

@@ -19,6 +19,7 @@
 #include "recovery/closure.h"
 #include "recovery/log/store.h"
 #include "recovery/release.h"
+#include "recovery/repair.h"
 #include "recovery/replay.h"
 #include "recovery/reports.h"
 #include "recovery/snapshot.h"
@@ -60,6 +61,7 @@ struct recoup_job {
     struct recoup__state state;
     struct recoup__closure closure;
     struct recoup__snapshots snapshots;
+    struct recoup__repair repair;
     struct recoup__releases releases;
     struct recoup__actions actions;
     struct recoup__store *store; // NULL while recovery is disabled
@@ -118,6 +120,8 @@ struct recoup_job {
     bool may_miss_partitions; // a worker can hold some that the state does not know
     bool asks_only_in_replay; // see recoup__job_as_before()
     bool replays_version_5;   // likewise, or an earlier one
+    bool replays_version_6;   // likewise
+    bool is_delivering;       // the store has a snapshot that is not kept yet
     bool owes_follow_up;      // the last step lacked the memory for it
 };
 
@@ -129,6 +133,15 @@ bool recoup__job_records(const struct recoup_job *job);
 // Writes a record, or drops it (number 0) while nothing can be recorded.
 int recoup__job_write(struct recoup_job *job, const struct recoup__record *record, unsigned flags,
                       uint64_t *sequence);
+// Fills in the FINISHED record of a finished or withdrawn subtask, without snapshots.
+void recoup__job_finish_record(const struct recoup_job *job, uint32_t stage, uint32_t subtask,
+                               struct recoup__record *record);
+// A finish was written with this number, or 0 if it was dropped. It now awaits a recovery point.
+void recoup__job_finish_written(struct recoup_job *job, uint32_t stage, uint32_t subtask,
+                                uint64_t sequence);
+// Pushes TAKE_SNAPSHOT actions, for which room must be reserved. Returns the number of the take.
+uint32_t recoup__job_take_snapshots(struct recoup_job *job, const uint32_t *coordinators,
+                                    uint32_t n);
 // Frees what only recovery needs.
 void recoup__job_forget_recovery(struct recoup_job *job);
 

@@ -27,6 +27,8 @@ enum recoup__entry_kind {
 // stayed throttled after a failed recovery. Up to 5 it left the claim of a rejected master, kept
 // late snapshots indefinitely, did not report those above a limit, put all of a checkpoint into one
 // record, cleared only the files that it knew, and gave no error for STOP while logging was off.
+// Up to 6 it did not repair missed recovery points, released the inputs of a stage that a successor
+// would discard, and released nothing once logging had ended. Version 6 let late snapshots expire.
 #define RECOUP__RECORDING_VERSION_FIRST 2u
 // Makes a job that has not started yet do as in the library that wrote this version.
 void recoup__job_as_before(struct recoup_job *job, uint32_t version);

@@ -2,6 +2,7 @@
 //
 // The public interface: creation, the step, the deadline, and reading the state. See recoup.h.
 #include "recovery/adopt.h"
+#include "recovery/coverage.h"
 #include "recovery/idle.h"
 #include "recovery/imitation.h"
 #include "recovery/padding.h"
@@ -38,16 +39,17 @@ static void on_settled(void *context, uint32_t snapshot, uint64_t carrier)
     RECOUP_ASSERT(snapshot <= job->snapshots.take);
     RECOUP_ASSERT(snapshot > 0);
     if (carrier > 0) {
-        recoup__releases_point(&job->releases, snapshot, carrier);
+        recoup__repair_point(job, snapshot, carrier);
         job->recovery_point_event =
             carrier > job->recovery_point_event ? carrier : job->recovery_point_event;
+    } else {
+        recoup__repair_missed(job, snapshot);
     }
 }
 
 static void on_complete(void *context, uint32_t snapshot)
 {
-    struct recoup_job *job = context;
-    recoup__snapshots_completed(&job->snapshots, snapshot);
+    recoup__repair_completed(context, snapshot);
 }
 
 static int create_parts(struct recoup_job *job, const struct recoup_config *config)
@@ -78,10 +80,12 @@ static int create_parts(struct recoup_job *job, const struct recoup_config *conf
         recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_TIMEOUT) != 0 ||
         recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0 ||
         recoup__job_policy(job, RECOUP_POLICY_ON_ERROR) != 0;
+    job->repair.is_on = recoup__repair_applies(&job->options);
     struct recoup__store_config store = {.memory = &job->memory,
                                          .options = &job->options,
                                          .storage = config->storage,
-                                         .limits = config->limits};
+                                         .limits = config->limits,
+                                         .drops_late_waits = job->repair.is_on};
     memcpy(store.digest, job->graph.digest, sizeof store.digest);
     store.callbacks.context = job;
     store.callbacks.on_record = on_record;
@@ -131,6 +135,9 @@ void recoup__job_as_before(struct recoup_job *job, uint32_t version)
     job->snapshots.awaits_completion = job->snapshots.awaits_completion && version > 4;
     job->asks_only_in_replay = version <= 3;
     job->replays_version_5 = version <= 5;
+    job->replays_version_6 = version <= 6;
+    job->repair.is_on = job->repair.is_on && version > 6;
+    job->releases.may_hold_back = job->releases.may_hold_back && version > 6;
     job->silent = version <= 2;
     if (job->store != NULL) {
         recoup__store_as_before(job->store, version);
@@ -474,9 +481,14 @@ static int ask_for_missed_partitions(struct recoup_job *job)
     return rc;
 }
 
+static bool repairs(const struct recoup_job *job)
+{
+    return job->repair.is_on && job->phase == RECOUP_PHASE_RUNNING;
+}
+
 // What follows from any event: recovery goes on, partitions become releasable, a stop is complete.
 // Without memory it is left for a later step; the deadline then asks for one.
-static int follow_up(struct recoup_job *job)
+static int follow_up(struct recoup_job *job, bool is_timer)
 {
     int rc = 0;
     RECOUP_ASSERT(RECOUP_ERGO(job->store == NULL, job->work == RECOUP__WORK_NONE));
@@ -488,6 +500,13 @@ static int follow_up(struct recoup_job *job)
     }
     if (job->work != RECOUP__WORK_NONE) {
         rc = recoup__job_continue(job);
+    }
+    if (rc == 0 && (is_timer || job->repair.is_save_due) && repairs(job)) {
+        rc = recoup__repair_continue(job, is_timer);
+    }
+    if (job->releases.after_point && recoup__store_has_given_up(job->store) &&
+        !job->replays_version_6) {
+        recoup__releases_stop_waiting(&job->releases);
     }
     if (job->releases.n_points > 0) {
         recoup__releases_durable(&job->releases, recoup__store_durable(job->store));
@@ -517,6 +536,8 @@ static void report_broken(struct recoup_job *job)
         return;
     }
     job->broken_reported = true;
+    job->owes_follow_up |=
+        job->releases.n > 0 && !job->replays_version_6; // they need not wait any longer
     if (job->store != NULL) {
         recoup__store_abandon(job->store, &job->actions);
         job->store_error = job->memory.broken;
@@ -568,7 +589,7 @@ int recoup_step(struct recoup_job *job, int64_t now_ns, const struct recoup_even
     }
     rc = recoup__actions_reserve(&job->actions, ACTIONS_BASE);
     if (rc == 0) {
-        rc = follow_up(job);
+        rc = follow_up(job, event->type == RECOUP_EVENT_TIMER);
     }
     job->owes_follow_up = rc != 0;
     if (job->memory.broken != 0) {
@@ -594,6 +615,10 @@ int64_t recoup_deadline(const struct recoup_job *job)
     if (waiting) {
         int64_t end = recoup__job_wait_deadline(job);
         deadline = end < deadline ? end : deadline;
+    }
+    if (repairs(job)) {
+        int64_t repair_ns = recoup__repair_deadline(job);
+        deadline = repair_ns < deadline ? repair_ns : deadline;
     }
     bool blocked = job->work == RECOUP__WORK_DURABLE ||
                    (job->work == RECOUP__WORK_CONCLUDE && !recoup__job_wait_over(job));
@@ -655,7 +680,7 @@ void recoup_expect_finish(const struct recoup_job *job, uint32_t stage, uint32_t
     RECOUP_ASSERT(job != NULL);
     if (recoup__state_has(&job->state, stage, subtask)) {
         __builtin_prefetch(recoup__state_subtask(&job->state, stage, subtask), 1);
-        __builtin_prefetch(&job->state.stages[stage].takes[subtask], 1);
+        __builtin_prefetch(&job->state.stages[stage].stamps[subtask], 1);
     }
 }
 
@@ -674,6 +699,32 @@ void recoup_stats(const struct recoup_job *job, struct recoup_stats *out)
     out->snapshot_bytes = job->snapshots.delivered_bytes;
     out->recovery_point_event = job->recovery_point_event;
     out->finished_recovered = job->finished_recovered;
+}
+
+static struct recoup__stamp durable_limit(const void *context, uint32_t stage)
+{
+    const struct recoup_job *job = context;
+    uint64_t event = recoup__store_durable(job->store);
+    struct recoup__stamp limit = {.take = UINT32_MAX,
+                                  .event = event < UINT32_MAX ? (uint32_t)event : UINT32_MAX};
+
+    if (recoup__job_policy(job, RECOUP_POLICY_TRIM) == 0) {
+        limit.take = job->releases.covered;
+    } else if (job->graph.nodes[stage].supporting > 0) {
+        limit.take = recoup__repair_durable_take(job, stage);
+    }
+    return limit;
+}
+
+uint64_t recoup_uncovered_finishes(const struct recoup_job *job)
+{
+    RECOUP_ASSERT(job != NULL);
+    // Once logging has ended, partitions are released that the logged finishes may depend on.
+    if (job->store == NULL ||
+        (job->phase == RECOUP_PHASE_RUNNING && recoup__store_has_given_up(job->store))) {
+        return job->state.finished;
+    }
+    return recoup__coverage_count_dropped(&job->state, durable_limit, job);
 }
 
 void recoup_state_hash(const struct recoup_job *job, uint8_t hash[16])

@@ -7,6 +7,9 @@
 // edge: point-wise its own producers, all-to-all the whole producer stage, once the consumer stage
 // is complete. Whether a partition may really go is looked at when its range leaves the queue, so
 // that a reset in between needs no search here.
+//
+// A successor can discard a whole stage despite a recovery point (coverage.h). The inputs of such a
+// stage are held back, and are queued again when a later recovery point ends that risk.
 #ifndef RECOUP_RECOVERY_RELEASE_H
 #define RECOUP_RECOVERY_RELEASE_H
 
@@ -34,6 +37,8 @@ struct recoup__releases {
     bool recovered_too;                  // policy partitions.release-recovered
     bool keeps_all;                      // see recoup__job_keeps_partitions
     bool ignores_other_consumers;        // as in recordings up to version 4
+    bool may_hold_back;                  // the job has a stage that a successor can discard
+    bool must_requeue;                   // partitions that were held back may have become free
     struct recoup__release_range *queue; // ring
     uint32_t capacity;
     uint32_t head;
@@ -59,6 +64,9 @@ int recoup__releases_reserve_more(struct recoup__releases *releases, uint32_t n)
 void recoup__releases_finished(struct recoup__releases *releases, uint32_t stage, uint32_t subtask,
                                uint32_t take);
 
+// Finds the stages that a successor would discard. Must precede recoup__releases_covered() in a
+// step.
+void recoup__releases_prepare(struct recoup__releases *releases);
 // Whether the policy permits a release now, if all consumers of the partition have finished.
 bool recoup__releases_covered(const struct recoup__releases *releases, uint32_t stage,
                               uint32_t subtask);
@@ -74,6 +82,9 @@ void recoup__releases_point(struct recoup__releases *releases, uint32_t take, ui
 // Every event up to `durable` is durable.
 void recoup__releases_durable(struct recoup__releases *releases, uint64_t durable);
 
+// No recovery point will follow, so releases no longer wait for one.
+void recoup__releases_stop_waiting(struct recoup__releases *releases);
+
 // True if something may be released now.
 bool recoup__releases_ready(const struct recoup__releases *releases);
 
@@ -84,7 +95,9 @@ static inline int recoup__releases_drain(struct recoup__releases *releases,
                                          struct recoup__actions *actions)
 {
     RECOUP_ASSERT(actions != NULL);
-    return releases->n == 0 ? 0 : recoup__releases_drain_some(releases, actions);
+    return releases->n == 0 && !releases->must_requeue
+               ? 0
+               : recoup__releases_drain_some(releases, actions);
 }
 
 #endif

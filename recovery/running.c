@@ -89,19 +89,6 @@ static int write_finished(struct recoup_job *job, const struct recoup_event *eve
                                        job->snapshots.take, coordinators, n, sequence);
 }
 
-static void push_snapshots(struct recoup_job *job, const uint32_t *coordinators, uint32_t n)
-{
-    uint32_t take = recoup__snapshots_taken(&job->snapshots, job->now_ns);
-    RECOUP_ASSERT(RECOUP_ERGO(n > 0, coordinators[n - 1] == RECOUP_SHUFFLE));
-    RECOUP_ASSERT(n > 0);
-    for (uint32_t i = 0; i < n; i++) {
-        struct recoup_action *action =
-            recoup__actions_push(&job->actions, RECOUP_ACTION_TAKE_SNAPSHOT);
-        action->take_snapshot.snapshot = take;
-        action->take_snapshot.coordinator = coordinators[i];
-    }
-}
-
 // A withdrawn subtask is finished by a new attempt: the output of the old one may go.
 static void made_anew(struct recoup_job *job, const struct recoup__subtask *before)
 {
@@ -169,13 +156,14 @@ int recoup__job_subtask_finished(struct recoup_job *job, const struct recoup_eve
     if ((before.flags & RECOUP__WITHDRAWN) != 0) {
         made_anew(job, &before);
     }
-    if (enabled(job)) {
-        recoup__snapshots_finished(&job->snapshots, stage);
+    if (before.attempt != 0 && *sequence != 0) {
+        recoup__store_finished_again(job->store, stage, subtask, *sequence);
     }
-    if (n > 0) {
-        push_snapshots(job, coordinators, n);
+    recoup__job_finish_written(job, stage, subtask, *sequence);
+    uint32_t take = n > 0 ? recoup__job_take_snapshots(job, coordinators, n) : 0;
+    if (take != 0 && *sequence == 0) {
+        recoup__repair_missed(job, take);
     }
-    recoup__releases_finished(&job->releases, stage, subtask, finish.take);
     return 0;
 }
 
@@ -227,11 +215,16 @@ int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *even
         rc = recoup__actions_reserve(&job->actions, RECOUP__STORE_ACTIONS);
     }
     if (rc == 0 && recoup__job_records(job)) {
+        job->is_delivering = !job->replays_version_6;
         rc = recoup__store_snapshot(job->store, &job->actions, job->now_ns, take, coordinator,
                                     failed, failed ? NULL : data, failed ? 0 : size);
+        job->is_delivering = false;
     }
     if (rc != 0) {
         return rc;
+    }
+    if (!failed) {
+        recoup__repair_delivered(job, fits);
     }
     if (!failed && fits) {
         recoup__snapshots_keep(&job->snapshots, coordinator, take, data, size);

@@ -31,7 +31,7 @@ static void free_arrays(struct recoup__state *state, struct recoup__stage *stage
     RECOUP_ASSERT(stage != NULL);
     RECOUP_ASSERT(RECOUP_ERGO(stage->subtasks != NULL, n > 0));
     recoup__release(state->memory, stage->subtasks, n * sizeof *stage->subtasks);
-    recoup__release(state->memory, stage->takes, n * sizeof *stage->takes);
+    recoup__release(state->memory, stage->stamps, n * sizeof *stage->stamps);
     recoup__release(state->memory, stage->marks, n * sizeof *stage->marks);
     memset(stage, 0, sizeof *stage);
 }
@@ -124,9 +124,9 @@ int recoup__state_adopt(struct recoup__state *state, uint32_t stage, uint32_t pa
     RECOUP_ASSERT(recoup__state_check_parallelism(state, stage, parallelism) == 0);
     RECOUP_ASSERT(!recoup__state_initialized(state, stage));
     struct recoup__stage fresh = {0};
-    fresh.takes = recoup__allocate_zeroed(state->memory, parallelism, sizeof *fresh.takes);
+    fresh.stamps = recoup__allocate_zeroed(state->memory, parallelism, sizeof *fresh.stamps);
     fresh.marks = recoup__allocate_zeroed(state->memory, parallelism, sizeof *fresh.marks);
-    if (fresh.takes == NULL || fresh.marks == NULL) {
+    if (fresh.stamps == NULL || fresh.marks == NULL) {
         free_arrays(state, &fresh, parallelism);
         return RECOUP_ENOMEM;
     }
@@ -197,7 +197,7 @@ void recoup__state_finish(struct recoup__state *state, uint32_t stage, uint32_t 
                (finish->has_partition ? RECOUP__HAS_PARTITION : 0u) |
                (finish->available ? RECOUP__AVAILABLE : 0u) |
                (finish->recovered ? RECOUP__RECOVERED : 0u);
-    s->takes[subtask] = finish->take;
+    s->stamps[subtask].take = finish->take;
     s->finished++;
     s->lost += finish->has_partition && !finish->available ? 1 : 0;
     s->available += finish->available ? 1 : 0;
@@ -231,7 +231,7 @@ void recoup__state_recover(struct recoup__state *state, uint32_t stage, uint32_t
     for (uint32_t i = first; i < first + count; i++) {
         const struct recoup__subtask *t = &s->subtasks[i];
         RECOUP_ASSERT((t->flags & RECOUP__FINISHED) != 0 && (t->flags & RECOUP__AVAILABLE) == 0);
-        RECOUP_ASSERT((t->flags & RECOUP__RECOVERED) != 0 && s->takes[i] == 0);
+        RECOUP_ASSERT((t->flags & RECOUP__RECOVERED) != 0 && s->stamps[i].take == 0);
         lost += (t->flags & partition) != 0 ? 1 : 0;
         hash_fact(state, stage, i, t->attempt, true);
     }

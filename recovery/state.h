@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The recoverable state of a job: parallelism of stages, the finished attempt of each subtask,
-// where its partition lies. Flat arrays, 37 bytes a subtask. A finish costs the point-wise inputs
+// where its partition lies. Flat arrays, 41 bytes a subtask. A finish costs the point-wise inputs
 // of that one subtask and nothing on all-to-all edges, whose state is the count of finished
 // subtasks of the stage.
 //
@@ -46,6 +46,19 @@ struct recoup__subtask {
     uint32_t flags;
 };
 
+// Where a finish is in this master's log. Both are 0 for a finish of an earlier master.
+struct recoup__stamp {
+    uint32_t take;  // the first recovery point that covers it (see snapshot.h)
+    uint32_t event; // it is durable with this event
+};
+
+// The last snapshots of a stage that were saved apart from a recovery point (repair.h).
+struct recoup__saved {
+    uint32_t take;
+    uint32_t durable_take; // of earlier ones, which were durable by then
+    uint64_t event;        // that carries them
+};
+
 struct recoup__stage {
     uint32_t parallelism; // 0 until initialized
     uint32_t finished;
@@ -54,10 +67,12 @@ struct recoup__stage {
     uint32_t recovered;
     bool time_bomb; // finished with a coordinator that could not be restored (4.4, 4.10)
     struct recoup__subtask *subtasks;
-    uint32_t
-        *takes; // the recovery point that covers the finish (see snapshot.h), 0: an earlier master
-    uint32_t last_take; // the greatest of them
-    uint8_t *marks; // scratch of closure.h; all zero between closures
+    struct recoup__stamp *stamps;
+    uint32_t last_take; // the greatest take among them
+    uint8_t *marks;     // scratch of closure.h and coverage.h; all zero between their calls
+    struct recoup__saved saved;
+    bool is_discarded; // see recoup__coverage_mark_discarded()
+    bool holds_back;   // it has consumed partitions that wait for a discarded stage (release.h)
 };
 
 struct recoup__state {

@@ -163,6 +163,9 @@ bool watch_audit_probe(struct model_world *w, uint64_t durable)
     for (uint32_t s = 0; s < w->config->n_stages && !audit->has_violation && w->error == 0; s++) {
         audit->has_violation = !check_stage(w, s, durable, status);
     }
+    if (!audit->has_violation && w->error == 0) {
+        watch_check_uncovered(w, false);
+    }
     return !audit->has_violation && w->error == 0;
 }
 

@@ -88,9 +88,7 @@ void watch_check_deadlines(struct model_world *w)
     const struct invariant_incarnation *master = invariant_incarnation_of(w, w->master.incarnation);
     const char *what = omission(w, master);
 
-    // Only late snapshots can keep it on, and those expire after another timeout.
-    if (writer->is_throttled && w->now_ns - latest(writer->blocked_ns, w->master.thaws_ns) >
-                                    w->config->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT]) {
+    if (writer->is_throttled) {
         writer->is_overdue = true;
         invariants_report(w, "L6", NULL, "JobManager %u keeps THROTTLE on with an idle storage",
                           w->master.incarnation);

@@ -106,12 +106,14 @@ int64_t watch_coverage_delay_ns(const struct model_world *w)
 }
 
 // A finish that no answered request covers needs a timer.
-static void check_request_scheduled(struct model_world *w)
+static void check_request_scheduled(struct model_world *w, const struct recoup_stats *stats)
 {
     const struct watch_points *points = &w->invariants.own->watch.points;
     int64_t deadline_ns = recoup_deadline(w->master.job);
 
-    if (points->last_needed > points->last_delivered && deadline_ns > w->now_ns &&
+    // A master with a backlog asks once the storage has caught up.
+    if (stats->bytes_waiting == 0 && points->last_needed > points->last_delivered &&
+        deadline_ns > w->now_ns &&
         deadline_ns - points->requested_ns > watch_coverage_delay_ns(w)) {
         audit_of(w)->has_violation = true;
         invariants_report(w, "L7", NULL,
@@ -157,8 +159,25 @@ void watch_kept_work_step(struct model_world *w, const struct recoup_update *upd
     if (!stats->protected_now || recoup__job_in_checkpoint(w->master.job)) {
         audit->checkpoint_point = watch->points.count;
     } else if (phase == RECOUP_PHASE_RUNNING && !w->ended && !audit->has_violation) {
-        check_request_scheduled(w);
+        check_request_scheduled(w, stats);
         promise_late_point(w, stats);
+    }
+}
+
+void watch_check_uncovered(struct model_world *w, bool is_exact)
+{
+    uint64_t reported = recoup_uncovered_finishes(w->master.job);
+    uint64_t lost = 0;
+
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        lost += audit_of(w)->stages[s].n_lost;
+    }
+    if (reported < lost || (is_exact && reported > lost)) {
+        audit_of(w)->has_violation = true;
+        invariants_report(
+            w, "S18", NULL,
+            "JobManager %u counts %llu finishes as uncovered, but a successor loses %llu",
+            w->master.incarnation, (unsigned long long)reported, (unsigned long long)lost);
     }
 }
 
@@ -209,6 +228,9 @@ void watch_check_caught_up(struct model_world *w, bool is_logging)
     const struct audit_stage *stages = audit_of(w)->stages;
     bool is_probed = is_logging && watch_audit_probe(w, audit_of(w)->durable);
 
+    if (is_probed) {
+        watch_check_uncovered(w, true);
+    }
     find_restarting_stages(w, is_logging);
     for (uint32_t s = 0; s < w->config->n_stages; s++) {
         if (is_probed && stages[s].n_lost > 0 && !stages[s].restarts) {

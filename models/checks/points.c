@@ -102,9 +102,9 @@ static void note_answer(struct model_world *w, struct watch_point *point,
     struct watch_points *points = &w->invariants.own->watch.points;
     uint32_t coordinator = event->snapshot.coordinator;
 
+    points->has_missed |= event->snapshot.failed || recoup__job_overflows(w->master.job) > 0;
     if (event->snapshot.failed) {
         point->has_failure = true;
-        points->has_missed = true;
     } else if (points->needed != NULL) {
         uint32_t *last = coordinator == RECOUP_SHUFFLE
                              ? &points->last_delivered
@@ -137,7 +137,6 @@ void watch_point_answered(struct model_world *w, const struct recoup_event *even
     if (timeout_ns > 0 && watch->points.timer_ns - point->requested_ns >= timeout_ns) {
         // A late snapshot is a record of its own, whose number the host is not told.
         point->carrier = invariant_incarnation_of(w, w->master.incarnation)->accepted + 1;
-        watch->writer.has_late_snapshot = true;
     } else if (policy[closes ? RECOUP_POLICY_ROLL : RECOUP_POLICY_SYNC] != 0 &&
                point->carrier > watch->writer.urgent && recoup__job_overflows(w->master.job) == 0) {
         watch->writer.urgent = point->carrier;
@@ -200,7 +199,6 @@ void watch_points_restored(struct model_world *w)
     struct invariant_watch *watch = &w->invariants.own->watch;
     const struct sim_chunks *requests = &watch->restores.snapshots;
 
-    watch->points.has_missed = true;
     for (uint64_t i = sim_chunks_count(requests); watch->points.needed != NULL && i-- > 0;) {
         const struct watch_snapshot *request = sim_chunks_at(requests, i);
         struct watch_stage_cover *cover =
@@ -240,8 +238,8 @@ static uint32_t needed_on(const struct model_world *w, const struct recoup_edge_
 static uint32_t last_durable(const struct model_world *w, uint32_t stage)
 {
     const struct watch_points *points = &w->invariants.own->watch.points;
-    bool has_missed = (points->has_missed || recoup__job_overflows(w->master.job) > 0) &&
-                      w->config->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] != 0;
+    bool has_missed =
+        points->has_missed && w->config->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] != 0;
 
     if (w->config->stages[stage].coordinator.batch_snapshot) {
         return has_missed ? points->stages[stage].delivered : points->stages[stage].durable;

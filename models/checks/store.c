@@ -47,7 +47,7 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
     }
     // The record of a late snapshot does not cover the finishes between it and its request.
     if (w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0 && !w->ended &&
-        !w->invariants.own->watch.writer.has_late_snapshot) {
+        !w->invariants.own->watch.points.has_missed) {
         struct recoup_stats stats;
 
         recoup_stats(w->master.job, &stats);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/checks/internal.h"
+#include "recovery/imitation.h"
 #include "sim/banned.h"
 
 #define SNAPSHOTS_CHUNK_SHIFT 6u
@@ -60,6 +61,8 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
         }
     } else if (action->type == RECOUP_ACTION_MARK_FINISHED) {
         watch_check_restored_subtasks(w, &action->mark_finished);
+    } else if (action->type == RECOUP_ACTION_PROTECTION_LOST) {
+        watch->points.has_missed = true;
     } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
         start_over(w);
     }
@@ -116,6 +119,8 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
     if (event->type == RECOUP_EVENT_SUBTASK_FINISHED || takes_snapshot) {
         watch_check_budget(w, event, takes_snapshot);
     }
+    // A checkpoint can make a late snapshot unusable, which then counts as failed.
+    watch->budget.is_forced |= watch->points.has_missed && recoup__job_in_checkpoint(w->master.job);
     if (watch->restores.failed_event != 0) {
         watch_check_failed_snapshot(w);
     }

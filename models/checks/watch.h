@@ -84,7 +84,7 @@ struct watch_writer {
     bool is_busy;
     bool is_overdue;  // reported already
     bool has_failure; // of an operation or the recovery, since protection was last restored
-    bool has_failed_snapshot, has_late_snapshot;
+    bool has_failed_snapshot;
     bool has_lost_worker; // so a reset may follow RECOVERED in the same step
     bool has_global_failure;
     bool is_fenced;
@@ -244,6 +244,8 @@ void watch_check_inputs_kept(struct model_world *w, const struct recoup_job *suc
 // R17 and L7, after each step of an audited master.
 void watch_kept_work_step(struct model_world *w, const struct recoup_update *update,
                           const struct recoup_stats *stats);
+// S18, after a probe: recoup_uncovered_finishes() is not too low, nor with `is_exact` too high.
+void watch_check_uncovered(struct model_world *w, bool is_exact);
 // The longest time until a finish is covered, if snapshots and the storage answer at once.
 int64_t watch_coverage_delay_ns(const struct model_world *w);
 // L7 and W10, when that time has passed after the run.

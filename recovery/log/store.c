@@ -84,6 +84,7 @@ int recoup__store_create(const struct recoup__store_config *config, struct recou
     }
     memcpy(store->digest, config->digest, sizeof store->digest);
     store->callbacks = config->callbacks;
+    store->drops_late_waits = config->drops_late_waits;
     store->version = RECOUP__FORMAT_VERSION;
     recoup__reader_init(store);
     error = recoup__writer_init(store);
@@ -119,6 +120,8 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->keeps_throttle = recording_version <= 4;
     store->keeps_later_points = recording_version <= 4;
     store->replays_version_5 = recording_version <= 5;
+    store->replays_version_6 = recording_version <= 6;
+    store->drops_late_waits = store->drops_late_waits && recording_version > 6;
     store->minds_every_gap = recording_version <= 3;
 }
 
@@ -598,6 +601,34 @@ int recoup__store_snapshot(struct recoup__store *store, struct recoup__actions *
     return 0;
 }
 
+int recoup__store_report_oversize(struct recoup__store *store, struct recoup__actions *actions,
+                                  int64_t now_ns)
+{
+    if (recoup__actions_reserve(actions, RECOUP__STORE_ACTIONS) != 0 ||
+        enter(store, actions, now_ns) != 0) {
+        return RECOUP_ENOMEM;
+    }
+    recoup__writer_enter(store, now_ns);
+    store->writer.overflows++;
+    recoup__waits_report_too_large(store, now_ns);
+    leave(store, now_ns);
+    return 0;
+}
+
+bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes)
+{
+    return bytes <= store->limits.waiting_bytes;
+}
+
+bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes)
+{
+    uint64_t waiting = store->writer.queue.bytes + store->writer.waits_bytes;
+
+    return recoup__store_protected(store) &&
+           store->writer.checkpoint != RECOUP__CHECKPOINT_STREAM &&
+           (waiting == 0 || waiting + bytes <= store->limits.waiting_bytes / 2);
+}
+
 // ---------------------------------------------------------------------------------------------
 // Ends
 
@@ -685,6 +716,19 @@ uint64_t recoup__store_durable(const struct recoup__store *store)
 {
     RECOUP_ASSERT(store->writer.durable <= store->writer.sequence);
     return store->writer.durable;
+}
+
+uint64_t recoup__store_accepted(const struct recoup__store *store)
+{
+    return store->writer.sequence;
+}
+
+bool recoup__store_has_given_up(const struct recoup__store *store)
+{
+    bool has_ended = store->state == RECOUP__STORE_LOST ||
+                     (store->state == RECOUP__STORE_OPEN && store->writer.refused);
+
+    return has_ended && store->writer.lost_error != RECOUP_EFENCED;
 }
 
 uint64_t recoup__store_overflows(const struct recoup__store *store)

@@ -122,6 +122,7 @@ struct recoup__store_config {
     struct recoup_storage storage;
     struct recoup_limits limits;  // zeroes: defaults
     uint8_t digest[16];           // of the job and its graph
+    bool drops_late_waits;        // the job saves late snapshots itself
     struct recoup__store_callbacks callbacks;
 };
 
@@ -257,5 +258,29 @@ bool recoup__store_protected(const struct recoup__store *store);    // recording
 // oldest_not_durable_ns, events_replayed, replay_bytes, records_damaged) and leaves the others
 // alone.
 void recoup__store_stats(const struct recoup__store *store, struct recoup_stats *stats);
+
+// t + d, at most RECOUP_NEVER - 1.
+static inline int64_t recoup__later(int64_t t, int64_t d)
+{
+    RECOUP_ASSERT(d >= 0);
+    return t > RECOUP_NEVER - 1 - d ? RECOUP_NEVER - 1 : t + d;
+}
+
+// The number of the last record that was accepted.
+uint64_t recoup__store_accepted(const struct recoup__store *store);
+// Whether logging has ended permanently, although no other master is known to lead.
+bool recoup__store_has_given_up(const struct recoup__store *store);
+// Whether snapshots of `bytes` are within limits.waiting_bytes by themselves.
+bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes);
+// Whether a record of `bytes` can be accepted now, outside a checkpoint and without displacing
+// events.
+bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes);
+// Interrupts logging with RECOUP_ELIMIT because snapshots are too large. RECOUP_ENOMEM.
+int recoup__store_report_oversize(struct recoup__store *store, struct recoup__actions *actions,
+                                  int64_t now_ns);
+// Record `sequence` replaces a finish of the subtask. A replay ignores late snapshots that refer to
+// the earlier finish, so they no longer make a recovery point.
+void recoup__store_finished_again(struct recoup__store *store, uint32_t stage, uint32_t subtask,
+                                  uint64_t sequence);
 
 #endif

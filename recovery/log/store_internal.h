@@ -123,6 +123,7 @@ struct recoup__wait {
     uint32_t stage;
     uint32_t subtask;
     uint64_t attempt;
+    bool is_replaced; // the subtask has finished again
     struct recoup__wait_item *items;
     uint32_t n;
     uint32_t missing;
@@ -193,7 +194,7 @@ struct recoup__writer {
     uint32_t waits_settled; // so many from waits_begin on are known not to be pending
     uint64_t waits_bytes;
     int64_t waits_deadline_ns;
-    int64_t waits_expiry_ns; // no late wait expires earlier
+    int64_t waits_expiry_ns; // no late wait expires earlier; only in recordings of version 6
 
     int64_t lost_ns;  // when recording stopped
     int64_t unprotected_ns;  // before the last time that it stopped
@@ -262,6 +263,8 @@ struct recoup__store {
     bool awaits_any_operation, keeps_throttle, keeps_later_points; // likewise
     bool minds_every_gap;    // likewise
     bool replays_version_5;  // likewise, or an earlier one
+    bool replays_version_6;  // likewise
+    bool drops_late_waits;   // see struct recoup__store_config
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call
     struct recoup__io io;
@@ -293,13 +296,6 @@ static inline int64_t recoup__store_policy(const struct recoup__store *store,
 {
     RECOUP_ASSERT(policy < RECOUP_POLICY_COUNT);
     return store->options->policy[policy];
-}
-
-// t + d, at most RECOUP_NEVER - 1.
-static inline int64_t recoup__later(int64_t t, int64_t d)
-{
-    RECOUP_ASSERT(d >= 0);
-    return t > RECOUP_NEVER - 1 - d ? RECOUP_NEVER - 1 : t + d;
 }
 
 // Issues an operation on files[file] (or on the directory). The action is returned for its other
@@ -411,6 +407,7 @@ void recoup__waits_drop(struct recoup__store *store);     // all of them, withou
 void recoup__waits_give_up(struct recoup__store *store);  // nobody waits any more
 bool recoup__waits_only_late(const struct recoup__store *store);  // nobody holds the writer up
 void recoup__waits_timer(struct recoup__store *store, int64_t now_ns);
+void recoup__waits_report_too_large(struct recoup__store *store, int64_t now_ns);
 void recoup__waits_release(struct recoup__store *store);
 int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t snapshot,
                          uint32_t coordinator, bool failed, const void *data, size_t size);

@@ -3,7 +3,8 @@
 // Records that wait for snapshots. A wait begins PENDING. It becomes COMPLETE with its last
 // snapshot, FAILED with the first that fails, LATE when its time is over (its record is then
 // written alone, and the snapshots follow as a record of their own), and DONE when nothing more
-// comes of it. Waits stand in the order of their records.
+// comes of it. Waits stand in the order of their records. If the job saves late snapshots
+// itself (repair.h), a wait is DONE instead of LATE.
 //
 //     PENDING -> COMPLETE | FAILED | LATE | DONE     COMPLETE, FAILED, LATE -> DONE
 #include <string.h>
@@ -261,8 +262,51 @@ static void limit_late(struct recoup__store *store)
     }
 }
 
-// A late wait holds the snapshots that have arrived, which can keep THROTTLE on. It therefore ends
-// after a second timeout.
+// A late wait holds the snapshots that have arrived, which must not keep THROTTLE on. The oldest
+// waits stay, because they are the closest to completion.
+static void limit_late_bytes(struct recoup__store *store)
+{
+    struct recoup__writer *writer = &store->writer;
+    uint64_t room = store->limits.waiting_bytes / 4;
+
+    if (writer->waits_bytes <= room || store->replays_version_6) {
+        return;
+    }
+    for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
+        struct recoup__wait *wait = &writer->waits[i];
+        uint64_t bytes = 0;
+
+        for (uint32_t k = 0; wait->state == RECOUP__WAIT_LATE && k < wait->n; k++) {
+            bytes += wait->items[k].snapshot.size;
+        }
+        if (bytes > room) {
+            writer->overflows++;
+            done(store, wait, 0);
+        } else {
+            room -= bytes;
+        }
+    }
+    trim(store);
+}
+
+void recoup__store_finished_again(struct recoup__store *store, uint32_t stage, uint32_t subtask,
+                                  uint64_t sequence)
+{
+    struct recoup__writer *writer = &store->writer;
+
+    if (store->drops_late_waits || store->replays_version_6 ||
+        recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0) {
+        return;
+    }
+    for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
+        struct recoup__wait *wait = &writer->waits[i];
+
+        wait->is_replaced |=
+            wait->stage == stage && wait->subtask == subtask && wait->sequence < sequence;
+    }
+}
+
+// In recordings of version 6, a late wait ends after a second timeout.
 static void expire_late(struct recoup__store *store, int64_t now_ns)
 {
     struct recoup__writer *writer = &store->writer;
@@ -288,13 +332,19 @@ void recoup__waits_timer(struct recoup__store *store, int64_t now_ns)
     struct recoup__writer *writer = &store->writer;
 
     for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
-        if (writer->waits[i].state == RECOUP__WAIT_PENDING
-            && writer->waits[i].deadline_ns <= now_ns) {
+        if (writer->waits[i].state != RECOUP__WAIT_PENDING ||
+            writer->waits[i].deadline_ns > now_ns) {
+            continue;
+        }
+        if (store->drops_late_waits) {
+            done(store, &writer->waits[i], 0);
+        } else {
             move(store, &writer->waits[i], RECOUP__WAIT_LATE);
             limit_late(store);
         }
     }
-    if (!store->replays_version_5) {
+    limit_late_bytes(store);
+    if (store->replays_version_6 && !store->replays_version_5) {
         expire_late(store, now_ns);
     }
     trim(store);
@@ -450,7 +500,7 @@ static void fail(struct recoup__store *store, struct recoup__wait *wait)
 // A recovery point that is too large by itself would be skipped every time, so the host must hear
 // of it. The checkpoint that resumes logging has no such limit, and saves the snapshots. It is not
 // interrupted for the same reason again.
-static void report_too_large(struct recoup__store *store, int64_t now_ns)
+void recoup__waits_report_too_large(struct recoup__store *store, int64_t now_ns)
 {
     if (store->writer.protecting && !store->replays_version_5
         && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0) {
@@ -470,7 +520,7 @@ static void overflow(struct recoup__store *store, struct recoup__wait *wait, int
     store->writer.overflows++;
     fail(store, wait);
     if (total > store->limits.waiting_bytes || total > RECOUP_EVENT_SIZE_MAX) {
-        report_too_large(store, now_ns);
+        recoup__waits_report_too_large(store, now_ns);
     }
 }
 
@@ -490,7 +540,7 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
     if (item == NULL) {
         return 0;
     }
-    if (failed) {
+    if (failed || (wait->state == RECOUP__WAIT_LATE && wait->is_replaced)) {
         fail(store, wait);
         return 0;
     }
@@ -512,6 +562,7 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
     store->writer.waits_bytes += size;
     wait->missing--;
     if (wait->missing > 0) {
+        limit_late_bytes(store);
         return 0;
     }
     error = complete(store, wait, now_ns);
@@ -526,7 +577,7 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
         (void)RECOUP_CHECK(store->memory, error == RECOUP_ELIMIT);
         store->writer.overflows++;
         fail(store, wait);
-        report_too_large(store, now_ns);
+        recoup__waits_report_too_large(store, now_ns);
         error = 0;
     } else if (store->callbacks.on_complete != NULL) {
         store->callbacks.on_complete(store->callbacks.context, snapshot);

@@ -148,7 +148,7 @@ static void a_checkpoint_ends_despite_a_large_uncovered_finish(void **state)
     assert_recovers(&job, 2, 1, job.snapshot_bytes);
 }
 
-static void unanswered_snapshots_expire(void **state)
+static void unanswered_snapshots_free_their_memory(void **state)
 {
     struct job job;
     struct master master;
@@ -161,7 +161,7 @@ static void unanswered_snapshots_expire(void **state)
     for (uint32_t i = 0; i < 48; i++) {
         master_finish(&master, 0, i, 0);
     }
-    master_run(&master, 19 * SECOND_NS);
+    master_run(&master, 9 * SECOND_NS);
     assert_true(master.is_throttled);
     master_run(&master, SECOND_NS);
     assert_false(master.is_throttled);
@@ -322,7 +322,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_recovery_point_above_the_limit_is_reported_and_saved),
         cmocka_unit_test(a_snapshot_above_the_limit_is_reported),
         cmocka_unit_test(a_checkpoint_ends_despite_a_large_uncovered_finish),
-        cmocka_unit_test(unanswered_snapshots_expire),
+        cmocka_unit_test(unanswered_snapshots_free_their_memory),
         cmocka_unit_test(a_rejected_master_leaves_no_file),
         cmocka_unit_test(a_master_that_stops_during_its_replay_leaves_no_file),
         cmocka_unit_test(stop_reports_events_that_were_not_logged),

@@ -18,6 +18,7 @@
 #include "campaigns/fuzz/generate.h"
 #include "check.h"
 #include "models/observe.h"
+#include "recovery/repair.h"
 #include "scenarios/loader/scenario.h"
 #include "sim/random.h"
 
@@ -189,6 +190,8 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     c->engine.queue_bytes = 0;
     c->engine.allocation_failures_nano = 0;
     c->engine.distrusts_storage = false;
+    if (recoup__repair_applies(&c->options))
+        c->options.policy[RECOUP_POLICY_TRIM] = 0;
     if (c->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] == 0)
         c->engine.snapshot_failures_nano = 0;
     c->storage.capacity_bytes = 0; // like any error, it starts librecoup's back-off

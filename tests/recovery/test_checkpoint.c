@@ -34,7 +34,7 @@ static void a_checkpoint_waits_for_late_snapshots(void **state)
     assert_true(recoup__store_holds_points(host->store));
     host_advance(host, 35 * SECOND - 1);
     assert_u64(host->checkpoints, 0);
-    assert_u64(host->n_settled, 1); // the first has expired
+    assert_u64(host->n_settled, 0);
     host_advance(host, 35 * SECOND);
     assert_u64(host->checkpoints, 1);
     assert_u64(host->n_settled, 5);

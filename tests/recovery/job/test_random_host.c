@@ -19,7 +19,8 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0xfe3b23109e13581f)
+#define FINGERPRINT UINT64_C(0x45ab4bea71522fda)
+#define FINGERPRINT_VERSION_6 UINT64_C(0xde18182f6c94f613) // from the library of that version
 #define FINGERPRINT_VERSION_5 UINT64_C(0xc161529026e5a245) // from the library of that version
 #define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
 #define MILLISECOND (SECOND / 1000)
@@ -902,6 +903,7 @@ static void earlier_versions_are_unchanged(void **state)
 {
     assert_u64(fingerprint_of_version(*state, 4), FINGERPRINT_VERSION_4);
     assert_u64(fingerprint_of_version(*state, 5), FINGERPRINT_VERSION_5);
+    assert_u64(fingerprint_of_version(*state, 6), FINGERPRINT_VERSION_6);
 }
 
 // A step that succeeds despite the failure defers some work, which changes the rest of its run.

@@ -400,8 +400,8 @@ static void late_snapshots_are_limited(void **state)
         assert_u64(host->carriers[i], 0);
     }
     assert_u64(host->durable, 71);
-    host_advance(host, 20 * SECOND);
-    assert_u64(host->n_settled, 70);
+    host_advance(host, 3600 * SECOND);
+    assert_u64(host->n_settled, 6);
     host_stop(host, false);
     host_destroy(host);
 }

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Which finishes a successor would keep. It drops a finish if
+//
+//   - the finish is not durable, or no durable snapshot of its coordinators covers it;
+//   - its stage has a coordinator without snapshots, and any other subtask of the stage is missing;
+//   - it drops a finish whose output this one has read.
+//
+// The replay, the release of partitions and recoup_uncovered_finishes() share these rules.
+#ifndef RECOUP_RECOVERY_COVERAGE_H
+#define RECOUP_RECOVERY_COVERAGE_H
+
+#include "recovery/state.h"
+
+// Whether a master keeps the finishes of a stage that it finds in the log. `is_complete`: it finds
+// one for every subtask.
+bool recoup__coverage_keeps_stage(const struct recoup__graph *graph, uint32_t stage,
+                                  bool is_complete);
+
+// Sets `is_discarded` of each stage: a successor may drop all its finishes, even those up to the
+// durable recovery point `covered_take`. Costs O(stages + edges).
+void recoup__coverage_mark_discarded(struct recoup__state *state, uint32_t covered_take);
+
+// What the log holds durably of one stage.
+typedef struct recoup__stamp recoup__coverage_limit(const void *context, uint32_t stage);
+
+// The number of finishes that a successor would drop. Costs one pass over subtasks and edges.
+uint64_t recoup__coverage_count_dropped(const struct recoup__state *state,
+                                        recoup__coverage_limit *limit_of, const void *context);
+
+#endif

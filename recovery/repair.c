@@ -1,0 +1,364 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "recovery/job.h"
+
+#define RETRY_FIRST_NS INT64_C(10000000000)
+#define RETRY_DOUBLINGS 3u
+// Saving takes a pass over the subtasks, and a snapshot can arrive after every finish.
+#define SAVE_INTERVAL_NS INT64_C(1000000000)
+
+static uint32_t greater(uint32_t a, uint32_t b)
+{
+    return a > b ? a : b;
+}
+
+static uint32_t smaller(uint32_t a, uint32_t b)
+{
+    return a < b ? a : b;
+}
+
+// The first policy allows the log to continue without a snapshot. The others make the place of a
+// finish decide what a snapshot covers: for one stage, in the order of the log, and with all
+// resets.
+bool recoup__repair_applies(const struct recoup_options *options)
+{
+    return options->policy[RECOUP_POLICY_SNAPSHOT_FAILURE] != 0 &&
+           options->policy[RECOUP_POLICY_TRIM] != 0 && options->policy[RECOUP_POLICY_ORDER] != 0 &&
+           options->policy[RECOUP_POLICY_RESET_EARLY] != 0;
+}
+
+// --- what the log has ----------------------------------------------------------------------------
+
+void recoup__repair_missed(struct recoup_job *job, uint32_t take)
+{
+    job->repair.missed_take = greater(job->repair.missed_take, take);
+    job->repair.is_save_due |= take > job->repair.point_take;
+}
+
+void recoup__repair_completed(struct recoup_job *job, uint32_t take)
+{
+    recoup__snapshots_completed(&job->snapshots, take);
+    if (take > job->repair.completed_take) {
+        job->repair.completed_take = take;
+        job->repair.retries = 0;
+    }
+}
+
+void recoup__repair_point(struct recoup_job *job, uint32_t take, uint64_t carrier)
+{
+    recoup__releases_point(&job->releases, take, carrier);
+    job->repair.point_take = greater(job->repair.point_take, take);
+}
+
+void recoup__repair_delivered(struct recoup_job *job, bool fits)
+{
+    struct recoup__repair *repair = &job->repair;
+
+    // If a record waited for it, the store has stopped logging, and thereby reported it.
+    repair->has_oversize |= !fits && recoup__store_protected(job->store);
+    repair->is_save_due |= repair->has_oversize || repair->missed_take > repair->point_take;
+}
+
+// The greatest take up to which the kept snapshots cover a stage.
+static uint32_t kept_take(const struct recoup_job *job, uint32_t stage)
+{
+    const struct recoup__node *node = &job->graph.nodes[stage];
+    uint32_t take = UINT32_MAX;
+
+    for (uint32_t i = 0; i < node->coordinator_count; i++) {
+        uint32_t coordinator = job->graph.by_stage[node->coordinator_first + i];
+
+        if (job->graph.coordinators[coordinator].batch_snapshot) {
+            take = smaller(take, recoup__snapshots_kept(&job->snapshots, coordinator)->take);
+        }
+    }
+    return take;
+}
+
+uint32_t recoup__repair_durable_take(const struct recoup_job *job, uint32_t stage)
+{
+    const struct recoup__saved *saved = &job->state.stages[stage].saved;
+    bool is_durable = saved->event <= recoup__store_durable(job->store);
+
+    return greater(job->releases.covered, is_durable ? saved->take : saved->durable_take);
+}
+
+// The kept snapshots of a stage are in the queue.
+static void note_saved(struct recoup_job *job, uint32_t stage)
+{
+    job->state.stages[stage].saved =
+        (struct recoup__saved){.take = kept_take(job, stage),
+                               .durable_take = recoup__repair_durable_take(job, stage),
+                               .event = recoup__store_accepted(job->store)};
+}
+
+void recoup__repair_boundary(struct recoup_job *job, bool replaces)
+{
+    job->repair.boundary_event = recoup__store_accepted(job->store);
+    if (!replaces) {
+        return;
+    }
+    job->repair.shuffle_take = recoup__snapshots_kept(&job->snapshots, RECOUP_SHUFFLE)->take;
+    job->repair.is_save_due = true;
+    for (uint32_t s = 0; s < job->graph.n_stages; s++) {
+        note_saved(job, s);
+    }
+}
+
+// --- saving snapshots ----------------------------------------------------------------------------
+
+// The finishes on both sides of a take.
+struct division {
+    uint32_t stage, subtask;     // of the newest finish up to it
+    struct recoup__stamp newest; // of that finish; zero if this master has none
+    struct recoup__stamp next;   // of the oldest finish after it; UINT32_MAX if there is none
+};
+
+// Finishes that were not logged share their event number.
+static bool precedes(struct recoup__stamp a, struct recoup__stamp b)
+{
+    return a.take != b.take ? a.take < b.take : a.event < b.event;
+}
+
+static struct division divide(const struct recoup_job *job, uint32_t s, uint32_t take)
+{
+    const struct recoup__stage *stage = &job->state.stages[s];
+    struct division division = {.stage = s, .next = {UINT32_MAX, UINT32_MAX}};
+
+    for (uint32_t i = 0; i < stage->parallelism; i++) {
+        struct recoup__stamp stamp = stage->stamps[i];
+
+        if ((stage->subtasks[i].flags & RECOUP__FINISHED) == 0) {
+            continue;
+        }
+        if (stamp.take > take && precedes(stamp, division.next)) {
+            division.next = stamp;
+        } else if (stamp.take <= take && precedes(division.newest, stamp)) {
+            division.newest = stamp;
+            division.subtask = i;
+        }
+    }
+    return division;
+}
+
+// Repeats a finish with the kept snapshots of `n` coordinators. RECOUP_ELIMIT: it must wait for
+// room in the queue, or for logging to resume.
+static int repeat_finish(struct recoup_job *job, const struct division *at,
+                         const uint32_t *coordinators, uint32_t n, unsigned flags)
+{
+    struct recoup__snapshot *snapshots =
+        recoup__actions_scratch(&job->actions, n * sizeof *snapshots);
+    struct recoup__record record;
+    uint64_t sequence;
+    uint64_t snapshot_bytes = 0;
+    size_t bytes;
+
+    if (snapshots == NULL) {
+        return RECOUP_ENOMEM;
+    }
+    recoup__job_finish_record(job, at->stage, at->subtask, &record);
+    record.finished.snapshots = snapshots;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct recoup__kept *kept = recoup__snapshots_kept(&job->snapshots, coordinators[i]);
+
+        if (kept->present) {
+            snapshot_bytes += kept->size;
+            snapshots[record.finished.n_snapshots++] = (struct recoup__snapshot){
+                .coordinator = coordinators[i], .data = kept->data, .size = kept->size};
+        }
+    }
+    // The checkpoint that resumes logging saves snapshots of any size.
+    if (recoup__record_size(&record, &bytes) != 0 ||
+        !recoup__store_fits(job->store, snapshot_bytes)) {
+        int rc = recoup__store_report_oversize(job->store, &job->actions, job->now_ns);
+
+        return rc != 0 ? rc : RECOUP_ELIMIT;
+    }
+    if (!recoup__store_can_save(job->store, bytes)) {
+        job->repair.blocked_bytes = bytes;
+        return RECOUP_ELIMIT;
+    }
+    return recoup__job_write(job, &record, flags, &sequence);
+}
+
+// The greatest take up to which queued snapshots cover a stage.
+static uint32_t queued_take(const struct recoup_job *job, uint32_t stage)
+{
+    if (job->graph.nodes[stage].supporting == 0) {
+        return UINT32_MAX;
+    }
+    return greater(job->repair.completed_take, job->state.stages[stage].saved.take);
+}
+
+static int save_stage(struct recoup_job *job, uint32_t stage)
+{
+    const struct recoup__node *node = &job->graph.nodes[stage];
+    uint32_t take = kept_take(job, stage);
+    uint32_t queued = queued_take(job, stage);
+
+    // After the last missed take, the records that wait carry the snapshots themselves.
+    if (take <= queued || queued >= job->repair.missed_take) {
+        return 0;
+    }
+    struct division at = divide(job, stage, take);
+    if (at.newest.take <= queued) {
+        return 0;
+    }
+    // A checkpoint gives all uncovered finishes one place, so a snapshot must cover all of them.
+    // Only a new one can, and it need not wait for the pause.
+    if (at.next.event <= job->repair.boundary_event) {
+        job->snapshots.taken = job->snapshots.taken && take + 1 < job->snapshots.take;
+        return 0;
+    }
+    int rc = repeat_finish(job, &at, job->graph.by_stage + node->coordinator_first,
+                           node->coordinator_count, 0);
+    if (rc == 0) {
+        note_saved(job, stage);
+    }
+    return rc;
+}
+
+// The greatest take that the shuffle master has answered and that covers all stages.
+static uint32_t find_point(const struct recoup_job *job)
+{
+    uint32_t take = recoup__snapshots_kept(&job->snapshots, RECOUP_SHUFFLE)->take;
+
+    for (uint32_t s = 0; s < job->graph.n_stages; s++) {
+        uint32_t queued = queued_take(job, s);
+
+        if (queued < smaller(take, job->state.stages[s].last_take)) {
+            take = smaller(take, divide(job, s, queued).next.take - 1);
+        }
+    }
+    return take;
+}
+
+// The shuffle master comes last, because its snapshot makes the store persist the log.
+static int write_point(struct recoup_job *job, const struct division *last, uint32_t take)
+{
+    static const uint32_t shuffle = RECOUP_SHUFFLE;
+
+    if (take > job->repair.shuffle_take) {
+        int rc = repeat_finish(job, last, &shuffle, 1, 0);
+
+        if (rc == 0) {
+            job->recovery_point_event = recoup__store_accepted(job->store);
+        }
+        return rc;
+    }
+    // A checkpoint has saved that snapshot, perhaps because it is too large for a record.
+    bool is_durable = recoup__store_durable(job->store) == recoup__store_accepted(job->store);
+    return is_durable ? 0 : repeat_finish(job, last, NULL, 0, RECOUP__WRITE_DURABLE);
+}
+
+static int save_point(struct recoup_job *job)
+{
+    struct recoup__repair *repair = &job->repair;
+    uint32_t take = find_point(job);
+    struct division last = {0};
+
+    if (take <= repair->point_take || repair->missed_take <= repair->point_take) {
+        return 0;
+    }
+    for (uint32_t s = 0; s < job->graph.n_stages; s++) {
+        if (job->state.stages[s].last_take > repair->point_take) {
+            struct division at = divide(job, s, take);
+
+            last = precedes(last.newest, at.newest) ? at : last;
+        }
+    }
+    // If all its finishes have been reset, the point needs no record.
+    int rc = last.newest.take > repair->point_take ? write_point(job, &last, take) : 0;
+    if (rc != 0) {
+        return rc;
+    }
+    recoup__repair_completed(job, take);
+    recoup__repair_point(job, take, recoup__store_accepted(job->store));
+    return 0;
+}
+
+static int save(struct recoup_job *job)
+{
+    struct recoup__repair *repair = &job->repair;
+    int rc = 0;
+
+    repair->blocked_bytes = 0;
+    if (repair->has_oversize) {
+        rc = recoup__store_report_oversize(job->store, &job->actions, job->now_ns);
+        repair->has_oversize = rc != 0;
+        return rc;
+    }
+    for (uint32_t s = 0; rc == 0 && s < job->graph.n_stages; s++) {
+        rc = save_stage(job, s);
+    }
+    rc = rc == 0 ? save_point(job) : rc;
+    if (rc == 0) {
+        repair->is_save_due = false;
+        repair->save_ns = recoup__later(job->now_ns, SAVE_INTERVAL_NS);
+    }
+    return rc == RECOUP_ELIMIT ? 0 : rc;
+}
+
+static int64_t save_deadline(const struct recoup_job *job)
+{
+    const struct recoup__repair *repair = &job->repair;
+
+    return repair->is_save_due && recoup__store_can_save(job->store, repair->blocked_bytes)
+               ? repair->save_ns
+               : RECOUP_NEVER;
+}
+
+// --- asking for snapshots ------------------------------------------------------------------------
+
+// The first delay lets a finish take the snapshots instead, which needs no extra record. It doubles
+// so that a coordinator that is slow or broken is not flooded.
+static int64_t request_deadline(const struct recoup_job *job)
+{
+    const struct recoup__repair *repair = &job->repair;
+
+    if (repair->needed_take <= repair->completed_take || !recoup__store_protected(job->store)) {
+        return RECOUP_NEVER;
+    }
+    int64_t timeout_ns = job->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT];
+    int64_t pause_ns = job->options.snapshot_min_pause_ns;
+    int64_t due_ns = recoup__later(job->snapshots.last_ns, RETRY_FIRST_NS << repair->retries);
+
+    if (job->snapshots.taken) {
+        due_ns = recoup__later(due_ns, pause_ns > timeout_ns ? pause_ns : timeout_ns);
+    }
+    // Snapshots that cannot be saved yet would be wasted. The step that changes this follows up.
+    if (due_ns <= job->now_ns && !recoup__store_can_save(job->store, repair->blocked_bytes)) {
+        return RECOUP_NEVER;
+    }
+    return due_ns;
+}
+
+static int request(struct recoup_job *job)
+{
+    const uint32_t *coordinators;
+    uint32_t n = recoup__snapshots_list(&job->snapshots, RECOUP_NONE, &coordinators);
+
+    if (recoup__actions_reserve(&job->actions, n) != 0) {
+        return RECOUP_ENOMEM;
+    }
+    job->repair.missed_take = recoup__job_take_snapshots(job, coordinators, n);
+    job->repair.retries = smaller(job->repair.retries + 1, RETRY_DOUBLINGS);
+    return 0;
+}
+
+int64_t recoup__repair_deadline(const struct recoup_job *job)
+{
+    int64_t save_ns = save_deadline(job);
+    int64_t request_ns = request_deadline(job);
+
+    RECOUP_ASSERT(job->repair.is_on && job->phase == RECOUP_PHASE_RUNNING);
+    return save_ns < request_ns ? save_ns : request_ns;
+}
+
+int recoup__repair_continue(struct recoup_job *job, bool is_timer)
+{
+    RECOUP_ASSERT(job->repair.is_on && job->phase == RECOUP_PHASE_RUNNING);
+    int rc = save_deadline(job) <= job->now_ns ? save(job) : 0;
+
+    // In any other step, the host may be in the middle of changing a coordinator.
+    return rc == 0 && is_timer && request_deadline(job) <= job->now_ns ? request(job) : rc;
+}
