@@ -5,8 +5,8 @@ scenario: 3779a7e6ec7bb620b49ca9d76ca219cf
 scenario-file: '../../scenarios/bugs/hybrid-shuffle.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
@@ -18,6 +18,7 @@ reasons:
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: TIMEOUT

@@ -5,14 +5,15 @@ scenario: 9db159dab16c3f99465fd626cb3f608b
 scenario-file: '../../scenarios/bugs/leader-latch.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: TIMEOUT

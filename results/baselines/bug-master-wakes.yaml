@@ -5,8 +5,8 @@ scenario: 2f294a2774395104dd19c8e649ab28fb
 scenario-file: '../../scenarios/bugs/master-wakes.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.2.0', why: 'The scenario is smaller, because MASTER-WAKES is now named as the cause of a failed job.'}
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FAILED

@@ -5,14 +5,15 @@ scenario: 9b5dab8e394e1f86b84a1e316b9f093b
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.6.0', why: 'The job runs until the second crash in every run.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: TIMEOUT

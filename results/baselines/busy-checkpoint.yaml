@@ -5,18 +5,19 @@ scenario: 32eb81b0c58fb1d1a9f1a1cd7b77ad46
 scenario-file: '../../scenarios/library/busy-checkpoint.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.7.0', why: 'First baseline.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 685
-    fingerprint: 8e5f30b199a1ad1526ff4dc6efd45db0
+    fingerprint: f62577b464c634aba2691680883b7393
     layers:
-      F1: 2a4b6d707a2e6d9a7ed0443fd1ac8851
+      F1: 81da86b2506f0c3e246e2eceb534260d
       F2: 8c071cbd2fb3d9f02e81e7fd5812733f
       F3: fb0d5a11db1d7f98dbac05cebf3540f5
       F4: 798781a42cbd3a83bbe0bd7b80a0f952
@@ -24,12 +25,12 @@ runs:
       F6: bb9c93d49405bc327315f30cfc80580a
     spacing: 32
     points: [
-      fea86399372f49af, 0d59ed29372f49af, abc649a6372f49af, 360454c9f63ed4e7,
-      8e9014e2915c7850, c3d61c2164ac5ea0, 678275396b82a7f2, b10d9f0d5ce008ed,
-      04d2d9980991abb1, dbe5b762b8931f3c, 3e0bdd4909d2364b, 85935b312b2e6b55,
-      afb0b00f557b5b68, f1782c09557b5b68, 0892c880557b5b68, e0f2a4ad557b5b68,
-      bcdfe39abf3f7041, 4e772af8a977a018, 49617f9b4c809841, 66f8c9f9e5a1a292,
-      94141f6a7c418ccf]
+      fea86399372f49af, 0d59ed29372f49af, abc649a6372f49af, 182a50f2f63ed4e7,
+      9feffd71915c7850, 17b2c57064ac5ea0, 0e62e6426b82a7f2, 21a298f25ce008ed,
+      5c1e868d0991abb1, 0953037ab8931f3c, f86efcf609d2364b, e97f24d92b2e6b55,
+      7ad13858557b5b68, b83b2e32557b5b68, 40734bd9557b5b68, 45f008ee557b5b68,
+      d1f757abbf3f7041, e2516503a977a018, b7a321d84c809841, f02d5984e5a1a292,
+      c6dc02ca7c418ccf]
 metrics:
   events: {values: [685], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [79014756618], better: lower, tolerance: 1%, gate: true}

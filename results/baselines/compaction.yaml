@@ -5,19 +5,20 @@ scenario: 1cbc3c917fd134d11eac1a7859afb247
 scenario-file: '../../scenarios/library/compaction.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2589
-    fingerprint: 14bdb0a85cf2c95b10506194483bc70f
+    fingerprint: 0576341cc09a83c0419befb7187a433f
     layers:
-      F1: 1997566fa10a5359808ed34202c5532f
+      F1: 0f38f274eb65eb3fdc577d051116fc55
       F2: e74904adb53db4b2e814d739a3259f48
       F3: c1f0c2af85a986c5aeda3b281d6c97cf
       F4: fbb863045376931d2722d1e23c8d9c39
@@ -25,11 +26,11 @@ runs:
       F6: c4a69ea55f9292d4516dc992005146a7
     spacing: 128
     points: [
-      40d3260f238bab54, f43da6bf9bab51e1, 03f1c659a5c8cdaf, 68534e3d1f46c911,
-      139d72c38177668a, 94b2b18d24ca7f72, 2bf9b6a0db36b2b4, 03721a9a48e7a086,
-      c3dec8961f995ecb, 1d487512fec1701c, 8f92d6da298788d9, 2c1ca888837698c3,
-      aeea822edfbb067a, d9e04926ae768a24, a9f04d5ba1a34275, 77e0c1c775e0253f,
-      7eab70e957789b7c, 73ef3a643188c626, 262a8724c38a7d38, 2d99108c3061f187]
+      833f6cc2238bab54, 3f00ae8c9bab51e1, 70683117a5c8cdaf, 0fbf348f1f46c911,
+      91d4d3be8177668a, 2ac53a0f24ca7f72, e2eb9819db36b2b4, 5635bea748e7a086,
+      f2549ada1f995ecb, a34358bdfec1701c, 50ac0ab4298788d9, fbc852a6837698c3,
+      cdbdd209dfbb067a, 04daaa0dae768a24, 73094593a1a34275, 36039beb75e0253f,
+      67ba3e2357789b7c, ac576fae3188c626, 0f9c66aec38a7d38, c54466ea3061f187]
 metrics:
   events: {values: [2589], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [215278917585], better: lower, tolerance: 1%, gate: true}

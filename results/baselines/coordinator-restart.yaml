@@ -5,12 +5,13 @@ scenario: 73ddb5ba67968345df4ffcbc0c7a0bae
 scenario-file: '../../scenarios/library/coordinator-restart.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED

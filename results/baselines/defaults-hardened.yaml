@@ -5,8 +5,8 @@ scenario: 4fe36050e1058d2cd1af41a13b60d218
 scenario-file: '../../scenarios/defaults-hardened.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -31,13 +31,14 @@ reasons:
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1156
-    fingerprint: c43da337665a8e33f8d0eaafaf62410e
+    fingerprint: da2e2efaae68673736e9324298684c3a
     layers:
-      F1: 3544dccbdde5d0f8e2bf79732a9f9237
+      F1: 4a657c1445f10d7a1cb7967b507aa3f5
       F2: f59afb26ada8139cf757e10930e70ab4
       F3: 090b5e0d421d369418c59623f8f9f7d6
       F4: a80b109842b83569abb5300ae95a2bc5
@@ -47,9 +48,9 @@ runs:
     points: [
       05ff95e14cd5939a, 0452bb504cd5939a, b92259b54cd5939a, e8d1bd544cd5939a,
       712678954cd5939a, b9f21dc84cd5939a, dd213a004cd5939a, af468e054cd5939a,
-      cc6f154f79011651, 2f484dfd88cf91fa, 79d2b55088cf91fa, 625e5b0588cf91fa,
-      11c4e869a71be44a, aa63811e6d186e2c, 7dc10eebf4ceef78, 8f25974c44687181,
-      ce727186498359f4, 60f440e600f5bdff]
+      cc6f154f79011651, 24dc21ec88cf91fa, 9832b27788cf91fa, e17f675d88cf91fa,
+      2c875a05a71be44a, e3940e2c6d186e2c, 9abca269f4ceef78, 2dc78a7b44687181,
+      f19490b6498359f4, 931b0ab200f5bdff]
 metrics:
   events: {values: [1156], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [114507983461], better: lower, tolerance: 1%, gate: true}

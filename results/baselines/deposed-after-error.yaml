@@ -5,19 +5,20 @@ scenario: 9c4dbcef7148d1a5cd3e8ded03cc20ec
 scenario-file: '../../scenarios/library/deposed-after-error.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1996
-    fingerprint: d24ee182b02f2915fab803fe02aad95c
+    fingerprint: d82865d69a1a639c5e26cb836bfab959
     layers:
-      F1: 002bcfcfe607dcfe46534fdcdfaa094d
+      F1: 30dcd329aad6432a796a0d0e2caaff9d
       F2: ee7ecdd555e33de2baa51c15401fcbde
       F3: 3e4a8bee2e7567acb4a5416358b99bf4
       F4: c15cedf08ea3dd749bfb36ee52be65ef
@@ -25,14 +26,14 @@ runs:
       F6: 4959b5187a49cf6678a2cd2f8dd1ddc0
     spacing: 64
     points: [
-      907e6bc52fe54c86, 49aba3724d726cdc, db5703eac0da2172, ab7efdf5cd1e7b41,
-      65daa8f2314e586d, 43b6ae6e5df268df, cad45707033003d7, 7fa0f47926bb4a23,
-      0eb72ab232f1609b, da0fe8c74f447f06, 19d09ede1b76fbd6, ba8b25e3fe5638d0,
-      f221a78bab6501b4, 0ab0645c6206c64f, 2205e21db667f303, 740d8423c4793246,
-      cb2f9e28cc81e818, 89bcee97aa7e6bea, 348124a8cb7c2eb8, 5610d4762efc9dd1,
-      e4b3f8a6f630fa05, cb864bdb4247580b, 6d78af64e36bb8f0, 981909b42e0461df,
-      5fa660390718ea03, 8212e43dd34c2d30, f59ed5b5f30d2278, 27fe73c0aea2c31b,
-      73ccfc7b62cce64a, 12e5152cf98a9f53, ed563b638fb5ce33]
+      2dab2e122fe54c86, 8b7b20ca4d726cdc, 3b2e688ec0da2172, 5d5335f9cd1e7b41,
+      f1a27a7b314e586d, 07fa53325df268df, dfdfe98e033003d7, f927cfca26bb4a23,
+      6ae9c7b332f1609b, 659d2f984f447f06, 44fa96611b76fbd6, 236eb209fe5638d0,
+      870126b4ab6501b4, d65c07886206c64f, 87174454b667f303, b918c8cbc4793246,
+      334596cdcc81e818, 430aee18aa7e6bea, e1ab0942cb7c2eb8, 334e40e22efc9dd1,
+      a20b4484f630fa05, e53d09134247580b, 3b444260e36bb8f0, db5160612e0461df,
+      6581fbd60718ea03, 8042785ed34c2d30, 4f8847b5f30d2278, f6b7bf65aea2c31b,
+      ff9cd9fb62cce64a, c3c7ddc7f98a9f53, 8ea1a9538fb5ce33]
 metrics:
   events: {values: [1996], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [358126113364], better: lower, tolerance: 1%, gate: true}

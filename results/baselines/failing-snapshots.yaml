@@ -5,56 +5,57 @@ scenario: 0c2d0ea0a64eeadc301743124e9a8a3c
 scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1890
-    fingerprint: 015dc3ec8d805918ff27dfdeef446f46
+    events: 1910
+    fingerprint: 185fb726dde7f5eab78eda1e050d260e
     layers:
-      F1: 2fa53837acd8b410f0bed09e1f360af1
-      F2: 461db00780b8311234152eca616bbdf5
-      F3: 27c1ca56c4f9e65faa1b7e3574581aaf
-      F4: a25c77d3ff42bc0dd465c3afe413c56f
-      F5: 56777429065368362f4ad5205d5ea52c
-      F6: 68bfef51d4d0c310304a2bb4fa9985de
+      F1: 5a2971160819690ef76fec1cb39609ca
+      F2: a84a36e22719842b1722bdb966ed5726
+      F3: dab7327064032186ba9a874c14543001
+      F4: 80715f420085c8c1a8770e829ace8bf7
+      F5: 76d672bf263df68b5c2c2d3faf9ed9d4
+      F6: e266818aff1443b390120e9b2d39e6b1
     spacing: 64
     points: [
-      0da5b6378c870b9b, f224914a54284830, c506f134c617c8e2, 1a7a4bf1e55dad33,
-      eba21a8d232fde84, 40f4bbd8a3b2e709, 43de46f1439659b5, 3fa35332a6d85808,
-      c7c2c98cea877f90, 67f4f56da463ea4b, deab8a565e995cf7, 626bdd106106c700,
-      f694855b7da7c9c7, 744da8c9a0e34c60, 2fb11540bb5b0ca7, 8ed26643df2542e3,
-      d50d0b545ca23b31, 1a7603419d2c0a50, 903efc9961a53124, 39ce0d7034c033f7,
-      5e0f373e5f0c6d1f, 994303788d582a4c, 905f00ef08f48f81, de0724235566f917,
-      175c0e77e0129892, 318db2efc03afa18, c6fe5f0c2210f95b, 28310db77fc5377d,
-      7579ac8673daeb34]
+      30a8286a8c870b9b, 1f9dc07054284830, 6c2b847b4a1571a7, 1398c8f9339cbd12,
+      b4a321e92392e964, d6b82f21ca43ee76, f408abcfca751c0b, 3969065ca30106dd,
+      7d1646419cd940a3, 13fbc0ecae6ed293, ceb5a881f7431038, 68412641fca2f373,
+      c63579449b947705, 786713e10e9fd798, 619c4a03ff0e8148, 28e1761423001092,
+      6b8f57731b0fa160, 07e2dd7c9b7527d2, 645afaa1dd02ae42, 3348c7e1c77dade8,
+      ab6f32dc8eb844ef, 91db9fd6d3cc10c7, ef4f4e3eb72ae4cc, 20e9a6110bad47a9,
+      2623a5dd7a278022, c82377a1d66883dc, 1840299bd64927f5, 94a19f6218857b7c,
+      3e2a9ac8eb3a4244]
 metrics:
-  events: {values: [1890], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [357268370598], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1910], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [357267838459], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [31731750462], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [31731750462], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [31731218323], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [31731218323], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [383], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [5], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [18550102865], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [18549570726], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [5], better: lower, tolerance: 1%, gate: true}
   busy: {values: [7388690606890], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [344790684773], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [234552747986], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [788], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1289086], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [236], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [236], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [797], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [1775603], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [240], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [240], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [38], better: neither, tolerance: 1%, gate: false}
@@ -64,16 +65,16 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [236], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [236], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [240], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [240], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [264], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [268], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [338709850148], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [33090666], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [32558527], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -5,19 +5,20 @@ scenario: 7955bcc70b5b883a6b697a094c946755
 scenario-file: '../../scenarios/library/global-failure.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2978
-    fingerprint: e81507e1c93b2d28d575b21f8567e298
+    fingerprint: d26a8c8e07e867c122262680db833efd
     layers:
-      F1: 435768b0e444c27cca71ece578e33dc3
+      F1: b8a639c9780869cabf0d5736936ef4fb
       F2: 05631f93d9fc747cf7d2b7a23791b440
       F3: 7c3dfcfbd49774130df2ff218e93b31e
       F4: 42889b677346d7cf0779eed785741024
@@ -25,12 +26,12 @@ runs:
       F6: a894e3f5afe117239ef696cb706a248e
     spacing: 128
     points: [
-      5dd3331a4d726cdc, d1aecc470b05b73e, 1f1044683d3c435b, 9d1ef3f69cc90ab0,
-      7e48c59899cb210f, 2e84f61fa2055a77, 9accc84ecee70d88, e420bb8d4942821b,
-      28753189de7f6843, 9d197cbc1d648e91, 72b3e3e6541ecb11, 60a2e2ca51aef37b,
-      c629808827f927ad, 083cdd1bb1854e5e, c40d2b116c8b9d03, 5bd4648417603e01,
-      004e052c1f88de0b, 6021e75960511702, 44af141c4974db5e, 89cf85d7c4da01d8,
-      cad7f6e328d6a69d, 4d828d802db11768, ba3471e66131df29]
+      6ffef8354d726cdc, 60f9803e0b05b73e, 4dca52f33d3c435b, 0990b0db9cc90ab0,
+      09bdae1b99cb210f, 7fe6e88aa2055a77, 50669647cee70d88, f003a2354942821b,
+      868f9f46de7f6843, 933a9e591d648e91, ffaa8c82541ecb11, 8d6d587251aef37b,
+      1e69eb9f27f927ad, 3e4b7c50b1854e5e, c469be7c6c8b9d03, 5c85e68717603e01,
+      53b3b3f31f88de0b, 66a906a260511702, 37f39c944974db5e, 282f6403c4da01d8,
+      2d00aaab28d6a69d, a0db69a82db11768, da568ab86131df29]
 metrics:
   events: {values: [2978], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [538422403977], better: lower, tolerance: 1%, gate: true}

@@ -5,8 +5,8 @@ scenario: c9c8418a89d7c4f6403207aeeaac9b0f
 scenario-file: '../../scenarios/upstream/lost-initialization-hardened.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -30,13 +30,14 @@ reasons:
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 91
-    fingerprint: e9710f51198b7cd35ca2b1c39d579a3c
+    fingerprint: ec34ee112f4953802c1e8a3324aaa61e
     layers:
-      F1: 1bdbc6d8331dfaf4fc8242fe8dfecfde
+      F1: b1d5ea86e7786adddbdd28f70e9f688d
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: c1374c27342b8661db2bbe32b7ba1711
       F4: 7e1d592637deae6d58a34997591609cd
@@ -44,8 +45,8 @@ runs:
       F6: c01f98f9aea48ed1915540dd01cfd426
     spacing: 16
     points: [
-      371e2930b1ced938, 4783253884d91a2d, 82609286f463d14a, ac91264612d692e9,
-      59b7e5ac1b8a59c1]
+      371e2930b1ced938, 4783253884d91a2d, 82609286f463d14a, c5aac02412d692e9,
+      0caff4cf1b8a59c1]
 metrics:
   events: {values: [91], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [45000000000], better: lower, tolerance: 1%, gate: true}

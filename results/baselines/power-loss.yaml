@@ -5,19 +5,20 @@ scenario: cab3a9bf38798305f0c562c7b8b4e61b
 scenario-file: '../../scenarios/library/power-loss.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 4288
-    fingerprint: 6de3fbca81ce244b7817b89691a48bb2
+    fingerprint: cf377e28a19c021b4cb4ba2d96590224
     layers:
-      F1: d2feedff1fcb0ab400adff707a751e6c
+      F1: 2d78e7f253623ae0cf7c3f8b86b36370
       F2: cac20775470b220d72248a3dee9649b3
       F3: 9b7336ed23f878d989faba029223570d
       F4: a845286de1d8359f738ae2b71aa5559c
@@ -25,10 +26,10 @@ runs:
       F6: bcd5b5dc3dcc8c8b13e4b43ff1670df2
     spacing: 256
     points: [
-      02a11e1def86e59c, 9a7eb2d23ae2783a, 3f2f67ee02d29b36, eb3388ed4c1c43ee,
-      be71797a672c26b9, 5de5c703c5a5493c, 9728fa202efe90f9, bfa41e0438baa99d,
-      523959cf2eab9735, 88f688196ec084c4, c757ae42e2250ba2, 38f13f8039885801,
-      a9b91242471a5884, 0723abfac1813924, 59d63a70edd514b1, b94c0b0afba55d99]
+      e3605d8cef86e59c, 8b6683e53ae2783a, f53508d002d29b36, 3c257d1f4c1c43ee,
+      91f9ff6e672c26b9, 95ae1632c5a5493c, dcee10c42efe90f9, ccc5d67a38baa99d,
+      0c5a9bc32eab9735, 2d0a440a6ec084c4, 16eedd40e2250ba2, 347f773239885801,
+      44dbf420471a5884, 4ba32cd0c1813924, 00dff2c4edd514b1, b44a4439fba55d99]
 metrics:
   events: {values: [4288], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [810546720299], better: lower, tolerance: 1%, gate: true}

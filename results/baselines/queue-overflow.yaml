@@ -5,20 +5,21 @@ scenario: 9427e5fd97314137c6f09d04507650f6
 scenario-file: '../../scenarios/library/queue-overflow.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1475
-    fingerprint: 55c47908bfcff299ee0d26e6c3d768b1
+    fingerprint: c92623c1786fd5445225a212b125efe6
     layers:
-      F1: 81faf2e5b223218838b0d641bfe76ddc
+      F1: 423b911b4e366f97f89c20802180f1dc
       F2: 57014a23860fe712d4f4c286b006d042
       F3: ce4d699364ce63b229bea22bbb2abc34
       F4: 093783ac29569c047334074afa058d6e
@@ -26,12 +27,12 @@ runs:
       F6: 6bbd3a3a9bc2587cb319076afa5ff96d
     spacing: 64
     points: [
-      39e9e37757099f0c, cd39d4c5e5e7ab20, 7cc6a418e3e34934, 9ccd7cc2e3e34934,
-      3898de9ee3e34934, 7dfc23a2e3e34934, 4e3c6db1e3e34934, 136fe670e3e34934,
-      522a5994e3e34934, 7ea4d87de3e34934, f2dbbf95e3e34934, 10c5314ae3e34934,
-      8dc8ec4ec1ee57b0, 91baccf9104143fb, e7c20180a9fd2889, dbb1a4f7a475ec82,
-      3d688a4cdf37bff1, 1afbd3906d631d49, a85cfd6572c568ac, 592100d0e1d85e7f,
-      9a80dcab7f9196ee, ee3d550e86191384, 5a92ad1ab591580d]
+      8a59840b57099f0c, 94074199e5e7ab20, 074eafaae3e34934, 8fca33e2e3e34934,
+      d5095461e3e34934, 58cae99be3e34934, 4ff33a9ae3e34934, 30a3c946e3e34934,
+      7f630a6be3e34934, e93b094fe3e34934, 830c1fc8e3e34934, 4e5fea34e3e34934,
+      51e49d31c1ee57b0, 2de037a0104143fb, 7f68fe71a9fd2889, d17602caa475ec82,
+      f2299098df37bff1, 85a2c0cf6d631d49, c2ad567b72c568ac, 45ed52b2e1d85e7f,
+      572bf24e7f9196ee, f544b5a686191384, 48472f1ab591580d]
 metrics:
   events: {values: [1475], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [357298480731], better: lower, tolerance: 1%, gate: true}

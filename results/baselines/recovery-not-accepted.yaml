@@ -5,8 +5,8 @@ scenario: 4459a07193cddb5f70d2c050c3ec5cdd
 scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -33,13 +33,14 @@ reasons:
   - {recoup: '0.6.0', why: 'A recovery point repeats the snapshots that no earlier one has completed.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2239
-    fingerprint: 2c06394632678bc84dd696fbdce37d89
+    fingerprint: 959fb323a60a44419074e65d5b81672a
     layers:
-      F1: 5d9c8c00df7ebad558001685e2b9e01d
+      F1: 238c33900d6f297ea1bca8fb98c601c6
       F2: 83d58190aba44674fdbe56a397cf821e
       F3: 80352699de47c8e0ab44b189d7d709cf
       F4: ffc7e31cd33062204ac6580f410050a4
@@ -48,10 +49,10 @@ runs:
     spacing: 128
     points: [
       0452bb504cd5939a, e8d1bd544cd5939a, b9f21dc84cd5939a, af468e054cd5939a,
-      2f484dfd88cf91fa, 625e5b0588cf91fa, 756977b7f41981fb, e3153b79c8115f0e,
-      e79bca83ada3ea37, 473f4ff65c0ab796, e4252b635c0ab796, 3853a8315c0ab796,
-      e926a6995c0ab796, 94b335575c0ab796, 53305ae65c0ab796, bda2d66b5c0ab796,
-      ddc6b73b5c0ab796]
+      24dc21ec88cf91fa, e17f675d88cf91fa, 6a70f470f41981fb, e6a5aee1c8115f0e,
+      7bd6857fada3ea37, c00559f55c0ab796, 99bf99025c0ab796, 78e70b225c0ab796,
+      0e54356c5c0ab796, 6bea78665c0ab796, 4a8c0ec15c0ab796, d8739aea5c0ab796,
+      a02e26eb5c0ab796]
 metrics:
   events: {values: [2239], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520842925], better: lower, tolerance: 1%, gate: true}

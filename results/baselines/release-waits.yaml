@@ -5,19 +5,20 @@ scenario: f7f9f47b1e8edb0b08a601939c78e780
 scenario-file: '../../scenarios/library/release-waits.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1934
-    fingerprint: c204c4ae437d40247160b3d0b7fea322
+    fingerprint: 6e043c6463c82fd62c0a82bce0662435
     layers:
-      F1: 18efb882003c54c1d35966087d546de2
+      F1: 23f3adf3a322197bfc55be9a863db039
       F2: 889581356505c5d7f849eede34ce9768
       F3: 3be90f764d2e13c0326a4fe83d3da777
       F4: 01bbfe9bdbc3742aca53468d6f1151cc
@@ -25,14 +26,14 @@ runs:
       F6: c3fc020577592c79826628a0ced530ef
     spacing: 64
     points: [
-      2b4c77672fe54c86, 2c949c554d726cdc, 6e7c371cc0da2172, 156f76c70b05b73e,
-      af995ff283db21d2, 8f6af9173d3c435b, 363f65e26dddf4fb, 8dc80e989cc90ab0,
-      e46f3583623b8e14, d13c87e599cb210f, 7735813907b8a692, 6a1cff8ba2055a77,
-      8a43f749c41c2cc3, 69fe3549cee70d88, 5a951d9badcaa005, cc6ad01d3849a5b8,
-      6f62db030c60d1e3, e82a007d43a70aad, bab52595a5a83ab8, 5fa523bf36c1d2bd,
-      92a973341fc3f0d8, a065ee7d959c8bd9, abbd089b976efd3d, babc2f9acda13526,
-      e117191d0f085042, c956f30edee23578, e3f5f29cd7fe3d55, a10ccb4d8507505b,
-      41a51961ae8b9b84, 3ee065751a3680d5]
+      1df920ac2fe54c86, e4b3bcfc4d726cdc, de07995ec0da2172, 3b9197f60b05b73e,
+      b79a32b783db21d2, 68b794763d3c435b, 583a00cc6dddf4fb, 6d6680749cc90ab0,
+      b2d9277e623b8e14, ccbd29d299cb210f, 31eb82f007b8a692, deb40457a2055a77,
+      0d47a00ac41c2cc3, c297dbffcee70d88, e72fda51adcaa005, ee13c5693849a5b8,
+      30bc828c0c60d1e3, 6063da3543a70aad, 432dda9ea5a83ab8, f620960036c1d2bd,
+      e9b615251fc3f0d8, 9fc3a040959c8bd9, 802695f0976efd3d, 4b9081c4cda13526,
+      768a2e0f0f085042, 67366b8bdee23578, cd56d7fed7fe3d55, 1eae7d7e8507505b,
+      47e59ae1ae8b9b84, 6a97934c1a3680d5]
 metrics:
   events: {values: [1934], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [397732490380], better: lower, tolerance: 1%, gate: true}

@@ -5,20 +5,21 @@ scenario: f9e4beecee37f72dd63848e7f5e96547
 scenario-file: '../../scenarios/library/result-waits.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1889
-    fingerprint: ed737ef7ce8144168b3ddfa9cd131bbc
+    fingerprint: a631ecedc2e7d5c02fefdba4dede3d42
     layers:
-      F1: 34d692c983608c98499bc053da382081
+      F1: e7458762e687ef7d5e467d5368eeaffb
       F2: 0951458246d17072169462d407fbe75e
       F3: cd6f36d7dcb00cfc49cd56164102dc24
       F4: 875d1ddc346ee7d5c6a6a3fdccdc9b12
@@ -26,14 +27,14 @@ runs:
       F6: 7438fe8243f30d01c0886ec04c1a5c1d
     spacing: 64
     points: [
-      873421cb2fe54c86, 5dd3331a4d726cdc, 4a145affc0da2172, d1aecc470b05b73e,
-      ce83c74383db21d2, 1f1044683d3c435b, 835964906dddf4fb, 9d1ef3f69cc90ab0,
-      f219e8cc623b8e14, 7e48c59899cb210f, 37f0c58f07b8a692, 2e84f61fa2055a77,
-      4fcbd208c41c2cc3, 9accc84ecee70d88, 896e82faadcaa005, bb7be3603849a5b8,
-      6e249b4b0c60d1e3, 423b0fb243a70aad, a7afe52ca5a83ab8, 4de644b1a66888b1,
-      16c1e5ba336c9069, 76053e4eb54fa273, 20e6dd41f8d36e57, bb92410ac86714e0,
-      20597b040b292381, b8d946ad1aa2fd0a, 8c05b1804392a6e3, 8770659900135001,
-      5270e858f21f9099]
+      f28c58502fe54c86, 6ffef8354d726cdc, d5889e80c0da2172, 60f9803e0b05b73e,
+      cf32641583db21d2, 4dca52f33d3c435b, eb4234136dddf4fb, 0990b0db9cc90ab0,
+      ce308f9c623b8e14, 09bdae1b99cb210f, 332b30fd07b8a692, 7fe6e88aa2055a77,
+      f41d12e4c41c2cc3, 50669647cee70d88, e43fce9cadcaa005, a6c0ca513849a5b8,
+      b07937530c60d1e3, ab48ec9143a70aad, d66eafcaa5a83ab8, 47cbfb69a66888b1,
+      8fc64328336c9069, 37175cf3b54fa273, 712785bef8d36e57, eef61fa1c86714e0,
+      c19ff9150b292381, f51af92b1aa2fd0a, f5ad3a6b4392a6e3, cf8a7b0900135001,
+      39d7c14df21f9099]
 metrics:
   events: {values: [1889], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [922281253934], better: lower, tolerance: 1%, gate: true}

@@ -5,21 +5,22 @@ scenario: 8c249896aef19c2b5b19a252afd17093
 scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Storage faults pass through the client of HDFS and S3.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1997
-    fingerprint: 60aa3f8c66159e68c82aaaf4dc3cdcbf
+    fingerprint: 8a88eac72cf6bc2fe88d7506ef75c914
     layers:
-      F1: dd62a9d5105230de533a6699b70c7bea
+      F1: afa527b8d5dcabe3911e539b058cc175
       F2: 4ba260f18434fed32975ae1e1f7795a4
       F3: 2a67066694b32ddafb1ce06f9f552350
       F4: 5a507fe9d698a5ed5c5d1fdcb85190ae
@@ -27,14 +28,14 @@ runs:
       F6: 01661f8a8b0455908f841d7013040d86
     spacing: 64
     points: [
-      5faf79ca888e7a3b, ca3089a59d2aedcf, c1dd250dc7b5ae8b, 376e4cf0e2c6a525,
-      47ff94dd30db68eb, bf47d2feb1f080db, 60ba6c80fae7eead, fe84e80b06b4769f,
-      b2c83087dc15e214, 57d289ee9fc666b7, 7bfd4767865f612f, 4049140b4b74b628,
-      43cf600ec431ec43, df23d07db2a431ff, 9ab100caf0d43351, 76f2cb148d53f0f9,
-      c6105f2c120df4df, 9ac88c79c8345452, 02f33a30461a05fb, ccaa70d5fc027e19,
-      9bba9f8a6b5ebdb2, d1875e3fc09b51a7, 20aea9ddf120ab38, 0d3e0b10cace1fd1,
-      5fcbd1f26a453567, 577585b3b04db166, 2e2f8f8d8cd2f14c, 928ea3c8baf821cb,
-      bfe5943deabccf39, 0f592c99d5fb7f9b, 0f37aae378c93394]
+      509bc7d4888e7a3b, ca5820909d2aedcf, 5504e6f7c7b5ae8b, 56a2d358e2c6a525,
+      f51b10ca30db68eb, dc3d9ad1b1f080db, 473c31a1fae7eead, fc3c384806b4769f,
+      1834a11bdc15e214, 4de12cde9fc666b7, b0e3fdbc865f612f, ba7e32e74b74b628,
+      07e237c1c431ec43, c9f7e041b2a431ff, c4797bd9f0d43351, f589dc2d8d53f0f9,
+      79924a09120df4df, 65a7f5a0c8345452, 94124e93461a05fb, ae2f423dfc027e19,
+      879807156b5ebdb2, 167b32abc09b51a7, 4a434b6af120ab38, df39cbbdcace1fd1,
+      cbd0456b6a453567, 003860d6b04db166, 7fd1e0c28cd2f14c, fc696db0baf821cb,
+      48d06602eabccf39, 378da28ad5fb7f9b, f76c6cf278c93394]
 metrics:
   events: {values: [1997], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [399242553319], better: lower, tolerance: 1%, gate: true}

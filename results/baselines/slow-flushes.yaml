@@ -5,19 +5,20 @@ scenario: deb614a9391c74d5762305e7e365be89
 scenario-file: '../../scenarios/library/slow-flushes.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1761
-    fingerprint: b76d1dd1b91a0209725abc50a1fcd667
+    fingerprint: 91df1ed74a71a2261bfd5d56f58370ce
     layers:
-      F1: 4ef351fa95f6cb837c13a37b93fa5f16
+      F1: 5d6f106974bf299007bcfac23d5f1b89
       F2: 712c132a496218b411a6e3ef60ad16c1
       F3: 00151a04358a08e9db178b501ecffae1
       F4: 28d969761bc0890b7dcf3e972e96130f
@@ -25,13 +26,13 @@ runs:
       F6: c8f4459920428cb1af793326b00cc688
     spacing: 64
     points: [
-      33e74cac8c870b9b, 99dba2cd3c0231a0, a130ead3ad923b17, 2e893a40e3c588f1,
-      8ddcef0329eeea86, 07588f5a90dee09a, 5e55e8ac334781c0, 1853680e5db5230b,
-      1bc53c3f15b79ca2, 2a6420fec56a3a42, 1f9a45a2f8377132, d686a2048f9494b4,
-      9acf34da955ecd25, a111549f32b80c94, 99e7a8a2be9bdd02, 3dcbf7c1db411efd,
-      4841b846bda60de9, 6b21351bf2cd6415, f76904b58682eb33, 75e2d55498c0c99b,
-      eaadd5ce80d03db8, fa317ccc0bb1e71c, 9a1a986d0b0e78d5, 1f756ea2a4906411,
-      9632ff474ef4dd52, ba9788dcfd5c71f9, e286758a504f2115]
+      56d713718c870b9b, 99328ddb3c0231a0, 2a7a66f1ad923b17, f8dbb16be3c588f1,
+      c8a7c03429eeea86, 672cdcb390dee09a, 19bdd2cd334781c0, 9068c6e45db5230b,
+      b210d04815b79ca2, ff270d36c56a3a42, f245eafbf8377132, 7c8ae3f98f9494b4,
+      8b53c4db955ecd25, 92cf224532b80c94, 49ca9687be9bdd02, 98b059b2db411efd,
+      53f36275bda60de9, eaa8b221f2cd6415, 6859d5678682eb33, db8f047f98c0c99b,
+      67325f2980d03db8, e4374b7c0bb1e71c, b369f0bb0b0e78d5, f229685ea4906411,
+      5f849d064ef4dd52, c8bcc710fd5c71f9, 2d200f12504f2115]
 metrics:
   events: {values: [1761], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [362023683857], better: lower, tolerance: 1%, gate: true}

@@ -5,19 +5,20 @@ scenario: 0b9211e2655f8689ad288445a0bbf936
 scenario-file: '../../scenarios/library/snapshot-of-reset-subtask.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 603
-    fingerprint: 26fe29a84a9ced63561bc83098719075
+    fingerprint: 246f798c70f3f0322d883e440c62ce05
     layers:
-      F1: 54d6f0a8e48bca1ae178543a44e3539c
+      F1: 0296646e3c20f22a8cd0251d8b64f5fc
       F2: 03482ad6c09f591a64f40913060f8d42
       F3: ce6c510482d010d6c5ad349898573d83
       F4: 60dab3ff30f90bd6b9e404cbd4ad57ae
@@ -25,11 +26,11 @@ runs:
       F6: 68366bd49642ba670699a7edff2be52c
     spacing: 32
     points: [
-      17269a6c9feced29, c18f88c0adc7f402, e3892d40d75cc013, 7472c75f97971a91,
-      75f7212b13e94f7d, 5260ee152de6bbb2, 540f45521dfcf644, 7caca82d79f2161b,
-      0fdf4f6c36826a53, 272101b1202429c6, 6c3271e6cefa5f0b, f44122fcde992a67,
-      9202113935d8fd46, e8f4a7f4f5e9cfac, 501d4d5b4d35da53, d6107f264bda9ae9,
-      e4c0071684ca9ddf, 9a7ca170bf5af81e]
+      ae484b589feced29, c33728c3adc7f402, 5a66bd43d75cc013, f06e883d97971a91,
+      2a4d9bb413e94f7d, 494877dc2de6bbb2, edfaf18d1dfcf644, 2730ea2479f2161b,
+      3b1abad936826a53, d7bb196d202429c6, cbe47bb3cefa5f0b, 1fc47952de992a67,
+      16e7524a35d8fd46, 3d71c04af5e9cfac, ec28cd254d35da53, 97ec3ab74bda9ae9,
+      3cdfe09984ca9ddf, 79d071aabf5af81e]
 metrics:
   events: {values: [603], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [734050394459], better: lower, tolerance: 1%, gate: true}

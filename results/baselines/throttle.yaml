@@ -5,19 +5,20 @@ scenario: e5476b501c4a49965c48489631ca7e4d
 scenario-file: '../../scenarios/library/throttle.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1723
-    fingerprint: ded345408b385be52da5d0d6ed675519
+    fingerprint: 347d799f716b69639e87f6dbcf110a9a
     layers:
-      F1: 6124e48a8365c9d6cf00ab5f36c3a586
+      F1: c27c2f1db703ae536bb3d40715f2ddef
       F2: 7a7ac95cdcd5ab973c3879253258fad4
       F3: be9e79cd484570d51d79c7708d7852ba
       F4: 9c8b55464f738659e077447a6f21dd0b
@@ -25,13 +26,13 @@ runs:
       F6: 7ee21f03b909f1f062436458d6172089
     spacing: 64
     points: [
-      39e9e37757099f0c, cd39d4c5e5e7ab20, 7cc6a418e3e34934, 1eedf897e3e34934,
-      19d0301eb6af74f6, b2cd38b9b6a0db64, 8d2f84e7ffa68f9b, ab6de5f5f46d7262,
-      5f0e431643e8a6c9, 85fb46fdee00f141, d30136cc50b6df78, 09b5bb98891c0b61,
-      1f9a77a361f9172f, bfd2fc06cfda4bc8, 0786cbc93b2486e0, 2018c42831558f4c,
-      82eb6a812d75732d, d934ccd3b6a69fbc, c4e7cf2b4835245f, 4f5e5b0e11a1f2bb,
-      86f2ee0d829bda6a, 8aa70a18997156d8, b84f2b239f620ce8, 715179e78258d403,
-      18245bf4a71e5f39, 22519544e24c52cd]
+      8a59840b57099f0c, 94074199e5e7ab20, 074eafaae3e34934, 68f2ef7fe3e34934,
+      d006302eb6af74f6, 11ab98c8b6a0db64, 3cc52bb1ffa68f9b, 37e6ed43f46d7262,
+      3e4f41e643e8a6c9, 8f026439ee00f141, 8b18ec9d50b6df78, db83ad02891c0b61,
+      b6a1d35061f9172f, fe16c60fcfda4bc8, fe8e9bd13b2486e0, 7cbb47d731558f4c,
+      b0a6a86e2d75732d, 15389951b6a69fbc, 544f7ef24835245f, 121461e711a1f2bb,
+      8fb70b69829bda6a, 53b21d12997156d8, c1240f4a9f620ce8, d04705888258d403,
+      2a26c4e9a71e5f39, 5ac4c4c5e24c52cd]
 metrics:
   events: {values: [1723], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [470631372054], better: lower, tolerance: 1%, gate: true}

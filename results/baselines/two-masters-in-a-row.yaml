@@ -5,8 +5,8 @@ scenario: 0f3834070cad66e368fef90c033d7d05
 scenario-file: '../../scenarios/two-masters-in-a-row.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -31,13 +31,14 @@ reasons:
   - {recoup: '0.6.0', why: 'Baselines of version 6.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1240
-    fingerprint: 1b64d474c06ad73592fe9f68e53905bd
+    fingerprint: f540514b4962a494704b03c8c4b9240f
     layers:
-      F1: 4136c877c999e85cb19557566ab5e477
+      F1: 8728d615fbaa1712305ec3f2d471dc30
       F2: ee3333a66838b071743c6d188ccad942
       F3: bedd23c13f9aea9d9b9c4252dd262934
       F4: b22fbc42fb39da2275358137e65c98eb
@@ -47,9 +48,9 @@ runs:
     points: [
       05ff95e14cd5939a, 0452bb504cd5939a, b92259b54cd5939a, e8d1bd544cd5939a,
       712678954cd5939a, b9f21dc84cd5939a, dd213a004cd5939a, af468e054cd5939a,
-      cc6f154f79011651, 2f484dfd88cf91fa, 79d2b55088cf91fa, 625e5b0588cf91fa,
-      11c4e869a71be44a, aa63811e6d186e2c, c832b6b4a8def6d7, 179aab73a8def6d7,
-      b8136350b650e48a, 3584e064acd68e5d, 0364f5254d875b70]
+      cc6f154f79011651, 24dc21ec88cf91fa, 9832b27788cf91fa, e17f675d88cf91fa,
+      2c875a05a71be44a, e3940e2c6d186e2c, 986cdbfba8def6d7, 6e8cd6b5a8def6d7,
+      73c5c7d1b650e48a, a6162a9cacd68e5d, d4c809144d875b70]
 metrics:
   events: {values: [1240], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [177891628404], better: lower, tolerance: 1%, gate: true}

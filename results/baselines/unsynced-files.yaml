@@ -5,20 +5,21 @@ scenario: 6235423bc0292ac88420d6f30891d1c8
 scenario-file: '../../scenarios/library/unsynced-files.yaml'
 not-simulated: []
 recoup: '0.8.0'
-model: 11
-source-digest: 'a4f15bb669e95ebd'
+model: 12
+source-digest: '9d4408a00c0acc9b'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 3
     state: FINISHED
     events: 2700
-    fingerprint: 5267457e6a09be20d5ccecebda1c489b
+    fingerprint: 774e4c86cec441652cc4186341e69b89
     layers:
-      F1: 2cb1b68a70f2d0fa670b46341704d0fa
+      F1: 5414ab332cfb6ddf7a9c10a672209fb0
       F2: 98f7499f1237baaed51d0e798013611a
       F3: a3ee58c1eeff094bb1262b4226687c4b
       F4: f7b11e8858acde949f71cfc5d467c6ae
@@ -26,12 +27,12 @@ runs:
       F6: f79a7b10164fb8687b3ec7b646701007
     spacing: 128
     points: [
-      ff010d78fe6c99c3, 8b33075202acebb7, fe42dfee96550c74, f33150abb86c8143,
-      8e35fbb201cf3aff, f7bcc833fc821bde, f18cbfe99ce04f01, e01f6be8f05124cd,
-      cd7d8e8dd9584e10, 3286cb1bebb3d49f, 8a79b4a1af9c3e25, 7a28e56ccd280fb1,
-      05d03b3ccd280fb1, 4471d627cd280fb1, 923832d6cd280fb1, fabd9354cd280fb1,
-      f0384ffdcd280fb1, 859474fdcd280fb1, 7006d5fbcd280fb1, 873ce3becd280fb1,
-      9088c563cd280fb1]
+      e23b08bafe6c99c3, fba0b2c902acebb7, d940633996550c74, 6b7d4523b86c8143,
+      1a7c4c2901cf3aff, d3143613fc821bde, 1ac493229ce04f01, 197b223bf05124cd,
+      730bd6e4d9584e10, 08a56decebb3d49f, bce71642af9c3e25, 97f47cdfcd280fb1,
+      7dfb436dcd280fb1, 56a0c25bcd280fb1, 6cf28a3ecd280fb1, 52dde9e5cd280fb1,
+      b2477e32cd280fb1, 2ced39a3cd280fb1, 1df2bcb8cd280fb1, 45a6b584cd280fb1,
+      9efaf2aacd280fb1]
 metrics:
   events: {values: [2700], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [649125048131], better: lower, tolerance: 1%, gate: true}
