@@ -10,6 +10,7 @@
 
 #include "util/allocate.h"
 #include "util/array.h"
+#include "util/format.h"
 
 void results_text_init(struct results_text *text)
 {
@@ -104,14 +105,19 @@ void results_text_format(struct results_text *text, const char *format, ...)
 
 void results_text_arguments(struct results_text *text, const char *format, va_list arguments)
 {
+    char small[256];
     va_list again;
     int wanted;
 
     va_copy(again, arguments);
-    wanted = vsnprintf(NULL, 0, format, arguments);
+    wanted = util_vsnprintf(small, sizeof(small), format, arguments);
     // A negative result means more than INT_MAX bytes, or no memory for the conversion.
     results_text_reserve(text, wanted < 0 ? SIZE_MAX : (size_t)wanted);
-    (void)vsnprintf(text->data + text->size, (size_t)wanted + 1, format, again);
+    if ((size_t)wanted < sizeof(small)) {
+        memcpy(text->data + text->size, small, (size_t)wanted + 1);
+    } else {
+        (void)vsnprintf(text->data + text->size, (size_t)wanted + 1, format, again);
+    }
     text->size += (size_t)wanted;
     va_end(again);
 }

@@ -110,7 +110,9 @@ void scenario_record_unkeyed(struct scenario_loader *loader, const char *path, c
     loader->value_places[loader->n_values] = node->place;
     struct scenario_value *record = &loader->values[loader->n_values++];
     record->path = path;
-    record->value = scenario_path_is_secret(path) ? "***" : without_credentials(loader, value);
+    // Most values are defaults, which are public.
+    bool is_secret = node->origin != SCENARIO_DEFAULT && scenario_path_is_secret(path);
+    record->value = is_secret ? "***" : without_credentials(loader, value);
     record->origin = node->origin;
     record->origin_detail = origin_detail(loader, node);
     record->source = node->note != NULL ? node->note->source : NULL;
@@ -679,11 +681,9 @@ static const struct scenario_node *default_node(struct scenario_loader *loader,
 void scenario_bind_section(struct scenario_loader *loader, enum scenario_section section,
                            const struct scenario_node *map, const char *path, void *base)
 {
-    for (uint32_t i = 0; i < scenario_options_count(); i++) {
+    struct scenario_option_range range = scenario_options_of(section);
+    for (uint32_t i = range.first; i < range.end; i++) {
         const struct scenario_option *row = scenario_options_at(i);
-        if (row->section != section) {
-            continue;
-        }
         const struct scenario_node *node = scenario_node_find(map, row->key);
         if (node == NULL && (row->flags & SCENARIO_REQUIRED) != 0) {
             scenario_error(loader, map != NULL ? map->place : scenario_no_place(),

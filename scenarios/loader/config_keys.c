@@ -220,10 +220,10 @@ static void classify(struct scenario_loader *loader, const struct scenario_node 
     }
 }
 
-const struct scenario_node *scenario_config_node(const struct scenario_node *config,
-                                                 const char *key)
+// Finds `key`, or else a former name from its `row`, which may be NULL.
+static const struct scenario_node *find_option(const struct scenario_node *config, const char *key,
+                                               const struct scenario_flink_key *row)
 {
-    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     const struct scenario_node *node = scenario_node_find(config, key);
     for (const char *old = row != NULL ? row->old : NULL; node == NULL && old != NULL;
          old = strchr(old, '|') != NULL ? strchr(old, '|') + 1 : NULL) {
@@ -235,6 +235,12 @@ const struct scenario_node *scenario_config_node(const struct scenario_node *con
         }
     }
     return node;
+}
+
+const struct scenario_node *scenario_config_node(const struct scenario_node *config,
+                                                 const char *key)
+{
+    return find_option(config, key, scenario_flink_keys_find(key));
 }
 
 // Says which of several names of one key does not count.
@@ -269,7 +275,7 @@ static void bind_flink_key(struct scenario_loader *loader, const struct scenario
 {
     static const struct scenario_note earlier = {.detail = "the default of this Flink version"};
     const struct scenario_option *row = &key->option;
-    const struct scenario_node *node = scenario_config_node(map, row->key);
+    const struct scenario_node *node = find_option(map, row->key, key);
     if (node != NULL) {
         warn_older(loader, map, key, node);
     } else if (scenario_flink_default(key, loader->flink) != NULL) {

@@ -393,6 +393,65 @@ static const struct scenario_option rows[] = {
      "LEADER-LATCH depends.",
      NULL},
 
+    // --- storage ---------------------------------------------------------------------------------
+    {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, "ideal|hdfs|s3|gcs|posix|nfs", 0, 0,
+     NULL, SCENARIO_PRESET_ROW, NONE, NONE,
+     "The storage type, which supplies the other defaults; see `recoup list storage`.", NULL},
+    {SCENARIO_SECTION_STORAGE, "durable-at", SCENARIO_CHOICE, "flush|sync|close", 0, 0, NULL, 0,
+     NONE, NONE, "The operation that makes data survive a crash of its writer.", NULL},
+#define OPERATION(name)                                                                            \
+    {                                                                                              \
+        SCENARIO_SECTION_STORAGE, name, SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,             \
+            "Latency of this operation, without the transfer.", NULL                               \
+    }
+    OPERATION("mkdir"),
+    OPERATION("list"),
+    OPERATION("create"),
+    OPERATION("append"),
+    OPERATION("flush"),
+    OPERATION("sync"),
+    OPERATION("close"),
+    OPERATION("read"),
+    OPERATION("remove"),
+#undef OPERATION
+    {SCENARIO_SECTION_STORAGE, "open", SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,
+     "Alias of create.", NULL},
+    {SCENARIO_SECTION_STORAGE, "bandwidth", SCENARIO_RATE, NULL, 1, TIME_MAX, NULL, 0, NONE, NONE,
+     "Transfer rate.", NULL},
+    {SCENARIO_SECTION_STORAGE, "capacity", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
+     CONFIG(storage.capacity_bytes), NONE,
+     "A quota for the event log alone. A write that would exceed it fails with ENOSPC. HDFS "
+     "counts all replicas, and a whole block for each open file.",
+     NULL},
+    {SCENARIO_SECTION_STORAGE, "block-size", SCENARIO_SIZE, NULL, 1, INT64_C(1) << 40, NULL, 0,
+     CONFIG(storage.client.block_bytes), NONE, "On HDFS: dfs.blocksize, if it is not 128 mb.",
+     NULL},
+    {SCENARIO_SECTION_STORAGE, "replication", SCENARIO_COUNT32, NULL, 1, 512, NULL, 0,
+     CONFIG(storage.client.replicas), NONE, "On HDFS: dfs.replication, if it is not 3.", NULL},
+    {SCENARIO_SECTION_STORAGE, "client-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
+     CONFIG(storage.client.stall_timeout_ns), NONE,
+     "For how long the client retries a transient error, or waits during a freeze, before the "
+     "operation fails. The default depends on the profile.",
+     NULL},
+    {SCENARIO_SECTION_STORAGE, "price", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
+     "Price of each kind of request.", NULL},
+#define PRICE(name)                                                                                \
+    {                                                                                              \
+        SCENARIO_SECTION_PRICE, name, SCENARIO_PRICE, NULL, 0, PRICE_MAX, NULL, 0, NONE, NONE,     \
+            "Price of this operation. On object stores, close is a PUT and read is a GET.", NULL   \
+    }
+    PRICE("mkdir"),
+    PRICE("list"),
+    PRICE("create"),
+    PRICE("append"),
+    PRICE("flush"),
+    PRICE("sync"),
+    PRICE("close"),
+    PRICE("read"),
+    PRICE("remove"),
+#undef PRICE
+
+    // --- network -----------------------------------------------------------------------------
     {SCENARIO_SECTION_NETWORK, "latency", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_PRESET_ROW,
      CONFIG(network_latency), NONE, "One-way latency of a message.", NULL},
 
@@ -510,64 +569,6 @@ static const struct scenario_option rows[] = {
      SCENARIO_ASSUMED, CONFIG(estimates.report_race_max_nano), NONE, "Upper limit of that default.",
      "16 of 34 recoveries with 600 partitions on 6 TaskManagers; all rates of this race come from "
      "one machine"},
-
-    // --- storage ---------------------------------------------------------------------------------
-    {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, "ideal|hdfs|s3|gcs|posix|nfs", 0, 0,
-     NULL, SCENARIO_PRESET_ROW, NONE, NONE,
-     "The storage type, which supplies the other defaults; see `recoup list storage`.", NULL},
-    {SCENARIO_SECTION_STORAGE, "durable-at", SCENARIO_CHOICE, "flush|sync|close", 0, 0, NULL, 0,
-     NONE, NONE, "The operation that makes data survive a crash of its writer.", NULL},
-#define OPERATION(name)                                                                            \
-    {                                                                                              \
-        SCENARIO_SECTION_STORAGE, name, SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,             \
-            "Latency of this operation, without the transfer.", NULL                               \
-    }
-    OPERATION("mkdir"),
-    OPERATION("list"),
-    OPERATION("create"),
-    OPERATION("append"),
-    OPERATION("flush"),
-    OPERATION("sync"),
-    OPERATION("close"),
-    OPERATION("read"),
-    OPERATION("remove"),
-#undef OPERATION
-    {SCENARIO_SECTION_STORAGE, "open", SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "Alias of create.", NULL},
-    {SCENARIO_SECTION_STORAGE, "bandwidth", SCENARIO_RATE, NULL, 1, TIME_MAX, NULL, 0, NONE, NONE,
-     "Transfer rate.", NULL},
-    {SCENARIO_SECTION_STORAGE, "capacity", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
-     CONFIG(storage.capacity_bytes), NONE,
-     "A quota for the event log alone. A write that would exceed it fails with ENOSPC. HDFS "
-     "counts all replicas, and a whole block for each open file.",
-     NULL},
-    {SCENARIO_SECTION_STORAGE, "block-size", SCENARIO_SIZE, NULL, 1, INT64_C(1) << 40, NULL, 0,
-     CONFIG(storage.client.block_bytes), NONE, "On HDFS: dfs.blocksize, if it is not 128 mb.",
-     NULL},
-    {SCENARIO_SECTION_STORAGE, "replication", SCENARIO_COUNT32, NULL, 1, 512, NULL, 0,
-     CONFIG(storage.client.replicas), NONE, "On HDFS: dfs.replication, if it is not 3.", NULL},
-    {SCENARIO_SECTION_STORAGE, "client-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
-     CONFIG(storage.client.stall_timeout_ns), NONE,
-     "For how long the client retries a transient error, or waits during a freeze, before the "
-     "operation fails. The default depends on the profile.",
-     NULL},
-    {SCENARIO_SECTION_STORAGE, "price", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "Price of each kind of request.", NULL},
-#define PRICE(name)                                                                                \
-    {                                                                                              \
-        SCENARIO_SECTION_PRICE, name, SCENARIO_PRICE, NULL, 0, PRICE_MAX, NULL, 0, NONE, NONE,     \
-            "Price of this operation. On object stores, close is a PUT and read is a GET.", NULL   \
-    }
-    PRICE("mkdir"),
-    PRICE("list"),
-    PRICE("create"),
-    PRICE("append"),
-    PRICE("flush"),
-    PRICE("sync"),
-    PRICE("close"),
-    PRICE("read"),
-    PRICE("remove"),
-#undef PRICE
 
     // --- faults ----------------------------------------------------------------------------------
     {SCENARIO_SECTION_FAULT, "name", SCENARIO_NAME, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -711,11 +712,37 @@ const struct scenario_option *scenario_options_at(uint32_t index)
     return index < ROWS ? &rows[index] : &scenario_flink_keys_at(index - ROWS)->option;
 }
 
+// The index of the first row whose section is at least `section`.
+static uint32_t first_row(uint32_t section)
+{
+    uint32_t low = 0;
+    uint32_t high = ROWS;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if ((uint32_t)rows[middle].section < section) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+struct scenario_option_range scenario_options_of(enum scenario_section section)
+{
+    if (section == SCENARIO_SECTION_CONFIG) {
+        return (struct scenario_option_range){ROWS, scenario_options_count()};
+    }
+    return (struct scenario_option_range){first_row((uint32_t)section),
+                                          first_row((uint32_t)section + 1)};
+}
+
 const struct scenario_option *scenario_options_find(enum scenario_section section, const char *key)
 {
-    for (uint32_t i = 0; i < scenario_options_count(); i++) {
+    struct scenario_option_range range = scenario_options_of(section);
+    for (uint32_t i = range.first; i < range.end; i++) {
         const struct scenario_option *row = scenario_options_at(i);
-        if (row->section == section && strcmp(row->key, key) == 0) {
+        if (row->key[0] == key[0] && strcmp(row->key, key) == 0) {
             return row;
         }
     }

@@ -97,6 +97,12 @@ const struct scenario_option *scenario_options_at(uint32_t index);  // index < c
 // The row of `key` in `section`; NULL if there is none.
 const struct scenario_option *scenario_options_find(enum scenario_section section, const char *key);
 
+struct scenario_option_range {
+    uint32_t first, end; // for scenario_options_at; `end` is exclusive
+};
+// Returns the rows of a section. The table is in the order of enum scenario_section.
+struct scenario_option_range scenario_options_of(enum scenario_section section);
+
 const char *scenario_section_path(enum scenario_section section);   // "job.stages[]"
 const char *scenario_section_title(enum scenario_section section);  // "One stage of the job"
 const char *scenario_type_text(enum scenario_type type);            // "duration"

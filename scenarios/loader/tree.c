@@ -56,6 +56,11 @@ bool scenario_file_check(struct scenario_loader *loader, const struct scenario_f
     uint32_t line_of_tab = 0;
     bool good = true;
     for (size_t i = 0; i < file->size;) {
+        if (text[i] >= ' ' && text[i] <= '~') {
+            place.column++;
+            i++;
+            continue;
+        }
         uint32_t code = 0;
         size_t n = scenario_utf8_read(text + i, file->size - i, &code);
         if (n == 0) {
@@ -145,7 +150,7 @@ struct scenario_node *scenario_node_find(const struct scenario_node *map, const 
         return NULL;
     }
     for (struct scenario_node *child = map->first; child != NULL; child = child->next) {
-        if (strcmp(child->key, key) == 0) {
+        if (child->key[0] == key[0] && strcmp(child->key, key) == 0) {
             return child;
         }
     }

@@ -13,6 +13,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
+#include "util/format.h"
 
 #define FRACTION_DIGITS_MAX 9u
 
@@ -241,16 +242,13 @@ static enum scenario_units decimal_scale(struct decimal value, int64_t factor,
 
 static bool unit_equals(const char *name, const char *text, size_t size, bool fold_case)
 {
-    if (strlen(name) != size) {
-        return false;
-    }
     for (size_t i = 0; i < size; i++) {
         int c = (unsigned char)text[i];
-        if ((fold_case ? tolower(c) : c) != (unsigned char)name[i]) {
+        if (name[i] == '\0' || (fold_case ? tolower(c) : c) != (unsigned char)name[i]) {
             return false;
         }
     }
-    return true;
+    return name[size] == '\0';
 }
 
 // Blanks as they are typed and pasted: the usual one, and those that no line breaks at.
@@ -579,13 +577,14 @@ static void unit_text(int64_t value, const struct unit *units, const char *zero,
                       char text[SCENARIO_UNITS_TEXT])
 {
     if (value == 0) {
-        (void)snprintf(text, SCENARIO_UNITS_TEXT, "%s", zero);
+        (void)util_snprintf(text, SCENARIO_UNITS_TEXT, "%s", zero);
         return;
     }
     while (value % units->factor != 0) {
         units++;
     }
-    (void)snprintf(text, SCENARIO_UNITS_TEXT, "%" PRId64 " %s", value / units->factor, units->name);
+    (void)util_snprintf(text, SCENARIO_UNITS_TEXT, "%" PRId64 " %s", value / units->factor,
+                        units->name);
 }
 
 void scenario_units_duration_text(int64_t ns, char text[SCENARIO_UNITS_TEXT])

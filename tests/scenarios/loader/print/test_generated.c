@@ -209,12 +209,25 @@ static void ProfilesNameTheirSources(void **state)
     }
 }
 
+static void every_row_is_in_the_range_of_its_section(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < scenario_options_count(); i++) {
+        struct scenario_option_range range = scenario_options_of(scenario_options_at(i)->section);
+        assert_true(range.first <= i && i < range.end);
+    }
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ReferenceIsUpToDate),  cmocka_unit_test(SchemaIsUpToDate),
-        cmocka_unit_test(JsonIsWellFormed),     cmocka_unit_test(ListsNameTheirThings),
-        cmocka_unit_test(TableIsSound),         cmocka_unit_test(PresetsAreComplete),
+        cmocka_unit_test(every_row_is_in_the_range_of_its_section),
+        cmocka_unit_test(ReferenceIsUpToDate),
+        cmocka_unit_test(SchemaIsUpToDate),
+        cmocka_unit_test(JsonIsWellFormed),
+        cmocka_unit_test(ListsNameTheirThings),
+        cmocka_unit_test(TableIsSound),
+        cmocka_unit_test(PresetsAreComplete),
         cmocka_unit_test(ProfilesNameTheirSources),
     };
     return check_main(argc, argv, "scenarios_generated", tests);
