@@ -9,6 +9,8 @@
 
 #define SMALLEST 16u
 #define IDLE_GRADE 32u // of blocks of 4 KiB
+// Larger blocks seldom fit a later request of their own grade, so the arena gets them back.
+#define LISTED_MAX_BYTES (4 * SIM_ARENA_LARGE_BYTES)
 
 // The grade of a size: sizes 16, 20, 24, 28, 32, 40, 48, 56, 64, 80, ... so that at most a quarter
 // is wasted.
@@ -63,6 +65,10 @@ void memory_release(struct model_memory *memory, void *block, size_t size)
     SIM_ASSERT(grade < MODEL_MEMORY_GRADES);
     SIM_ASSERT(memory->live_bytes >= rounded);
     memory->live_bytes -= rounded;
+    if (rounded > LISTED_MAX_BYTES) {
+        sim_arena_give_back(memory->arena, block);
+        return;
+    }
     memcpy(block, &memory->free[grade], sizeof(void *));
     memory->free[grade] = block;
 }

@@ -64,6 +64,7 @@ void sim_arena_reset(struct sim_arena *arena)
     }
     for (struct sim_arena_block *block = arena->large; block != NULL; block = block->next) {
         block->used = false;
+        block->given_back = false;
     }
     SIM_ASSERT(SIM_ERGO(arena->first == NULL, arena->cursor == NULL));
 }
@@ -118,6 +119,7 @@ static struct sim_arena_block *add_block(struct sim_arena *arena, size_t bytes)
     block->filled_bytes = 0;
     block->used = true;
     block->kept = false;
+    block->given_back = false;
     arena->system_allocations++;
     arena->bytes += bytes;
     SIM_ASSERT(SIM_ERGO(arena->bytes_limit != 0, arena->bytes <= arena->bytes_limit));
@@ -154,6 +156,37 @@ static struct sim_arena_block *best_large(const struct sim_arena *arena, size_t 
     return best;
 }
 
+void sim_arena_give_back(struct sim_arena *arena, const void *start)
+{
+    struct sim_arena_block *block = arena->large;
+
+    while (block != NULL &&
+           (uintptr_t)start - (uintptr_t)sim_arena__payload(block) >= block->payload_bytes) {
+        block = block->next;
+    }
+    SIM_ALWAYS(block != NULL && block->used);
+    block->used = false;
+    block->given_back = true;
+}
+
+// Without this, a buffer that grows in steps would keep the blocks of all its earlier sizes.
+static void free_given_back(struct sim_arena *arena)
+{
+    struct sim_arena_block **link = &arena->large;
+
+    while (*link != NULL) {
+        struct sim_arena_block *block = *link;
+
+        if (block->given_back && !block->kept) {
+            *link = block->next;
+            arena->bytes -= block->payload_bytes + SIM_CACHE_LINE;
+            free(block);
+        } else {
+            link = &block->next;
+        }
+    }
+}
+
 // A large allocation: a block of its own.
 static unsigned char *allocate_large(struct sim_arena *arena, size_t size, size_t align)
 {
@@ -162,6 +195,7 @@ static unsigned char *allocate_large(struct sim_arena *arena, size_t size, size_
 
     SIM_ASSERT(size >= SIM_ARENA_LARGE_BYTES);
     if (block == NULL) {
+        free_given_back(arena);
         block = add_block(arena, need + SIM_CACHE_LINE);
         if (block == NULL) {
             return NULL;
@@ -170,6 +204,8 @@ static unsigned char *allocate_large(struct sim_arena *arena, size_t size, size_
         arena->large = block;
     }
     block->used = true;
+    block->given_back = false;
+    block->filled_bytes = need;
     SIM_ASSERT(block->payload_bytes >= need);
     return fit(sim_arena__payload(block), sim_arena__payload(block) + block->payload_bytes, size,
                align);

@@ -29,10 +29,11 @@
 struct sim_arena_block { // its head; the payload follows one cache line after its start
     struct sim_arena_block *next;
     size_t payload_bytes;
-    size_t filled_bytes; // of the payload, when another block took its place
+    size_t filled_bytes; // of the payload, when another block took its place; if large, in use
     size_t saved_bytes;  // the same when the arena was saved
     bool used;           // large blocks only
     bool kept;           // large blocks only: used when the arena was saved
+    bool given_back;     // large blocks only: unused since sim_arena_give_back
 };
 
 struct sim_arena_copy;
@@ -64,6 +65,9 @@ void sim_arena_reset(struct sim_arena *arena);
 void *sim_arena_alloc(struct sim_arena *arena, size_t size, size_t align);
 // The same for count records of size bytes, cleared; NULL also when the product overflows.
 void *sim_arena_alloc_zero(struct sim_arena *arena, size_t count, size_t size, size_t align);
+// Ends an allocation of at least SIM_ARENA_LARGE_BYTES. Its block serves a later one that fits, or
+// returns to the system when the arena needs a larger block.
+void sim_arena_give_back(struct sim_arena *arena, const void *start);
 
 // Memory that holds nothing at the moment of a save, such as the room that a list has left.
 struct sim_arena_idle {

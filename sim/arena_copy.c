@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Saving an arena: its allocations are copied piece by piece to a memory of their own, and back to
-// where they were, so that every pointer between them holds again. Blocks are never given back
-// before the arena is released, so those of the save still exist at the restore.
+// where they were, so that every pointer between them holds again. The blocks of the save are not
+// freed before the arena is released, so they still exist at the restore.
 #include "sim/arena_copy.h"
 
 #include <stdlib.h>
@@ -132,8 +132,9 @@ static bool add_blocks(struct sim_arena *arena, const struct sim_arena_idle *idl
     }
     for (struct sim_arena_block *block = arena->large; block != NULL; block = block->next) {
         block->kept = block->used;
-        if (block->used && !add_range(copy, sim_arena__payload(block), block->payload_bytes, idle,
-                                      n_idle)) {
+        block->saved_bytes = block->filled_bytes;
+        if (block->used &&
+            !add_range(copy, sim_arena__payload(block), block->filled_bytes, idle, n_idle)) {
             return false;
         }
     }
@@ -214,6 +215,8 @@ bool sim_arena_restore(struct sim_arena *arena)
     }
     for (struct sim_arena_block *block = arena->large; block != NULL; block = block->next) {
         block->used = block->kept;
+        block->given_back = false;
+        block->filled_bytes = block->kept ? block->saved_bytes : 0;
     }
     // A run in between may have filled the blocks differently, and the next save goes by that.
     for (struct sim_arena_block *block = arena->first;

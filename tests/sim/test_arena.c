@@ -317,9 +317,36 @@ static void the_room_of_a_chunk_is_idle(void **state)
     sim_arena_release(&arena);
 }
 
+static void a_growing_buffer_frees_its_blocks_unless_they_are_saved(void **state)
+{
+    struct sim_arena arena;
+
+    (void)state;
+    sim_arena_init(&arena, 0);
+    unsigned char *saved = sim_arena_alloc(&arena, SIM_ARENA_LARGE_BYTES, 16);
+    unsigned char *buffer = saved;
+    memset(saved, 7, SIM_ARENA_LARGE_BYTES);
+    assert_int_equal(sim_arena_save(&arena, NULL, 0), 0);
+    for (size_t n = 2; n <= 20; n++) {
+        unsigned char *grown = sim_arena_alloc(&arena, n * SIM_ARENA_LARGE_BYTES, 16);
+
+        assert_non_null(grown);
+        sim_arena_give_back(&arena, buffer);
+        buffer = grown;
+    }
+    assert_true(sim_arena_bytes(&arena) < 50 * SIM_ARENA_LARGE_BYTES); // all sizes add up to 210
+    assert_ptr_equal(sim_arena_alloc(&arena, SIM_ARENA_LARGE_BYTES, 16), saved);
+    memset(saved, 0, SIM_ARENA_LARGE_BYTES);
+    assert_true(sim_arena_restore(&arena));
+    assert_int_equal(saved[SIM_ARENA_LARGE_BYTES - 1], 7);
+    assert_ptr_not_equal(sim_arena_alloc(&arena, SIM_ARENA_LARGE_BYTES, 16), saved);
+    sim_arena_release(&arena);
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_growing_buffer_frees_its_blocks_unless_they_are_saved),
         cmocka_unit_test(allocations_are_aligned_and_apart),
         cmocka_unit_test(blocks_grow_and_small_runs_stay_small),
         cmocka_unit_test(large_allocations_waste_nothing),
