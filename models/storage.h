@@ -100,6 +100,9 @@ void storage_view(struct model_world *w, uint32_t incarnation);
 bool storage_file_hidden(const struct model_world *w, uint32_t file);
 size_t storage_file_read(const struct model_world *w, uint32_t file, uint64_t offset, void *buffer,
                          size_t size);
+// The same into a buffer of model_file_read_sparse. The bytes must exist.
+void storage_file_read_sparse(const struct model_world *w, uint32_t file, uint64_t offset,
+                              struct model_read_buffer *buffer, size_t size);
 
 // The ledger of bytes (S16): appended = held + lost + removed. `held` is summed over the files, the
 // others are counted as things happen.

@@ -144,6 +144,8 @@ static void finish_stage(struct recoup_job *job, uint32_t stage)
         action = present ? action : NULL;
     }
     finish_range(job, &action, stage, first, picture->parallelism[stage] - first);
+    // The room for these actions was reserved by the picture's count.
+    (void)RECOUP_CHECK(&job->memory, picture->finished[stage] == job->state.stages[stage].finished);
     picture->entries[stage] = NULL; // it is the state's now
 }
 

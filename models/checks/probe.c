@@ -4,9 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/checks/internal.h"
 #include "sim/banned.h"
 
 #define READ_BYTES 65536u
+#define HUGE_FILE_BYTES (UINT32_C(16) << 20)
+#define HUGE_READ_BYTES (UINT32_C(64) << 20)
 #define WRITE_BUFFER_BYTES 4096u
 #define TIMERS_MAX 1000u
 
@@ -16,7 +19,8 @@ struct probe_host {
     bool is_busy;
     int64_t now_ns;
     const char **names; // room for all files and the claim
-    uint8_t *bytes;     // READ_BYTES
+    struct model_read_buffer buffer; // with room for read_bytes
+    uint32_t read_bytes;
 };
 
 // The run's arena is not used, so that an audit does not count towards its memory.
@@ -38,6 +42,24 @@ static void release(void *context, void *block, size_t size)
     free(block);
 }
 
+// The library copies a record that spans reads into a growing buffer. Huge records are therefore
+// read at once. They are mostly zeros, which take no memory in fresh pages.
+static void allocate_buffer(struct probe_host *host)
+{
+    struct model_world *w = host->probe->w;
+    bool is_huge = false;
+
+    for (uint32_t i = 0; i < storage_file_count(w); i++) {
+        is_huge = is_huge || storage_file_size(w, i) >= HUGE_FILE_BYTES;
+    }
+    host->read_bytes = is_huge ? HUGE_READ_BYTES : READ_BYTES;
+    host->buffer.bytes = is_huge ? calloc(1, HUGE_READ_BYTES) : malloc(READ_BYTES);
+    host->buffer.size = is_huge ? HUGE_READ_BYTES : 0;
+    if (host->buffer.bytes == NULL) {
+        w->error = SIM_ENOMEM;
+    }
+}
+
 static void list_files(struct probe_host *host, struct recoup_event *event)
 {
     const struct probe *probe = host->probe;
@@ -51,17 +73,34 @@ static void list_files(struct probe_host *host, struct recoup_event *event)
     event->io.names = host->names;
 }
 
+// Returns the number of bytes read.
+static uint32_t fill_buffer(struct probe_host *host, uint32_t file)
+{
+    const struct recoup_action *action = &host->operation;
+    struct model_read_buffer *buffer = &host->buffer;
+    uint64_t file_bytes = storage_file_size(host->probe->w, file);
+    uint64_t left_bytes = file_bytes > action->io.offset ? file_bytes - action->io.offset : 0;
+    uint32_t size = (uint32_t)(left_bytes < action->io.size ? left_bytes : action->io.size);
+
+    // Most logs are small, so the buffer is cleared only as far as it is used.
+    if (size > buffer->size) {
+        memset(buffer->bytes + buffer->size, 0, size - buffer->size);
+        buffer->size = size;
+    }
+    storage_file_read_sparse(host->probe->w, file, action->io.offset, buffer, size);
+    return size;
+}
+
 static void read_file(struct probe_host *host, struct recoup_event *event)
 {
     const struct model_world *w = host->probe->w;
     const struct recoup_action *action = &host->operation;
 
-    SIM_ALWAYS(action->io.size <= READ_BYTES);
+    SIM_ALWAYS(action->io.size <= host->read_bytes);
     for (uint32_t i = 0; i < storage_file_count(w); i++) {
         if (strcmp(storage_file_name(w, i), action->io.file) == 0) {
-            event->io.size =
-                storage_file_read(w, i, action->io.offset, host->bytes, action->io.size);
-            event->io.data = host->bytes;
+            event->io.size = fill_buffer(host, i);
+            event->io.data = host->buffer.bytes;
             return;
         }
     }
@@ -143,21 +182,23 @@ void probe_run(struct probe *probe, enum probe_kind kind)
     options.write_buffer_bytes = WRITE_BUFFER_BYTES;
     config.options = &options;
     config.allocator = (struct recoup_allocator){allocate, release, w};
-    config.limits.read_bytes = READ_BYTES;
+    allocate_buffer(&host);
+    config.limits.read_bytes = host.read_bytes;
     if (kind == PROBE_OTHER_JOB) {
         graph.digest[0]++;
     }
     host.names = allocate(w, (storage_file_count(w) + 1) * sizeof(*host.names));
-    host.bytes = allocate(w, READ_BYTES);
-    if (host.names != NULL && host.bytes != NULL && recoup_create(&config, &probe->job) == 0) {
+    if (host.names != NULL && host.buffer.bytes != NULL &&
+        recoup_create(&config, &probe->job) == 0) {
         replay(&host, kind == PROBE_OLD_EPOCH ? 0 : w->master.incarnation + UINT64_C(1));
         if (probe->on_end != NULL && w->error == 0) {
             probe->on_end(probe);
         }
+        watch_check_counts(w, probe->job);
     }
     SIM_ALWAYS(probe->job != NULL || w->error != 0);
     recoup_destroy(probe->job);
     probe->job = NULL;
     free(host.names);
-    free(host.bytes);
+    free(host.buffer.bytes);
 }

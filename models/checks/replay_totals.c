@@ -2,7 +2,9 @@
 //
 // Compares what a replay consumed and reported with the independent reader (S4, S6). S3 compares
 // only the resulting state, which hides a lost record that a later one overrides.
+// Also compares the library's own counts with its entries (S3).
 #include "models/checks/internal.h"
+#include "recovery/counts.h"
 #include "sim/banned.h"
 
 static void check_tail(struct model_world *w, const struct recoup_stats *stats)
@@ -57,6 +59,17 @@ static void check_consumed(struct model_world *w, const struct recoup_stats *sta
                           (unsigned long long)stats->replay_bytes,
                           (unsigned long long)reference->records,
                           (unsigned long long)reference->bytes);
+    }
+}
+
+void watch_check_counts(struct model_world *w, const struct recoup_job *job)
+{
+    const char *count = recoup__job_wrong_count(job);
+
+    if (count != NULL) {
+        invariants_report(w, "S3", NULL, "%sJobManager %u has a wrong count of %s",
+                          job == w->master.job ? "" : "a successor of ", w->master.incarnation,
+                          count);
     }
 }
 

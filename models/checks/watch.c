@@ -54,6 +54,7 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
         watch->loss_epoch = action->records_lost.epoch;
         watch->loss_event = action->records_lost.event;
     } else if (action->type == RECOUP_ACTION_ADOPT_SUBTASKS) {
+        watch_check_counts(w, w->master.job);
         watch->budget.is_forced = true;
         for (uint32_t i = 0; i < action->adopt_subtasks.n_ranges; i++) {
             watch_points_finished(w, action->adopt_subtasks.ranges[i]);
@@ -92,6 +93,7 @@ static void watch_event(struct model_world *w, const struct recoup_event *event)
     if (!watch->writer.has_waited && recoup_phase(w->master.job) >= RECOUP_PHASE_WAITING) {
         watch->writer.has_waited = true;
         watch->writer.waiting_ns = w->now_ns;
+        watch_check_counts(w, w->master.job);
     }
 }
 
@@ -137,4 +139,5 @@ void watch_recovered(struct model_world *w, bool is_comparable)
         watch_check_restored_snapshots(w);
     }
     watch_check_restored_splits(w);
+    watch_check_counts(w, w->master.job);
 }

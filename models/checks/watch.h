@@ -165,6 +165,8 @@ void watch_recovered(struct model_world *w, bool is_comparable);
 
 // S4 and S6, at RECOVERED.
 void watch_check_replay_totals(struct model_world *w);
+// S3: the counts of `job`, which is the master's or a probe's, equal those of its entries.
+void watch_check_counts(struct model_world *w, const struct recoup_job *job);
 // S14, for a REMOVE action.
 void watch_check_removal(struct model_world *w, const struct recoup_action *action);
 // Records a TAKE_SNAPSHOT action of the step with `event`.

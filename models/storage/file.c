@@ -207,8 +207,10 @@ static size_t find_zeros(const unsigned char *data, size_t from, size_t size, si
                 first--;
             }
             // The byte before `last` is zero, so a block that equals itself shifted by one is too.
-            while (last + 1024 <= size && memcmp(data + last - 1, data + last, 1024) == 0) {
-                last += 1024;
+            for (size_t step = 4096; step >= 64; step /= 8) {
+                while (last + step <= size && memcmp(data + last - 1, data + last, step) == 0) {
+                    last += step;
+                }
             }
             while (word == 0 && last + 8 <= size) {
                 memcpy(&word, data + last, sizeof(word));

@@ -784,6 +784,13 @@ size_t storage_file_read(const struct model_world *w, uint32_t file, uint64_t of
     return model_file_read(&found->bytes, offset, buffer, size);
 }
 
+void storage_file_read_sparse(const struct model_world *w, uint32_t file, uint64_t offset,
+                              struct model_read_buffer *buffer, size_t size)
+{
+    SIM_ASSERT(SIM_ERGO(size > 0, offset + size <= storage_file_size(w, file)));
+    (void)model_file_read_sparse(&w->storage.files[file]->bytes, offset, buffer, size);
+}
+
 uint64_t storage_bytes_appended(const struct model_world *w)
 {
     SIM_ASSERT(w->storage.bytes_lost + w->storage.bytes_removed <= w->storage.bytes_appended);
