@@ -211,7 +211,9 @@ static void add(struct generator *g, const char *pattern)
 {
     for (const char *at = pattern; *at != '\0'; at++) {
         if (*at != '<') {
-            results_text_char(g->text, *at);
+            size_t length = strcspn(at, "<");
+            results_text_bytes(g->text, at, length);
+            at += length - 1;
             continue;
         }
         const char *choice = at + 1;

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <xxhash.h>
 
 #include "scenarios/loader/simplify.h"
 #include "util/allocate.h"
@@ -22,6 +23,7 @@ struct shrinker {
     struct scenario slots[2];
     struct fuzz_verdict verdict, candidate;
     struct results_text text;
+    XXH128_hash_t tried[CANDIDATES_MAX]; // the texts of the candidates so far
     uint32_t candidates;
     uint64_t events;
 };
@@ -77,6 +79,20 @@ static bool keeps_settings(const struct shrinker *s, const struct scenario *cand
     return true;
 }
 
+// Returns false if the text has been tried. The last pass repeats many candidates. The loader can
+// also undo an edit, as a preset does with a removed option, and that must not count as progress.
+static bool add_candidate(struct shrinker *s)
+{
+    XXH128_hash_t hash = XXH3_128bits(s->text.data, s->text.size);
+    for (uint32_t i = 0; i < s->candidates; i++) {
+        if (memcmp(&s->tried[i], &hash, sizeof(hash)) == 0) {
+            return false;
+        }
+    }
+    s->tried[s->candidates++] = hash;
+    return true;
+}
+
 static enum attempt try_edit(struct shrinker *s, const struct scenario *from,
                              enum scenario_edit edit, uint32_t index)
 {
@@ -88,7 +104,9 @@ static enum attempt try_edit(struct shrinker *s, const struct scenario *from,
     if (!scenario_simplify(from, edit, index, false, &s->text)) {
         return NO_EDIT;
     }
-    s->candidates++;
+    if (!add_candidate(s)) {
+        return REJECTED;
+    }
     scenario_release(next);
     if (scenario_or_exit(scenario_parse(next, "shrunk.yaml", s->text.data, s->text.size, NULL)) !=
             SCENARIO_OK ||

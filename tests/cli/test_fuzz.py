@@ -123,6 +123,11 @@ class Fuzz(unittest.TestCase):
                 self.assertRegex(text, r'(?s)min-pause: 17 s.*workers: 5')
         self.assertRegex(out, 'Your job: .*' + ' '.join(sets))
 
+    def test_an_option_that_the_preset_restores_does_not_stall_shrinking(self):
+        out = self.call('fuzz', '--runs', 3, '--set', 'preset=kubernetes-standby', codes=(3,),
+                        program=FINDING).stdout
+        self.assertNotIn('work limit', out)
+
     def test_contradicted_scenarios_are_skipped(self):
         out = self.call('fuzz', '--profile', 'hardened', '--runs', 20, '--set',
                         'job.stages.s3.parallelism=2', codes=(0, 1)).stdout
