@@ -14,17 +14,27 @@ SCENARIOS = os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'scen
 GROWTH_MAX = 1.5  # of the peak memory, for ten times the runs
 
 
-def measure(recoup: str, runs: int) -> tuple[float, int]:
+def measure(recoup: str, runs: int, *options: str) -> tuple[float, int]:
     """Returns the runs per second, including shrinking, and the peak memory in KiB."""
     with tempfile.TemporaryDirectory() as folder:
+        command = [recoup, 'fuzz', '--runs', str(runs), '-j', '2', '-o', folder, *options]
         started = time.monotonic()
-        process = subprocess.Popen([recoup, 'fuzz', '--runs', str(runs), '-j', '2', '-o', folder],
-                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         if process.returncode not in (0, 1, 3):
             sys.exit(f'fuzz ended with {process.returncode}')
         return runs / (time.monotonic() - started), usage.ru_maxrss
+
+
+def compare(recoup: str, other: str, runs: int, seed: int) -> None:
+    """Prints the rates and the peak memory of two programs under each profile."""
+    for profile in 'flink-1.20', 'hardened':
+        options = '--profile', profile, '--seed', str(seed)
+        other_rate, other_kib = measure(other, runs, *options)
+        rate, kib = measure(recoup, runs, *options)
+        print(f'{profile}: {rate:.0f} runs a second instead of {other_rate:.0f} '
+              f'({rate / other_rate:.2f} times), {kib // 1024} MiB instead of {other_kib // 1024}')
 
 
 def timed(*command: str) -> tuple[float, str]:
@@ -50,7 +60,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--recoup', default='build/release/recoup')
     parser.add_argument('--quick', action='store_true', help='few runs and no verdict')
+    parser.add_argument('--against', metavar='RECOUP', help='only compare with this program')
+    parser.add_argument('--seed', type=int, default=1, help='random seed for --against')
     arguments = parser.parse_args()
+    if arguments.against:
+        compare(arguments.recoup, arguments.against, 2 if arguments.quick else 5000, arguments.seed)
+        return 0
     memories = []
     for runs in (2,) if arguments.quick else (5000, 50000):
         rate, memory = measure(arguments.recoup, runs)
