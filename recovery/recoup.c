@@ -52,6 +52,12 @@ static void on_complete(void *context, uint32_t snapshot)
     recoup__repair_completed(context, snapshot);
 }
 
+static bool awaits_snapshots(void *context)
+{
+    const struct recoup_job *job = context;
+    return job->repair.missed_take > job->repair.completed_take;
+}
+
 static int create_parts(struct recoup_job *job, const struct recoup_config *config)
 {
     int rc = recoup__graph_init(&job->graph, &job->memory, config->graph);
@@ -92,6 +98,7 @@ static int create_parts(struct recoup_job *job, const struct recoup_config *conf
     store.callbacks.on_checkpoint = recoup__job_checkpoint;
     store.callbacks.on_settled = on_settled;
     store.callbacks.on_complete = on_complete;
+    store.callbacks.awaits_snapshots = awaits_snapshots;
     store.callbacks.on_expected = on_expected;
     return recoup__store_create(&store, &job->store);
 }

@@ -625,7 +625,8 @@ bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes)
     uint64_t waiting = store->writer.queue.bytes + store->writer.waits_bytes;
 
     return recoup__store_protected(store) &&
-           store->writer.checkpoint != RECOUP__CHECKPOINT_STREAM &&
+           (store->writer.checkpoint != RECOUP__CHECKPOINT_STREAM ||
+            !store->writer.checkpoint_bounded) &&
            (waiting == 0 || waiting + bytes <= store->limits.waiting_bytes / 2);
 }
 

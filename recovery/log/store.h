@@ -110,6 +110,8 @@ struct recoup__store_callbacks {
     void (*on_settled)(void *context, uint32_t snapshot, uint64_t carrier);
     // All snapshots of a waiting record have arrived and are queued. May be NULL.
     void (*on_complete)(void *context, uint32_t snapshot);
+    // Whether the job still lacks snapshots for which no record waits. Only with drops_late_waits.
+    bool (*awaits_snapshots)(void *context);
 
     // May be NULL. A FINISHED record of this subtask is probably delivered soon: time to have what
     // it changes brought from memory. A guess: stage and subtask may be any numbers.
@@ -272,8 +274,8 @@ uint64_t recoup__store_accepted(const struct recoup__store *store);
 bool recoup__store_has_given_up(const struct recoup__store *store);
 // Whether snapshots of `bytes` are within limits.waiting_bytes by themselves.
 bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes);
-// Whether a record of `bytes` can be accepted now, outside a checkpoint and without displacing
-// events.
+// Whether a record of `bytes` can be accepted now without displacing events. It must not come
+// between the boundary of a checkpoint and its end, where finishes still change their places.
 bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes);
 // Interrupts logging with RECOUP_ELIMIT because snapshots are too large. RECOUP_ENOMEM.
 int recoup__store_report_oversize(struct recoup__store *store, struct recoup__actions *actions,

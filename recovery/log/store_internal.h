@@ -15,6 +15,7 @@
 #define RECOUP__LIST_ATTEMPTS 6u  // while a listing may be stale
 #define RECOUP__ROLL_AGE_NS                                                                        \
     INT64_C(60000000000)      // of a file whose bytes are durable only when closed
+#define RECOUP__POSTPONE_MAX_NS INT64_C(300000000000) // of a compaction, for late snapshots
 #define RECOUP__LATE_MAX 64u  // snapshots overdue that are still waited for
 #define RECOUP__COMPACT_BYTES_MIN UINT64_C(65536)  // a shorter log is not worth a checkpoint
 #define RECOUP__CHECKPOINT_PART (1u << 18)  // bytes of a checkpoint's state written in one step

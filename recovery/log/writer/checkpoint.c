@@ -132,11 +132,31 @@ static int64_t late_end(const struct recoup__store *store)
     return recoup__later(recoup__later(store->writer.checkpoint_begin_ns, timeout_ns), timeout_ns);
 }
 
+static int64_t postponement_end(const struct recoup__store *store)
+{
+    return recoup__later(store->writer.checkpoint_begin_ns, RECOUP__POSTPONE_MAX_NS);
+}
+
+// A boundary can make a late snapshot unusable. Unlike the checkpoint after an error, a compaction
+// can wait for it, because the records in between count.
+static bool is_postponed(const struct recoup__store *store, int64_t now_ns)
+{
+    const struct recoup__writer *writer = &store->writer;
+
+    return writer->checkpoint == RECOUP__CHECKPOINT_STREAM && !writer->checkpoint_bounded &&
+           store->drops_late_waits && recoup__store_protected(store) &&
+           now_ns < postponement_end(store) &&
+           store->callbacks.awaits_snapshots(store->callbacks.context);
+}
+
 bool recoup__checkpoint_settled(const struct recoup__store *store, int64_t now_ns)
 {
     const struct recoup__writer *writer = &store->writer;
 
     RECOUP_ASSERT(writer->checkpoint == RECOUP__CHECKPOINT_STREAM);
+    if (is_postponed(store, now_ns)) {
+        return false;
+    }
     return writer->checkpoint_bounded || writer->waits_begin == writer->waits_end
            || (now_ns >= late_end(store) && recoup__waits_only_late(store));
 }
@@ -153,6 +173,9 @@ int64_t recoup__checkpoint_deadline(const struct recoup__store *store)
         && writer->waits_begin < writer->waits_end && late_end(store) > store->now_ns) {
         deadline = late_end(store) < deadline ? late_end(store) : deadline;
     }
+    if (is_postponed(store, store->now_ns) && postponement_end(store) < deadline) {
+        deadline = postponement_end(store);
+    }
     RECOUP_ASSERT(deadline >= 0);
     return deadline;
 }
@@ -167,8 +190,9 @@ bool recoup__store_holds_points(const struct recoup__store *store)
     const struct recoup__writer *writer = &store->writer;
 
     RECOUP_ASSERT(writer->checkpoint <= RECOUP__CHECKPOINT_ENDING);
-    return writer->checkpoint == RECOUP__CHECKPOINT_STREAM && !writer->checkpoint_bounded
-           && writer->checkpoint_points >= RECOUP__CHECKPOINT_POINTS;
+    return writer->checkpoint == RECOUP__CHECKPOINT_STREAM && !writer->checkpoint_bounded &&
+           writer->checkpoint_points >= RECOUP__CHECKPOINT_POINTS &&
+           !is_postponed(store, store->now_ns);
 }
 
 // Makes room for `n` records of the state, whose bodies have `bytes` in total.

@@ -197,12 +197,33 @@ static void late_snapshot_counts_after_a_compaction(void **state)
     w->snapshot_bytes = SNAPSHOT_BYTES_MAX;
     start(w);
     finish(w, 0, WIDTH - 1);
-    w->snapshot_ns = 40 * SECOND;
+    w->snapshot_ns = 400 * SECOND;
     finish(w, WIDTH - 1, 1);
     w->snapshot_ns = RECOUP_NEVER;
-    pass(w, 42);
+    pass(w, 302);
     assert_true(w->master.job->repair.boundary_event > 0);
+    pass(w, 100);
     assert_int_equal(kept_after_crash(w), WIDTH);
+}
+
+// The late snapshot covers only some of the finishes of stage 1, which a boundary would merge.
+static void compaction_waits_for_a_late_snapshot(void **state)
+{
+    struct world *w = create();
+
+    (void)state;
+    w->coordinators[0].stage = 1;
+    w->master.options.snapshot_min_pause_ns = 0;
+    w->snapshot_bytes = SNAPSHOT_BYTES_MAX;
+    start(w);
+    finish(w, 0, WIDTH - 1);
+    w->snapshot_ns = 40 * SECOND;
+    finish(w, WIDTH, 3);
+    finish(w, WIDTH - 1, 1);
+    w->snapshot_ns = RECOUP_NEVER;
+    finish(w, WIDTH + 3, 1);
+    pass(w, 40);
+    assert_int_equal(kept_after_crash(w), WIDTH + 3);
 }
 
 static void failed_snapshot_is_retried_with_backoff(void **state)
@@ -365,6 +386,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(slow_snapshots_count_when_they_arrive),
         cmocka_unit_test(late_snapshot_counts_after_a_compaction),
+        cmocka_unit_test(compaction_waits_for_a_late_snapshot),
         cmocka_unit_test(failed_snapshot_is_retried_with_backoff),
         cmocka_unit_test(timer_covers_finishes_except_in_flink),
         cmocka_unit_test(silent_shuffle_master_does_not_throttle),
