@@ -80,6 +80,12 @@ bool recoup__job_records(const struct recoup_job *job)
     return job->store != NULL && recoup__store_state(job->store) == RECOUP__STORE_OPEN;
 }
 
+bool recoup__job_awaits_restart(const struct recoup_job *job)
+{
+    return job->store_error != 0 && job->state.subtasks == 0 && !job->replays_version_6 &&
+           recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) != 0;
+}
+
 int recoup__job_write(struct recoup_job *job, const struct recoup__record *record, unsigned flags,
                       uint64_t *sequence)
 {

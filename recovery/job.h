@@ -130,6 +130,9 @@ void recoup__job_move(struct recoup_job *job, enum recoup_phase phase);
 int64_t recoup__job_policy(const struct recoup_job *job, enum recoup_policy policy);
 // True if the log can be written to.
 bool recoup__job_records(const struct recoup_job *job);
+// True after RECOVERY_FAILED, until the engine starts the job again. It may instead start another
+// master, which needs the partitions that the log names.
+bool recoup__job_awaits_restart(const struct recoup_job *job);
 // Writes a record, or drops it (number 0) while nothing can be recorded.
 int recoup__job_write(struct recoup_job *job, const struct recoup__record *record, unsigned flags,
                       uint64_t *sequence);

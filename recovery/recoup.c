@@ -477,7 +477,8 @@ static int dispatch(struct recoup_job *job, const struct recoup_event *event, ui
 static int ask_for_missed_partitions(struct recoup_job *job)
 {
     if (!job->may_miss_partitions || job->asking || job->asks_only_in_replay ||
-        job->memory.broken != 0 || recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) == 0) {
+        recoup__job_awaits_restart(job) || job->memory.broken != 0 ||
+        recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) == 0) {
         return 0;
     }
     int rc = recoup__actions_reserve(&job->actions, 1);

@@ -6,24 +6,25 @@ scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
 recoup: '0.8.0'
 model: 12
-source-digest: '9d4408a00c0acc9b'
+source-digest: '02b2ed417d7a31a2'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1910
-    fingerprint: 185fb726dde7f5eab78eda1e050d260e
+    events: 1911
+    fingerprint: d52ff9ee5b4c118c79f13b83890ca484
     layers:
-      F1: 5a2971160819690ef76fec1cb39609ca
+      F1: 3a1c31d8352b51cb38728c30c17e303e
       F2: a84a36e22719842b1722bdb966ed5726
-      F3: dab7327064032186ba9a874c14543001
-      F4: 80715f420085c8c1a8770e829ace8bf7
-      F5: 76d672bf263df68b5c2c2d3faf9ed9d4
-      F6: e266818aff1443b390120e9b2d39e6b1
+      F3: eca9927530db61e2af3ccf2ffc0c6808
+      F4: 9900e1aa8684cdf6130d10ff273c1a54
+      F5: b37b455b61c5ce8ec9e0b05db039496f
+      F6: 2b840a8d6f6047376a250a2b5bc19ae5
     spacing: 64
     points: [
       30a8286a8c870b9b, 1f9dc07054284830, 6c2b847b4a1571a7, 1398c8f9339cbd12,
@@ -31,11 +32,11 @@ runs:
       7d1646419cd940a3, 13fbc0ecae6ed293, ceb5a881f7431038, 68412641fca2f373,
       c63579449b947705, 786713e10e9fd798, 619c4a03ff0e8148, 28e1761423001092,
       6b8f57731b0fa160, 07e2dd7c9b7527d2, 645afaa1dd02ae42, 3348c7e1c77dade8,
-      ab6f32dc8eb844ef, 91db9fd6d3cc10c7, ef4f4e3eb72ae4cc, 20e9a6110bad47a9,
-      2623a5dd7a278022, c82377a1d66883dc, 1840299bd64927f5, 94a19f6218857b7c,
-      3e2a9ac8eb3a4244]
+      c62fae3baa8b442d, 7739a460d9f24a68, 168184d0f69f2416, ed250be1c3bc4d32,
+      b140aa307c29e6a2, 81c130b03fe5f0bf, cfc70f7d2b8f8526, 7f4f3003eb7ecd67,
+      d59d84565b56546c]
 metrics:
-  events: {values: [1910], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1911], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [357267838459], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
   delay: {values: [31731218323], better: lower, tolerance: 1%, gate: true}
@@ -53,7 +54,7 @@ metrics:
   lost-work: {values: [344790684773], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [234552747986], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [797], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1775603], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [1778883], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [240], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [240], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -6,7 +6,7 @@ scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
 recoup: '0.8.0'
 model: 12
-source-digest: '9d4408a00c0acc9b'
+source-digest: '02b2ed417d7a31a2'
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -34,13 +34,14 @@ reasons:
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2239
-    fingerprint: 959fb323a60a44419074e65d5b81672a
+    fingerprint: 0677f9f80c82d925e2289a99659a463a
     layers:
-      F1: 238c33900d6f297ea1bca8fb98c601c6
+      F1: 7a2b6eee326d6b48468d46dc0c548133
       F2: 83d58190aba44674fdbe56a397cf821e
       F3: 80352699de47c8e0ab44b189d7d709cf
       F4: ffc7e31cd33062204ac6580f410050a4
@@ -50,9 +51,9 @@ runs:
     points: [
       0452bb504cd5939a, e8d1bd544cd5939a, b9f21dc84cd5939a, af468e054cd5939a,
       24dc21ec88cf91fa, e17f675d88cf91fa, 6a70f470f41981fb, e6a5aee1c8115f0e,
-      7bd6857fada3ea37, c00559f55c0ab796, 99bf99025c0ab796, 78e70b225c0ab796,
-      0e54356c5c0ab796, 6bea78665c0ab796, 4a8c0ec15c0ab796, d8739aea5c0ab796,
-      a02e26eb5c0ab796]
+      7bd6857fada3ea37, afb0242b5c0ab796, 0f86ac705c0ab796, e0ff795e5c0ab796,
+      7955e13d5c0ab796, fec757c05c0ab796, ef4c18675c0ab796, 02f8f1ed5c0ab796,
+      d45392c75c0ab796]
 metrics:
   events: {values: [2239], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520842925], better: lower, tolerance: 1%, gate: true}

@@ -6,20 +6,21 @@ scenario-file: '../../scenarios/library/unsynced-files.yaml'
 not-simulated: []
 recoup: '0.8.0'
 model: 12
-source-digest: '9d4408a00c0acc9b'
+source-digest: '02b2ed417d7a31a2'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.7.0', why: 'Late snapshots expire, and a rejected master withdraws its claim.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 3
     state: FINISHED
-    events: 2700
-    fingerprint: 774e4c86cec441652cc4186341e69b89
+    events: 2712
+    fingerprint: 92e0bd07202669f736ecbbbab9d4fe94
     layers:
-      F1: 5414ab332cfb6ddf7a9c10a672209fb0
+      F1: fa03ed328cec0977c59f335f51286e63
       F2: 98f7499f1237baaed51d0e798013611a
       F3: a3ee58c1eeff094bb1262b4226687c4b
       F4: f7b11e8858acde949f71cfc5d467c6ae
@@ -30,11 +31,11 @@ runs:
       e23b08bafe6c99c3, fba0b2c902acebb7, d940633996550c74, 6b7d4523b86c8143,
       1a7c4c2901cf3aff, d3143613fc821bde, 1ac493229ce04f01, 197b223bf05124cd,
       730bd6e4d9584e10, 08a56decebb3d49f, bce71642af9c3e25, 97f47cdfcd280fb1,
-      7dfb436dcd280fb1, 56a0c25bcd280fb1, 6cf28a3ecd280fb1, 52dde9e5cd280fb1,
-      b2477e32cd280fb1, 2ced39a3cd280fb1, 1df2bcb8cd280fb1, 45a6b584cd280fb1,
-      9efaf2aacd280fb1]
+      98716baecd280fb1, 6207eb57cd280fb1, 35f58bcecd280fb1, e5d2e7ffcd280fb1,
+      d3ca0083cd280fb1, f77f1330cd280fb1, 0e84bac3cd280fb1, 50b5e0aacd280fb1,
+      3b9dfc18cd280fb1]
 metrics:
-  events: {values: [2700], better: neither, tolerance: 1%, gate: false}
+  events: {values: [2712], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [649125048131], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [334985522377], better: lower, tolerance: 1%, gate: false}
   delay: {values: [314139525754], better: lower, tolerance: 1%, gate: true}

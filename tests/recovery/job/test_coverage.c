@@ -345,6 +345,29 @@ static void partitions_are_released_once_logging_has_ended(void **state)
     }
 }
 
+static void failed_recovery_releases_nothing_before_a_restart(void **state)
+{
+    struct world *w = create();
+
+    (void)state;
+    start(w);
+    finish(w, 0, WIDTH);
+    w->master.fail_error = RECOUP_EIO;
+    w->master.fail_from = 0;
+    w->master.fail_to = UINT32_MAX;
+    master_restart(&w->master, 2);
+    pass(w, 60);
+    assert_int_equal(w->master.recovery_error, RECOUP_EIO);
+    master_report_held(&w->master);
+    assert_int_equal(w->master.n_released, 0);
+    assert_int_equal(master_initialize(&w->master, 0, WIDTH), 0);
+    assert_true(w->master.asking);
+    master_report_held(&w->master);
+    assert_int_equal(w->master.n_released, WIDTH);
+    master_put_away(&w->master);
+    free(w);
+}
+
 // The simulator has only one coordinator per stage. Here the first stage has two.
 static void random_snapshots_cover_what_is_kept(void **state)
 {
@@ -393,6 +416,7 @@ int main(void)
         cmocka_unit_test(late_snapshot_of_a_replaced_finish_is_no_point),
         cmocka_unit_test(inputs_stay_while_a_stage_would_restart),
         cmocka_unit_test(partitions_are_released_once_logging_has_ended),
+        cmocka_unit_test(failed_recovery_releases_nothing_before_a_restart),
         cmocka_unit_test(random_snapshots_cover_what_is_kept),
     };
 
