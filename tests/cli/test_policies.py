@@ -6,6 +6,7 @@ import pathlib
 import subprocess
 import sys
 import tempfile
+import textwrap
 import unittest
 
 RECOUP = pathlib.Path(sys.argv.pop(1)).resolve()
@@ -81,9 +82,8 @@ class Policies(unittest.TestCase):
         self.assertEqual((answer['configuration'], answer['policies']), ({}, {KEY: VALUE}))
 
     def test_the_configuration_of_a_scenario_without_a_flink_file_has_the_policy(self):
-        self.write('job.yaml', JOB.replace('config-file: flink.yaml', 'profile: hardened\n'
-                                           'config: {execution.batch.job-recovery.enabled: true, '
-                                           f'{KEY}: all}}'))
+        inline = 'profile: flink-1.20\nconfig:\n' + textwrap.indent(FLINK, '  ')
+        self.write('job.yaml', JOB.replace('config-file: flink.yaml', inline))
         self.sweep('study.yaml')
         self.assertEqual(self.recommend('--minimize', 'lost-work')['configuration'], {KEY: VALUE})
 
