@@ -9,24 +9,6 @@
 
 enum { FLINK_PREFIX = 8, FLINK_CHECKSUM = 8, CONTIGUOUS_PREFIX = 24 };
 
-#if defined(__x86_64__) && defined(__linux__)
-// Gives the same value with the processor's widest vectors. It is NULL if xxHash was built without
-// it.
-XXH64_hash_t XXH3_64bits_withSeed_dispatch(const void *input, size_t length, XXH64_hash_t seed)
-    __attribute__((weak));
-#define WIDE_CHECKSUM_MIN_BYTES 1024u
-#endif
-
-static uint64_t record_checksum(const void *bytes, size_t size, uint64_t seed)
-{
-#ifdef WIDE_CHECKSUM_MIN_BYTES
-    if (size >= WIDE_CHECKSUM_MIN_BYTES && XXH3_64bits_withSeed_dispatch != NULL) {
-        return XXH3_64bits_withSeed_dispatch(bytes, size, seed);
-    }
-#endif
-    return XXH3_64bits_withSeed(bytes, size, seed);
-}
-
 // A padded record has "PAD" before its type, where otherwise zeroes stand: no flip of a few bits
 // makes one. Its payload begins with the length of the body.
 #define PADDED_TYPE 0x50414400u
@@ -72,7 +54,7 @@ static void finish_flink(const struct recoup__format *format, uint32_t type, uin
     recoup__put32be(bytes + 4, (uint32_t)size);
     if (format->checksum) {
         recoup__put64(bytes + FLINK_PREFIX + body,
-                      record_checksum(bytes, FLINK_PREFIX + body, format->seed));
+                      XXH3_64bits_withSeed(bytes, FLINK_PREFIX + body, format->seed));
     }
 }
 
@@ -80,7 +62,8 @@ void recoup__frame_seal(const struct recoup__format *format, uint8_t *bytes, siz
 {
     RECOUP_ASSERT(format->contiguous);
     RECOUP_ASSERT(size >= CONTIGUOUS_PREFIX);
-    recoup__put64(bytes, format->checksum ? record_checksum(bytes + 8, size - 8, format->seed) : 0);
+    recoup__put64(bytes,
+                  format->checksum ? XXH3_64bits_withSeed(bytes + 8, size - 8, format->seed) : 0);
 }
 
 void recoup__frame_begin(const struct recoup__format *format, uint32_t type, uint64_t sequence,
@@ -638,9 +621,10 @@ static enum recoup__scan next_flink(struct recoup__scanner *scanner, bool ended,
     if ((frame->type & PADDED_MASK) == PADDED_TYPE) {
         find_body(frame);
     }
-    if (trailer > 0 &&
-        record_checksum(bytes, (size_t)(frame->body - bytes) + frame->size, scanner->format.seed) !=
-            recoup__get64(frame->body + frame->size)) {
+    if (trailer > 0
+        && XXH3_64bits_withSeed(bytes, (size_t)(frame->body - bytes) + frame->size,
+                                scanner->format.seed)
+               != recoup__get64(frame->body + frame->size)) {
         return damaged(scanner, RECOUP__DAMAGE_CHECKSUM);
     }
     return pass_record(scanner, (size_t)FLINK_PREFIX + size);
@@ -676,9 +660,10 @@ static enum recoup__scan next_contiguous(struct recoup__scanner *scanner, bool e
     if ((frame->type & PADDED_MASK) == PADDED_TYPE) {
         find_body(frame);
     }
-    if (scanner->format.checksum &&
-        record_checksum(bytes + 8, (size_t)(frame->body - bytes) - 8 + frame->size,
-                        scanner->format.seed) != recoup__get64(bytes)) {
+    if (scanner->format.checksum
+        && XXH3_64bits_withSeed(bytes + 8, (size_t)(frame->body - bytes) - 8 + frame->size,
+                                scanner->format.seed)
+               != recoup__get64(bytes)) {
         return damaged(scanner, RECOUP__DAMAGE_CHECKSUM);
     }
     return pass_record(scanner, (size_t)CONTIGUOUS_PREFIX + size);
