@@ -241,6 +241,23 @@ static struct invariant_blame late_reset_blame(struct model_world *w, uint32_t a
     return (struct invariant_blame){0};
 }
 
+// The attempt counts again, without an adoption, because the recovery that dropped it logged no
+// reset. A later reset of its producer then omits it, even if no finish follows in the log.
+static struct invariant_blame unlogged_reset_blame(struct model_world *w, uint32_t attempt)
+{
+    const struct sim_chunks *takings = &w->invariants.own->takings;
+
+    for (uint32_t i = 0; i < sim_chunks_count(takings); i++) {
+        const struct invariant_taking *taking = sim_chunks_at(takings, i);
+
+        if (taking->attempt == attempt && taking->how <= INVARIANT_IN_RECOVERY &&
+            invariant_shadow_of(w, attempt)->adopted == 0) {
+            return invariant_blame(w, "H19");
+        }
+    }
+    return (struct invariant_blame){0};
+}
+
 struct invariant_blame invariant_mixing_blame(struct model_world *w, uint32_t attempt)
 {
     const struct invariant_taint *taints = w->invariants.own->taints;
@@ -256,7 +273,8 @@ struct invariant_blame invariant_mixing_blame(struct model_world *w, uint32_t at
     for (uint32_t e = 0; e < stage->n_in_edges && blame.hazard == NULL; e++) {
         blame = producers_blame(w, &w->edges[stage->in_edges[e]], attempt);
     }
-    return blame.hazard != NULL ? blame : late_reset_blame(w, attempt);
+    blame = blame.hazard != NULL ? blame : late_reset_blame(w, attempt);
+    return blame.hazard != NULL ? blame : unlogged_reset_blame(w, attempt);
 }
 
 struct invariant_taint invariant_subtask_taint(const struct model_world *w, uint32_t gid)

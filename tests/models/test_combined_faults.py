@@ -171,6 +171,10 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual(self.violations("adoption-strands-split"), set())
         self.assertEqual(self.violations("adoption-strands-returned-split"), set())
 
+    def test_reset_omits_unlogged_consumer(self):
+        self.assertEqual(self.violations("reset-omits-unlogged-consumer"),
+                         {("T10", "H19"), ("W4", "H34")})
+
     def test_claim_close_fails(self):
         self.assertEqual(self.violations("claim-close-fails"), set())
         # With a gap, the second master would reject the log and record nothing for the third.
