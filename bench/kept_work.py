@@ -3,7 +3,7 @@
 """Compares the work that builds of librecoup lose when only JobManagers crash.
 
 Generates scenarios with the profile hardened, a third of them with slow snapshots, and runs each
-with every program. Prints the means, and the largest increases of the first program over each other.
+with every program. Prints the means, and where the first program loses more than another.
 """
 import argparse
 import json
@@ -29,7 +29,8 @@ def draw_stage(draw: random.Random, index: int) -> dict[str, Any]:
                            'assignment': draw.choice(['pull', 'fixed']),
                            'batch-snapshot': draw.random() < 0.85}
         return stage
-    stage['inputs'] = [{'from': f's{producer}', 'exchange': draw.choice(['pointwise', 'all-to-all'])}
+    exchanges = ['pointwise', 'all-to-all']
+    stage['inputs'] = [{'from': f's{producer}', 'exchange': draw.choice(exchanges)}
                        for producer in sorted({index - 1, draw.randrange(index)})]
     if draw.random() < 0.3:
         stage['coordinator'] = {'batch-snapshot': draw.random() < 0.5}

@@ -271,7 +271,8 @@ static void put_options(struct writer *w, const char *name, bool are_policies)
     const struct recommendation *r = w->r;
     const struct hazard_context *context = &r->changes.context;
     // Without a Flink file, the configuration is the scenario's own, which takes policies too.
-    bool lists_all = !are_policies && context->scenario != NULL && context->scenario->cluster == NULL;
+    bool lists_all =
+        !are_policies && context->scenario != NULL && context->scenario->cluster == NULL;
 
     results_json_key(&w->json, name);
     results_json_object(&w->json);
