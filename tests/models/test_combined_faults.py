@@ -172,7 +172,9 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual(self.violations("adoption-strands-returned-split"), set())
 
     def test_reset_omits_unlogged_consumer(self):
-        self.assertEqual(self.violations("reset-omits-unlogged-consumer"),
+        done = run("reset-omits-unlogged-consumer", "--format", "json")  # warns of WORKERS-OFF
+        findings = json.loads(done.stdout)["findings"]
+        self.assertEqual({(f["invariant"], f["hazard"]) for f in findings},
                          {("T10", "H19"), ("W4", "H34")})
 
     def test_claim_close_fails(self):
