@@ -3,7 +3,6 @@
 
 #define RETRY_FIRST_NS INT64_C(10000000000)
 #define RETRY_DOUBLINGS 3u
-// Saving takes a pass over the subtasks, and a snapshot can arrive after every finish.
 #define SAVE_INTERVAL_NS INT64_C(1000000000)
 
 static uint32_t greater(uint32_t a, uint32_t b)
@@ -276,6 +275,20 @@ static int save_point(struct recoup_job *job)
     return 0;
 }
 
+// Saving takes a pass over the subtasks, and a snapshot can arrive after every finish. An interval
+// has enough passes for one take, whose timeout and snapshots come in separate steps.
+static void count_pass(struct recoup_job *job)
+{
+    struct recoup__repair *repair = &job->repair;
+
+    if (job->now_ns >= repair->interval_end_ns) {
+        repair->interval_end_ns = recoup__later(job->now_ns, SAVE_INTERVAL_NS);
+        repair->passes_left = job->graph.n_coordinators + 2;
+    }
+    RECOUP_ASSERT(repair->passes_left > 0);
+    repair->passes_left--;
+}
+
 static int save(struct recoup_job *job)
 {
     struct recoup__repair *repair = &job->repair;
@@ -293,7 +306,7 @@ static int save(struct recoup_job *job)
     rc = rc == 0 ? save_point(job) : rc;
     if (rc == 0) {
         repair->is_save_due = false;
-        repair->save_ns = recoup__later(job->now_ns, SAVE_INTERVAL_NS);
+        count_pass(job);
     }
     return rc == RECOUP_ELIMIT ? 0 : rc;
 }
@@ -302,9 +315,10 @@ static int64_t save_deadline(const struct recoup_job *job)
 {
     const struct recoup__repair *repair = &job->repair;
 
-    return repair->is_save_due && recoup__store_can_save(job->store, repair->blocked_bytes)
-               ? repair->save_ns
-               : RECOUP_NEVER;
+    if (!repair->is_save_due || !recoup__store_can_save(job->store, repair->blocked_bytes)) {
+        return RECOUP_NEVER;
+    }
+    return repair->passes_left > 0 ? job->now_ns : repair->interval_end_ns;
 }
 
 // --- asking for snapshots ------------------------------------------------------------------------

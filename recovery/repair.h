@@ -33,7 +33,8 @@ struct recoup__repair {
     uint32_t retries;        // requests by the timer since completed_take changed
     uint64_t boundary_event; // of the last checkpoint
     uint64_t blocked_bytes;  // of the record that found no room in the queue
-    int64_t save_ns;         // nothing is saved earlier
+    int64_t interval_end_ns; // of the limit on how often snapshots are saved
+    uint32_t passes_left;    // until then
 };
 
 // Whether the policies permit repairs.

@@ -6,55 +6,56 @@ scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
 recoup: '0.8.0'
 model: 12
-source-digest: '02b2ed417d7a31a2'
+source-digest: '591f81d4e55569d5'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1911
-    fingerprint: d52ff9ee5b4c118c79f13b83890ca484
+    events: 1904
+    fingerprint: 99f3efe87dbe52828a1ae2e6bb7f1ade
     layers:
-      F1: 3a1c31d8352b51cb38728c30c17e303e
+      F1: c8f375a0d8148bc1875fdf8206624b13
       F2: a84a36e22719842b1722bdb966ed5726
-      F3: eca9927530db61e2af3ccf2ffc0c6808
-      F4: 9900e1aa8684cdf6130d10ff273c1a54
-      F5: b37b455b61c5ce8ec9e0b05db039496f
-      F6: 2b840a8d6f6047376a250a2b5bc19ae5
+      F3: 1a31a511651de0a3940eec4c3c2dd27b
+      F4: cf7d44ca86e383e0434c807ade29c361
+      F5: 458f149129807e112054a33f825fb4e4
+      F6: f546db37bf3ac57d7f0c0ef71b8ffd19
     spacing: 64
     points: [
       30a8286a8c870b9b, 1f9dc07054284830, 6c2b847b4a1571a7, 1398c8f9339cbd12,
-      b4a321e92392e964, d6b82f21ca43ee76, f408abcfca751c0b, 3969065ca30106dd,
-      7d1646419cd940a3, 13fbc0ecae6ed293, ceb5a881f7431038, 68412641fca2f373,
-      c63579449b947705, 786713e10e9fd798, 619c4a03ff0e8148, 28e1761423001092,
-      6b8f57731b0fa160, 07e2dd7c9b7527d2, 645afaa1dd02ae42, 3348c7e1c77dade8,
-      c62fae3baa8b442d, 7739a460d9f24a68, 168184d0f69f2416, ed250be1c3bc4d32,
-      b140aa307c29e6a2, 81c130b03fe5f0bf, cfc70f7d2b8f8526, 7f4f3003eb7ecd67,
-      d59d84565b56546c]
+      b4a321e92392e964, d6b82f21ca43ee76, b6232c98ca751c0b, af706cc3288a413d,
+      c279b0b8ba78004c, 88a7692b7b0c9800, 774a54cb18d25a0f, 998758ffa2a93c6e,
+      2468a5f54bd200db, 53d790bd6f4771cd, f150a48a272821d4, 401d72490ab89891,
+      538fe591f1965dd9, 8a579f1b50627cc5, b75e35bf04fe8c92, 06d468429f120e01,
+      9ad62dcf9f7a64ac, b212df3fb6ed7f2f, 0bd51a4f8cd32732, a0e96e4d76aab3bc,
+      4bdfbb4a52b16f27, ac354cebfd7b238d, 3202ea5cf213d34e, eb02850f2b025296,
+      56844dc72be7bb59]
 metrics:
-  events: {values: [1911], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [357267838459], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1904], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [357269108285], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [31731218323], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [31731218323], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [31732488149], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [31732488149], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [383], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [5], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [18549570726], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [18550840552], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [5], better: lower, tolerance: 1%, gate: true}
   busy: {values: [7388690606890], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [344790684773], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [234552747986], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [797], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1778883], better: lower, tolerance: 1%, gate: true}
+  io-event-store-events: {values: [790], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [1777084], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [240], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [240], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -75,7 +76,7 @@ metrics:
   io-server-requests: {values: [268], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [338709850148], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [32558527], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [33828353], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

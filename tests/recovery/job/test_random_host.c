@@ -19,7 +19,7 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0xa19600485f74c23c)
+#define FINGERPRINT UINT64_C(0xd3c80511bc6e4ae3)
 #define FINGERPRINT_VERSION_6 UINT64_C(0xde18182f6c94f613) // from the library of that version
 #define FINGERPRINT_VERSION_5 UINT64_C(0xc161529026e5a245) // from the library of that version
 #define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
