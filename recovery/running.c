@@ -117,13 +117,10 @@ int recoup__job_subtask_finished(struct recoup_job *job, const struct recoup_eve
     const uint32_t *coordinators = NULL;
     uint32_t n = 0;
     bool done = job->state.stages[stage].finished + 1 == job->state.stages[stage].parallelism;
-    if (enabled(job) && recoup__snapshots_due(&job->snapshots, job->now_ns,
-                                              job->options.snapshot_min_pause_ns, done)) {
-        if (job->store != NULL && recoup__store_holds_points(job->store)) {
-            job->snapshots.taken = false; // the first finish after that takes them
-        } else {
-            n = recoup__snapshots_list(&job->snapshots, stage, &coordinators);
-        }
+    bool is_due = enabled(job) && recoup__snapshots_due(&job->snapshots, job->now_ns,
+                                                        job->options.snapshot_min_pause_ns, done);
+    if (is_due && !recoup__store_holds_points(job->store)) {
+        n = recoup__snapshots_list(&job->snapshots, stage, &coordinators);
     }
     struct recoup__finish finish = {.attempt = event->subtask_finished.attempt,
                                     .bytes = event->subtask_finished.bytes,
@@ -160,6 +157,9 @@ int recoup__job_subtask_finished(struct recoup_job *job, const struct recoup_eve
         recoup__store_finished_again(job->store, stage, subtask, *sequence);
     }
     recoup__job_finish_written(job, stage, subtask, *sequence);
+    if (is_due && n == 0) {
+        job->snapshots.taken = false; // they are taken as soon as the checkpoint permits
+    }
     uint32_t take = n > 0 ? recoup__job_take_snapshots(job, coordinators, n) : 0;
     if (take != 0 && *sequence == 0) {
         recoup__repair_missed(job, take);
