@@ -9,7 +9,7 @@ standard output. "..." stands for any number of lines, and a command without lin
 anything. The last command of a block marked ```console exit=N must exit with N, and all others
 with 0. A help example must exit with 0, unless its comment says "exit code N".
 
-The README and the tutorial start in an empty folder. Other pages and each command's help start in
+The pages of START_EMPTY start in an empty folder. Other pages and each command's help start in
 a copy of the examples. --only selects pages, or "help". --update rewrites the output. It keeps the
 paragraphs before a final "...", the last with its length, and leaves other output with "..." alone.
 """
@@ -23,7 +23,7 @@ import sys
 import tempfile
 
 BLOCK = re.compile(r'^```console(?: exit=(\d+))?\n(.*?)^```$', re.MULTILINE | re.DOTALL)
-START_EMPTY = ('README.md', 'docs/tutorial.md')
+START_EMPTY = ('README.md', 'docs/getting-started.md', 'docs/tutorial.md')
 NEEDS_EXAMPLE = 'docs/library/embedding.md'
 TIMEOUT_S = 900  # only ends a command that hangs
 

@@ -7,7 +7,8 @@ from support import FULL, follow_manual, main, run
 def test(build, folder):
     run(['dpkg-deb', '-x', build.package('recoup_*.deb'), folder])
     pages = ['docs/tutorial.md', 'help'] if FULL else ['docs/tutorial.md']
-    return follow_manual(build, folder / 'usr' / 'bin' / 'recoup', *pages)
+    return follow_manual(build, folder / 'usr' / 'bin' / 'recoup', 'docs/getting-started.md',
+                         *pages)
 
 
 if __name__ == '__main__':

@@ -49,6 +49,7 @@ def test(build, folder):
     found = run([programs / 'python', '-c', script], cwd=folder / 'examples').strip()
     expect(found == expected['fingerprint'], found)
     run([programs / 'recoup', 'run', 'tpcds/q72-defaults'], cwd=folder)
+    follow_manual(build, programs / 'recoup', 'docs/getting-started.md')
     if FULL:
         follow_manual(build, programs / 'recoup', 'docs/tutorial.md')
     return 'installed the program and the module'

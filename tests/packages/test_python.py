@@ -17,6 +17,7 @@ def test(build, folder):
          build.package('*.whl')])
     run([environment / 'bin' / 'recoup', 'run', 'tpcds/q72-defaults'])
     run([environment / 'bin' / 'recoup', 'examples', folder / 'examples'])
+    follow_manual(build, environment / 'bin' / 'recoup', 'docs/getting-started.md')
     if FULL:
         follow_manual(build, environment / 'bin' / 'recoup', 'docs/tutorial.md')
     pandas = folder / 'pandas'
