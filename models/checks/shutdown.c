@@ -316,7 +316,9 @@ void invariants_check_shutdown(struct model_world *w)
     w->storage.operation.busy = false;
     w->now_ns = writer->step_ns > end_ns ? writer->step_ns : end_ns;
     // Some clean-ups must begin while the master is still writing.
-    if (is_audited && !(cleans_up && engine_happens(w, ENGINE_DRAW_CLEAN_UP, SIM_LAW_NANO / 3))) {
+    bool may_interrupt = cleans_up && !master->failed;
+    if (is_audited &&
+        !(may_interrupt && engine_happens(w, ENGINE_DRAW_CLEAN_UP, SIM_LAW_NANO / 3))) {
         check_progress(&c);
     }
     if (cleans_up) {

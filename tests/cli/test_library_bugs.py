@@ -4,6 +4,7 @@
 
 Usage: test_library_bugs.py RECOUP FOLDER_OF_BUILDS
 """
+import json
 import os
 import pathlib
 import re
@@ -31,6 +32,30 @@ class PlantedBugs(unittest.TestCase):
                              done.stdout.count('reproduce:'))
             self.assertNotIn('accept:', done.stdout)
 
+    def violates(self, bug, invariant, *settings):
+        """Runs slow-snapshots with these settings, without and with the bug."""
+        words = ['run', ROOT / 'scenarios' / 'library' / 'slow-snapshots.yaml', '--format', 'json']
+        for setting in ('engine.audit=true', *settings):
+            words += ['--set', setting]
+        for program, expected in ((RECOUP, 0), (BUILDS / f'recoup_{bug}', 3)):
+            done = subprocess.run([program, *words], capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, expected, done.stderr)
+        self.assertIn(invariant, [f['invariant'] for f in json.loads(done.stdout)['findings']])
+
+    def test_release_ignores_restart(self):
+        self.violates('release-ignores-restart', 'R17',
+                      'job.stages.join.coordinator={batch-snapshot: false}',
+                      'faults.0.when.stage=join')
+
+    def test_release_waits_without_log(self):
+        self.violates('release-waits-without-log', 'W10', 'engine.changes-plan=true')
+
+    def test_repair_never_retries(self):
+        self.violates('repair-never-retries', 'L7')
+
+    def test_repair_covers_too_much(self):
+        self.violates('repair-covers-too-much', 'S18', 'engine.snapshot-time=40 s')
+
     def test_release_before_durable(self):
         self.check('release-before-durable', 'release-waits', 3, 'W9')
 
@@ -41,7 +66,8 @@ class PlantedBugs(unittest.TestCase):
         self.check('compact-at-every-stage-end', 'compaction', 1, 'io-event-store-bytes')
 
     def test_late_snapshot_covers_too_much(self):
-        self.check('late-snapshot-covers-too-much', 'slow-snapshots', 3, 'S3')
+        self.violates('late-snapshot-covers-too-much', 'S3', 'engine.snapshot-time=40 s',
+                      'recoup.snapshot.on-failure=stop-recording')
 
     def test_checkpoint_omits_marks(self):
         self.check('checkpoint-omits-marks', 'busy-checkpoint', 3, 'S18')
