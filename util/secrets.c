@@ -112,6 +112,83 @@ void scenario_mask_urls(char *text, size_t size)
     mask_queries(text, size);
 }
 
+static bool is_one_of(char c, const char *set)
+{
+    return c != '\0' && strchr(set, c) != NULL;
+}
+
+// Whether a word has the form of an option ("my.vault") or of a variable ("DB_PASS").
+static bool is_option_name(const char *word, size_t size)
+{
+    return isdigit((unsigned char)word[0]) == 0 &&
+           (memchr(word, '.', size) != NULL || memchr(word, '_', size) != NULL);
+}
+
+// Where the value starts if the word from `from` to `end` names a joined option; otherwise `size`.
+static size_t value_after(const char *text, size_t size, size_t from, size_t end,
+                          enum scenario_joined joined)
+{
+    size_t at = end;
+    while (at < size && is_one_of(text[at], " \t'\"")) {
+        at++;
+    }
+    if (at == size) {
+        return size;
+    }
+    bool is_secret = scenario_secret_end(text + from, end - from) != NULL;
+    bool is_option = is_option_name(text + from, end - from);
+    bool is_value = joined == SCENARIO_JOINED_ANY;
+    bool is_apart = from > 0 && is_one_of(text[from - 1], " \t\r\n'\"");
+    if (text[at] == '=') {
+        return is_secret || (is_value && is_option && is_apart) ? at + 1 : size;
+    }
+    if (text[at] == ':') {
+        bool has_space = at + 1 < size && text[at + 1] == ' ';
+        bool may_be_host = !has_space && !is_apart;
+        bool is_joined = is_secret ? is_option || is_value : is_option && is_value && has_space;
+        return is_joined && !may_be_host ? at + 1 : size;
+    }
+    // A properties file or a command line needs only a space.
+    bool is_spaced = is_apart && at > end && (is_option || text[from] == '-');
+    return is_secret && is_value && is_spaced ? at : size;
+}
+
+size_t scenario_joined_value(const char *text, size_t size, enum scenario_joined joined)
+{
+    bool in_url = false;
+    bool in_query = false; // which scenario_mask_urls hides
+    for (size_t from = 0, end = 0; from < size; from = ++end) {
+        while (end < size &&
+               (isalnum((unsigned char)text[end]) != 0 || is_one_of(text[end], "._-"))) {
+            end++;
+        }
+        size_t value = end > from && !in_query ? value_after(text, size, from, end, joined) : size;
+        if (value < size || end == size) {
+            return value;
+        }
+        in_url = (in_url && !is_one_of(text[end], " \t\r\n'\"")) ||
+                 (text[end] == '/' && end > 0 && text[end - 1] == ':');
+        in_query = in_url && (in_query || text[end] == '?');
+    }
+    return size;
+}
+
+const char *scenario_mask_joined(struct scenario_memory *memory, const char *text,
+                                 enum scenario_joined joined)
+{
+    if (strpbrk(text, " \t:=") == NULL) {
+        return text; // most texts are one word
+    }
+    size_t size = strlen(text);
+    size_t shown = scenario_joined_value(text, size, joined);
+    if (shown == size) {
+        return text;
+    }
+    char *copy = scenario_copy(memory, text, size);
+    scenario_mask_urls(copy, size); // before the cut, which may remove the '@' after a password
+    return scenario_print(memory, "%.*s***", (int)shown, copy);
+}
+
 bool scenario_path_is_secret(const char *path)
 {
     static const char config[] = "config.";

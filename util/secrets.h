@@ -7,6 +7,14 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "util/region.h"
+
+// Which options count as joined to a text.
+enum scenario_joined {
+    SCENARIO_JOINED_SECRET, // only those with a secret's name, because prose may mention others
+    SCENARIO_JOINED_ANY,    // also "my.vault=" and "DB_PASS=", because a secret may have any name
+};
+
 // Whether `key` has one of the words that mark a secret, as Flink's sensitive keys do: its value
 // may reach no output.
 bool scenario_key_is_secret(const char *key);
@@ -20,5 +28,12 @@ size_t scenario_indentation(const char *line, size_t size);
 // Whether a path is that of a secret key of Flink's configuration. Names of one's own (a stage
 // "tokenize") are no secrets.
 bool scenario_path_is_secret(const char *path);
+// A wrong indentation, quote or separator joins an option to the value before it, as in
+// "50 s s3.secret-key=VALUE". Returns where the value of the first such option starts, or `size`.
+size_t scenario_joined_value(const char *text, size_t size, enum scenario_joined joined);
+// Returns `text`, or a copy that ends with "***" from that value on. The readers of files call
+// this, so that no output can show the value.
+const char *scenario_mask_joined(struct scenario_memory *memory, const char *text,
+                                 enum scenario_joined joined);
 
 #endif

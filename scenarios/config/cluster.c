@@ -208,6 +208,17 @@ static bool is_unknown(struct config_reader *reader, const struct config_block *
     return true;
 }
 
+// JVM options consist of other options, and -Xrs may follow a secret. No output shows them unless
+// each is known to be harmless.
+static const char *without_joined(struct config_reader *reader,
+                                  const struct config_setting *setting)
+{
+    if (util_starts_with(setting->key, "env.java.")) {
+        return setting->value;
+    }
+    return scenario_mask_joined(reader->memory, setting->value, SCENARIO_JOINED_ANY);
+}
+
 void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting)
 {
@@ -227,6 +238,7 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
         bare.key += strlen(CONFIG_DATAPROC_PREFIX);
         bare.outer = 0;
     }
+    bare.key = scenario_mask_joined(reader->memory, bare.key, SCENARIO_JOINED_ANY);
     setting = &bare;
     struct config_block block = to->blocks[setting->block];
     if (block.of_job && strcmp(setting->key, "execution.batch.job-recovery.enabled") == 0) {
@@ -250,6 +262,7 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
         to->config.later_keys = to->later_keys;
         return;
     }
+    bare.value = without_joined(reader, setting);
     override(reader, to, setting);
     to->settings = config_grow(reader->memory, to->settings, to->config.n_settings,
                                &to->settings_capacity, sizeof(*to->settings));

@@ -7,6 +7,7 @@
 
 #include "scenarios/config/parts.h"
 #include "util/decode.h"
+#include "util/secrets.h"
 
 struct composer {
     yaml_parser_t parser;
@@ -49,6 +50,47 @@ static const uint32_t *copy_items(struct scenario_memory *memory, const yaml_nod
     return items;
 }
 
+static void mask_node(struct scenario_memory *memory, struct config_node *node)
+{
+    const char *masked = scenario_mask_joined(memory, node->text, SCENARIO_JOINED_ANY);
+    if (masked != node->text) {
+        node->text = masked;
+        node->size = strlen(masked);
+    }
+}
+
+// Whether outputs show the value of a manifest's field, or the values in it.
+static bool is_shown_field(const char *key)
+{
+    static const char *const fields[] = {
+        "name",  "namespace",    "labels",        "deploymentName", "container_name", "kind",
+        "image", "flinkVersion", "restartPolicy", "restart",        "env_file",       "mountPath"};
+    for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+        if (strcmp(key, fields[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Masks the keys and shown fields of a map. Another value may be a whole command or file, whose
+// options config_setting_add masks one by one.
+static void mask_map(struct scenario_memory *memory, struct config_node *nodes,
+                     const struct config_node *map)
+{
+    for (uint32_t i = 0; i + 1 < map->n; i += 2) {
+        struct config_node *key = &nodes[map->items[i]];
+        struct config_node *value = &nodes[map->items[i + 1]];
+        mask_node(memory, key);
+        if (is_shown_field(key->text)) {
+            mask_node(memory, value);
+            for (uint32_t k = 0; k < value->n; k++) {
+                mask_node(memory, &nodes[value->items[k]]);
+            }
+        }
+    }
+}
+
 static struct config_document *copy_document(struct scenario_memory *memory,
                                              const struct config_text *text, yaml_document_t *from)
 {
@@ -73,6 +115,11 @@ static struct config_document *copy_document(struct scenario_memory *memory,
             copy->flow = node->type == YAML_MAPPING_NODE &&
                          node->data.mapping.style == YAML_FLOW_MAPPING_STYLE;
             copy->items = copy_items(memory, node, &copy->n);
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (nodes[i].kind == CONFIG_NODE_MAP) {
+            mask_map(memory, nodes, &nodes[i]);
         }
     }
     document->nodes = nodes;

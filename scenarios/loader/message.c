@@ -287,6 +287,20 @@ static bool continues_hidden_value(const struct scenario_file *file, uint32_t li
     return false;
 }
 
+// Ends a line before the value of an option that is joined to the line's own value. A flow
+// collection has further keys of its own, which size_before_unused_value judges.
+static size_t size_before_joined_value(const char *text, size_t size)
+{
+    size_t from = strcspn(text, ":={[\n");
+    size_t end = from + strcspn(text + from, "{[\n");
+    end = end < size ? end : size;
+    if (from >= end) {
+        return size;
+    }
+    size_t shown = from + scenario_joined_value(text + from, end - from, SCENARIO_JOINED_ANY);
+    return shown < end ? shown : size;
+}
+
 // The line of `place` as it may be shown; NULL for an empty or a huge one.
 static const char *source_line(struct scenario_loader *loader, struct scenario_place place)
 {
@@ -306,6 +320,7 @@ static const char *source_line(struct scenario_loader *loader, struct scenario_p
     }
     size_t harmless = harmless_size(place.file, text, size);
     harmless = size_before_unused_value(text, harmless, below_config(place.file, place.line));
+    harmless = size_before_joined_value(text, harmless);
     bool is_cut = harmless < size;
     size = harmless;
     const char *secret = scenario_secret_end(text, size);
@@ -489,6 +504,7 @@ void scenario_messages_publish(struct scenario_loader *loader)
 
 const char *scenario_quote(struct scenario_loader *loader, const char *text)
 {
+    text = scenario_mask_joined(&loader->memory, text, SCENARIO_JOINED_ANY);
     size_t size = strlen(text);
     char *copy = scenario_allocate(&loader->memory, size + 4);
     for (size_t i = 0; i < size; i++) {

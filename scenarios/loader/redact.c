@@ -32,19 +32,51 @@ static const char *replacement(const char *path, const char *value)
     return is_option && !is_simulated(key) ? SCENARIO_REDACTED : NULL;
 }
 
+// Appends a value without credentials and without the value of an option that is joined to it.
+static void add_masked(struct results_text *text, const char *value, size_t size)
+{
+    size_t shown = scenario_joined_value(value, size, SCENARIO_JOINED_ANY);
+    if (size > 0) {
+        results_text_bytes(text, value, size);
+        scenario_mask_urls(text->data + text->size - size, size);
+    }
+    if (shown < size) {
+        text->size -= size - shown;
+        results_text_add(text, "***");
+    }
+    if (shown < size && strchr("'\"", value[0]) != NULL) {
+        results_text_bytes(text, value, 1); // closes the quote again
+    }
+}
+
 void scenario_set_redact(struct results_text *text, const char *set)
 {
     char path[KEY_SIZE];
     size_t size = strcspn(set, "=");
     const char *value = set + size + (set[size] == '=' ? 1 : 0);
-    size_t start = text->size;
     (void)snprintf(path, sizeof(path), "%.*s", (int)size, set);
     const char *replaced = replacement(path, value);
     results_text_bytes(text, set, (size_t)(value - set));
-    results_text_add(text, replaced != NULL ? replaced : value);
-    if (strstr(value, "://") != NULL) {
-        (void)results_text_string(text); // terminates it
-        scenario_mask_urls(text->data + start, text->size - start);
+    if (replaced != NULL) {
+        results_text_add(text, replaced);
+    } else if (value[0] == '{' || value[0] == '[') {
+        scenario_list_redact(text, value);
+    } else {
+        add_masked(text, value, strlen(value));
+    }
+}
+
+// The size of the keys that begin an item of a flow mapping, such as "{when: {stage:".
+static size_t key_size(const char *item, size_t size)
+{
+    size_t keys = 0;
+    for (;;) {
+        size_t end = keys + strspn(item + keys, " ,{[");
+        end += strcspn(item + end, " :=");
+        if (end + 1 >= size || item[end] != ':' || item[end + 1] != ' ') {
+            return keys;
+        }
+        keys = end + 1;
     }
 }
 
@@ -54,8 +86,9 @@ void scenario_list_redact(struct results_text *text, const char *list)
     while (*list != '\0') {
         const char *quote = *list == '\'' || *list == '"' ? strchr(list + 1, *list) : NULL;
         size_t size = quote != NULL ? (size_t)(quote - list) + 1 : 1 + strcspn(list + 1, ",]}'\"");
-        results_text_bytes(text, list, size);
-        scenario_mask_urls(text->data + text->size - size, size);
+        size_t key = quote != NULL ? 0 : key_size(list, size);
+        results_text_bytes(text, list, key);
+        add_masked(text, list + key, size - key);
         list += size;
     }
 }

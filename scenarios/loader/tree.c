@@ -7,6 +7,7 @@
 #include <string.h>
 #include <yaml.h>
 
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 
 struct reader {
@@ -447,6 +448,32 @@ static void refuse_null(struct reader *r, struct scenario_node *node)
     }
 }
 
+// Whether a value is a list of JVM options. Its key may be nested, the path of an override, or
+// elsewhere in the axis of a sweep.
+static bool is_jvm_options(const struct reader *r, const char *key, const char *text)
+{
+    if (r->depth == 0) {
+        const char *found = strstr(r->file->text, "opts");
+        return found != NULL && found < r->file->text + strcspn(r->file->text, "=");
+    }
+    const char *outer = r->stack[r->depth - 1]->key;
+    return strstr(key, "opts") != NULL || (outer != NULL && strstr(outer, "opts") != NULL) ||
+           (text[0] == '-' && scenario_flink_has_xrs(text));
+}
+
+// A baseline has no secrets, and redact.c covers JVM options, where -Xrs may follow a secret.
+static const char *without_joined(struct reader *r, const char *text)
+{
+    const char *key = r->key != NULL ? r->key : "";
+    if (r->kind == SCENARIO_TREE_BASELINE || strpbrk(text, " :=") == NULL ||
+        is_jvm_options(r, key, text)) {
+        return text;
+    }
+    bool is_prose = scenario_choice_index("about|label|cost|warning", key, false) >= 0;
+    return scenario_mask_joined(&r->loader->memory, text,
+                                is_prose ? SCENARIO_JOINED_SECRET : SCENARIO_JOINED_ANY);
+}
+
 static void on_scalar(struct reader *r)
 {
     const yaml_event_t *e = &r->event;
@@ -464,6 +491,7 @@ static void on_scalar(struct reader *r)
     } else if (escaped_fault(text) != NULL) {
         scenario_error(r->loader, place, "a control character inside a value");
     }
+    text = without_joined(r, text);
     if (wants_key(r)) {
         on_key(r, text, place);
         return;

@@ -35,6 +35,22 @@ faults: [{{at: {{uniform: {{from: 10%, to: 90%}}}}, kill: master}}]
 TABLE = f'run_ms,sql\n60000,select {SECRET}9\n'
 FEW = ('--runs', 2)
 ONE_AXIS = ('--vary', 'min-pause=0s')
+JOINED = f's3.secret-key={SECRET}'
+PLAIN = {
+    'execution.batch.job-recovery.enabled': 'true',
+    'high-availability.type': 'kubernetes',
+    'high-availability.storageDir': 's3://flink/ha',
+    'kubernetes.cluster-id': 'etl',
+    'heartbeat.timeout': '50s',
+}
+
+
+def misindented(text):
+    """Yields the text with a secret indented below each of its lines in turn."""
+    lines = text.splitlines(keepends=True)
+    for i, line in enumerate(lines, 1):
+        indent = ' ' * (len(line) - len(line.lstrip(' -')) + 2)
+        yield ''.join([*lines[:i], f'{indent}{JOINED}\n', *lines[i:]])
 
 
 def as_yaml(options, indent='  '):
@@ -170,6 +186,64 @@ class Secrets(unittest.TestCase):
         self.call('advise', '--jobs', '.', *config, *FEW, '--crashes', 'each JobManager 1 a month',
                   '--period', '1 day', '--db', 'fleet.db')
 
+    def test_joined_in_every_spelling(self):
+        for rest in (f'\n  {JOINED}', f'\n  -D{JOINED}', f'\n  s3.secret-key:{SECRET}',
+                     f'\n  s3.secret-key = a {SECRET}', f' s3.secret-key {SECRET}',
+                     f'\n  my.vault={SECRET}', f'\n  export DB_PASS={SECRET}',
+                     f"\n  SET 'password' = '{SECRET}';", f' password: {SECRET}',
+                     f',{JOINED}', JOINED, f's3.secret-key: {SECRET}'):
+            option = f'heartbeat.timeout: 50 s{rest}\n'
+            for name in 'config.yaml', 'flink-conf.yaml':
+                self.call('lint', '--config', self.write(name, option), codes=(0, 1, 2))
+            self.call('run', 'job.yaml', '--config', 'config.yaml', codes=(2,))
+            self.call('lint', self.write('bad.yaml', JOB + option), codes=(2,))
+            self.call('run', 'job.yaml', '--set', f'heartbeat.timeout=50 s{rest}', codes=(2,))
+
+    def test_joined_in_every_configuration_format(self):
+        for form in formats.ALL:
+            name = self.write(*form({**PLAIN, 'heartbeat.timeout': f'50s,{JOINED}'}, '1.20'))
+            for output in 'text', 'json', 'sarif', 'github':
+                self.call('lint', '--config', name, '--format', output, codes=(0, 1, 2))
+            for text in misindented(form(dict(PLAIN), '1.20')[1]):
+                self.write(name, text)
+                self.call('lint', '--config', name, '--format', 'json', codes=(0, 1, 2))
+                self.call('advise', '--drill', '--config', name, codes=(0, 1, 2))
+
+    def test_joined_in_a_scenario_or_a_sweep(self):
+        sweep = ('version: 1\nname: sweep\nabout: Text.\nscenario: job.yaml\nreplications: 2\n'
+                 'axes:\n  - path: heartbeat.timeout\n    values:\n      - 20 s\n')
+        for text in misindented(f'{JOB}about: Text.\nconfig-file: none.yaml\nstorage: s3\n'):
+            self.call('lint', self.write('bad.yaml', text), '--format', 'json', codes=(0, 2))
+        for text in misindented(sweep):
+            self.call('sweep', self.write('sweep.yaml', text), codes=(0, 1, 2))
+        self.call('lint', self.write('bad.yaml', f'{JOB}config: {{{JOINED}}}\n'), codes=(2,))
+        self.call('lint', '--config', self.write('config.yaml', f'{{rest.port: 1, {JOINED}}}\n'))
+
+    def test_joined_to_a_valid_value(self):
+        directory = f's3://flink/ha {JOINED}'
+        options = {**PLAIN, 'high-availability.storageDir': directory,
+                   'slot.idle.timeout': f'1 s {JOINED}', 'pipeline.name': f'etl {JOINED}'}
+        self.write('flink.yaml', as_yaml(options, ''))
+        own = self.write('own.yaml', f'{JOB}about: Text.\n  {JOINED}\nconfig-file: flink.yaml\n')
+        self.simulate(own, '--set', f'high-availability.storageDir={directory}')
+        self.call('lint', own, '--format', 'json')
+        self.call('bless', own, *FEW, '--why', 'new')
+        vary = ('--vary', f'high-availability.storageDir=hdfs:///ha,{directory}')
+        self.call('sweep', own, *FEW, *vary)
+        self.call('sweep', own, *vary, '--print-sweep')
+        self.call('advise', '--config', 'flink.yaml', '--write')
+        self.assertIn(directory, self.user.read('flink.yaml'))
+
+    def test_values_that_only_look_joined(self):
+        about = 'Stage tokenize: what if heartbeat.timeout=10s?'
+        directory = 'hdfs://token.example:8020/ha/day=1'
+        options = {**PLAIN, 'high-availability.storageDir': directory,
+                   'env.java.opts.jobmanager': f'-D{JOINED} -Xrs'}
+        self.write('own.yaml', f'{JOB}about: "{about}"\nconfig:\n{as_yaml(options)}')
+        values = [each['value'] for each in self.user.json('lint', 'own.yaml')['values']]
+        for value in about, directory, '-Xrs':
+            self.assertIn(value, values)
+
     def test_recorded_jobs(self):
         events = [{'Event': 'SparkListenerEnvironmentUpdate', 'Spark Properties': OPTIONS},
                   {'Event': 'SparkListenerTaskEnd', 'Stage ID': 0, 'Stage Attempt ID': 0,
@@ -201,7 +275,7 @@ class Secrets(unittest.TestCase):
         lines = ''.join(
             '2026-01-01 00:00:00,000 INFO  org.apache.flink.configuration.GlobalConfiguration '
             f'[] - Loading configuration property: {key}, {value}\n'
-            for key, value in OPTIONS.items())
+            for key, value in {**OPTIONS, 'heartbeat.timeout': f'50 s {JOINED}'}.items())
         logs = [self.write(path.name,
                            path.read_text(encoding='utf-8').replace('\n', '\n' + lines, 1))
                 for path in sorted((EXAMPLES / 'crash').glob('*.log'))]
