@@ -248,11 +248,8 @@ int cli_complain_scenario(const struct scenario *scenario, int error)
         cli_complain("there are more errors; fix these first");
     }
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
-    if (error == SCENARIO_OK && hazard_forgoes_recovery(scenario)) {
-        const struct scenario_message message = {
-            .file = scenario->path,
-            .text = "recovery is off, so each JobManager failure loses all finished work; see "
-                    "recoup help RECOVERY-OFF"};
+    struct scenario_message message;
+    if (error == SCENARIO_OK && hazard_forgoes_recovery(scenario, &message)) {
         cli_complain_input(&message, 1, "warning");
     }
     return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;

@@ -219,7 +219,8 @@ bool hazard_applies(const struct hazard_context *context, const struct hazard *h
 bool hazard_test(const struct hazard_context *context, const struct hazard *hazard,
                  struct hazard_finding *finding);
 // Whether a scenario fails its JobManager without job recovery, although the job could have it.
-bool hazard_forgoes_recovery(const struct scenario *scenario);
+// If so, `warning` receives the message about it.
+bool hazard_forgoes_recovery(const struct scenario *scenario, struct scenario_message *warning);
 
 // Whether a restart limit that satisfies lint can still be too low for this job's cluster or rates.
 bool hazard_restart_limit_is_low(const struct hazard_context *context);

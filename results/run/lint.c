@@ -171,10 +171,9 @@ void results_lint_text(const struct scenario *scenario, const struct results_lin
     results_text_release(&scratch);
 }
 
-static void write_messages(struct results_json *json, const char *key,
-                           const struct scenario_message *messages, uint32_t n_messages)
+static void write_messages(struct results_json *json, const struct scenario_message *messages,
+                           uint32_t n_messages)
 {
-    results_json_put_array(json, key);
     for (uint32_t i = 0; i < n_messages; i++) {
         results_json_object(json);
         results_json_put_string(json, "file", messages[i].file);
@@ -182,6 +181,22 @@ static void write_messages(struct results_json *json, const char *key,
         results_json_put_u64(json, "column", messages[i].column);
         results_json_put_string(json, "message", messages[i].text);
         results_json_end_object(json);
+    }
+}
+
+static void write_errors_and_warnings(struct results_json *json, const struct scenario *scenario)
+{
+    struct scenario_message recovery_off;
+
+    results_json_put_array(json, "errors");
+    write_messages(json, scenario->errors, scenario->n_errors);
+    results_json_end_array(json);
+    results_json_put_array(json, "warnings");
+    write_messages(json, scenario->warnings, scenario->n_warnings);
+    // `advice` has it too, but scripts for earlier releases look here.
+    if (scenario->n_errors == 0 && scenario->name != NULL &&
+        hazard_forgoes_recovery(scenario, &recovery_off)) {
+        write_messages(json, &recovery_off, 1);
     }
     results_json_end_array(json);
 }
@@ -337,8 +352,7 @@ void results_lint_json(const struct scenario *scenario, const struct results_lin
     results_json_put_bool(&json, "valid", valid);
     results_json_put_string(&json, "scenario", scenario->name);
     results_json_put_string(&json, "profile", valid ? results_scenario_profile(scenario) : NULL);
-    write_messages(&json, "errors", scenario->errors, scenario->n_errors);
-    write_messages(&json, "warnings", scenario->warnings, scenario->n_warnings);
+    write_errors_and_warnings(&json, scenario);
     write_advice(&json, scenario, today);
     write_values(&json, scenario, choice);
     results_json_put_strings(&json, "not_modelled", scenario->not_modelled,

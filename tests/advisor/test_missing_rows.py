@@ -97,6 +97,13 @@ class Advice(Case):
                        '--set=job.stages.write.sink=output-format'):
             self.assertNotIn('RECOVERY-OFF', self.user.run(*command, option).stderr, option)
 
+    def test_lint_lists_disabled_recovery_among_its_warnings(self):
+        command = ('lint', 'write.yaml', '--set=config-file=off.yaml')
+        for options, count in ((), 1), (('--set=job.overwrite=true',), 0):
+            warnings = self.user.json(*command, *options)['warnings']
+            self.assertEqual(sum('recovery is off' in each['message'] for each in warnings), count)
+        self.assertEqual(self.user.run(*command).stderr.count('RECOVERY-OFF'), 1)
+
     def test_saved_bytes_are_no_reason_to_disable_recovery(self):
         screen = self.advise('job.yaml', 'fixed.yaml', '--set=job.caches-result=true')
         self.assertIn(f'{RECOVERY}: false', screen)

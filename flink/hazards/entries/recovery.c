@@ -88,7 +88,7 @@ static const struct hazard recovery_off = {
     .fix = recovery_off_fix,
 };
 
-bool hazard_forgoes_recovery(const struct scenario *scenario)
+bool hazard_forgoes_recovery(const struct scenario *scenario, struct scenario_message *warning)
 {
     const struct model_config *config = &scenario->config;
     bool fails_over = false;
@@ -100,6 +100,10 @@ bool hazard_forgoes_recovery(const struct scenario *scenario)
         return false;
     }
     const struct hazard_context context = hazard_context_of_scenario(scenario);
+    *warning = (struct scenario_message){
+        .file = scenario->path,
+        .text = "recovery is off, so each JobManager failure loses all finished work; see "
+                "recoup help RECOVERY-OFF"};
     return hazard_applies(&context, &recovery_off);
 }
 
