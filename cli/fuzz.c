@@ -131,7 +131,7 @@ static void show_progress(void *context, uint64_t ended, uint64_t wanted)
 {
     char line[64];
     (void)wanted;
-    (void)snprintf(line, sizeof(line), "%" PRIu64 " runs", ended);
+    (void)snprintf(line, sizeof(line), "%" PRIu64 " run%s", ended, ended == 1 ? "" : "s");
     cli_many_progress(context, line, campaign_clock_ns());
 }
 
@@ -160,8 +160,9 @@ static int run_campaign(struct cli_many *many, struct fuzz *fuzz)
     bool is_interrupted = cli_signals_came(&many->signals);
     cli_many_close_line(many);
     if (is_ok) {
-        cli_complain("%s%" PRIu64 " runs in %.1f s%s", is_interrupted ? "interrupted after " : "",
-                     fuzz->runs, (double)fuzz->search_ns / (double)NS_PER_S,
+        cli_complain("%s%" PRIu64 " run%s in %.1f s%s", is_interrupted ? "interrupted after " : "",
+                     fuzz->runs, fuzz->runs == 1 ? "" : "s",
+                     (double)fuzz->search_ns / (double)NS_PER_S,
                      fuzz->n_groups > 0 ? "; shrinking" : "");
     }
     if (!is_ok || !fuzz_shrink_all(fuzz)) {

@@ -205,8 +205,11 @@ static bool bind_profile(struct scenario_loader *loader, const struct scenario_n
 {
     const struct scenario_node *node = given != NULL ? given : profile_default(loader);
     const char *canonical = "";
-    if (node == NULL ||
-        !scenario_bind_scalar(loader, storage_row("profile"), node, kind, &canonical)) {
+    // "profile" alone would suggest the scenario's own, and `storage: s3` has no such key.
+    struct scenario_option row = *storage_row("profile");
+    bool is_nested = given != NULL && given != scenario_node_find(loader->root, "storage");
+    row.key = is_nested ? "storage.profile" : "storage";
+    if (node == NULL || !scenario_bind_scalar(loader, &row, node, kind, &canonical)) {
         *kind = 0;
         return false;
     }

@@ -133,6 +133,11 @@ class Fuzz(unittest.TestCase):
                         'job.stages.s3.parallelism=2', codes=(0, 1)).stdout
         self.assertRegex(' '.join(out.split()), r'Skipped 1?\d generated scenarios.*s3')
 
+    def test_one_run_is_singular(self):
+        done = self.call('fuzz', '--profile', 'hardened', '--runs', 1, codes=(0, 1))
+        self.assertIn('1 run in', done.stderr)
+        self.assertNotRegex(done.stdout, r'\b1 runs')
+
     def test_runs_without_the_audit_are_reported(self):
         job = self.job(more='config: {execution.batch.job-recovery.enabled: true}\n')
         command = 'fuzz', '--profile', 'hardened', '--runs', 2

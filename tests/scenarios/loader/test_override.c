@@ -159,6 +159,17 @@ static void WrongFaultsAreErrors(void **state)
     }
 }
 
+static void AWrongStorageIsNamedAsWritten(void **state)
+{
+    static const char *const sets[] = {"storage=s4"};
+    struct scenario_overrides overrides = {.sets = sets, .n_sets = 1};
+    struct scenario s;
+    (void)state;
+    assert_i64(scenario_parse(&s, "a.yaml", job, strlen(job), &overrides), SCENARIO_INVALID);
+    assert_non_null(strstr(s.errors[0].text, "for 'storage';"));
+    scenario_release(&s);
+}
+
 static void SeedWins(void **state)
 {
     static const char *const sets[] = {"seed=5"};
@@ -202,11 +213,16 @@ static void AConfigurationIsReplacedWhole(void **state)
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
+        cmocka_unit_test(AWrongStorageIsNamedAsWritten),
         cmocka_unit_test(AConfigurationIsReplacedWhole),
-        cmocka_unit_test(PathsReachEverything),  cmocka_unit_test(OverridesApplyInOrder),
-        cmocka_unit_test(WrongPathsAreErrors),   cmocka_unit_test(WrongValuesAreErrors),
-        cmocka_unit_test(MessagesShowTheOption), cmocka_unit_test(FaultsAreAppended),
-        cmocka_unit_test(WrongFaultsAreErrors),  cmocka_unit_test(SeedWins),
+        cmocka_unit_test(PathsReachEverything),
+        cmocka_unit_test(OverridesApplyInOrder),
+        cmocka_unit_test(WrongPathsAreErrors),
+        cmocka_unit_test(WrongValuesAreErrors),
+        cmocka_unit_test(MessagesShowTheOption),
+        cmocka_unit_test(FaultsAreAppended),
+        cmocka_unit_test(WrongFaultsAreErrors),
+        cmocka_unit_test(SeedWins),
     };
     return check_main(argc, argv, "scenarios_override", tests);
 }
