@@ -138,7 +138,8 @@ void fuzz_verdict_read(const struct scenario *scenario, int error,
 void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,
                 struct fuzz_verdict *verdict)
 {
-    struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON, .omits_fingerprint = true};
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON,
+                                        .omits_fingerprint = true};
     struct model_result result = {0};
     int error = model_run_pair(&scenario->config, &options, arena, &result, NULL);
     fuzz_verdict_read(scenario, error, &result, verdict);

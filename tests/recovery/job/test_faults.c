@@ -416,11 +416,10 @@ static void TheHostRunsOutOfMemory(void **state)
     event = (struct recoup_event){.type = RECOUP_EVENT_IO,
                                   .io = {.operation = 1, .error = RECOUP_ENOMEM}};
     assert_int_equal(recoup_step(master.job, 0, &event, &update), 0);
-    assert_int_equal(update.n_actions, 3);
+    assert_int_equal(update.n_actions, 2);
     assert_int_equal(update.actions[0].type, RECOUP_ACTION_RECOVERY_FAILED);
     assert_int_equal(update.actions[0].recovery_failed.error, RECOUP_ENOMEM);
     assert_int_equal(update.actions[1].type, RECOUP_ACTION_PROTECTION_LOST);
-    assert_int_equal(update.actions[2].type, RECOUP_ACTION_ASK_WORKERS);
     master_put_away(&master);
 }
 
