@@ -140,7 +140,8 @@ static size_t value_after(const char *text, size_t size, size_t from, size_t end
     bool is_value = joined == SCENARIO_JOINED_ANY;
     bool is_apart = from > 0 && is_one_of(text[from - 1], " \t\r\n'\"");
     if (text[at] == '=') {
-        return is_secret || (is_value && is_option && is_apart) ? at + 1 : size;
+        bool is_comparison = at + 1 < size && text[at + 1] == '=';
+        return is_secret || (is_value && is_option && is_apart && !is_comparison) ? at + 1 : size;
     }
     if (text[at] == ':') {
         bool has_space = at + 1 < size && text[at + 1] == ' ';

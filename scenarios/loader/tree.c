@@ -462,16 +462,22 @@ static bool is_jvm_options(const struct reader *r, const char *key, const char *
 }
 
 // A baseline has no secrets, and redact.c covers JVM options, where -Xrs may follow a secret.
-static const char *without_joined(struct reader *r, const char *text)
+static const char *without_joined(struct reader *r, const char *text, bool spans_lines)
 {
     const char *key = r->key != NULL ? r->key : "";
     if (r->kind == SCENARIO_TREE_BASELINE || strpbrk(text, " :=") == NULL ||
         is_jvm_options(r, key, text)) {
         return text;
     }
+    // Within one line, only a secret's name shows a mistake, and a file may have even that name.
+    if (!spans_lines &&
+        scenario_choice_index("base|scenario|config-file|trace|column|where", key, false) >= 0) {
+        return text;
+    }
     bool is_prose = scenario_choice_index("about|label|cost|warning", key, false) >= 0;
     return scenario_mask_joined(&r->loader->memory, text,
-                                is_prose ? SCENARIO_JOINED_SECRET : SCENARIO_JOINED_ANY);
+                                is_prose || !spans_lines ? SCENARIO_JOINED_SECRET
+                                                         : SCENARIO_JOINED_ANY);
 }
 
 static void on_scalar(struct reader *r)
@@ -491,7 +497,7 @@ static void on_scalar(struct reader *r)
     } else if (escaped_fault(text) != NULL) {
         scenario_error(r->loader, place, "a control character inside a value");
     }
-    text = without_joined(r, text);
+    text = without_joined(r, text, e->end_mark.line > e->start_mark.line);
     if (wants_key(r)) {
         on_key(r, text, place);
         return;

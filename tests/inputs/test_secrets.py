@@ -244,6 +244,15 @@ class Secrets(unittest.TestCase):
         for value in about, directory, '-Xrs':
             self.assertIn(value, values)
 
+    def test_paths_and_conditions_that_only_look_joined(self):
+        config = self.write('flink max_p=2.yaml', as_yaml(PLAIN, ''))
+        self.call('lint', 'job.yaml', '--config', config)
+        self.write('token=1 max_p=2.yaml', JOB)
+        self.write('sweep.yaml', 'version: 1\nname: sweep\nscenario: token=1 max_p=2.yaml\n'
+                   'axes: [{name: my_pause, path: min-pause, values: [1 s, 2 s]}]\n'
+                   'where: my_pause > 0 s and\n  my_pause == 2 s\n')
+        self.call('sweep', 'sweep.yaml', '--dry-run')
+
     def test_recorded_jobs(self):
         events = [{'Event': 'SparkListenerEnvironmentUpdate', 'Spark Properties': OPTIONS},
                   {'Event': 'SparkListenerTaskEnd', 'Stage ID': 0, 'Stage Attempt ID': 0,
