@@ -116,6 +116,10 @@ static void operation_ended(struct model_world *w, int error)
     writer->is_busy = false;
     writer->idle_ns = w->now_ns;
     if (error != 0) {
+        // The failure of a checkpoint that resumes logging is not reported, but drops its events.
+        if (invariant_incarnation_of(w, w->master.incarnation)->lost) {
+            writer->interrupted_event = writer->newest.number;
+        }
         writer->has_failure = true;
         return;
     }

@@ -8,6 +8,7 @@
 // Clean-up (S14). It stops with `clear`. Operations fail and masters crash at random, and each
 // successor continues with what is left.
 #include "models/checks/internal.h"
+#include "recovery/imitation.h"
 #include "sim/time_units.h"
 
 #include "sim/banned.h"
@@ -173,7 +174,12 @@ static const char *catch_up(struct shutdown *c)
     }
     // Such a storage is synced only at the next recovery point, or by STOP.
     bool awaits_sync = w->config->storage.durable_at == RECOUP_DURABLE_AT_SYNC;
-    if (stats.bytes_waiting > 0 || (!awaits_sync && c->durable < stats.events_accepted)) {
+    // A compaction that waited for late snapshots may have just added records of its own.
+    bool is_compacting = recoup__job_in_checkpoint(w->master.job);
+    uint64_t due =
+        is_compacting ? w->invariants.own->watch.writer.newest.number : stats.events_accepted;
+
+    if ((stats.bytes_waiting > 0 && !is_compacting) || (!awaits_sync && c->durable < due)) {
         return "make its events durable";
     }
     return NULL;

@@ -35,7 +35,8 @@ class CombinedFaults(unittest.TestCase):
                      "skipped-file-name", "overflow-during-removal",
                      "throttled-when-recovery-fails", "reader-starts-after-its-reset",
                      "early-report-before-empty-log", "checkpoint-before-replayed-state",
-                     "skipped-names-before-claim", "no-memory-for-postponed-point"):
+                     "skipped-names-before-claim", "no-memory-for-postponed-point",
+                     "compaction-resumes-at-the-deadline", "point-in-a-failed-checkpoint"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
