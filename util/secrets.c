@@ -177,7 +177,7 @@ size_t scenario_joined_value(const char *text, size_t size, enum scenario_joined
 const char *scenario_mask_joined(struct scenario_memory *memory, const char *text,
                                  enum scenario_joined joined)
 {
-    if (strpbrk(text, " \t:=") == NULL) {
+    if (text[strcspn(text, " \t:=")] == '\0') {
         return text; // most texts are one word
     }
     size_t size = strlen(text);

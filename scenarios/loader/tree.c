@@ -465,7 +465,7 @@ static bool is_jvm_options(const struct reader *r, const char *key, const char *
 static const char *without_joined(struct reader *r, const char *text, bool spans_lines)
 {
     const char *key = r->key != NULL ? r->key : "";
-    if (r->kind == SCENARIO_TREE_BASELINE || strpbrk(text, " :=") == NULL ||
+    if (r->kind == SCENARIO_TREE_BASELINE || text[strcspn(text, " :=")] == '\0' ||
         is_jvm_options(r, key, text)) {
         return text;
     }
