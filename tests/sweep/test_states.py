@@ -143,7 +143,7 @@ class States(Case):
         self.check(JOB, '--shard', '1/2')
 
     def test_a_small_shard(self):
-        self.check(JOB, '--shard', '2/5')
+        self.check(JOB, '--shard', '1/5')
 
 
 if __name__ == '__main__':
