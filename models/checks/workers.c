@@ -200,6 +200,10 @@ static bool still_wanted(struct model_world *w, uint32_t attempt)
     const struct invariant_taking *taking;
     uint8_t state = w->subtasks[a->gid].state;
 
+    // After a failed recovery, the job starts over and nothing can be adopted.
+    if (invariant_incarnation_of(w, w->master.incarnation)->failed) {
+        return false;
+    }
     // Once a newer attempt has finished, consumers may have read it, even if it is lost again.
     if (w->invariants.own->held[a->gid] != (attempt | INVARIANT_TAKEN)) {
         return false;

@@ -36,7 +36,8 @@ class CombinedFaults(unittest.TestCase):
                      "throttled-when-recovery-fails", "reader-starts-after-its-reset",
                      "early-report-before-empty-log", "checkpoint-before-replayed-state",
                      "skipped-names-before-claim", "no-memory-for-postponed-point",
-                     "compaction-resumes-at-the-deadline", "point-in-a-failed-checkpoint"):
+                     "compaction-resumes-at-the-deadline", "point-in-a-failed-checkpoint",
+                     "late-report-after-failed-recovery"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
