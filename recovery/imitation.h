@@ -53,8 +53,15 @@ bool recoup__job_awaits_reset(const struct recoup_job *job, uint32_t id);
 // Between recoup_create() and START.
 void recoup__job_snapshot_heads(struct recoup_job *job, uint32_t head_bytes);
 
+// Replaces RECOUP_EVENT_SIZE_MAX by a smaller limit for the records that carry snapshots. The limit
+// of a snapshot, the parts of a checkpoint and the threshold of a compaction shrink with it, so a
+// small job crosses them all. Every payload must fit. Between recoup_create() and START.
+void recoup__job_limit_records(struct recoup_job *job, size_t bytes_max);
+
 // Whether a checkpoint is being written, so that a simulation can aim faults at it.
 bool recoup__job_in_checkpoint(const struct recoup_job *job);
+// Whether that checkpoint is a compaction that still waits for missed snapshots.
+bool recoup__job_postpones_checkpoint(const struct recoup_job *job);
 
 // How many records and snapshots the job gave up because of limits.waiting_bytes or
 // RECOUP_EVENT_SIZE_MAX, so that a simulation can tell these limits from failures.

@@ -216,6 +216,19 @@ bool recoup__job_in_checkpoint(const struct recoup_job *job)
     return recoup__job_records(job) && recoup__store_in_checkpoint(job->store);
 }
 
+bool recoup__job_postpones_checkpoint(const struct recoup_job *job)
+{
+    return recoup__job_records(job) && recoup__store_postpones_checkpoint(job->store);
+}
+
+void recoup__job_limit_records(struct recoup_job *job, size_t bytes_max)
+{
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    if (job->store != NULL) {
+        recoup__store_limit_records(job->store, bytes_max);
+    }
+}
+
 uint64_t recoup__job_overflows(const struct recoup_job *job)
 {
     return job->store != NULL ? recoup__store_overflows(job->store) : 0;

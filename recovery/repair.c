@@ -166,7 +166,7 @@ static int repeat_finish(struct recoup_job *job, const struct division *at,
         }
     }
     // The checkpoint that resumes logging saves snapshots of any size.
-    if (recoup__record_size(&record, &bytes) != 0 ||
+    if (recoup__store_record_size(job->store, &record, &bytes) != 0 ||
         !recoup__store_fits(job->store, snapshot_bytes)) {
         int rc = recoup__store_report_oversize(job->store, &job->actions, job->now_ns);
 

@@ -207,7 +207,7 @@ int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *even
         (!event->snapshot.failed && size > 0 && data == NULL)) {
         return RECOUP_EINVAL;
     }
-    bool fits = size <= (job->replays_version_5 ? RECOUP_EVENT_SIZE_MAX : RECOUP_SNAPSHOT_MAX);
+    bool fits = size <= recoup__store_snapshot_bytes_max(job->store);
     // The store reports one that is too large, and a retry before the next pause would not help.
     bool failed = event->snapshot.failed || (!fits && job->replays_version_5);
     int rc = failed || !fits ? 0 : recoup__snapshots_reserve(&job->snapshots, coordinator, size);

@@ -82,6 +82,7 @@ int recoup__store_create(const struct recoup__store_config *config, struct recou
     if (store->limits.opening_ns == 0) {
         store->limits.opening_ns = OPENING_NS_DEFAULT;
     }
+    store->record_bytes_max = RECOUP_EVENT_SIZE_MAX;
     memcpy(store->digest, config->digest, sizeof store->digest);
     store->callbacks = config->callbacks;
     store->drops_late_waits = config->drops_late_waits;
@@ -123,6 +124,27 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->replays_version_6 = recording_version <= 6;
     store->drops_late_waits = store->drops_late_waits && recording_version > 6;
     store->minds_every_gap = recording_version <= 3;
+}
+
+void recoup__store_limit_records(struct recoup__store *store, size_t bytes_max)
+{
+    RECOUP_ASSERT(store->state == RECOUP__STORE_CLOSED && bytes_max <= RECOUP_EVENT_SIZE_MAX);
+    store->record_bytes_max = bytes_max;
+}
+
+int recoup__store_record_size(const struct recoup__store *store,
+                              const struct recoup__record *record, size_t *size)
+{
+    int error = recoup__record_size(record, size);
+
+    return error == 0 && *size > store->record_bytes_max ? RECOUP_ELIMIT : error;
+}
+
+size_t recoup__store_snapshot_bytes_max(const struct recoup__store *store)
+{
+    size_t overhead = store->replays_version_5 ? 0 : RECOUP_EVENT_SIZE_MAX - RECOUP_SNAPSHOT_MAX;
+
+    return store->record_bytes_max - overhead;
 }
 
 void recoup__store_flush_again(struct recoup__store *store)

@@ -140,6 +140,14 @@ void recoup__store_destroy(struct recoup__store *store);  // accepts NULL
 // opened.
 void recoup__store_as_before(struct recoup__store *store, uint32_t recording_version);
 
+// See recoup__job_limit_records(). Before the store is opened.
+void recoup__store_limit_records(struct recoup__store *store, size_t bytes_max);
+// As recoup__record_size(), but with the store's limit. For records with snapshots.
+int recoup__store_record_size(const struct recoup__store *store,
+                              const struct recoup__record *record, size_t *size);
+// The size of the largest snapshot that a record can hold.
+size_t recoup__store_snapshot_bytes_max(const struct recoup__store *store);
+
 // After an error the buffer is flushed once more: see imitation.h. Before the store is opened.
 void recoup__store_flush_again(struct recoup__store *store);
 
@@ -250,6 +258,7 @@ int recoup__store_end_error(const struct recoup__store *store);
 uint64_t recoup__store_durable(const struct recoup__store *store);  // the watermark, 0: none
 uint64_t recoup__store_overflows(const struct recoup__store *store); // see imitation.h
 bool recoup__store_in_checkpoint(const struct recoup__store *store); // likewise
+bool recoup__store_postpones_checkpoint(const struct recoup__store *store); // likewise
 // Why recording is off; RECOUP_ETIMEDOUT while it is on.
 int recoup__store_lost_error(const struct recoup__store *store);
 bool recoup__store_protected(const struct recoup__store *store);    // recording works

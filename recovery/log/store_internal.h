@@ -17,8 +17,6 @@
     INT64_C(60000000000)      // of a file whose bytes are durable only when closed
 #define RECOUP__POSTPONE_MAX_NS INT64_C(300000000000) // of a compaction, for late snapshots
 #define RECOUP__LATE_MAX 64u  // snapshots overdue that are still waited for
-#define RECOUP__COMPACT_BYTES_MIN UINT64_C(65536)  // a shorter log is not worth a checkpoint
-#define RECOUP__CHECKPOINT_PART (1u << 18)  // bytes of a checkpoint's state written in one step
 #define RECOUP__CHECKPOINT_SHARE 4u  // of what waits otherwise, at least a part, may be its state
 #define RECOUP__CHECKPOINT_POINTS 4u  // recovery points begun before its boundary; then they wait
 #define RECOUP__REMOVE_EVERY 16u  // operations after which a removal comes before other work
@@ -254,6 +252,7 @@ struct recoup__store {
     const struct recoup_options *options;
     struct recoup_storage storage;
     struct recoup_limits limits;
+    size_t record_bytes_max; // of a body that is written; other limits are fractions of it
     uint8_t digest[16];
     struct recoup__store_callbacks callbacks;
 

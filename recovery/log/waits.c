@@ -415,7 +415,7 @@ static int assemble(struct recoup__store *store, struct recoup__wait *wait,
     RECOUP_ASSERT(record.finished.n_snapshots == 0);
     record.finished.snapshots = snapshots;
     record.finished.n_snapshots = wait->n;
-    error = recoup__record_size(&record, &body);
+    error = recoup__store_record_size(store, &record, &body);
     if (error != 0) {
         return error;
     }
@@ -445,7 +445,7 @@ static int write_late(struct recoup__store *store, struct recoup__wait *wait, in
     record.finished.attempt = wait->attempt;
     record.finished.snapshots = snapshots;
     record.finished.n_snapshots = wait->n;
-    error = recoup__record_size(&record, &body);
+    error = recoup__store_record_size(store, &record, &body);
     if (error == 0) {
         error = recoup__writer_reserve(store, 1, body);
     }
@@ -519,7 +519,7 @@ static void overflow(struct recoup__store *store, struct recoup__wait *wait, int
     }
     store->writer.overflows++;
     fail(store, wait);
-    if (total > store->limits.waiting_bytes || total > RECOUP_EVENT_SIZE_MAX) {
+    if (total > store->limits.waiting_bytes || total > store->record_bytes_max) {
         recoup__waits_report_too_large(store, now_ns);
     }
 }
@@ -544,7 +544,7 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
         fail(store, wait);
         return 0;
     }
-    if (size > RECOUP_EVENT_SIZE_MAX
+    if (size > store->record_bytes_max
         || store->writer.waits_bytes + size > store->limits.waiting_bytes) {
         overflow(store, wait, now_ns, size);
         return 0;

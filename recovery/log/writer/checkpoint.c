@@ -10,6 +10,14 @@
 
 #include "recovery/log/fence.h"
 
+#define PARTS_PER_RECORD 256u        // a step writes at most 256 KiB of the state
+#define COMPACTIONS_PER_RECORD 1024u // a log below 64 KiB is not worth a checkpoint
+
+static uint64_t part_bytes(const struct recoup__store *store)
+{
+    return store->record_bytes_max / PARTS_PER_RECORD;
+}
+
 size_t recoup__checkpoint_reserve(const struct recoup__store *store)
 {
     RECOUP_ASSERT(store->n_extents <= RECOUP__FILES_MAX);
@@ -113,14 +121,13 @@ void recoup__checkpoint_fill(struct recoup__store *store, int64_t now_ns)
 
 // How much state may wait in the queue: a share of what else does, so that a checkpoint gets on
 // however busy the job is, and is written within a bounded number of bytes of other records.
-static uint64_t share(const struct recoup__writer *writer)
+static uint64_t share(const struct recoup__store *store)
 {
-    uint64_t others = writer->queue.bytes - writer->checkpoint_waiting;
+    const struct recoup__writer *writer = &store->writer;
+    uint64_t bytes = (writer->queue.bytes - writer->checkpoint_waiting) / RECOUP__CHECKPOINT_SHARE;
 
     RECOUP_ASSERT(writer->queue.bytes >= writer->checkpoint_waiting);
-    return others / RECOUP__CHECKPOINT_SHARE > RECOUP__CHECKPOINT_PART
-               ? others / RECOUP__CHECKPOINT_SHARE
-               : RECOUP__CHECKPOINT_PART;
+    return bytes > part_bytes(store) ? bytes : part_bytes(store);
 }
 
 // How long late snapshots are waited for before the boundary: as long again as in time ones.
@@ -185,6 +192,11 @@ bool recoup__store_in_checkpoint(const struct recoup__store *store)
     return store->writer.checkpoint != RECOUP__CHECKPOINT_NONE;
 }
 
+bool recoup__store_postpones_checkpoint(const struct recoup__store *store)
+{
+    return is_postponed(store, store->now_ns);
+}
+
 bool recoup__store_holds_points(const struct recoup__store *store)
 {
     const struct recoup__writer *writer = &store->writer;
@@ -209,11 +221,11 @@ static int admit(struct recoup__store *store, uint32_t n, size_t bytes)
     RECOUP_ASSERT(writer->checkpoint == RECOUP__CHECKPOINT_STREAM);
     RECOUP_ASSERT(writer->checkpoint_filling);
     // What is itself larger than a part or the share goes alone.
-    if (writer->checkpoint_waiting > 0 && writer->checkpoint_waiting + bytes > share(writer)) {
+    if (writer->checkpoint_waiting > 0 && writer->checkpoint_waiting + bytes > share(store)) {
         writer->checkpoint_need = bytes;
         return RECOUP_ELIMIT;
     }
-    if (writer->checkpoint_step > 0 && writer->checkpoint_step + bytes > RECOUP__CHECKPOINT_PART) {
+    if (writer->checkpoint_step > 0 && writer->checkpoint_step + bytes > part_bytes(store)) {
         return RECOUP_ELIMIT;
     }
     return reserve_state(store, n, bytes);
@@ -235,18 +247,18 @@ static int enqueue_state(struct recoup__store *store, int64_t now_ns,
 
 // Fills `piece` with snapshots of the boundary from `first` on: all, or else one. Returns the size
 // of its body, or 0 if there is no such record.
-static size_t cut_boundary(const struct recoup__record *boundary, uint32_t first,
-                           struct recoup__record *piece)
+static size_t cut_boundary(const struct recoup__store *store, const struct recoup__record *boundary,
+                           uint32_t first, struct recoup__record *piece)
 {
     size_t body;
 
     *piece = *boundary;
-    if (first == 0 && recoup__record_size(piece, &body) == 0) {
+    if (first == 0 && recoup__store_record_size(store, piece, &body) == 0) {
         return body;
     }
     piece->finished.snapshots += first;
     piece->finished.n_snapshots = 1;
-    return recoup__record_size(piece, &body) == 0 ? body : 0;
+    return recoup__store_record_size(store, piece, &body) == 0 ? body : 0;
 }
 
 // A boundary that is too large for one record becomes one for each snapshot. They are queued
@@ -260,7 +272,7 @@ static int write_boundary(struct recoup__store *store, int64_t now_ns,
     struct recoup__record piece;
 
     for (uint32_t i = 0; i < n_snapshots; i += piece.finished.n_snapshots) {
-        size_t body = cut_boundary(boundary, i, &piece);
+        size_t body = cut_boundary(store, boundary, i, &piece);
 
         if (body == 0 || (i > 0 && store->replays_version_5)) {
             return RECOUP_EINVAL;
@@ -271,7 +283,7 @@ static int write_boundary(struct recoup__store *store, int64_t now_ns,
 
     int error = admit(store, n_records, bytes);
     for (uint32_t i = 0; error == 0 && i < n_snapshots; i += piece.finished.n_snapshots) {
-        size_t body = cut_boundary(boundary, i, &piece);
+        size_t body = cut_boundary(store, boundary, i, &piece);
 
         error = enqueue_state(store, now_ns, &piece, body);
     }
@@ -308,7 +320,7 @@ void recoup__checkpoint_taken(struct recoup__store *store, uint64_t bytes)
     waiting = writer->checkpoint_waiting;
     // Not for each record anew, since each attempt may look at all subtasks.
     if (waiting == 0
-        || (waiting <= share(writer) / 2 && waiting + writer->checkpoint_need <= share(writer))) {
+        || (waiting <= share(store) / 2 && waiting + writer->checkpoint_need <= share(store))) {
         writer->checkpoint_need = 0;
     }
 }
@@ -345,7 +357,7 @@ void recoup__checkpoint_consider(struct recoup__store *store, int64_t now_ns)
 
     RECOUP_ASSERT(store->state == RECOUP__STORE_OPEN);
     if (recoup__store_policy(store, RECOUP_POLICY_COMPACTION) == 0 || !writer->accepting
-        || writer->checkpoint != RECOUP__CHECKPOINT_NONE || bytes < RECOUP__COMPACT_BYTES_MIN
+        || writer->checkpoint != RECOUP__CHECKPOINT_NONE || bytes < store->record_bytes_max / COMPACTIONS_PER_RECORD
         || bytes < writer->checkpoint_size) {
         return;
     }
