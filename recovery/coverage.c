@@ -10,20 +10,45 @@ bool recoup__coverage_keeps_stage(const struct recoup__graph *graph, uint32_t st
     return is_complete || graph->nodes[stage].supporting == graph->nodes[stage].coordinator_count;
 }
 
-void recoup__coverage_mark_discarded(struct recoup__state *state, uint32_t covered_take)
+// Follows the next 64 causes from stage `first` on, with one bit each, so that a cause counts once
+// however many paths lead from it. Returns the stage after the last of them.
+static uint32_t count_some_causes(struct recoup__state *state, uint32_t covered_take,
+                                  uint32_t first)
 {
     const struct recoup__graph *graph = state->graph;
+    uint32_t next = graph->n_stages;
+    uint64_t bit = 1;
 
-    for (uint32_t s = 0; s < graph->n_stages; s++) {
+    for (uint32_t s = first; s < graph->n_stages; s++) {
         struct recoup__stage *stage = &state->stages[s];
         bool is_complete = recoup__state_stage_done(state, s) && stage->last_take <= covered_take;
 
-        stage->is_discarded = !recoup__coverage_keeps_stage(graph, s, is_complete);
-        // Every subtask reads from each input stage, so a discarded input affects them all.
-        for (uint32_t e = 0; e < graph->nodes[s].in_count && !stage->is_discarded; e++) {
-            stage->is_discarded =
-                state->stages[recoup__graph_in(graph, s, e)->producer].is_discarded;
+        stage->discard_causes = 0;
+        if (bit != 0 && !recoup__coverage_keeps_stage(graph, s, is_complete)) {
+            stage->discard_causes = bit;
+            bit <<= 1;
+            next = bit == 0 ? s + 1 : next;
         }
+        // Every subtask reads from each input stage, so a discarded input affects them all.
+        for (uint32_t e = 0; e < graph->nodes[s].in_count; e++) {
+            uint32_t producer = recoup__graph_in(graph, s, e)->producer;
+
+            stage->discard_causes |= producer >= first ? state->stages[producer].discard_causes : 0;
+        }
+        for (uint64_t rest = stage->discard_causes; rest != 0; rest &= rest - 1) {
+            stage->n_discard_causes++;
+        }
+    }
+    return next;
+}
+
+void recoup__coverage_count_discard_causes(struct recoup__state *state, uint32_t covered_take)
+{
+    for (uint32_t s = 0; s < state->graph->n_stages; s++) {
+        state->stages[s].n_discard_causes = 0;
+    }
+    for (uint32_t first = 0; first < state->graph->n_stages;) {
+        first = count_some_causes(state, covered_take, first);
     }
 }
 

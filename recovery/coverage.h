@@ -17,9 +17,10 @@
 bool recoup__coverage_keeps_stage(const struct recoup__graph *graph, uint32_t stage,
                                   bool is_complete);
 
-// Sets `is_discarded` of each stage: a successor may drop all its finishes, even those up to the
-// durable recovery point `covered_take`. Costs O(stages + edges).
-void recoup__coverage_mark_discarded(struct recoup__state *state, uint32_t covered_take);
+// Sets `n_discard_causes` of each stage. A cause is the stage itself or one before it, if a
+// successor would restart that whole stage despite the durable recovery point `covered_take`. A
+// stage with a cause loses all its finishes. Costs O(stages + edges) for every 64 causes.
+void recoup__coverage_count_discard_causes(struct recoup__state *state, uint32_t covered_take);
 
 // What the log holds durably of one stage.
 typedef struct recoup__stamp recoup__coverage_limit(const void *context, uint32_t stage);

@@ -136,11 +136,11 @@ void recoup__job_finish_written(struct recoup_job *job, uint32_t stage, uint32_t
 }
 
 uint32_t recoup__job_take_snapshots(struct recoup_job *job, const uint32_t *coordinators,
-                                    uint32_t n)
+                                    uint32_t n, bool is_retry)
 {
-    uint32_t take = recoup__snapshots_taken(&job->snapshots, job->now_ns);
-    RECOUP_ASSERT(RECOUP_ERGO(n > 0, coordinators[n - 1] == RECOUP_SHUFFLE));
-    RECOUP_ASSERT(n > 0);
+    uint32_t take =
+        recoup__snapshots_taken(&job->snapshots, job->now_ns, coordinators, n, is_retry);
+    RECOUP_ASSERT(n > 0 && (is_retry || coordinators[n - 1] == RECOUP_SHUFFLE));
     for (uint32_t i = 0; i < n; i++) {
         struct recoup_action *action =
             recoup__actions_push(&job->actions, RECOUP_ACTION_TAKE_SNAPSHOT);

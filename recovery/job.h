@@ -121,6 +121,7 @@ struct recoup_job {
     bool asks_only_in_replay; // see recoup__job_as_before()
     bool replays_version_5;   // likewise, or an earlier one
     bool replays_version_6;   // likewise
+    bool replays_version_7;   // likewise
     bool is_delivering;       // the store has a snapshot that is not kept yet
     bool owes_follow_up;      // the last step lacked the memory for it
 };
@@ -144,7 +145,7 @@ void recoup__job_finish_written(struct recoup_job *job, uint32_t stage, uint32_t
                                 uint64_t sequence);
 // Pushes TAKE_SNAPSHOT actions, for which room must be reserved. Returns the number of the take.
 uint32_t recoup__job_take_snapshots(struct recoup_job *job, const uint32_t *coordinators,
-                                    uint32_t n);
+                                    uint32_t n, bool is_retry);
 // Frees what only recovery needs.
 void recoup__job_forget_recovery(struct recoup_job *job);
 

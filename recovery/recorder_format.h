@@ -29,6 +29,10 @@ enum recoup__entry_kind {
 // record, cleared only the files that it knew, and gave no error for STOP while logging was off.
 // Up to 6 it did not repair missed recovery points, released the inputs of a stage that a successor
 // would discard, and released nothing once logging had ended. Version 6 let late snapshots expire.
+// Version 7 saved late snapshots only into half of the queue, asked everybody again after a failed
+// snapshot, did not persist the log without a recovery point, reported every snapshot that was too
+// large, and held all inputs of a stage that a successor would discard. Up to 7, every retry after
+// an error wrote the whole state.
 #define RECOUP__RECORDING_VERSION_FIRST 2u
 // Makes a job that has not started yet do as in the library that wrote this version.
 void recoup__job_as_before(struct recoup_job *job, uint32_t version);

@@ -55,7 +55,11 @@ static void on_complete(void *context, uint32_t snapshot)
 static bool awaits_snapshots(void *context)
 {
     const struct recoup_job *job = context;
-    return job->repair.missed_take > job->repair.completed_take;
+    const struct recoup__repair *repair = &job->repair;
+
+    // A retry completes an earlier take, and never its own.
+    return repair->missed_take > repair->completed_take &&
+           (repair->needed_take > repair->completed_take || job->replays_version_7);
 }
 
 static int create_parts(struct recoup_job *job, const struct recoup_config *config)
@@ -143,6 +147,8 @@ void recoup__job_as_before(struct recoup_job *job, uint32_t version)
     job->asks_only_in_replay = version <= 3;
     job->replays_version_5 = version <= 5;
     job->replays_version_6 = version <= 6;
+    job->replays_version_7 = version <= 7;
+    job->releases.holds_all_inputs = version <= 7;
     job->repair.is_on = job->repair.is_on && version > 6;
     job->releases.may_hold_back = job->releases.may_hold_back && version > 6;
     job->silent = version <= 2;

@@ -9,7 +9,8 @@
 // that a reset in between needs no search here.
 //
 // A successor can discard a whole stage despite a recovery point (coverage.h). The inputs of such a
-// stage are held back, and are queued again when a later recovery point ends that risk.
+// stage are held back unless they would be discarded with it, and are queued again when a later
+// recovery point ends that risk.
 #ifndef RECOUP_RECOVERY_RELEASE_H
 #define RECOUP_RECOVERY_RELEASE_H
 
@@ -37,6 +38,7 @@ struct recoup__releases {
     bool recovered_too;                  // policy partitions.release-recovered
     bool keeps_all;                      // see recoup__job_keeps_partitions
     bool ignores_other_consumers;        // as in recordings up to version 4
+    bool holds_all_inputs;               // of a discarded stage, as in recordings of version 7
     bool may_hold_back;                  // the job has a stage that a successor can discard
     bool must_requeue;                   // partitions that were held back may have become free
     struct recoup__release_range *queue; // ring

@@ -27,8 +27,27 @@ bool recoup__repair_applies(const struct recoup_options *options)
 
 // --- what the log has ----------------------------------------------------------------------------
 
+static bool must_persist(const struct recoup_job *job)
+{
+    return job->repair.wanted_event > job->repair.persisted_event &&
+           job->repair.wanted_event > recoup__store_durable(job->store);
+}
+
+// The delay lets the rest of the recovery point arrive, which usually makes this unnecessary.
+static void persist_soon(struct recoup_job *job)
+{
+    if (job->replays_version_7) {
+        return;
+    }
+    if (!must_persist(job)) {
+        job->repair.persist_ns = recoup__later(job->now_ns, SAVE_INTERVAL_NS);
+    }
+    job->repair.wanted_event = recoup__store_accepted(job->store);
+}
+
 void recoup__repair_missed(struct recoup_job *job, uint32_t take)
 {
+    persist_soon(job);
     job->repair.missed_take = greater(job->repair.missed_take, take);
     job->repair.is_save_due |= take > job->repair.point_take;
 }
@@ -48,12 +67,10 @@ void recoup__repair_point(struct recoup_job *job, uint32_t take, uint64_t carrie
     job->repair.point_take = greater(job->repair.point_take, take);
 }
 
-void recoup__repair_delivered(struct recoup_job *job, bool fits)
+void recoup__repair_delivered(struct recoup_job *job)
 {
     struct recoup__repair *repair = &job->repair;
 
-    // If a record waited for it, the store has stopped logging, and thereby reported it.
-    repair->has_oversize |= !fits && recoup__store_protected(job->store);
     repair->is_save_due |= repair->has_oversize || repair->missed_take > repair->point_take;
 }
 
@@ -76,18 +93,25 @@ static uint32_t kept_take(const struct recoup_job *job, uint32_t stage)
 uint32_t recoup__repair_durable_take(const struct recoup_job *job, uint32_t stage)
 {
     const struct recoup__saved *saved = &job->state.stages[stage].saved;
-    bool is_durable = saved->event <= recoup__store_durable(job->store);
+    uint64_t durable = recoup__store_durable(job->store);
+    uint32_t take = greater(job->releases.covered, saved->durable_take);
 
-    return greater(job->releases.covered, is_durable ? saved->take : saved->durable_take);
+    take = saved->pending_event <= durable ? greater(take, saved->pending_take) : take;
+    return saved->event <= durable ? greater(take, saved->take) : take;
 }
 
-// The kept snapshots of a stage are in the queue.
-static void note_saved(struct recoup_job *job, uint32_t stage)
+// The kept snapshots of a stage are in the queue. `replaces`: what was on its way is lost.
+static void note_saved(struct recoup_job *job, uint32_t stage, bool replaces)
 {
-    job->state.stages[stage].saved =
-        (struct recoup__saved){.take = kept_take(job, stage),
-                               .durable_take = recoup__repair_durable_take(job, stage),
-                               .event = recoup__store_accepted(job->store)};
+    struct recoup__saved *saved = &job->state.stages[stage].saved;
+
+    saved->durable_take = recoup__repair_durable_take(job, stage);
+    if (replaces || saved->pending_event <= recoup__store_durable(job->store)) {
+        saved->pending_take = replaces ? 0 : saved->take;
+        saved->pending_event = replaces ? 0 : saved->event;
+    }
+    saved->take = kept_take(job, stage);
+    saved->event = recoup__store_accepted(job->store);
 }
 
 void recoup__repair_boundary(struct recoup_job *job, bool replaces)
@@ -99,7 +123,7 @@ void recoup__repair_boundary(struct recoup_job *job, bool replaces)
     job->repair.shuffle_take = recoup__snapshots_kept(&job->snapshots, RECOUP_SHUFFLE)->take;
     job->repair.is_save_due = true;
     for (uint32_t s = 0; s < job->graph.n_stages; s++) {
-        note_saved(job, s);
+        note_saved(job, s, true);
     }
 }
 
@@ -139,8 +163,23 @@ static struct division divide(const struct recoup_job *job, uint32_t s, uint32_t
     return division;
 }
 
+// The newest finish of this master from after take `after` up to `take`.
+static struct division find_newest(const struct recoup_job *job, uint32_t after, uint32_t take)
+{
+    struct division last = {0};
+
+    for (uint32_t s = 0; s < job->graph.n_stages; s++) {
+        if (job->state.stages[s].last_take > after) {
+            struct division at = divide(job, s, take);
+
+            last = precedes(last.newest, at.newest) ? at : last;
+        }
+    }
+    return last;
+}
+
 // Repeats a finish with the kept snapshots of `n` coordinators. RECOUP_ELIMIT: it must wait for
-// room in the queue, or for logging to resume.
+// the end of a checkpoint.
 static int repeat_finish(struct recoup_job *job, const struct division *at,
                          const uint32_t *coordinators, uint32_t n, unsigned flags)
 {
@@ -176,6 +215,7 @@ static int repeat_finish(struct recoup_job *job, const struct division *at,
         job->repair.blocked_bytes = bytes;
         return RECOUP_ELIMIT;
     }
+    flags |= job->replays_version_7 ? 0 : RECOUP__WRITE_STATE;
     return recoup__job_write(job, &record, flags, &sequence);
 }
 
@@ -210,10 +250,16 @@ static int save_stage(struct recoup_job *job, uint32_t stage)
     }
     int rc = repeat_finish(job, &at, job->graph.by_stage + node->coordinator_first,
                            node->coordinator_count, 0);
-    if (rc == 0) {
-        note_saved(job, stage);
+    if (rc != 0) {
+        return rc;
     }
-    return rc;
+    note_saved(job, stage, false);
+    persist_soon(job);
+    // The take may never be complete, and this stage must not be asked again for that reason.
+    if (!job->replays_version_7) {
+        recoup__snapshots_saved(&job->snapshots, stage);
+    }
+    return 0;
 }
 
 // The greatest take that the shuffle master has answered and that covers all stages.
@@ -231,6 +277,17 @@ static uint32_t find_point(const struct recoup_job *job)
     return take;
 }
 
+// The store persists the log after a record, so a finish is repeated for that purpose.
+static int persist_with(struct recoup_job *job, const struct division *finish)
+{
+    int rc = repeat_finish(job, finish, NULL, 0, RECOUP__WRITE_DURABLE);
+
+    if (rc == 0) {
+        job->repair.persisted_event = recoup__store_accepted(job->store);
+    }
+    return rc;
+}
+
 // The shuffle master comes last, because its snapshot makes the store persist the log.
 static int write_point(struct recoup_job *job, const struct division *last, uint32_t take)
 {
@@ -241,30 +298,24 @@ static int write_point(struct recoup_job *job, const struct division *last, uint
 
         if (rc == 0) {
             job->recovery_point_event = recoup__store_accepted(job->store);
+            job->repair.persisted_event = job->recovery_point_event;
         }
         return rc;
     }
     // A checkpoint has saved that snapshot, perhaps because it is too large for a record.
     bool is_durable = recoup__store_durable(job->store) == recoup__store_accepted(job->store);
-    return is_durable ? 0 : repeat_finish(job, last, NULL, 0, RECOUP__WRITE_DURABLE);
+    return is_durable ? 0 : persist_with(job, last);
 }
 
 static int save_point(struct recoup_job *job)
 {
     struct recoup__repair *repair = &job->repair;
     uint32_t take = find_point(job);
-    struct division last = {0};
 
     if (take <= repair->point_take || repair->missed_take <= repair->point_take) {
         return 0;
     }
-    for (uint32_t s = 0; s < job->graph.n_stages; s++) {
-        if (job->state.stages[s].last_take > repair->point_take) {
-            struct division at = divide(job, s, take);
-
-            last = precedes(last.newest, at.newest) ? at : last;
-        }
-    }
+    struct division last = find_newest(job, repair->point_take, take);
     // If all its finishes have been reset, the point needs no record.
     int rc = last.newest.take > repair->point_take ? write_point(job, &last, take) : 0;
     if (rc != 0) {
@@ -311,17 +362,55 @@ static int save(struct recoup_job *job)
     return rc == RECOUP_ELIMIT ? 0 : rc;
 }
 
+// A pass queues all that is due, so that no stage is preferred. The backlog limits the memory.
+static bool can_begin(const struct recoup_job *job)
+{
+    return recoup__store_can_save(job->store, job->repair.blocked_bytes) &&
+           !recoup__store_has_state_backlog(job->store);
+}
+
 static int64_t save_deadline(const struct recoup_job *job)
 {
     const struct recoup__repair *repair = &job->repair;
 
-    if (!repair->is_save_due || !recoup__store_can_save(job->store, repair->blocked_bytes)) {
+    if (!repair->is_save_due || !can_begin(job)) {
         return RECOUP_NEVER;
     }
     return repair->passes_left > 0 ? job->now_ns : repair->interval_end_ns;
 }
 
+// --- persisting the log --------------------------------------------------------------------------
+
+// This does not wait for the backlog, which large snapshots can refill indefinitely.
+static int64_t persist_deadline(const struct recoup_job *job)
+{
+    return must_persist(job) && recoup__store_can_save(job->store, 0) ? job->repair.persist_ns
+                                                                      : RECOUP_NEVER;
+}
+
+static int persist(struct recoup_job *job)
+{
+    struct division last = find_newest(job, 0, UINT32_MAX);
+
+    if (last.newest.take == 0) {
+        job->repair.wanted_event = 0; // all finishes of this master have been reset
+        return 0;
+    }
+    return persist_with(job, &last);
+}
+
 // --- asking for snapshots ------------------------------------------------------------------------
+
+// From then on the timer asks everybody. Until then, an answer may still be on time.
+static int64_t pause_end(const struct recoup_job *job)
+{
+    int64_t timeout_ns = job->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT];
+    int64_t pause_ns = job->options.snapshot_min_pause_ns;
+
+    return job->snapshots.taken ? recoup__later(job->snapshots.last_ns,
+                                                pause_ns > timeout_ns ? pause_ns : timeout_ns)
+                                : job->snapshots.requested_ns;
+}
 
 // The first delay lets a finish take the snapshots instead, which needs no extra record. It doubles
 // so that a coordinator that is slow or broken is not flooded.
@@ -332,40 +421,38 @@ static int64_t request_deadline(const struct recoup_job *job)
     if (repair->needed_take <= repair->completed_take || !recoup__store_protected(job->store)) {
         return RECOUP_NEVER;
     }
-    int64_t timeout_ns = job->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT];
-    int64_t pause_ns = job->options.snapshot_min_pause_ns;
-    int64_t due_ns = recoup__later(job->snapshots.last_ns, RETRY_FIRST_NS << repair->retries);
+    int64_t from_ns = job->snapshots.n_failed > 0 ? job->snapshots.requested_ns : pause_end(job);
+    int64_t due_ns = recoup__later(from_ns, RETRY_FIRST_NS << repair->retries);
 
-    if (job->snapshots.taken) {
-        due_ns = recoup__later(due_ns, pause_ns > timeout_ns ? pause_ns : timeout_ns);
-    }
     // Snapshots that cannot be saved yet would be wasted. The step that changes this follows up.
-    if (due_ns <= job->now_ns && !recoup__store_can_save(job->store, repair->blocked_bytes)) {
-        return RECOUP_NEVER;
-    }
-    return due_ns;
+    return due_ns <= job->now_ns && !can_begin(job) ? RECOUP_NEVER : due_ns;
 }
 
 static int request(struct recoup_job *job)
 {
     const uint32_t *coordinators;
-    uint32_t n = recoup__snapshots_list(&job->snapshots, RECOUP_NONE, &coordinators);
+    bool is_retry = job->now_ns < pause_end(job);
+    uint32_t n = is_retry ? recoup__snapshots_list_failed(&job->snapshots, &coordinators)
+                          : recoup__snapshots_list(&job->snapshots, RECOUP_NONE, &coordinators);
 
     if (recoup__actions_reserve(&job->actions, n) != 0) {
         return RECOUP_ENOMEM;
     }
-    job->repair.missed_take = recoup__job_take_snapshots(job, coordinators, n);
+    job->repair.missed_take = recoup__job_take_snapshots(job, coordinators, n, is_retry);
     job->repair.retries = smaller(job->repair.retries + 1, RETRY_DOUBLINGS);
+    persist_soon(job);
     return 0;
+}
+
+static int64_t earlier(int64_t a_ns, int64_t b_ns)
+{
+    return a_ns < b_ns ? a_ns : b_ns;
 }
 
 int64_t recoup__repair_deadline(const struct recoup_job *job)
 {
-    int64_t save_ns = save_deadline(job);
-    int64_t request_ns = request_deadline(job);
-
     RECOUP_ASSERT(job->repair.is_on && job->phase == RECOUP_PHASE_RUNNING);
-    return save_ns < request_ns ? save_ns : request_ns;
+    return earlier(earlier(save_deadline(job), persist_deadline(job)), request_deadline(job));
 }
 
 int recoup__repair_continue(struct recoup_job *job, bool is_timer)
@@ -373,6 +460,7 @@ int recoup__repair_continue(struct recoup_job *job, bool is_timer)
     RECOUP_ASSERT(job->repair.is_on && job->phase == RECOUP_PHASE_RUNNING);
     int rc = save_deadline(job) <= job->now_ns ? save(job) : 0;
 
+    rc = rc == 0 && persist_deadline(job) <= job->now_ns ? persist(job) : rc;
     // In any other step, the host may be in the middle of changing a coordinator.
     return rc == 0 && is_timer && request_deadline(job) <= job->now_ns ? request(job) : rc;
 }

@@ -4,14 +4,17 @@
 // triggers one.
 //
 // Normally a finish asks for snapshots, and its record waits for them. If one fails or is late, the
-// record is written alone. Two mechanisms then complete the log:
+// record is written alone. Three mechanisms then complete the log:
 //
 //   - The job keeps the newest snapshot of each coordinator anyway (snapshot.h). Whenever one
 //   covers
 //     more than the log does, it is saved. A late snapshot thus needs no deadline and no memory of
 //     its own.
 //   - While finishes remain uncovered, a timer asks for new snapshots, which are saved in the same
-//     way.
+//     way. Before the pause is over, it asks only those that have failed.
+//   - A recovery point makes the store persist the log. If it stays incomplete, the log is
+//   persisted
+//     without it, so that one coordinator cannot hold up the other stages.
 //
 // A snapshot is saved by repeating the FINISHED record of the newest finish that it covers. A
 // repeated finish keeps its place in the replay, so the snapshot covers exactly the right finishes.
@@ -32,7 +35,10 @@ struct recoup__repair {
     uint32_t shuffle_take;   // whose snapshot of the shuffle master was saved
     uint32_t retries;        // requests by the timer since completed_take changed
     uint64_t boundary_event; // of the last checkpoint
-    uint64_t blocked_bytes;  // of the record that found no room in the queue
+    uint64_t blocked_bytes;  // of the record that found no room; only in recordings of version 7
+    uint64_t wanted_event;   // the last one that should be durable by persist_ns
+    uint64_t persisted_event; // the last one that a queued record will make durable
+    int64_t persist_ns;
     int64_t interval_end_ns; // of the limit on how often snapshots are saved
     uint32_t passes_left;    // until then
 };
@@ -46,15 +52,15 @@ void recoup__repair_missed(struct recoup_job *job, uint32_t take);
 void recoup__repair_completed(struct recoup_job *job, uint32_t take);
 // A take is a recovery point once the event `carrier` is durable.
 void recoup__repair_point(struct recoup_job *job, uint32_t take, uint64_t carrier);
-// A snapshot has arrived. `fits`: it was small enough to be kept.
-void recoup__repair_delivered(struct recoup_job *job, bool fits);
+// A snapshot has arrived.
+void recoup__repair_delivered(struct recoup_job *job);
 // A checkpoint has queued its boundary. `replaces`: the log before it no longer counts.
 void recoup__repair_boundary(struct recoup_job *job, bool replaces);
 
 // When recoup__repair_continue() has work next, or RECOUP_NEVER. Only with `is_on`.
 int64_t recoup__repair_deadline(const struct recoup_job *job);
-// Saves snapshots, and with `is_timer` asks for new ones, as far as that is due. Only with `is_on`.
-// After RECOUP_ENOMEM, a later call does the rest.
+// Saves snapshots, persists the log, and with `is_timer` asks for new ones, as far as that is due.
+// Only with `is_on`. After RECOUP_ENOMEM, a later call does the rest.
 int recoup__repair_continue(struct recoup_job *job, bool is_timer);
 
 // The greatest take for which the snapshots of a stage's coordinators are durable.

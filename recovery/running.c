@@ -160,7 +160,7 @@ int recoup__job_subtask_finished(struct recoup_job *job, const struct recoup_eve
     if (is_due && n == 0) {
         job->snapshots.taken = false; // they are taken as soon as the checkpoint permits
     }
-    uint32_t take = n > 0 ? recoup__job_take_snapshots(job, coordinators, n) : 0;
+    uint32_t take = n > 0 ? recoup__job_take_snapshots(job, coordinators, n, false) : 0;
     if (take != 0 && *sequence == 0) {
         recoup__repair_missed(job, take);
     }
@@ -195,42 +195,84 @@ int recoup__job_subtasks_failed(struct recoup_job *job, const struct recoup_even
     return recoup__job_reset(job, true, sequence);
 }
 
+// Passes a snapshot to the record that may wait for it. RECOUP_ENOMEM changes nothing.
+static int deliver(struct recoup_job *job, const struct recoup_event *event, bool failed)
+{
+    int rc = recoup__actions_reserve(&job->actions, RECOUP__STORE_ACTIONS);
+
+    if (rc == 0 && recoup__job_records(job)) {
+        job->is_delivering = !job->replays_version_6;
+        rc = recoup__store_snapshot(job->store, &job->actions, job->now_ns,
+                                    event->snapshot.snapshot, event->snapshot.coordinator, failed,
+                                    failed ? NULL : event->snapshot.data,
+                                    failed ? 0 : event->snapshot.size);
+        job->is_delivering = false;
+    }
+    return rc;
+}
+
+static int take_failure(struct recoup_job *job, const struct recoup_event *event)
+{
+    int rc = deliver(job, event, true);
+
+    if (rc != 0 || recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0) {
+        return rc;
+    }
+    if (job->repair.is_on && !job->replays_version_7) {
+        recoup__snapshots_want_retry(&job->snapshots, event->snapshot.coordinator,
+                                     event->snapshot.snapshot);
+    } else {
+        recoup__snapshots_failed(&job->snapshots, event->snapshot.coordinator);
+    }
+    return 0;
+}
+
+// A retry before the next pause would not help. The report interrupts logging, and the checkpoint
+// that follows cannot save the snapshot either. Repairs therefore make the report instead of the
+// store, and only once.
+static int take_oversize(struct recoup_job *job, const struct recoup_event *event)
+{
+    bool is_repaired = job->repair.is_on && !job->replays_version_7;
+    int rc = deliver(job, event, is_repaired);
+
+    if (rc != 0) {
+        return rc;
+    }
+    // Otherwise, if a record waited for it, the store has stopped logging and thereby reported it.
+    if (is_repaired ? recoup__snapshots_oversize(&job->snapshots, event->snapshot.coordinator)
+                    : recoup__store_protected(job->store)) {
+        job->repair.has_oversize = true;
+    }
+    recoup__repair_delivered(job);
+    return 0;
+}
+
 int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *event)
 {
     uint32_t take = event->snapshot.snapshot;
     uint32_t coordinator = event->snapshot.coordinator;
-    const void *data = event->snapshot.data;
     size_t size = event->snapshot.size;
+    void *buffer;
     RECOUP_ASSERT(event->type == RECOUP_EVENT_SNAPSHOT);
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_RUNNING);
     if (!recoup__snapshots_known(&job->snapshots, take, coordinator) ||
-        (!event->snapshot.failed && size > 0 && data == NULL)) {
+        (!event->snapshot.failed && size > 0 && event->snapshot.data == NULL)) {
         return RECOUP_EINVAL;
     }
-    bool fits = size <= recoup__store_snapshot_bytes_max(job->store);
-    // The store reports one that is too large, and a retry before the next pause would not help.
-    bool failed = event->snapshot.failed || (!fits && job->replays_version_5);
-    int rc = failed || !fits ? 0 : recoup__snapshots_reserve(&job->snapshots, coordinator, size);
-    if (rc == 0) {
-        rc = recoup__actions_reserve(&job->actions, RECOUP__STORE_ACTIONS);
+    if (event->snapshot.failed) {
+        return take_failure(job, event);
     }
-    if (rc == 0 && recoup__job_records(job)) {
-        job->is_delivering = !job->replays_version_6;
-        rc = recoup__store_snapshot(job->store, &job->actions, job->now_ns, take, coordinator,
-                                    failed, failed ? NULL : data, failed ? 0 : size);
-        job->is_delivering = false;
+    if (size > recoup__store_snapshot_bytes_max(job->store)) {
+        return job->replays_version_5 ? take_failure(job, event) : take_oversize(job, event);
     }
+    int rc = recoup__snapshots_reserve(&job->snapshots, coordinator, take, size, &buffer);
+    rc = rc == 0 ? deliver(job, event, false) : rc;
     if (rc != 0) {
+        recoup__release(&job->memory, buffer, size);
         return rc;
     }
-    if (!failed) {
-        recoup__repair_delivered(job, fits);
-    }
-    if (!failed && fits) {
-        recoup__snapshots_keep(&job->snapshots, coordinator, take, data, size);
-    } else if (failed && recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0) {
-        recoup__snapshots_failed(&job->snapshots, coordinator);
-    }
+    recoup__repair_delivered(job);
+    recoup__snapshots_keep(&job->snapshots, coordinator, take, event->snapshot.data, size, buffer);
     return 0;
 }
 

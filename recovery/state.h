@@ -57,6 +57,9 @@ struct recoup__saved {
     uint32_t take;
     uint32_t durable_take; // of earlier ones, which were durable by then
     uint64_t event;        // that carries them
+    // Of earlier ones that were still on their way. In a busy job, the last ones always are.
+    uint32_t pending_take;
+    uint64_t pending_event;
 };
 
 struct recoup__stage {
@@ -71,7 +74,8 @@ struct recoup__stage {
     uint32_t last_take; // the greatest take among them
     uint8_t *marks;     // scratch of closure.h and coverage.h; all zero between their calls
     struct recoup__saved saved;
-    bool is_discarded; // see recoup__coverage_mark_discarded()
+    uint32_t n_discard_causes; // see recoup__coverage_count_discard_causes()
+    uint64_t discard_causes;   // its scratch
     bool holds_back;   // it has consumed partitions that wait for a discarded stage (release.h)
 };
 

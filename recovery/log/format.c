@@ -331,6 +331,14 @@ void recoup__scanner_release(struct recoup__scanner *scanner)
     memset(scanner, 0, sizeof *scanner);
 }
 
+void recoup__scanner_shrink(struct recoup__scanner *scanner)
+{
+    struct recoup__memory *memory = scanner->memory;
+
+    recoup__scanner_release(scanner);
+    recoup__scanner_init(scanner, memory);
+}
+
 void recoup__scanner_begin(struct recoup__scanner *scanner, const struct recoup__format *format)
 {
     RECOUP_ASSERT(scanner->memory != NULL);

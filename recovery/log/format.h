@@ -131,6 +131,8 @@ struct recoup__scanner {
 
 void recoup__scanner_init(struct recoup__scanner *scanner, struct recoup__memory *memory);
 void recoup__scanner_release(struct recoup__scanner *scanner);
+// Frees the buffer, which has grown to the largest record. The scanner can begin another file.
+void recoup__scanner_shrink(struct recoup__scanner *scanner);
 
 // Begins a new file.
 void recoup__scanner_begin(struct recoup__scanner *scanner, const struct recoup__format *format);

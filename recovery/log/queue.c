@@ -5,6 +5,7 @@
 
 #define BLOCK_SIZE ((size_t)64 << 10)
 #define FREE_MAX 4u  // blocks of usual size that are kept
+#define KEPT_SIZE_MAX (FREE_MAX * BLOCK_SIZE) // of an unused block
 
 struct recoup__block {
     struct recoup__block *next;
@@ -230,6 +231,30 @@ void recoup__queue_clear(struct recoup__queue *queue)
     }
     RECOUP_ASSERT(queue->bytes == 0);
     RECOUP_ASSERT(recoup__queue_front(queue) == NULL);
+}
+
+void recoup__queue_shrink(struct recoup__queue *queue)
+{
+    struct recoup__block **link = &queue->free;
+
+    if (queue->n == 0 && queue->tail != NULL && queue->tail->size > KEPT_SIZE_MAX) {
+        release_list(queue, queue->tail);
+        queue->head = queue->tail = NULL;
+        queue->ready = 0;
+    }
+    // Room that was reserved for a record which then was not queued.
+    while (*link != NULL) {
+        struct recoup__block *block = *link;
+
+        if (block->size <= KEPT_SIZE_MAX) {
+            link = &block->next;
+            continue;
+        }
+        *link = block->next;
+        queue->n_free--;
+        queue->ready = 0;
+        recoup__release(queue->memory, block, block->size);
+    }
 }
 
 uint32_t recoup__queue_idle(const struct recoup__queue *queue, struct recoup__idle *idle)

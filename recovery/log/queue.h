@@ -13,7 +13,6 @@
 #define RECOUP__TASK_POINT (1u << 18)     // carries a recovery point
 #define RECOUP__TASK_NEW_FILE (1u << 19)  // must be the first record of its file
 #define RECOUP__TASK_END (1u << 20)       // ends a checkpoint
-#define RECOUP__TASK_STATE (1u << 21)     // part of a checkpoint's state
 #define RECOUP__TASK_PREFACE (1u << 22)   // its whole file rests on it
 
 struct recoup__task {
@@ -62,6 +61,8 @@ struct recoup__task *recoup__queue_front(const struct recoup__queue *queue);  //
 struct recoup__task *recoup__queue_second(const struct recoup__queue *queue);  // NULL: none
 void recoup__queue_pop(struct recoup__queue *queue);
 void recoup__queue_clear(struct recoup__queue *queue);
+// Frees the large blocks that hold nothing. That ends all reservations.
+void recoup__queue_shrink(struct recoup__queue *queue);
 // The room behind the last task and that of a free block; returns how many of the two there are.
 uint32_t recoup__queue_idle(const struct recoup__queue *queue, struct recoup__idle *idle);
 

@@ -122,6 +122,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->keeps_later_points = recording_version <= 4;
     store->replays_version_5 = recording_version <= 5;
     store->replays_version_6 = recording_version <= 6;
+    store->replays_version_7 = recording_version <= 7;
     store->drops_late_waits = store->drops_late_waits && recording_version > 6;
     store->minds_every_gap = recording_version <= 3;
 }
@@ -401,8 +402,11 @@ int recoup__store_io(struct recoup__store *store, struct recoup__actions *action
     }
     if (!reading) {
         ended_operation(store, now_ns, event);
+    } else if (store->reader.phase == RECOUP__READER_DONE) {
+        recoup__scanner_shrink(&store->reader.scanner);
     }
     leave(store, now_ns);
+    recoup__queue_shrink(&store->writer.queue);
     return 0;
 }
 
@@ -473,8 +477,7 @@ int recoup__store_write(struct recoup__store *store, struct recoup__actions *act
     int error;
 
     *sequence = 0;
-    RECOUP_ASSERT((flags & ~(RECOUP__WRITE_CUT | RECOUP__WRITE_BOUNDARY | RECOUP__WRITE_DURABLE))
-                  == 0);
+    RECOUP_ASSERT(flags < 2 * RECOUP__WRITE_STATE);
     if (refused(store)) {
         return 0;
     }
@@ -649,7 +652,14 @@ bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes)
     return recoup__store_protected(store) &&
            (store->writer.checkpoint != RECOUP__CHECKPOINT_STREAM ||
             !store->writer.checkpoint_bounded) &&
-           (waiting == 0 || waiting + bytes <= store->limits.waiting_bytes / 2);
+           (!store->replays_version_7 || waiting == 0 ||
+            waiting + bytes <= store->limits.waiting_bytes / 2);
+}
+
+bool recoup__store_has_state_backlog(const struct recoup__store *store)
+{
+    return store->writer.state_waiting > store->limits.waiting_bytes / 2 &&
+           !store->replays_version_7;
 }
 
 // ---------------------------------------------------------------------------------------------

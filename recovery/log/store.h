@@ -188,6 +188,9 @@ int64_t recoup__store_deadline(const struct recoup__store *store);  // RECOUP_NE
     (1u << 1)  // belongs to the stage end before it (an INITIALIZED record)
 #define RECOUP__WRITE_DURABLE                                                                      \
     (1u << 2)  // becomes durable as soon as possible, whatever the policies
+// Repeats what the job keeps anyway, as a checkpoint's state does. It does not count against
+// limits.waiting_bytes, so events cannot crowd it out, nor can it displace them.
+#define RECOUP__WRITE_STATE (1u << 3)
 // (A record that carries the shuffle master's snapshot is a recovery point by itself, without a
 // flag.)
 
@@ -283,9 +286,12 @@ uint64_t recoup__store_accepted(const struct recoup__store *store);
 bool recoup__store_has_given_up(const struct recoup__store *store);
 // Whether snapshots of `bytes` are within limits.waiting_bytes by themselves.
 bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes);
-// Whether a record of `bytes` can be accepted now without displacing events. It must not come
-// between the boundary of a checkpoint and its end, where finishes still change their places.
+// Whether a record of RECOUP__WRITE_STATE can be accepted now. It must not come between the
+// boundary of a checkpoint and its end, where finishes still change their places. Its `bytes`
+// matter only in recordings of version 7.
 bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes);
+// Whether such records fill half of limits.waiting_bytes, so that no more should be begun.
+bool recoup__store_has_state_backlog(const struct recoup__store *store);
 // Interrupts logging with RECOUP_ELIMIT because snapshots are too large. RECOUP_ENOMEM.
 int recoup__store_report_oversize(struct recoup__store *store, struct recoup__actions *actions,
                                   int64_t now_ns);

@@ -208,9 +208,10 @@ struct recoup__writer {
     bool checkpoint_filling;  // on_checkpoint is being called
     bool checkpoint_bounded;  // the boundary is accepted: later snapshots do not matter to it
     uint32_t checkpoint_points;    // recovery points begun since BEGIN, up to the boundary
-    uint64_t checkpoint_waiting;   // bytes of state in the queue
+    uint64_t state_waiting;        // bytes of state in the queue, also of RECOUP__WRITE_STATE
     uint64_t checkpoint_step;      // bytes of state accepted in this step
     uint64_t checkpoint_need;      // a record that found no room; 0: there is room
+    uint64_t checkpoint_probe;     // the record that must be stored before the state; 0: none
     int64_t checkpoint_begin_ns;
     uint32_t checkpoint_file;
     uint64_t checkpoint_end;
@@ -264,6 +265,7 @@ struct recoup__store {
     bool minds_every_gap;    // likewise
     bool replays_version_5;  // likewise, or an earlier one
     bool replays_version_6;  // likewise
+    bool replays_version_7;  // likewise
     bool drops_late_waits;   // see struct recoup__store_config
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call
@@ -417,7 +419,7 @@ int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t s
 void recoup__writer_control(struct recoup__store *store, int64_t now_ns,
                             const struct recoup__record *record, uint32_t flags);
 void recoup__checkpoint_start(struct recoup__store *store, int64_t now_ns, bool rearms);
-// True if no finish before the boundary still waits for the snapshots that cover it.
+// True if the storage works, and no finish before the boundary still waits for its snapshots.
 bool recoup__checkpoint_settled(const struct recoup__store *store, int64_t now_ns);
 // True if more of the state may be written now.
 static inline bool recoup__checkpoint_may_fill(const struct recoup__store *store, int64_t now_ns)

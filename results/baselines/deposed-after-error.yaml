@@ -4,58 +4,59 @@ baseline: deposed-after-error
 scenario: 9c4dbcef7148d1a5cd3e8ded03cc20ec
 scenario-file: '../../scenarios/library/deposed-after-error.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '9d4408a00c0acc9b'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1996
-    fingerprint: d82865d69a1a639c5e26cb836bfab959
+    events: 1991
+    fingerprint: 7a1a9298837838f48b3a9fbb5eb0d66a
     layers:
-      F1: 30dcd329aad6432a796a0d0e2caaff9d
-      F2: ee7ecdd555e33de2baa51c15401fcbde
-      F3: 3e4a8bee2e7567acb4a5416358b99bf4
+      F1: 72f7a28baf32f881b71c1a64d312b22f
+      F2: 24b0c02dbd7e3077d80d5d70854ac5b8
+      F3: 76db46634741dabeb9bfe910a146ad9c
       F4: c15cedf08ea3dd749bfb36ee52be65ef
-      F5: 55727de45fd6a6a5e247fa903e499f11
-      F6: 4959b5187a49cf6678a2cd2f8dd1ddc0
+      F5: f02dd3a5f2091060afb744d6c8cb5bff
+      F6: c010e6d405d99bd917cf297a4805ff13
     spacing: 64
     points: [
-      2dab2e122fe54c86, 8b7b20ca4d726cdc, 3b2e688ec0da2172, 5d5335f9cd1e7b41,
-      f1a27a7b314e586d, 07fa53325df268df, dfdfe98e033003d7, f927cfca26bb4a23,
-      6ae9c7b332f1609b, 659d2f984f447f06, 44fa96611b76fbd6, 236eb209fe5638d0,
-      870126b4ab6501b4, d65c07886206c64f, 87174454b667f303, b918c8cbc4793246,
-      334596cdcc81e818, 430aee18aa7e6bea, e1ab0942cb7c2eb8, 334e40e22efc9dd1,
-      a20b4484f630fa05, e53d09134247580b, 3b444260e36bb8f0, db5160612e0461df,
-      6581fbd60718ea03, 8042785ed34c2d30, 4f8847b5f30d2278, f6b7bf65aea2c31b,
-      ff9cd9fb62cce64a, c3c7ddc7f98a9f53, 8ea1a9538fb5ce33]
+      2dab2e122fe54c86, 8b7b20ca4d726cdc, 3b2e688ec0da2172, 6eb12c8f40b44fcd,
+      076a5b012c94c959, c80722f54b97ce11, 5eac69dad94c703c, c155b915a6250d80,
+      657d56a17be9deb8, 9c1ae8b878693fcc, 63894b61a99e0bb1, 71b59bcd9ca57eab,
+      ccdf3e7773179bb5, 21f2335258af60bd, 34c55eac5485313f, 0b1208b00cbe4575,
+      8428371f116130cf, e8fe6e1e33f51683, f472c1267b834cf9, 8a56412c4ba1f354,
+      a132bea715ed61eb, 87a39334dc35e31d, e328ab5e8eedebd1, 5f2d483041c02f5f,
+      5d1ffcbd67c2b918, 69b96786bc102fe8, 8b7924feaad68d2e, 622d881116a7f8fc,
+      2234c85bdf7904df, 4bcef56cfba8fe14, e0d62b3a0a31beee]
 metrics:
-  events: {values: [1996], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [358126113364], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1991], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [358126897296], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [32589493228], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [32589493228], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [32590277160], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [32590277160], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [395], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [16], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [9377873862], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [9378657794], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [16], better: lower, tolerance: 1%, gate: true}
   busy: {values: [7581514485418], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [537614563301], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [21609803010], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [915], better: neither, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [659], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [1472875], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [227], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [227], better: lower, tolerance: 1%, gate: false}
+  io-event-store-appends: {values: [228], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [228], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [16], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [32], better: neither, tolerance: 1%, gate: false}
@@ -65,16 +66,16 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [16], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [16], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [239], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [227], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [240], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [228], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [8], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [13], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [307], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [308], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [342748239502], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [9157185843], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [9157969775], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -4,9 +4,9 @@ baseline: frame-size
 scenario: 6fff7d97858c5e9fb57c0e924435efd1
 scenario-file: '../../scenarios/frame-size.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '9d4408a00c0acc9b'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED

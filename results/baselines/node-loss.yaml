@@ -5,9 +5,9 @@ scenario: d6bb47fc05e99602936331a9660cf541
 scenario-file: '../../scenarios/node-loss.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.8.0'
-model: 12
-source-digest: '9d4408a00c0acc9b'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
@@ -24,6 +24,7 @@ reasons:
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED

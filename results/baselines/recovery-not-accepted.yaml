@@ -4,9 +4,9 @@ baseline: recovery-not-accepted
 scenario: 4459a07193cddb5f70d2c050c3ec5cdd
 scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '02b2ed417d7a31a2'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -35,27 +35,28 @@ reasons:
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 2239
-    fingerprint: 0677f9f80c82d925e2289a99659a463a
+    events: 2199
+    fingerprint: ffb22da8d3c82ca436849d042d358516
     layers:
-      F1: 7a2b6eee326d6b48468d46dc0c548133
+      F1: ff63ffd716a8ec889f3871677c5d0df0
       F2: 83d58190aba44674fdbe56a397cf821e
-      F3: 80352699de47c8e0ab44b189d7d709cf
+      F3: e8c4ada6c64ff900b55553819e51e1c1
       F4: ffc7e31cd33062204ac6580f410050a4
       F5: c11b9db23658510b92c839b176103e7f
-      F6: 029ed91ab522b6b72d8d74d6af49ddc3
+      F6: 0af2850654c6f7bb43bc57da4e7f3113
     spacing: 128
     points: [
       0452bb504cd5939a, e8d1bd544cd5939a, b9f21dc84cd5939a, af468e054cd5939a,
-      24dc21ec88cf91fa, e17f675d88cf91fa, 6a70f470f41981fb, e6a5aee1c8115f0e,
-      7bd6857fada3ea37, afb0242b5c0ab796, 0f86ac705c0ab796, e0ff795e5c0ab796,
-      7955e13d5c0ab796, fec757c05c0ab796, ef4c18675c0ab796, 02f8f1ed5c0ab796,
-      d45392c75c0ab796]
+      24dc21ec88cf91fa, e17f675d88cf91fa, 3b8e32c7badf1daf, af61db91e6868f35,
+      7202866f062da784, bcd6aed82cf30d49, 107dd5432cf30d49, d43f22d82cf30d49,
+      cb2476132cf30d49, ce91758b2cf30d49, ac91ec182cf30d49, 8bdb2e2e2cf30d49,
+      33e9f23b2cf30d49]
 metrics:
-  events: {values: [2239], better: neither, tolerance: 1%, gate: false}
+  events: {values: [2199], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520842925], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59035489622], better: lower, tolerance: 1%, gate: false}
   delay: {values: [386485353303], better: lower, tolerance: 1%, gate: true}
@@ -72,7 +73,7 @@ metrics:
   useful: {values: [1809429746839], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1710129534269], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [59300212570], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [976], better: neither, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [302], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [164323], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [5], better: lower, tolerance: 1%, gate: false}

@@ -4,9 +4,9 @@ baseline: slow-snapshots
 scenario: c8b5c9454efe76e09cff367d56d62010
 scenario-file: '../../scenarios/library/slow-snapshots.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '591f81d4e55569d5'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
@@ -16,51 +16,52 @@ reasons:
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1930
-    fingerprint: faa73c05ab1156983ddad9d7846a6387
+    events: 1935
+    fingerprint: db713d735c27f24f7ddfee57f50f6cca
     layers:
-      F1: 1bc779d75fde685c6d29203ef859ab7c
-      F2: 3dac4c999d6e0cc67a3d16a970902bba
-      F3: de22bee8ad545ffc65de90ce5e403ed9
-      F4: e29d7dc1f566e74c41820e1deaaab712
-      F5: 4975f314e2c46cbee47c9b9092ef51f3
-      F6: 8fb62fc83b1b38e0b12f853ba21f0384
+      F1: 15d2a82ade030069ba48d172161d178e
+      F2: f06ad971b9be72668a5aa6101942605b
+      F3: f62e466179199ee23ce057af128501a8
+      F4: 47f753bfe970a8938b34f0eae969c138
+      F5: 49799896a32340dee5254970b8899e59
+      F6: 3912f8fedba4feed24d584b0e70409a3
     spacing: 64
     points: [
-      d0a8a8438c870b9b, 0bfaf8dd54284830, c98829e2fad3d25d, fd67c2f5ad5c3360,
-      ebaa83d448ac63cf, e7956510c7afc9dd, afa84b315de1909e, b77aea0494f3bd59,
-      9b6a659d766a00c8, 4fb5b13ec21e5e3f, d93af665cdd29d0e, 19b64a832944f7d6,
-      f51e897d83da0616, b69f0e71607a66aa, 40e6db2929ce2bb7, 9ec1ccd1b0e7b4a3,
-      3226fd2c83029152, 93e0a9cdf3397ae9, 4abef51c2df19692, 0862951f655e6a79,
-      73dbac35057f9094, 910f02773842bf26, 3857bfa8ea53c927, 1f3e47c46a0f3ed9,
-      cfc624b0d23d3c89, ea7bce2ab8888d42, 89752647dac06992, ae4d9027534e46d9,
-      21ff96e46a5eef02, 597ea5822c8ea0f3]
+      d0a8a8438c870b9b, 0bfaf8dd54284830, c98829e2fad3d25d, d523cb99ad5c3360,
+      d851b08648ac63cf, ee902f49c7afc9dd, 68e5eab95de1909e, e27cf0e194f3bd59,
+      3e202f42766a00c8, 077ab357c21e5e3f, 60f1f1f2cdd29d0e, 3ff82a552944f7d6,
+      a330e08983da0616, 393ed91c607a66aa, fcf61d1f29ce2bb7, 37e7282cb0e7b4a3,
+      af1abb9e26cb5d18, 3c774c899585f72d, d7a09a7f78ab3679, 1ef4a367f05997ff,
+      dcc82a2a0d10fc81, bbc925ac9f187571, 6dde5df2b68a0495, 4779cfadd104bdff,
+      5157529e481e7b03, 15c224724cb6a2fb, 9fabec9db32eb61a, 30a2949fdc732917,
+      0a62600c80c0b455, 0964706561a02363]
   - seed: 3
     state: FINISHED
-    events: 1909
-    fingerprint: 13f081ff48f0134766e0aabbc608409a
+    events: 1912
+    fingerprint: f73a114ba4a5d3b00771bec7628d37c2
     layers:
-      F1: 099fb8897d33758eca9a26ab974cab5b
-      F2: 2b045dad53fb895b826a2d3bc54a04c2
-      F3: 66cfeeb50d713ead4eaea4f68e10b139
-      F4: 1c29081a268a52c1b7b2fd6f00e8c78f
-      F5: 0085daf5ee780e2a7bf387bbcad189b0
-      F6: 34926b7f30b474a095acd9f5ba20481a
+      F1: 79f6af3f90d98f919d4d137933de2937
+      F2: 2ce237dc12a6298b484d60748205d7be
+      F3: d8f1c07364acb25947d1cd8c6218085f
+      F4: 2a49d215537e81e43f68bda53e37b503
+      F5: abc458794813617122148f9d6e1f38c5
+      F6: bc0bf484e5f06d477161f619bfaafea0
     spacing: 64
     points: [
-      4dad16c4fc6af929, 89fe55a4e1806342, 4a44083078866e44, a75d6bc0a27c0f6a,
-      c8c59885f8948155, b9a6aaa07f84abb0, 2d6dc2efa44f4868, c289b5e473964e61,
-      d2f25b0270e98bbe, a7e698220b0685e5, cdd4f10b3d209578, 7808834efb5b0581,
-      1b1edeaa7f35c06f, 835d5e29e6f01d43, ad68c998d0049362, a5f81d8ad7dd097c,
-      fa43efe1f28f663a, ea109ac466ca1a18, c45b4c2f855e8abf, 5ec1d6ec22365950,
-      830e0a5041a6c867, 1b5d86360fae0117, b9f48d199b009b10, 4b81eae24e0f4220,
-      b794370162d8e758, 4181336805e57b8a, c57afc3473260a85, b24bf33cad03433b,
-      eba7ea0f8c3be71b]
+      4dad16c4fc6af929, f5d30870e1806342, 4ab353b478866e44, c8a7d406a27c0f6a,
+      74fd1cc6f8948155, 810903827f84abb0, 2c071e80a44f4868, 7ca23b2473964e61,
+      cb12f4c770e98bbe, 28d52fd90b0685e5, 4408c2bd3d209578, baf2a4d9fb5b0581,
+      080fce0c7f35c06f, 35c4ffe6e6f01d43, a6735d46d0049362, e4b0f137f6ac67c7,
+      a8c317b9b7d47cad, 2d953bcfde5cf7f9, 75d72b2b2de467eb, 7ecec763881f90ab,
+      b478fc6c63d7d4ff, 45c08086afa59b70, 3c50c1e8d9fb5957, 81268251591b16c7,
+      95134fc228b15052, 1ec8b17e35ad8b8e, a1b1e78d2390ea66, 65b7c60a42e99bd5,
+      6a59417749fadd14]
 metrics:
-  events: {values: [1930, 1909], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1935, 1912], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [382312795535, 390175123523], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136, 334996007018], better: lower, tolerance: 1%, gate: false}
   delay: {values: [56776175399, 55179116505], better: lower, tolerance: 1%, gate: true}
@@ -77,26 +78,26 @@ metrics:
   useful: {values: [7043899922117, 7121774084817], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [900119132181, 825394804757], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [232094913378, 281001518425], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [633, 590], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1128329, 994896], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [243, 230], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [243, 230], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [630, 591], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [1127534, 995153], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [243, 231], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [243, 231], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0, 0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5, 5], better: lower, tolerance: 1%, gate: false}
-  io-event-store-snapshots: {values: [34, 32], better: neither, tolerance: 1%, gate: false}
-  io-event-store-snapshot-bytes: {values: [1216384, 1212288], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [32, 32], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [1212288, 1212288], better: lower, tolerance: 1%, gate: false}
   io-replay-bytes: {values: [632569, 513605], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [3, 3], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5, 5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [243, 230], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [243, 230], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [243, 231], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [243, 231], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0, 0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3, 3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [271, 258], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [270, 259], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0, 0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [363755087944, 369803681026], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [32277807, 778357585], better: lower, tolerance: 1%, gate: true}

@@ -4,14 +4,15 @@ baseline: snapshot-of-reset-subtask
 scenario: 0b9211e2655f8689ad288445a0bbf936
 scenario-file: '../../scenarios/library/snapshot-of-reset-subtask.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '9d4408a00c0acc9b'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,9 +4,9 @@ baseline: storage-outage
 scenario: b001a5b88547b8d0f2315df250fca4c0
 scenario-file: '../../scenarios/storage-outage.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '9d4408a00c0acc9b'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
   - {recoup: '0.5.0', why: 'YARN starts processes as measured, and subtasks run on during a pause.'}
@@ -16,6 +16,7 @@ reasons:
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,9 +4,9 @@ baseline: unsynced-files
 scenario: 6235423bc0292ac88420d6f30891d1c8
 scenario-file: '../../scenarios/library/unsynced-files.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '02b2ed417d7a31a2'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
@@ -14,6 +14,7 @@ reasons:
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 3
     state: FINISHED

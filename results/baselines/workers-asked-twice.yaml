@@ -4,9 +4,9 @@ baseline: workers-asked-twice
 scenario: 55dfe68c6f80ad0b1d128e03c6f4d7ff
 scenario-file: '../../scenarios/workers-asked-twice.yaml'
 not-simulated: []
-recoup: '0.8.0'
-model: 12
-source-digest: '9d4408a00c0acc9b'
+recoup: '0.9.0'
+model: 13
+source-digest: '43095517921141fe'
 reasons:
   - {recoup: '0.2.0', why: 'Recovery as seen on Flink 1.20.5: lost inputs are missed when they are read, workers may be asked twice, new masters start in 0.5 to 2 s'}
   - {recoup: '0.2.0', why: 'Under flink-1.20 the records of the event log are as long as those that Flink 1.20.5 wrote'}
@@ -28,6 +28,7 @@ reasons:
   - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
   - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
   - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
+  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FAILED

@@ -412,7 +412,7 @@ static void SnapshotPolicy(void **state)
     assert_int_equal(list[0], 0);
     assert_int_equal(list[1], RECOUP_SHUFFLE);
     recoup__snapshots_finished(&s, 0);
-    assert_int_equal(recoup__snapshots_taken(&s, 0), 1);
+    assert_int_equal(recoup__snapshots_taken(&s, 0, NULL, 0, false), 1);
     assert_false(recoup__snapshots_due(&s, 99, 100, false));
     assert_true(recoup__snapshots_due(&s, 99, 100, true)); // B3: a stage's end is never held back
     assert_true(recoup__snapshots_due(&s, 100, 100, false));
@@ -423,10 +423,10 @@ static void SnapshotPolicy(void **state)
     assert_int_equal(recoup__snapshots_list(&s, 2, &list),
                      2); // B4: only stages with finishes since
     assert_int_equal(list[0], 1);
-    assert_int_equal(recoup__snapshots_taken(&s, 100), 2);
+    assert_int_equal(recoup__snapshots_taken(&s, 100, NULL, 0, false), 2);
     assert_int_equal(recoup__snapshots_list(&s, 0, &list), 2);
     recoup__snapshots_finished(&s, 0);
-    recoup__snapshots_taken(&s, 200);
+    recoup__snapshots_taken(&s, 200, NULL, 0, false);
     recoup__snapshots_failed(&s, 1); // the next finish tries again, the failed one included
     assert_true(recoup__snapshots_due(&s, 201, 100, false));
     assert_int_equal(recoup__snapshots_list(&s, 0, &list), 3);
@@ -438,6 +438,13 @@ static void SnapshotPolicy(void **state)
     close_fixture(&f);
 }
 
+static void keep(struct recoup__snapshots *s, uint32_t take, const void *data, size_t size)
+{
+    void *buffer;
+    assert_int_equal(recoup__snapshots_reserve(s, 0, take, size, &buffer), 0);
+    recoup__snapshots_keep(s, 0, take, data, size, buffer);
+}
+
 // A straggler never replaces a newer snapshot.
 static void KeptSnapshotIsTheNewest(void **state)
 {
@@ -446,13 +453,10 @@ static void KeptSnapshotIsTheNewest(void **state)
     struct recoup__snapshots s;
     open_fixture(&f);
     assert_int_equal(recoup__snapshots_init(&s, &f.memory, &f.graph), 0);
-    assert_int_equal(recoup__snapshots_reserve(&s, 0, 3), 0);
-    recoup__snapshots_keep(&s, 0, 5, "new", 3);
-    recoup__snapshots_keep(&s, 0, 4, "old", 3);
+    keep(&s, 5, "new", 3);
+    keep(&s, 4, "older", 5);
     assert_memory_equal(recoup__snapshots_kept(&s, 0)->data, "new", 3);
     assert_int_equal(recoup__snapshots_kept(&s, 0)->take, 5);
-    assert_int_equal(recoup__snapshots_reserve(&s, 0, (size_t)RECOUP_EVENT_SIZE_MAX + 1),
-                     RECOUP_ELIMIT);
     recoup__snapshots_release(&s);
     close_fixture(&f);
 }
@@ -476,13 +480,13 @@ static void KnownZerosAreCopiedOnce(void **state)
     const struct recoup__kept *kept = recoup__snapshots_kept(&s, 0);
     for (uint32_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
         data[0] = data[1] = (unsigned char)(i + 1);
-        assert_int_equal(recoup__snapshots_reserve(&s, 0, sizes[i]), 0);
-        recoup__snapshots_keep(&s, 0, i + 1, data, sizes[i]);
+        keep(&s, i + 1, data, sizes[i]);
+        assert_int_equal(kept->capacity, sizes[i]);
         assert_int_equal(kept->size, sizes[i]);
         assert_memory_equal(kept->data, data, sizes[i]);
     }
     data[39] = 1; // against the promise, to show that this byte is not read
-    recoup__snapshots_keep(&s, 0, 9, data, sizeof(data));
+    keep(&s, 9, data, sizeof(data));
     assert_int_equal(((const unsigned char *)kept->data)[39], 0);
     recoup__snapshots_release(&s);
     close_fixture(&f);

@@ -13,8 +13,8 @@ static void set_throttle(struct recoup__store *store, bool on)
 
 void recoup__writer_throttle(struct recoup__store *store)
 {
-    uint64_t waiting = store->writer.queue.bytes - store->writer.checkpoint_waiting
-                       + store->writer.waits_bytes;
+    uint64_t waiting =
+        store->writer.queue.bytes - store->writer.state_waiting + store->writer.waits_bytes;
     uint64_t limit = store->limits.waiting_bytes;
 
     RECOUP_ASSERT(limit > 0);
@@ -65,6 +65,7 @@ struct recoup__task *recoup__writer_enqueue(struct recoup__store *store, int64_t
     }
     RECOUP_ASSERT(task->size > writer->prefix || body == 0);
     task->flags = flags;
+    writer->state_waiting += (flags & RECOUP__WRITE_STATE) != 0 ? task->size : 0;
     if (writer->tail_tick) {
         task->flags |= RECOUP__TASK_TICK;
         writer->tail_tick = false;
@@ -178,8 +179,8 @@ int recoup__writer_write(struct recoup__store *store, int64_t now_ns,
     if (error != 0) {
         return error;
     }
-    if (writer->queue.n > 0
-        && writer->queue.bytes - writer->checkpoint_waiting + writer->waits_bytes + body > limit) {
+    if (writer->queue.n > 0 && (flags & RECOUP__WRITE_STATE) == 0 &&
+        writer->queue.bytes - writer->state_waiting + writer->waits_bytes + body > limit) {
         writer->dropped++;
         writer->overflows++;
         recoup__writer_fail(store, now_ns, RECOUP_ELIMIT, false);

@@ -48,6 +48,21 @@ void recoup__writer_control(struct recoup__store *store, int64_t now_ns,
     }
 }
 
+// The files of a failed checkpoint cannot be removed, because a successor may be reading them. From
+// the second attempt on, the state therefore waits until the storage has persisted this record.
+static void write_gap(struct recoup__store *store, int64_t now_ns)
+{
+    struct recoup__writer *writer = &store->writer;
+    struct recoup__record record = {.type = RECOUP__RECORD_GAP};
+    bool is_probe = writer->backoff_ns > 2 * RECOUP__BACKOFF_FIRST_NS && !store->replays_version_7;
+
+    record.gap.from_ns = writer->lost_ns;
+    record.gap.to_ns = now_ns;
+    record.gap.error = writer->lost_error;
+    recoup__writer_control(store, now_ns, &record, is_probe ? RECOUP__WRITE_DURABLE : 0);
+    writer->checkpoint_probe = is_probe ? writer->sequence : 0;
+}
+
 void recoup__checkpoint_start(struct recoup__store *store, int64_t now_ns, bool rearms)
 {
     struct recoup__writer *writer = &store->writer;
@@ -62,8 +77,8 @@ void recoup__checkpoint_start(struct recoup__store *store, int64_t now_ns, bool 
     writer->checkpoint_retry_ns = RECOUP_NEVER;
     writer->checkpoint_bounded = false;
     writer->checkpoint_points = 0;
-    writer->checkpoint_waiting = 0;
     writer->checkpoint_need = 0;
+    writer->checkpoint_probe = 0;
     writer->checkpoint_begin_ns = now_ns;
     writer->remove_end = 0;
     writer->log_bytes = 0;
@@ -77,12 +92,7 @@ void recoup__checkpoint_start(struct recoup__store *store, int64_t now_ns, bool 
         recoup__writer_control(store, now_ns, &record, 0);
     }
     if (rearms) {
-        memset(&record, 0, sizeof record);
-        record.type = RECOUP__RECORD_GAP;
-        record.gap.from_ns = writer->lost_ns;
-        record.gap.to_ns = now_ns;
-        record.gap.error = writer->lost_error;
-        recoup__writer_control(store, now_ns, &record, 0);
+        write_gap(store, now_ns);
     }
 }
 
@@ -124,9 +134,9 @@ void recoup__checkpoint_fill(struct recoup__store *store, int64_t now_ns)
 static uint64_t share(const struct recoup__store *store)
 {
     const struct recoup__writer *writer = &store->writer;
-    uint64_t bytes = (writer->queue.bytes - writer->checkpoint_waiting) / RECOUP__CHECKPOINT_SHARE;
+    uint64_t bytes = (writer->queue.bytes - writer->state_waiting) / RECOUP__CHECKPOINT_SHARE;
 
-    RECOUP_ASSERT(writer->queue.bytes >= writer->checkpoint_waiting);
+    RECOUP_ASSERT(writer->queue.bytes >= writer->state_waiting);
     return bytes > part_bytes(store) ? bytes : part_bytes(store);
 }
 
@@ -161,7 +171,7 @@ bool recoup__checkpoint_settled(const struct recoup__store *store, int64_t now_n
     const struct recoup__writer *writer = &store->writer;
 
     RECOUP_ASSERT(writer->checkpoint == RECOUP__CHECKPOINT_STREAM);
-    if (is_postponed(store, now_ns)) {
+    if (writer->checkpoint_probe != 0 || is_postponed(store, now_ns)) {
         return false;
     }
     return writer->checkpoint_bounded || writer->waits_begin == writer->waits_end
@@ -221,7 +231,7 @@ static int admit(struct recoup__store *store, uint32_t n, size_t bytes)
     RECOUP_ASSERT(writer->checkpoint == RECOUP__CHECKPOINT_STREAM);
     RECOUP_ASSERT(writer->checkpoint_filling);
     // What is itself larger than a part or the share goes alone.
-    if (writer->checkpoint_waiting > 0 && writer->checkpoint_waiting + bytes > share(store)) {
+    if (writer->state_waiting > 0 && writer->state_waiting + bytes > share(store)) {
         writer->checkpoint_need = bytes;
         return RECOUP_ELIMIT;
     }
@@ -235,12 +245,11 @@ static int enqueue_state(struct recoup__store *store, int64_t now_ns,
                          const struct recoup__record *record, size_t body)
 {
     const struct recoup__task *task =
-        recoup__writer_enqueue(store, now_ns, record, body, RECOUP__TASK_STATE);
+        recoup__writer_enqueue(store, now_ns, record, body, RECOUP__WRITE_STATE);
 
     if (task == NULL) {
         return RECOUP_EINTERNAL;
     }
-    store->writer.checkpoint_waiting += task->size;
     store->writer.checkpoint_step += task->size;
     return 0;
 }
@@ -315,9 +324,9 @@ void recoup__checkpoint_taken(struct recoup__store *store, uint64_t bytes)
     struct recoup__writer *writer = &store->writer;
     uint64_t waiting;
 
-    RECOUP_ASSERT(writer->checkpoint_waiting >= bytes);
-    writer->checkpoint_waiting -= bytes;
-    waiting = writer->checkpoint_waiting;
+    RECOUP_ASSERT(writer->state_waiting >= bytes);
+    writer->state_waiting -= bytes;
+    waiting = writer->state_waiting;
     // Not for each record anew, since each attempt may look at all subtasks.
     if (waiting == 0
         || (waiting <= share(store) / 2 && waiting + writer->checkpoint_need <= share(store))) {
@@ -356,9 +365,10 @@ void recoup__checkpoint_consider(struct recoup__store *store, int64_t now_ns)
     uint64_t bytes = writer->log_bytes + writer->buffer.used + writer->queue.bytes;
 
     RECOUP_ASSERT(store->state == RECOUP__STORE_OPEN);
-    if (recoup__store_policy(store, RECOUP_POLICY_COMPACTION) == 0 || !writer->accepting
-        || writer->checkpoint != RECOUP__CHECKPOINT_NONE || bytes < store->record_bytes_max / COMPACTIONS_PER_RECORD
-        || bytes < writer->checkpoint_size) {
+    if (recoup__store_policy(store, RECOUP_POLICY_COMPACTION) == 0 || !writer->accepting ||
+        writer->checkpoint != RECOUP__CHECKPOINT_NONE ||
+        bytes < store->record_bytes_max / COMPACTIONS_PER_RECORD ||
+        bytes < writer->checkpoint_size) {
         return;
     }
     RECOUP_ASSERT(writer->protecting);

@@ -15,6 +15,9 @@ static void advance(struct recoup__store *store)
     if (store->end_sequence != 0 && writer->appended >= store->end_sequence) {
         store->end_durable = true;
     }
+    if (writer->appended >= writer->checkpoint_probe) {
+        writer->checkpoint_probe = 0;
+    }
     if (writer->hole && writer->checkpoint == RECOUP__CHECKPOINT_ENDING
         && writer->appended >= writer->checkpoint_end) {
         writer->hole = false;  // the checkpoint stands for what was lost before it

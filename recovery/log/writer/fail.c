@@ -16,7 +16,7 @@ void recoup__writer_drop_all(struct recoup__store *store)
     }
     recoup__waits_drop(store);
     recoup__queue_clear(&writer->queue);
-    writer->checkpoint_waiting = 0;
+    writer->state_waiting = 0;
     writer->head_offset = 0;
     writer->head_sealed = false;
     writer->linger = false;

@@ -87,7 +87,7 @@ void recoup__front_finish(struct recoup__store *store, struct recoup__wait *wait
 
     RECOUP_ASSERT(task->sequence > writer->complete);
     writer->complete = task->sequence;
-    if ((flags & RECOUP__TASK_STATE) != 0) {
+    if ((flags & RECOUP__WRITE_STATE) != 0) {
         recoup__checkpoint_taken(store, task->size);
     }
     if (wait != NULL) {

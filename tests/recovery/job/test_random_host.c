@@ -19,7 +19,8 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0xd3c80511bc6e4ae3)
+#define FINGERPRINT UINT64_C(0xa4a82b4ee6663d56)
+#define FINGERPRINT_VERSION_7 UINT64_C(0xee386b21e848237c) // from the library of that version
 #define FINGERPRINT_VERSION_6 UINT64_C(0xde18182f6c94f613) // from the library of that version
 #define FINGERPRINT_VERSION_5 UINT64_C(0xc161529026e5a245) // from the library of that version
 #define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
@@ -904,6 +905,7 @@ static void earlier_versions_are_unchanged(void **state)
     assert_u64(fingerprint_of_version(*state, 4), FINGERPRINT_VERSION_4);
     assert_u64(fingerprint_of_version(*state, 5), FINGERPRINT_VERSION_5);
     assert_u64(fingerprint_of_version(*state, 6), FINGERPRINT_VERSION_6);
+    assert_u64(fingerprint_of_version(*state, 7), FINGERPRINT_VERSION_7);
 }
 
 // A step that succeeds despite the failure defers some work, which changes the rest of its run.

@@ -516,14 +516,16 @@ static void CheckpointKeepsWhatTheLastPointCovers(void **state)
     master_put_away(&world.master);
 }
 
-// Policy snapshot.on-failure = skip: a snapshot that failed is asked for again with the next
-// finish, whatever stage that one is of, and although the pause is not over.
+// Policy snapshot.on-failure = skip, but without the timer of hardened: a snapshot that failed is
+// asked for again with the next finish, whatever stage that one is of, and although the pause is
+// not over.
 static void AFailedSnapshotIsAskedForAgain(void **state)
 {
     (void)state;
     for (int failed = 0; failed < 2; failed++) {
         struct world world;
         struct master *master = open_world(&world, RECOUP_PROFILE_HARDENED);
+        master->options.policy[RECOUP_POLICY_TRIM] = 0;
         assert_int_equal(master_start(master, 1), 0);
         master_advance(master, 0);
         for (uint32_t s = 0; s < 3; s++) {
