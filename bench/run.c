@@ -62,7 +62,7 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
     }
     b->stages[0].source = (struct model_source){
         .present = true, .splits = 1000, .split_state_bytes = 200};
-    b->stages[0].coordinator = (struct model_coordinator){true, true, 0};
+    b->stages[0].coordinator = (struct model_coordinator){.present = true, .batch_snapshot = true};
     c->name = "bench";
     c->seed = 1;
     recoup_options_init(&c->options, RECOUP_PROFILE_FLINK_1_20);

@@ -51,10 +51,18 @@ void results_store_graph_config(struct results_store_graph *graph,
     for (uint32_t i = 0; i < config->n_stages; i++) {
         edges += config->stages[i].n_inputs;
     }
-    allocate(graph, config->n_stages, edges, config->n_stages);
+    allocate(graph, config->n_stages, edges,
+             (size_t)config->n_stages * (1 + config->engine.extra_coordinators));
     graph->graph.n_stages = config->n_stages;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         add_stage(graph, config, i);
+    }
+    // As in the simulation, the extra coordinators come last.
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        for (uint32_t k = 1; k < model_snapshot_coordinators(config, i); k++) {
+            graph->coordinators[graph->graph.n_coordinators++] =
+                (struct recoup_coordinator_spec){i, true};
+        }
     }
 }
 

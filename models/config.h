@@ -57,6 +57,7 @@ struct model_coordinator {
     bool present;         // a source always has one
     bool batch_snapshot;  // its enumerator implements SupportsBatchSnapshot
     uint64_t state_bytes; // of a snapshot, besides the splits
+    int64_t failures_nano; // share of its snapshots that fail
 };
 
 struct model_stage {
@@ -170,6 +171,9 @@ struct model_engine {
     int64_t allocation_failures_nano;
     int64_t duplicates_nano;
     int64_t clean_up_failures_nano;
+    int64_t adoption_losses_nano;
+    uint32_t extra_coordinators;
+    uint64_t record_bytes;
     uint64_t payload_bytes;
     uint64_t queue_bytes;
     uint64_t read_bytes;
@@ -454,6 +458,20 @@ static inline bool model_can_audit(const struct model_config *config)
         if (config->options.policy[i] == 0 && recoup_policy_info(i)->hardened != 0)
             return false;
     return config->profile == RECOUP_PROFILE_HARDENED && config->options.recovery_enabled;
+}
+
+// The largest record with snapshots that librecoup writes.
+static inline uint64_t model_record_bytes_max(const struct model_config *config)
+{
+    return config->engine.record_bytes > 0 ? config->engine.record_bytes : RECOUP_EVENT_SIZE_MAX;
+}
+
+// How many coordinators of a stage take snapshots.
+static inline uint32_t model_snapshot_coordinators(const struct model_config *config,
+                                                   uint32_t stage)
+{
+    return config->stages[stage].coordinator.batch_snapshot ? 1 + config->engine.extra_coordinators
+                                                            : 0;
 }
 
 // The attempts that YARN grants; 0 on other platforms.

@@ -86,6 +86,7 @@ struct model_master_state {
     struct recoup_range *agreed;
     uint32_t n_agreed;
     uint32_t agreed_capacity;
+    uint32_t n_answers; // to questions about adoption
 };
 
 int master_init(struct model_world *w); // the first master, leading and started at time 0

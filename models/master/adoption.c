@@ -78,6 +78,44 @@ void adoption_asked(struct model_world *w, const struct recoup_action *action)
     SIM_ASSERT(w->master.todo.adoption != 0);
 }
 
+static void lose_partition(struct model_world *w, uint32_t stage, uint32_t index)
+{
+    struct recoup_subtask state;
+
+    recoup_subtask(w->master.job, stage, index, &state);
+    uint32_t attempt = (uint32_t)state.attempt;
+    struct recoup_event event = {.type = RECOUP_EVENT_PARTITION_LOST,
+                                 .partition_lost = {.stage = stage,
+                                                    .subtask = index,
+                                                    .attempt = state.attempt,
+                                                    .worker = world_attempt(w, attempt)->worker}};
+
+    if (world_attempt(w, attempt)->partition != MODEL_PARTITION_HELD ||
+        !engine_happens(w, ENGINE_DRAW_ADOPTION_LOSS, w->config->engine.adoption_losses_nano))
+        return;
+    worker_release(w, attempt, (struct model_diagnosis){0});
+    master_step(w, &event);
+}
+
+// With engine.adoption-losses, partitions vanish between the question and the answer. The answer
+// still names their subtasks. Returns false if a newer question has replaced this one.
+static bool lose_partitions(struct model_world *w)
+{
+    struct model_master_state *m = &w->master;
+    uint32_t incarnation = m->incarnation, answers = ++m->n_answers;
+
+    for (uint32_t r = 0; w->config->engine.adoption_losses_nano > 0 && r < m->n_agreed; r++) {
+        for (uint32_t i = 0; i < m->agreed[r].count; i++) {
+            if (!m->alive || !m->running || w->ended)
+                return false;
+            lose_partition(w, m->agreed[r].stage, m->agreed[r].first + i);
+            if (m->incarnation != incarnation || m->n_answers != answers)
+                return false;
+        }
+    }
+    return true;
+}
+
 void adoption_answer(struct model_world *w)
 {
     struct model_master_state *m = &w->master;
@@ -88,7 +126,7 @@ void adoption_answer(struct model_world *w)
     event.adoption.n_ranges = m->n_agreed;
     m->todo.adoption = 0;
     SIM_ASSERT(event.adoption.adoption != 0);
-    if (m->alive && m->running && !w->ended)
+    if (lose_partitions(w) && m->alive && m->running && !w->ended)
         master_step(w, &event);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/world.h"
+#include "recovery/imitation.h"
 #include "recovery/view.h"
 
 #include "sim/banned.h"
@@ -74,7 +75,8 @@ static struct recoup_limits limits_of(const struct model_config *config)
 {
     const struct model_engine *engine = &config->engine;
     // Flink's queue of unwritten events is limited only by the heap.
-    uint64_t default_bytes = config->profile == RECOUP_PROFILE_FLINK_1_20 ? INT64_MAX : 0;
+    uint64_t default_bytes =
+        config->profile == RECOUP_PROFILE_FLINK_1_20 ? INT64_MAX : engine->record_bytes;
 
     return (struct recoup_limits){
         .waiting_bytes = engine->queue_bytes > 0 ? engine->queue_bytes : default_bytes,
@@ -115,7 +117,10 @@ int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job
     w->engine.may_fail_allocation = true;
     int error = recoup_create(&config, job);
     w->engine.may_fail_allocation = false;
-    return error == RECOUP_ENOMEM ? recoup_create(&config, job) : error;
+    error = error == RECOUP_ENOMEM ? recoup_create(&config, job) : error;
+    if (error == 0)
+        recoup__job_limit_records(*job, (size_t)model_record_bytes_max(w->config));
+    return error;
 }
 
 // --- steps ---------------------------------------------------------------------------------------

@@ -36,14 +36,31 @@ static int init_one(struct model_world *w, uint32_t index, uint32_t stage)
     return enumerator_init(w, c);
 }
 
+// The extra coordinators follow all others, so those of one stage are not adjacent.
+static uint32_t add_extras(struct model_world *w, uint32_t at)
+{
+    for (uint32_t i = 0; i < w->config->n_stages; i++) {
+        uint64_t bytes = w->config->stages[i].coordinator.state_bytes;
+
+        for (uint32_t k = 1; k < model_snapshot_coordinators(w->config, i); k++) {
+            // The whole header identifies each snapshot.
+            w->coordinators.list[at++] = (struct model_coordinator_state){
+                .stage = i, .snapshot_bytes = bytes > SOURCE_BYTES ? bytes : SOURCE_BYTES};
+        }
+    }
+    return at;
+}
+
 int coordinators_init(struct model_world *w)
 {
     struct model_coordinators *all = &w->coordinators;
     uint32_t n = 0, at = 0;
 
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
-        n += w->config->stages[i].coordinator.present || w->config->stages[i].source.present ? 1u
-                                                                                             : 0u;
+        const struct model_stage *stage = &w->config->stages[i];
+
+        n += stage->coordinator.present || stage->source.present ? 1u : 0u;
+        n += stage->coordinator.batch_snapshot ? w->config->engine.extra_coordinators : 0u;
         w->stages[i].coordinator = MODEL_NONE;
     }
     all->list = world_alloc(w, n == 0 ? 1 : n, sizeof(*all->list));
@@ -60,6 +77,7 @@ int coordinators_init(struct model_world *w)
         if (error != 0)
             return error;
     }
+    at = add_extras(w, at);
     SIM_ASSERT(at == n);
     coordinators_fresh(w);
     return 0;
@@ -69,7 +87,6 @@ void coordinators_fresh(struct model_world *w)
 {
     for (uint32_t i = 0; i < w->coordinators.count; i++) {
         struct model_coordinator_state *c = &w->coordinators.list[i];
-        SIM_ASSERT(w->stages[c->stage].coordinator == i);
         if (coordinator_has_splits(c))
             enumerator_clear(w, c);
     }
@@ -98,6 +115,17 @@ static bool awaits_dead_worker(const struct model_world *w, const struct model_c
             return true;
     }
     return false;
+}
+
+static bool fails(struct model_world *w, uint32_t coordinator)
+{
+    const struct model_coordinator_state *c = &w->coordinators.list[coordinator];
+
+    if (w->stages[c->stage].coordinator != coordinator)
+        return false; // an extra one
+    return engine_happens(w, ENGINE_DRAW_SNAPSHOT_FAILURE,
+                          w->config->stages[c->stage].coordinator.failures_nano) ||
+           awaits_dead_worker(w, c);
 }
 
 static void put_u32(uint8_t *at, uint32_t value)
@@ -164,7 +192,7 @@ void coordinator_snapshot(struct model_world *w, uint32_t id, uint32_t coordinat
     }
     if (coordinator != RECOUP_SHUFFLE) {
         *snapshot = coordinator_state(w, coordinator);
-        snapshot->failed = awaits_dead_worker(w, &all->list[coordinator]);
+        snapshot->failed = fails(w, coordinator);
     }
     if (engine_happens(w, ENGINE_DRAW_SNAPSHOT_FAILURE, w->config->engine.snapshot_failures_nano))
         snapshot->failed = true;

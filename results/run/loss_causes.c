@@ -74,14 +74,17 @@ static bool has_fired(const struct model_config *config, const struct model_resu
 
 // Whether the scenario's own slow, failed or dropped snapshots may have caused the loss. The fix of
 // the usual rule would not help then.
-static bool may_be_of_engine(const struct model_engine *engine, const struct model_result *result,
+static bool may_be_of_engine(const struct model_config *config, const struct model_result *result,
                              enum model_cause cause)
 {
-    bool is_slow = sim_law_mean_approximate(&engine->snapshot_time) > 0;
+    bool is_slow = sim_law_mean_approximate(&config->engine.snapshot_time) > 0;
+    bool fails = config->engine.snapshot_failures_nano > 0;
 
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        fails = fails || config->stages[i].coordinator.failures_nano > 0;
+    }
     return (cause == MODEL_CAUSE_NOT_RECORDED && is_slow) ||
-           (cause == MODEL_CAUSE_NOT_SNAPSHOTTED &&
-            (is_slow || engine->snapshot_failures_nano > 0 || result->io.overflows > 0));
+           (cause == MODEL_CAUSE_NOT_SNAPSHOTTED && (is_slow || fails || result->io.overflows > 0));
 }
 
 const struct hazard *results_loss_rule(const struct hazard_context *context,
@@ -92,7 +95,7 @@ const struct hazard *results_loss_rule(const struct hazard_context *context,
     if (result->loss_roots[cause] != MODEL_ROOT_UNKNOWN) {
         return hazard_of_root(result->loss_roots[cause]);
     }
-    if (may_be_of_engine(&context->scenario->config.engine, result, cause)) {
+    if (may_be_of_engine(&context->scenario->config, result, cause)) {
         return NULL;
     }
     if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {

@@ -50,7 +50,9 @@ void results_report_event_log(struct results_page *page, const struct results_ru
     }
     results_report_paragraph(page, "Event log", RESULTS_PLAIN, words);
     if (r->io.overflows > 0) {
-        uint64_t limit_bytes = run->scenario->config.engine.queue_bytes;
+        const struct model_config *config = &run->scenario->config;
+        uint64_t limit_bytes = config->engine.queue_bytes > 0 ? config->engine.queue_bytes
+                                                              : model_record_bytes_max(config);
         char limit[RESULTS_UNITS_SIZE];
 
         results_text_format(words,
@@ -58,7 +60,7 @@ void results_report_event_log(struct results_page *page, const struct results_ru
                             "%s may wait to be written. Flink has no such limit. Lengthen the "
                             "snapshot pause, or raise engine.queue-limit.",
                             results_count(amount, r->io.overflows),
-                            limit_bytes > 0 ? results_size(limit, limit_bytes) : "64 MiB");
+                            results_size(limit, limit_bytes));
         results_report_paragraph(page, "Limit", RESULTS_YELLOW, words);
     }
 }

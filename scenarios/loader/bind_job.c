@@ -410,9 +410,8 @@ static void bind_coordinator(struct scenario_loader *loader, const struct scenar
     stage->coordinator.present = true;
     const struct scenario_node *given = scenario_node_find(map, "batch-snapshot");
     if (given != NULL && stage->source.present) {
-        scenario_error(
-            loader, given->key_place,
-            "the source determines batch-snapshot; a source's coordinator takes only 'state'");
+        scenario_error(loader, given->key_place,
+                       "the source determines batch-snapshot; set it under source");
     } else if (given != NULL) {
         (void)bind_boolean(loader, SCENARIO_SECTION_COORDINATOR, "batch-snapshot", given, path,
                            &stage->coordinator.batch_snapshot);

@@ -188,6 +188,19 @@ static void check_snapshots(struct scenario_loader *loader)
     }
 }
 
+// A finish must fit into a record together with a small snapshot.
+static void check_payload(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    const struct scenario_node *engine = scenario_node_find(loader->root, "engine");
+
+    if (2 * config->engine.payload_bytes > model_record_bytes_max(config)) {
+        scenario_error(loader, engine != NULL ? engine->place : scenario_no_place(),
+                       "engine.payload exceeds half of engine.record-limit; lower the payload or "
+                       "raise the limit");
+    }
+}
+
 static void warn_unknown_splits(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
@@ -373,6 +386,7 @@ void scenario_check(struct scenario_loader *loader)
     check_flink_values(loader);
     check_sizes(loader);
     check_snapshots(loader);
+    check_payload(loader);
     if (loader->errors_total == 0) {
         warn_recovery(loader);
         warn_unknown_splits(loader);

@@ -286,6 +286,10 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_COORDINATOR, "state", SCENARIO_SIZE, NULL, 0, RECOUP_EVENT_SIZE_MAX, "0 b",
      SCENARIO_ASSUMED, MODEL(coordinator, state_bytes), NONE,
      "Size of the snapshot, without the splits.", ASSUMPTION},
+    {SCENARIO_SECTION_COORDINATOR, "snapshot-failures", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     MODEL(coordinator, failures_nano), NONE,
+     "Share of this coordinator's snapshots that fail, in addition to engine.snapshot-failures.",
+     NULL},
 
     // --- the cluster -----------------------------------------------------------------------------
     {SCENARIO_SECTION_CLUSTER, "workers", SCENARIO_COUNT32, NULL, 1, MODEL_WORKERS_MAX, NULL,
@@ -466,16 +470,27 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ENGINE, "unanswered-snapshots", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(engine.unanswered_snapshots_nano), NONE,
      "Share of those snapshots that never get an answer.", NULL},
+    {SCENARIO_SECTION_ENGINE, "extra-coordinators", SCENARIO_COUNT32, NULL, 0, 8, NULL, 0,
+     CONFIG(engine.extra_coordinators), NONE,
+     "Each stage with batch snapshots has this many more coordinators, up to 8. Their snapshots "
+     "have the size of coordinator.state.",
+     NULL},
     {SCENARIO_SECTION_ENGINE, "timer-delay", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      CONFIG(engine.timer_delay_ns), NONE,
      "Half of librecoup's timers, chosen at random, fire this much too late.", NULL},
     {SCENARIO_SECTION_ENGINE, "payload", SCENARIO_SIZE, NULL, 0, RECOUP_PAYLOAD_MAX, NULL, 0,
      CONFIG(engine.payload_bytes), NONE,
      "Size of the engine's own data in the event of each finished subtask, up to 1 mb.", NULL},
+    {SCENARIO_SECTION_ENGINE, "record-limit", SCENARIO_SIZE, NULL, 4096, RECOUP_EVENT_SIZE_MAX,
+     NULL, 0, CONFIG(engine.record_bytes), NONE,
+     "Lowers the 64 mb that a record with snapshots may have, down to 4 kb, so that a small job "
+     "reaches librecoup's limits. The parts of a checkpoint and the threshold of a compaction "
+     "shrink in proportion.",
+     NULL},
     {SCENARIO_SECTION_ENGINE, "queue-limit", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,
      CONFIG(engine.queue_bytes), NONE,
-     "Size of the events that may wait to be written. The default is 64 mb for hardened, and no "
-     "limit for Flink.",
+     "Size of the events that may wait to be written. The default is record-limit for hardened, "
+     "and no limit for Flink.",
      NULL},
     {SCENARIO_SECTION_ENGINE, "obeys-throttle", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      CONFIG(engine.obeys_throttle), NONE,
@@ -497,6 +512,9 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ENGINE, "early-reports", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      CONFIG(engine.takes_early_reports), NONE,
      "TaskManagers can report their partitions during the replay.", NULL},
+    {SCENARIO_SECTION_ENGINE, "adoption-losses", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     CONFIG(engine.adoption_losses_nano), NONE,
+     "Share of the late partitions that are lost while librecoup offers to adopt them.", NULL},
     {SCENARIO_SECTION_ENGINE, "batches-failures", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      CONFIG(engine.batches_failures), NONE,
      "The subtasks of a lost TaskManager fail in one event, which counts as one restart.", NULL},

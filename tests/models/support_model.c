@@ -107,7 +107,7 @@ void source(struct model_test *t, uint32_t index, uint32_t splits, bool batch_sn
     t->stages[index].source =
         (struct model_source){.present = true, .splits = splits, .split_state_bytes = 100,
                               .assignment = MODEL_ASSIGNMENT_FIXED};
-    t->stages[index].coordinator = (struct model_coordinator){true, batch_snapshot, 0};
+    t->stages[index].coordinator = (struct model_coordinator){true, batch_snapshot, 0, 0};
 }
 
 static struct model_fault *fault(struct model_test *t)

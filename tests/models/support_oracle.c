@@ -166,7 +166,7 @@ static void random_job(struct model_test *t, struct dice *dice)
         if (reads_splits)
             source(t, i, (uint32_t)size, supported);
         else if (roll(dice, 4) == 0)
-            t->stages[i].coordinator = (struct model_coordinator){true, supported, size};
+            t->stages[i].coordinator = (struct model_coordinator){true, supported, size, 0};
         t->stages[i].source.assignment =
             roll(dice, 2) == 0 ? MODEL_ASSIGNMENT_PULL : MODEL_ASSIGNMENT_FIXED;
     }

@@ -294,7 +294,7 @@ static void H15_a_replay_reads_everything(void **state)
     world_of(&t, 4, 4);
     for (uint32_t i = 0; i < 8; i++) {
         stage(&t, "step", 64, constant(SECOND));
-        t.stages[i].coordinator = (struct model_coordinator){true, true, 4096};
+        t.stages[i].coordinator = (struct model_coordinator){true, true, 4096, 0};
         if (i > 0)
             reads(&t, i, i - 1, RECOUP_ALL_TO_ALL);
     }

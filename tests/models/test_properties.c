@@ -919,7 +919,7 @@ static void waves_with_state(struct model_test *t, uint32_t waves)
         uint32_t s = stage(t, "wave", 4, constant(SECOND));
         if (i > 0)
             reads(t, s, s - 1, RECOUP_ALL_TO_ALL);
-        t->stages[s].coordinator = (struct model_coordinator){true, true, 100000};
+        t->stages[s].coordinator = (struct model_coordinator){true, true, 100000, 0};
     }
 }
 
@@ -1029,7 +1029,7 @@ static void ACheckpointMayBeginDuringARemoval(void **state)
             uint32_t s = stage(&t, "wave", 16, constant(SECOND / 4));
             if (i > 0)
                 reads(&t, s, s - 1, RECOUP_ALL_TO_ALL);
-            t.stages[s].coordinator = (struct model_coordinator){true, true, 100000};
+            t.stages[s].coordinator = (struct model_coordinator){true, true, 100000, 0};
         }
         run(&t);
         assert_int_equal(t.result.state, MODEL_JOB_FINISHED);
