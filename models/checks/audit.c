@@ -24,6 +24,7 @@ void watch_audit_init(struct model_world *w)
     if (audit->is_on) {
         audit->subtasks = world_alloc(w, w->n_subtasks, sizeof(*audit->subtasks));
         audit->stages = world_alloc(w, w->config->n_stages, sizeof(*audit->stages));
+        audit->promises = world_alloc(w, w->config->n_stages, sizeof(*audit->promises));
     }
 }
 
@@ -52,6 +53,20 @@ static void note_finished(struct probe *probe, const struct recoup_range *range)
     }
 }
 
+// The oldest snapshot of a stage's coordinators decides what is covered.
+static void note_restored(struct model_world *w, const struct recoup_action *action)
+{
+    uint32_t index = w->coordinators.list[action->restore_coordinator.coordinator].stage;
+    struct audit_stage *stage = &audit_of(w)->stages[index];
+    struct watch_origin origin = watch_snapshot_origin(w, action);
+
+    if (stage->n_restored++ == 0) {
+        stage->origin = origin;
+    }
+    stage->origin.first = origin.first < stage->origin.first ? origin.first : stage->origin.first;
+    stage->origin.last = origin.last < stage->origin.last ? origin.last : stage->origin.last;
+}
+
 static void note_action(struct probe *probe, const struct recoup_action *action)
 {
     struct model_world *w = probe->w;
@@ -63,9 +78,7 @@ static void note_action(struct probe *probe, const struct recoup_action *action)
         note_finished(probe, &action->mark_finished);
     } else if (action->type == RECOUP_ACTION_RESTORE_COORDINATOR &&
                action->restore_coordinator.coordinator != RECOUP_SHUFFLE) {
-        uint32_t stage = w->coordinators.list[action->restore_coordinator.coordinator].stage;
-
-        stages[stage].origin = watch_snapshot_origin(w, action);
+        note_restored(w, action);
     }
 }
 
@@ -93,7 +106,9 @@ static const char *mistake(struct model_world *w, uint32_t stage, uint32_t index
     const struct watch_points *points = &w->invariants.own->watch.points;
     uint32_t gid = w->stages[stage].gid_first + index;
     const struct audit_subtask *subtask = &audit_of(w)->subtasks[gid];
-    struct watch_origin origin = audit_of(w)->stages[stage].origin;
+    const struct audit_stage *probed = &audit_of(w)->stages[stage];
+    bool has_snapshots = probed->n_restored == model_snapshot_coordinators(w->config, stage);
+    struct watch_origin origin = has_snapshots ? probed->origin : (struct watch_origin){0};
     uint32_t needed = w->config->stages[stage].coordinator.batch_snapshot ? points->needed[gid] : 0;
     struct recoup_subtask held;
 
@@ -209,8 +224,10 @@ static void note_event(struct model_world *w, const struct recoup_event *event, 
     if (event->type == RECOUP_EVENT_START) {
         memset(audit->subtasks, 0, w->n_subtasks * sizeof(*audit->subtasks));
         memset(audit->stages, 0, w->config->n_stages * sizeof(*audit->stages));
-        *audit = (struct watch_audit){
-            .is_on = true, .subtasks = audit->subtasks, .stages = audit->stages};
+        *audit = (struct watch_audit){.is_on = true,
+                                      .subtasks = audit->subtasks,
+                                      .stages = audit->stages,
+                                      .promises = audit->promises};
     } else if (event->type == RECOUP_EVENT_STAGE_INITIALIZED) {
         audit->stages[event->stage_initialized.stage].changed = newest;
         audit->has_state = true;
@@ -262,6 +279,10 @@ void watch_audit_step(struct model_world *w, const struct recoup_event *event,
         is_removing = is_removing || update->actions[i].type == RECOUP_ACTION_REMOVE;
     }
     watch_kept_work_step(w, update, &stats);
+    if (!w->ended) {
+        watch_coverage_step(w, update, &stats);
+        watch_log_budget_step(w, event, update, &stats);
+    }
     // A checkpoint replaces the older files only when they are gone.
     if (!audit->is_due || event->type != RECOUP_EVENT_IO || is_removing || !stats.protected_now ||
         audit->durable == 0 || recoup_phase(w->master.job) != RECOUP_PHASE_RUNNING) {

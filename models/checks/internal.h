@@ -16,6 +16,7 @@
 #define INVARIANT_FINISHED 1u // its finish was accepted once
 #define INVARIANT_RELEASED 2u // a master ordered its partition to be released
 #define INVARIANT_LATE 4u     // only a master that had lost its leadership saw its finish
+#define INVARIANT_UNKNOWN 8u  // a successor released it, and a deposed master may log it later
 
 enum invariant_how {       // an attempt was taken back
     INVARIANT_FORGOTTEN,   // by a replay: trimmed, not recorded, unreadable
@@ -32,6 +33,7 @@ struct invariant_shadow { // of an attempt whose finish or output has a history
     uint32_t adopted_event; // the event of that in its log, 0: not recorded
     uint32_t zombie_reset;  // last incarnation that reset it while cut off, 0: none
     uint32_t announced;     // audit: the master that has a report of it and has not lost its worker
+    uint32_t lost_by;       // the master that was told of its loss after its last report, 0: none
     bool is_tracked_late;   // by a master that was running already
     bool is_optional;       // when it was reported, its consumers counted as finished (H33)
 };

@@ -5,14 +5,15 @@
 //   R17  While only masters have failed, a successor needs no partition that was released.
 //   L7   Every finish becomes recoverable, without a further finish.
 //   W10  A partition that no successor can need is released.
+//
+// coverage.c applies the time limits of L7 and W10 during the run.
 #include "models/checks/internal.h"
 #include "recovery/imitation.h"
 #include "sim/time_units.h"
 
 #include "sim/banned.h"
 
-// These repeat what the manual promises, so that a change of the library's constants is noticed.
-#define RETRY_MAX_NS (80 * NS_PER_S)
+// This repeats what the manual promises, so that a change of the library's constant is noticed.
 #define SAVE_INTERVAL_NS NS_PER_S
 
 static struct watch_audit *audit_of(const struct model_world *w)
@@ -54,6 +55,14 @@ static bool is_consumed(const struct model_world *w, const struct recoup_job *jo
 
 // --- R17 -----------------------------------------------------------------------------------------
 
+// A master that fails before its own first record is durable does not exclude the later records of
+// a deposed one. It could not know that the partitions of those finishes would be needed.
+static bool was_released(const struct model_world *w, uint32_t attempt)
+{
+    return (world_attempt(w, attempt)->checks & (INVARIANT_RELEASED | INVARIANT_UNKNOWN)) ==
+           INVARIANT_RELEASED;
+}
+
 void watch_check_inputs_kept(struct model_world *w, const struct recoup_job *successor)
 {
     if (w->invariants.own->watch.has_other_loss ||
@@ -65,8 +74,7 @@ void watch_check_inputs_kept(struct model_world *w, const struct recoup_job *suc
             struct recoup_subtask kept;
 
             recoup_subtask(successor, s, i, &kept);
-            if (kept.finished &&
-                (world_attempt(w, (uint32_t)kept.attempt)->checks & INVARIANT_RELEASED) != 0 &&
+            if (kept.finished && was_released(w, (uint32_t)kept.attempt) &&
                 !is_consumed(w, successor, s, i)) {
                 w->invariants.own->watch.has_other_loss = true; // report it once
                 invariants_report(w, "R17", NULL,
@@ -94,33 +102,6 @@ static bool is_other_loss(const struct recoup_action *action)
 }
 
 // --- L7 ------------------------------------------------------------------------------------------
-
-int64_t watch_coverage_delay_ns(const struct model_world *w)
-{
-    int64_t pause_ns = w->config->options.snapshot_min_pause_ns;
-    int64_t timeout_ns = w->config->options.policy[RECOUP_POLICY_SNAPSHOT_TIMEOUT];
-    int64_t longer_ns = pause_ns > timeout_ns ? pause_ns : timeout_ns;
-    int64_t margin_ns = RETRY_MAX_NS + SAVE_INTERVAL_NS;
-
-    return longer_ns < RECOUP_NEVER - margin_ns ? longer_ns + margin_ns : RECOUP_NEVER;
-}
-
-// A finish that no answered request covers needs a timer.
-static void check_request_scheduled(struct model_world *w, const struct recoup_stats *stats)
-{
-    const struct watch_points *points = &w->invariants.own->watch.points;
-    int64_t deadline_ns = recoup_deadline(w->master.job);
-
-    // A master with a backlog asks once the storage has caught up.
-    if (stats->bytes_waiting == 0 && points->last_needed > points->last_delivered &&
-        deadline_ns > w->now_ns &&
-        deadline_ns - points->requested_ns > watch_coverage_delay_ns(w)) {
-        audit_of(w)->has_violation = true;
-        invariants_report(w, "L7", NULL,
-                          "JobManager %u has a finish without a snapshot, and no timer to take one",
-                          w->master.incarnation);
-    }
-}
 
 // Once the log has caught up, the next probe must find the last complete snapshots, however late
 // they were. A checkpoint that began in the meantime can make them unusable.
@@ -159,7 +140,6 @@ void watch_kept_work_step(struct model_world *w, const struct recoup_update *upd
     if (!stats->protected_now || recoup__job_in_checkpoint(w->master.job)) {
         audit->checkpoint_point = watch->points.count;
     } else if (phase == RECOUP_PHASE_RUNNING && !w->ended && !audit->has_violation) {
-        check_request_scheduled(w, stats);
         promise_late_point(w, stats);
     }
 }
@@ -181,67 +161,113 @@ void watch_check_uncovered(struct model_world *w, bool is_exact)
     }
 }
 
-// --- when the master has caught up ---------------------------------------------------------------
+// --- W10 -----------------------------------------------------------------------------------------
 
-// The documented exception: an incomplete stage whose coordinator has no snapshots, and all that
-// follows it.
-static void find_restarting_stages(struct model_world *w, bool is_logging)
+bool watch_stage_restarts(const struct model_world *w, uint32_t stage, int64_t point)
 {
-    struct audit_stage *stages = audit_of(w)->stages;
+    struct recoup_stage held;
+
+    if (w->stages[stage].coordinator == MODEL_NONE ||
+        w->config->stages[stage].coordinator.batch_snapshot) {
+        return false;
+    }
+    recoup_stage(w->master.job, stage, &held);
+    return !held.initialized || held.finished < held.parallelism ||
+           w->invariants.own->watch.points.stages[stage].needed > point;
+}
+
+// Sets `restarts` of all that follows `cause`, and `is_held` of their other inputs.
+static void spread_restart(struct model_world *w, uint32_t cause)
+{
+    struct audit_promise *stages = audit_of(w)->promises;
 
     for (uint32_t s = 0; s < w->config->n_stages; s++) {
-        struct recoup_stage held;
+        const struct model_world_stage *stage = &w->stages[s];
 
-        recoup_stage(w->master.job, s, &held);
-        stages[s].restarts = is_logging && w->stages[s].coordinator != MODEL_NONE &&
-                             !w->config->stages[s].coordinator.batch_snapshot &&
-                             held.finished < held.parallelism;
-        for (uint32_t e = 0; e < w->stages[s].n_in_edges; e++) {
-            stages[s].restarts |= stages[w->edges[w->stages[s].in_edges[e]].producer].restarts;
+        stages[s].restarts = s == cause;
+        for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+            stages[s].restarts |= stages[w->edges[stage->in_edges[e]].producer].restarts;
+        }
+        for (uint32_t e = 0; stages[s].restarts && e < stage->n_in_edges; e++) {
+            struct audit_promise *input = &stages[w->edges[stage->in_edges[e]].producer];
+
+            input->is_held |= !input->restarts;
         }
     }
 }
 
-static void check_released(struct model_world *w, uint32_t stage)
+static bool must_be_released(const struct model_world *w, uint32_t stage, uint32_t subtask,
+                             uint32_t point)
 {
+    struct recoup_subtask held;
+
+    recoup_subtask(w->master.job, stage, subtask, &held);
+    if (!held.available || !is_consumed(w, w->master.job, stage, subtask)) {
+        return false;
+    }
     for (uint32_t e = 0; e < w->stages[stage].n_out_edges; e++) {
-        if (audit_of(w)->stages[w->edges[w->stages[stage].out_edges[e]].consumer].restarts) {
-            return;
+        if (watch_points_needed_on(w, &w->edges[w->stages[stage].out_edges[e]], subtask) > point) {
+            return false;
         }
     }
-    for (uint32_t i = 0; i < w->stages[stage].parallelism; i++) {
-        struct recoup_subtask held;
+    // The time of a partition that was reported late begins with its report.
+    return w->ended || !invariant_shadow_of(w, (uint32_t)held.attempt)->is_tracked_late;
+}
 
-        recoup_subtask(w->master.job, stage, i, &held);
-        if (held.available && is_consumed(w, w->master.job, stage, i)) {
-            invariants_report(w, "W10", NULL,
-                              "JobManager %u keeps the partition of %s[%u], which no successor "
-                              "can need",
-                              w->master.incarnation, w->config->stages[stage].name, i);
-            return;
+void watch_check_released(struct model_world *w, uint32_t point)
+{
+    struct watch_audit *audit = audit_of(w);
+    bool is_logging = !invariant_incarnation_of(w, w->master.incarnation)->failed;
+
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        audit->promises[s].is_held = !w->config->release_partitions;
+    }
+    for (uint32_t s = 0; is_logging && s < w->config->n_stages; s++) {
+        if (watch_stage_restarts(w, s, point)) {
+            spread_restart(w, s);
+        }
+    }
+    for (uint32_t s = 0; s < w->config->n_stages; s++) {
+        for (uint32_t i = 0; !audit->promises[s].is_held && i < w->stages[s].parallelism; i++) {
+            if (must_be_released(w, s, i, point)) {
+                audit->has_violation = true;
+                invariants_report(w, "W10", NULL,
+                                  "JobManager %u keeps the partition of %s[%u], which no successor "
+                                  "can need",
+                                  w->master.incarnation, w->config->stages[s].name, i);
+                return;
+            }
         }
     }
 }
+
+// --- when the master has caught up ---------------------------------------------------------------
 
 void watch_check_caught_up(struct model_world *w, bool is_logging)
 {
-    const struct audit_stage *stages = audit_of(w)->stages;
-    bool is_probed = is_logging && watch_audit_probe(w, audit_of(w)->durable);
+    struct watch_audit *audit = audit_of(w);
+    bool is_probed = is_logging && watch_audit_probe(w, audit->durable);
 
     if (is_probed) {
         watch_check_uncovered(w, true);
     }
-    find_restarting_stages(w, is_logging);
-    for (uint32_t s = 0; s < w->config->n_stages; s++) {
-        if (is_probed && stages[s].n_lost > 0 && !stages[s].restarts) {
+    // The documented exception: an incomplete stage whose coordinator has no snapshots, and all
+    // that follows it.
+    for (uint32_t s = 0; is_probed && s < w->config->n_stages; s++) {
+        bool *restarts = &audit->promises[s].restarts;
+
+        *restarts = watch_stage_restarts(w, s, UINT32_MAX);
+        for (uint32_t e = 0; e < w->stages[s].n_in_edges; e++) {
+            *restarts |= audit->promises[w->edges[w->stages[s].in_edges[e]].producer].restarts;
+        }
+        if (audit->stages[s].n_lost > 0 && !*restarts) {
             invariants_report(w, "L7", NULL,
                               "after the last fault, JobManager %u leaves %u of the finishes in %s "
                               "unrecoverable",
-                              w->master.incarnation, stages[s].n_lost, w->config->stages[s].name);
+                              w->master.incarnation, audit->stages[s].n_lost,
+                              w->config->stages[s].name);
             return;
         }
-        if (w->config->release_partitions) {
-            check_released(w, s);
-        }
     }
+    watch_check_released(w, UINT32_MAX);
 }

@@ -15,9 +15,11 @@ void watch_points_start(struct model_world *w)
 
     sim_chunks_truncate(&points->list, 0);
     *points = (struct watch_points){.list = points->list,
+                                    .components = points->components,
                                     .needed = points->needed,
                                     .stages = points->stages,
                                     .requested_ns = w->now_ns};
+    memset(points->components, 0, (w->coordinators.count + 1) * sizeof(*points->components));
     if (points->needed != NULL) {
         memset(points->needed, 0, w->n_subtasks * sizeof(*points->needed));
         memset(points->stages, 0, w->config->n_stages * sizeof(*points->stages));
@@ -38,7 +40,7 @@ void watch_points_finished(struct model_world *w, struct recoup_range range)
     }
 }
 
-void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event)
+void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event, bool is_retry)
 {
     struct invariant_watch *watch = &w->invariants.own->watch;
     struct watch_points *points = &watch->points;
@@ -47,6 +49,7 @@ void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event)
 
     if (point != NULL && point->id == id) {
         point->missing++;
+        point->has_failure &= is_retry;
         return;
     }
     point = sim_chunks_push(&points->list);
@@ -59,7 +62,8 @@ void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event)
                                   .carrier = event,
                                   .first_request = sim_chunks_count(&watch->restores.snapshots),
                                   .id = id,
-                                  .missing = 1};
+                                  .missing = 1,
+                                  .has_failure = is_retry};
     points->count++;
     points->incomplete_ns = points->incomplete == 0 ? w->now_ns : points->incomplete_ns;
     points->incomplete++;
@@ -100,18 +104,13 @@ static void note_answer(struct model_world *w, struct watch_point *point,
                         const struct recoup_event *event)
 {
     struct watch_points *points = &w->invariants.own->watch.points;
-    uint32_t coordinator = event->snapshot.coordinator;
 
     points->has_missed |= event->snapshot.failed || recoup__job_overflows(w->master.job) > 0;
-    if (event->snapshot.failed) {
+    if (event->snapshot.failed || !watch_snapshot_fits(w, event->snapshot.size)) {
         point->has_failure = true;
-    } else if (points->needed != NULL) {
-        uint32_t *last = coordinator == RECOUP_SHUFFLE
-                             ? &points->last_delivered
-                             : &points->stages[w->coordinators.list[coordinator].stage].delivered;
-
-        *last = point->id > *last ? point->id : *last;
+        point->carrier = 0;
     }
+    watch_component_answered(w, event);
     if (point->missing == 0 && !point->has_failure && point->id > points->answered) {
         points->answered = point->id;
         points->answered_ns = w->now_ns;
@@ -127,7 +126,6 @@ void watch_point_answered(struct model_world *w, const struct recoup_event *even
     bool closes = w->config->storage.durable_at == RECOUP_DURABLE_AT_CLOSE;
 
     SIM_ALWAYS(point->id == event->snapshot.snapshot && point->missing > 0);
-    point->carrier = event->snapshot.failed ? 0 : point->carrier;
     point->missing--;
     watch->points.incomplete -= point->missing == 0 ? 1 : 0;
     note_answer(w, point, event);
@@ -213,9 +211,8 @@ void watch_points_restored(struct model_world *w)
     }
 }
 
-// The first point that covers all consumers of a partition on one edge.
-static uint32_t needed_on(const struct model_world *w, const struct recoup_edge_spec *edge,
-                          uint32_t subtask)
+uint32_t watch_points_needed_on(const struct model_world *w, const struct recoup_edge_spec *edge,
+                                uint32_t subtask)
 {
     const struct watch_points *points = &w->invariants.own->watch.points;
     const struct model_world_stage *consumer = &w->stages[edge->consumer];
@@ -242,9 +239,10 @@ static uint32_t last_durable(const struct model_world *w, uint32_t stage)
         points->has_missed && w->config->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] != 0;
 
     if (w->config->stages[stage].coordinator.batch_snapshot) {
-        return has_missed ? points->stages[stage].delivered : points->stages[stage].durable;
+        return has_missed ? points->components[w->stages[stage].coordinator].delivered
+                          : points->stages[stage].durable;
     }
-    return has_missed ? points->last_delivered : points->durable;
+    return has_missed ? points->components[w->coordinators.count].delivered : points->durable;
 }
 
 static bool has_ended_logging(struct model_world *w)
@@ -264,7 +262,7 @@ void watch_check_release_covered(struct model_world *w, const struct recoup_part
         const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
         const struct model_stage *consumer = &w->config->stages[edge->consumer];
 
-        if (needed_on(w, edge, partition->subtask) > last_durable(w, edge->consumer) &&
+        if (watch_points_needed_on(w, edge, partition->subtask) > last_durable(w, edge->consumer) &&
             !has_ended_logging(w)) {
             invariants_report(w, "W9", NULL,
                               "the partition of %s[%u] is released before a durable recovery "

@@ -28,6 +28,7 @@ struct shutdown {
     bool answers_snapshots;
     uint64_t next_request; // the first in watch_restores.snapshots that awaits its answer
     uint32_t open_point;   // whose snapshots were requested and not answered; 0: none
+    bool asks_shuffle;     // for that point
     uint64_t durable;
     bool clears_at_once; // without waiting for the replay
     int error;           // of STOPPED
@@ -68,6 +69,7 @@ static void step(struct shutdown *c, struct recoup_event event)
         if (update.actions[i].type == RECOUP_ACTION_TAKE_SNAPSHOT && c->answers_snapshots) {
             watch_snapshot_requested(c->w, &event, &update, &update.actions[i]);
             c->open_point = update.actions[i].take_snapshot.snapshot;
+            c->asks_shuffle = update.actions[i].take_snapshot.coordinator == RECOUP_SHUFFLE;
         }
     }
     if (c->is_audited) {
@@ -99,7 +101,7 @@ static bool perform(struct shutdown *c)
 
 // --- progress ------------------------------------------------------------------------------------
 
-// Answers the next request. The shuffle master is asked last.
+// Answers the next request. The shuffle master is asked last, if at all.
 static void answer_snapshot(struct shutdown *c)
 {
     const struct sim_chunks *requests = &c->w->invariants.own->watch.restores.snapshots;
@@ -116,6 +118,9 @@ static void answer_snapshot(struct shutdown *c)
 
         event.snapshot.coordinator = request->coordinator;
     } else {
+        c->asks_shuffle = false;
+    }
+    if (c->next_request == sim_chunks_count(requests) && !c->asks_shuffle) {
         c->open_point = 0;
     }
     watch_snapshot_delivered(c->w, &event);

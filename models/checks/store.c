@@ -8,8 +8,6 @@
 #include "recovery/imitation.h"
 #include "sim/banned.h"
 
-#define WAITING_BYTES_MAX ((uint64_t)64 << 20) // the library's default limit
-
 // --- DURABLE -------------------------------------------------------------------------------------
 
 void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t event)
@@ -66,7 +64,8 @@ static void protection_ends(struct model_world *w, const struct recoup_action *a
 {
     struct invariant_incarnation *own = invariant_incarnation_of(w, w->master.incarnation);
     // A scenario's limit of the queue is one more error after which Flink's policy gives up.
-    bool is_full = w->config->engine.queue_bytes > 0 && recoup__job_overflows(w->master.job) > 0;
+    bool is_full = (w->config->engine.queue_bytes > 0 || w->config->engine.record_bytes > 0) &&
+                   recoup__job_overflows(w->master.job) > 0;
     const char *hazard = own->has_io_error || own->failed || is_full ? "H1"
                          : own->has_failed_snapshot                  ? "H4"
                                                                      : NULL;
@@ -217,6 +216,10 @@ static void check_location(struct model_world *w, const struct recoup_partition 
                           "not reported it",
                           w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
                           partition->subtask, partition->worker);
+    } else if (invariant_shadow_of(w, attempt)->lost_by == w->master.incarnation) {
+        invariants_report(w, "W2", NULL, "JobManager %u tracks the lost partition of %s[%u]",
+                          w->master.incarnation, invariant_stage_name(w, a->gid),
+                          partition->subtask);
     } else if (w->invariants.own->workers[a->worker].lost_by == w->master.incarnation) {
         invariants_report(w, "W2", NULL, "JobManager %u tracks attempt %u of %s[%u] on the lost "
                                          "TaskManager %u",
@@ -317,6 +320,20 @@ static uint64_t checkpoint_bytes(const struct model_world *w)
     return bytes;
 }
 
+// S8: the queue, a record that exceeds its limit, the write buffer, and what a checkpoint or a
+// repair adds.
+static uint64_t waiting_bytes_max(const struct model_world *w)
+{
+    const struct model_config *config = w->config;
+    uint64_t record_bytes = model_record_bytes_max(config);
+    uint64_t queue_bytes =
+        config->engine.queue_bytes > 0 ? config->engine.queue_bytes : record_bytes;
+    uint64_t finishes_bytes = (config->n_stages + UINT64_C(1)) * config->engine.payload_bytes;
+
+    return queue_bytes + queue_bytes / 2 + record_bytes + config->options.write_buffer_bytes +
+           checkpoint_bytes(w) + finishes_bytes;
+}
+
 // S9: an event waits at most until the next tick of the flush timer, if the store is idle then.
 static void check_age(struct model_world *w)
 {
@@ -329,8 +346,8 @@ static void check_age(struct model_world *w)
     recoup_stats(w->master.job, &stats);
     SIM_ASSERT(stats.oldest_not_durable_ns >= 0);
     if (w->config->profile != RECOUP_PROFILE_FLINK_1_20 &&
-        stats.bytes_waiting > WAITING_BYTES_MAX &&
-        stats.bytes_waiting > WAITING_BYTES_MAX + RECOUP_EVENT_SIZE_MAX + checkpoint_bytes(w)) {
+        stats.bytes_waiting > model_record_bytes_max(w->config) &&
+        stats.bytes_waiting > waiting_bytes_max(w)) {
         invariants_report(w, "S8", NULL, "JobManager %u has %llu bytes waiting to be written",
                           w->master.incarnation, (unsigned long long)stats.bytes_waiting);
     }
@@ -385,6 +402,21 @@ static void note_finish(struct model_world *w, uint32_t stage, uint64_t event)
     }
 }
 
+// Only the partitions of an adoption are lost without a reset. A report that was on its way can
+// bring one back.
+static void note_partitions(struct model_world *w, const struct recoup_partition *partitions,
+                            uint32_t n, uint32_t lost_by)
+{
+    for (uint32_t i = 0; w->config->engine.adoption_losses_nano > 0 && i < n; i++) {
+        struct invariant_shadow *shadow =
+            invariant_shadow_change(w, (uint32_t)partitions[i].attempt);
+
+        if (shadow != NULL) {
+            shadow->lost_by = lost_by;
+        }
+    }
+}
+
 void invariants_event(struct model_world *w, const struct recoup_event *event,
                       const struct recoup_update *update)
 {
@@ -404,7 +436,10 @@ void invariants_event(struct model_world *w, const struct recoup_event *event,
         SIM_ASSERT(event->worker_lost.worker < w->config->cluster.workers);
         w->invariants.own->workers[event->worker_lost.worker].lost_by = w->master.incarnation;
         w->invariants.own->workers[event->worker_lost.worker].heard_by = w->master.incarnation;
+    } else if (event->type == RECOUP_EVENT_PARTITION_LOST) {
+        note_partitions(w, &event->partition_lost, 1, w->master.incarnation);
     } else if (event->type == RECOUP_EVENT_WORKER_REPORT) {
+        note_partitions(w, event->worker_report.partitions, event->worker_report.n_partitions, 0);
         SIM_ASSERT(event->worker_report.worker < w->config->cluster.workers);
         w->invariants.own->workers[event->worker_report.worker].lost_by = 0;
         w->invariants.own->workers[event->worker_report.worker].heard_by = w->master.incarnation;

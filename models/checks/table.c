@@ -33,6 +33,8 @@ static const struct model_invariant_info invariants[] = {
     {"S17", "events become durable, and logging resumes, as soon as the policies promise", "",
      true},
     {"S18", "a successor recovers what protected_now and the result of STOP promise", "", true},
+    {"S19", "bytes written and the log's size stay within their bounds, however long a fault lasts",
+     "", true},
     {"N1", "two snapshots of one component are a min-pause apart, except the forced ones", "",
      true},
     {"N2", "a snapshot becomes usable only with the event that refers to it", "", true},
@@ -85,14 +87,14 @@ static const struct model_invariant_info invariants[] = {
     {"W7", "a partition report fits into one message", "H42", true},
     {"W8", "partition reports are handled one at a time", "H43", true},
     {"W9", "with release-after: recovery-point, a release waits for a durable one", "", true},
-    {"W10", "a partition that no successor can need is released", "", true},
+    {"W10", "a partition that no successor can need is released in time", "", true},
     {"L1", "when faults stop, the job reaches a final state", "H7 H18 H24 H40 H44", true},
     {"L2", "recovery time stays within the scenario's limit", "", false},
     {"L3", "no crash loop", "", false},
     {"L4", "the event queue is never empty while work remains", "H7 H18 H24 H40 H44", true},
     {"L5", "no busy loop occurs at one instant of simulated time", "", true},
     {"L6", "when faults stop, THROTTLE ends, the log catches up, and STOP completes", "", true},
-    {"L7", "when faults stop, every finish becomes recoverable without a further one", "", true},
+    {"L7", "every finish becomes recoverable in time, whatever other stages do", "", true},
 };
 
 static const struct model_invariant_coverage coverages[] = {

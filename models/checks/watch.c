@@ -16,11 +16,12 @@ void watch_init(struct model_world *w)
 
     sim_chunks_init(&watch->restores.snapshots, w->arena, sizeof(struct watch_snapshot),
                     SNAPSHOTS_CHUNK_SHIFT);
-    // A stage has at most one coordinator.
-    watch->restores.restored = world_alloc(w, n_stages, sizeof(uint64_t));
+    watch->restores.restored = world_alloc(w, w->coordinators.count + 1, sizeof(uint64_t));
     watch->closure.edge_seen = world_alloc(w, w->n_edges + 1, sizeof(uint64_t));
     sim_chunks_init(&watch->points.list, w->arena, sizeof(struct watch_point),
                     SNAPSHOTS_CHUNK_SHIFT);
+    watch->points.components =
+        world_alloc(w, w->coordinators.count + 1, sizeof(*watch->points.components));
     watch_audit_init(w);
     if (w->config->options.recovery_enabled &&
         w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0) {
@@ -34,10 +35,10 @@ static void start_over(struct model_world *w)
 {
     struct invariant_watch *watch = &w->invariants.own->watch;
 
-    memset(watch->restores.restored, 0, w->config->n_stages * sizeof(uint64_t));
+    memset(watch->restores.restored, 0, w->coordinators.count * sizeof(uint64_t));
     watch->restores.failed_event = 0;
     watch->loss_reports = 0;
-    watch->budget.is_forced = true;
+    watch->budget = (struct watch_budget){.is_forced = true};
 }
 
 static void watch_action(struct model_world *w, const struct recoup_action *action)
@@ -60,6 +61,8 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
             watch_points_finished(w, action->adopt_subtasks.ranges[i]);
             watch_check_restored_subtasks(w, &action->adopt_subtasks.ranges[i]);
         }
+    } else if (action->type == RECOUP_ACTION_RESET_SUBTASKS) {
+        watch->budget.retries = 0; // the finishes that lacked a snapshot may be gone
     } else if (action->type == RECOUP_ACTION_MARK_FINISHED) {
         watch_check_restored_subtasks(w, &action->mark_finished);
     } else if (action->type == RECOUP_ACTION_PROTECTION_LOST) {
@@ -88,7 +91,7 @@ static void watch_event(struct model_world *w, const struct recoup_event *event)
     } else if (event->type == RECOUP_EVENT_SNAPSHOT) {
         watch_snapshot_delivered(w, event);
         watch_point_answered(w, event);
-        watch->budget.is_forced = watch->budget.is_forced || event->snapshot.failed;
+        watch_budget_answer(w, event);
     }
     if (!watch->writer.has_waited && recoup_phase(w->master.job) >= RECOUP_PHASE_WAITING) {
         watch->writer.has_waited = true;
@@ -101,7 +104,7 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
                 const struct recoup_update *update)
 {
     struct invariant_watch *watch = &w->invariants.own->watch;
-    bool takes_snapshot = false;
+    enum watch_request request = WATCH_REQUEST_NONE;
 
     if (w->master.running &&
         watch->closure.takings_seen < sim_chunks_count(&w->invariants.own->takings)) {
@@ -111,18 +114,25 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
     watch_writer_event(w, event, update);
     for (uint32_t i = 0; i < update->n_actions; i++) {
         if (update->actions[i].type == RECOUP_ACTION_TAKE_SNAPSHOT) {
-            takes_snapshot = true;
-            watch_point_requested(w, update->actions[i].take_snapshot.snapshot, update->event);
+            bool is_retry = watch_component_asked(w, &update->actions[i]) &&
+                            event->type == RECOUP_EVENT_TIMER && request != WATCH_REQUEST_POINT;
+
+            request = is_retry ? WATCH_REQUEST_RETRY : WATCH_REQUEST_POINT;
+            watch_point_requested(w, update->actions[i].take_snapshot.snapshot, update->event,
+                                  is_retry);
             watch_snapshot_requested(w, event, update, &update->actions[i]);
         } else {
             watch_action(w, &update->actions[i]);
         }
     }
-    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED || takes_snapshot) {
-        watch_check_budget(w, event, takes_snapshot);
+    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED || request != WATCH_REQUEST_NONE) {
+        watch_check_budget(w, event, request);
     }
-    // A checkpoint can make a late snapshot unusable, which then counts as failed.
-    watch->budget.is_forced |= watch->points.has_missed && recoup__job_in_checkpoint(w->master.job);
+    // A checkpoint saves late snapshots, or makes them unusable. They are then taken again at once.
+    if (watch->points.has_missed && watch_fills_checkpoint(w)) {
+        watch->budget.is_forced = true;
+        watch->budget.retries = 0;
+    }
     if (watch->restores.failed_event != 0) {
         watch_check_failed_snapshot(w);
     }

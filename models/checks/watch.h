@@ -27,6 +27,28 @@ struct watch_restores {
 struct watch_budget {
     int64_t taken_ns; // this master's last snapshot
     bool is_forced;   // the next snapshot need not wait for the pause
+    bool has_request;
+    int64_t requested_ns; // likewise, but including retries
+    uint32_t retries;     // requests of the timer since anything could have completed a point
+};
+
+// Whom a step asks for snapshots.
+enum watch_request {
+    WATCH_REQUEST_NONE,
+    WATCH_REQUEST_RETRY, // only components that have failed
+    WATCH_REQUEST_POINT,
+};
+
+// A coordinator or the shuffle master. The numbers are those of this master's points.
+struct watch_component {
+    uint32_t requested, delivered;
+    bool has_failed; // since the last request
+    bool is_oversize;
+    uint32_t budgeted; // S19: what it needed when a request last added to the budget
+    // L7, after the previous step:
+    uint32_t seen_requested, seen_delivered;
+    bool is_waiting;    // a finish needs a snapshot of it
+    int64_t waiting_ns; // without a request since then, by the clock of coverage.c
 };
 
 struct watch_closure {
@@ -42,13 +64,12 @@ struct watch_point {
     uint64_t first_request; // in watch_restores.snapshots
     uint32_t id;            // the library's
     uint32_t missing;       // snapshots that were not answered yet
-    bool has_failure;
+    bool has_failure;       // or it is a retry, which omits the components that had not failed
 };
 
 struct watch_stage_cover {
     uint32_t needed;  // the first point after the last finish of the stage
     uint32_t durable; // the last durable point with a snapshot of its coordinator
-    uint32_t delivered; // the last point for which its coordinator has delivered
 };
 
 struct watch_points {
@@ -63,11 +84,14 @@ struct watch_points {
     int64_t requested_ns; // of the last one
     int64_t timer_ns;     // the last TIMER event
     uint32_t last_needed; // the first point after the last finish
-    uint32_t last_delivered; // the last one for which the shuffle master has delivered
     uint32_t answered;       // the last one for which all have delivered
     int64_t answered_ns;
     int64_t incomplete_ns; // since when some point has been incomplete
     bool has_missed;       // a point did not reach the log together with a finish
+    struct watch_component *components;
+    uint64_t changes;       // requests and deliveries
+    uint64_t new_snapshots; // deliveries that give the log something to save
+    uint32_t n_oversize;    // components whose snapshot was too large
     // NULL unless releases wait for recovery points.
     uint32_t *needed; // by gid: the first point after its finish; 0: it was recovered
     struct watch_stage_cover *stages;
@@ -121,16 +145,55 @@ struct audit_subtask {
 struct audit_stage {
     uint64_t changed;
     uint32_t parallelism;       // in the last probe
-    struct watch_origin origin; // of the snapshot that it restored
+    uint32_t n_restored;        // coordinators
+    struct watch_origin origin; // of the oldest snapshot that it restored
     uint32_t n_lost;            // finishes of the master that it did not keep
-    bool restarts;              // no successor can keep a finish of it
+};
+
+// What the audit expects of a stage.
+struct audit_promise {
+    uint32_t marked; // the last point whose snapshots of it were usable at the mark
+    int64_t covered; // its finishes up to this point must be recoverable; -1: none must
+    bool restarts;   // scratch: it follows a stage that a successor would restart
+    bool is_held;    // scratch: a successor may keep it and restart a consumer
+};
+
+struct watch_coverage {
+    int64_t idle_ns;              // the clock of coverage.c
+    int64_t step_ns, deadline_ns; // of the previous step
+    bool is_idle;                 // the clock runs since then
+    uint32_t checkpoint_point;    // the last point requested before repairs became possible
+    bool has_mark;
+    int64_t marked_ns;
+    uint64_t marked_changes;
+    uint32_t marked_shuffle;
+};
+
+struct watch_log_budget {
+    uint64_t record_bytes;  // that events and snapshots need
+    uint64_t states;        // checkpoints that faults permit
+    uint64_t files;         // that this master has tried to create
+    uint32_t earlier_files; // which the head of each may list
+    bool has_progress;      // since a limit last interrupted logging
+    uint32_t n_reported;    // interruptions that only an oversize snapshot explains
+    bool is_failing;        // nothing has become durable since an error
+    bool must_remove;       // what preceded the last checkpoint
+    uint64_t earlier_bytes; // written before it
+    bool has_violation;
+    // After the previous step:
+    enum recoup_action_type operation;
+    uint64_t overflows, new_snapshots;
+    bool is_in_checkpoint;
 };
 
 struct watch_audit {
     bool is_on;
     struct audit_subtask *subtasks; // by gid
     struct audit_stage *stages;
+    struct audit_promise *promises; // by stage
     // Of this master:
+    struct watch_coverage coverage;
+    struct watch_log_budget budget;
     uint64_t durable;
     uint64_t acknowledgements, releases, late_points; // occasions for a probe
     uint32_t checkpoint_point; // the last point requested before a checkpoint ended
@@ -188,7 +251,9 @@ void watch_check_restored_snapshots(struct model_world *w);
 void watch_check_restored_splits(struct model_world *w);
 // N6, after a step that reported a finish or asked for snapshots.
 void watch_check_budget(struct model_world *w, const struct recoup_event *event,
-                        bool takes_snapshot);
+                        enum watch_request request);
+// Records a SNAPSHOT event for N6.
+void watch_budget_answer(struct model_world *w, const struct recoup_event *event);
 // T2, for the resets that were carried out since the last call.
 void watch_check_closure(struct model_world *w);
 
@@ -199,7 +264,7 @@ void watch_points_start(struct model_world *w);
 // Records that subtasks have finished, or were adopted, and need the next point.
 void watch_points_finished(struct model_world *w, struct recoup_range range);
 // Records a TAKE_SNAPSHOT action for the finish with the number `event`.
-void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event);
+void watch_point_requested(struct model_world *w, uint32_t id, uint64_t event, bool is_retry);
 // Records a SNAPSHOT event.
 void watch_point_answered(struct model_world *w, const struct recoup_event *event);
 // Records a TIMER event.
@@ -208,8 +273,37 @@ void watch_points_timer(struct model_world *w);
 void watch_points_stored(struct model_world *w);
 // Follows PROTECTION_RESTORED, whose checkpoint has the last snapshots that were delivered.
 void watch_points_restored(struct model_world *w);
+// The first point that covers all consumers of a partition on one edge.
+uint32_t watch_points_needed_on(const struct model_world *w, const struct recoup_edge_spec *edge,
+                                uint32_t subtask);
 // W9, for the release of a partition whose consumers have all finished.
 void watch_check_release_covered(struct model_world *w, const struct recoup_partition *partition);
+
+// --- components.c --------------------------------------------------------------------------------
+
+// The name of a coordinator's stage, or of the shuffle master.
+const char *watch_component_name(const struct model_world *w, uint32_t index);
+// The first point whose snapshot of a component covers all finishes; 0: none is needed.
+uint32_t watch_component_needed(const struct model_world *w, uint32_t index);
+// Records a TAKE_SNAPSHOT action. Returns whether it is a retry after a failure.
+bool watch_component_asked(struct model_world *w, const struct recoup_action *action);
+// Records a SNAPSHOT event.
+void watch_component_answered(struct model_world *w, const struct recoup_event *event);
+// Whether a record can hold a snapshot of this size.
+bool watch_snapshot_fits(const struct model_world *w, uint64_t bytes);
+// Whether a checkpoint is being written that no longer waits for missed snapshots.
+bool watch_fills_checkpoint(const struct model_world *w);
+
+// --- coverage.c, log_budget.c --------------------------------------------------------------------
+
+// The longest time until a finish is covered, if snapshots and the storage answer at once.
+int64_t watch_coverage_delay_ns(const struct model_world *w);
+// L7 and W10, after each step of an audited master during the run.
+void watch_coverage_step(struct model_world *w, const struct recoup_update *update,
+                         const struct recoup_stats *stats);
+// S19, likewise.
+void watch_log_budget_step(struct model_world *w, const struct recoup_event *event,
+                           const struct recoup_update *update, const struct recoup_stats *stats);
 
 // --- durability.c --------------------------------------------------------------------------------
 
@@ -248,9 +342,12 @@ void watch_kept_work_step(struct model_world *w, const struct recoup_update *upd
                           const struct recoup_stats *stats);
 // S18, after a probe: recoup_uncovered_finishes() is not too low, nor with `is_exact` too high.
 void watch_check_uncovered(struct model_world *w, bool is_exact);
-// The longest time until a finish is covered, if snapshots and the storage answer at once.
-int64_t watch_coverage_delay_ns(const struct model_world *w);
-// L7 and W10, when that time has passed after the run.
+// Whether a successor restarts a whole stage because of its own coordinator, if the log covers the
+// finishes up to `point`.
+bool watch_stage_restarts(const struct model_world *w, uint32_t stage, int64_t point);
+// W10: the partitions that a durable recovery point `point` makes unnecessary are released.
+void watch_check_released(struct model_world *w, uint32_t point);
+// L7 and W10, when the promised time has passed after the run.
 void watch_check_caught_up(struct model_world *w, bool is_logging);
 
 // --- restored.c ----------------------------------------------------------------------------------

@@ -247,6 +247,9 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
     SIM_ASSERT(attempt < w->n_attempts);
     SIM_ASSERT(a->gid < w->n_subtasks);
     a->checks |= INVARIANT_RELEASED;
+    if (w->zombies.alive > 0 && !w->master.running && !library_holds(w, partition)) {
+        a->checks |= INVARIANT_UNKNOWN;
+    }
     if (!w->master.settled || a->partition != MODEL_PARTITION_HELD) {
         return;
     }

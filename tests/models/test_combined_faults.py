@@ -37,7 +37,9 @@ class CombinedFaults(unittest.TestCase):
                      "early-report-before-empty-log", "checkpoint-before-replayed-state",
                      "skipped-names-before-claim", "no-memory-for-postponed-point",
                      "compaction-resumes-at-the-deadline", "point-in-a-failed-checkpoint",
-                     "late-report-after-failed-recovery"):
+                     "late-report-after-failed-recovery", "saved-snapshots-delay-persisting",
+                     "saved-snapshots-overlap", "snapshot-just-too-large",
+                     "deposed-master-logs-released-finish", "finish-long-after-reset"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 

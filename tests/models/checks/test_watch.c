@@ -178,7 +178,7 @@ static void N5_a_failed_snapshot_becomes_a_recovery_point(void **state)
     const struct watch_snapshot *last = sim_chunks_at(snapshots, sim_chunks_count(snapshots) - 1);
     failure.snapshot.snapshot = last->id;
     failure.snapshot.failed = true;
-    watch_point_requested(o.w, last->id, last->event); // so that an answer is due again
+    watch_point_requested(o.w, last->id, last->event, false); // so that an answer is due again
     plant_nothing(&o, &failure);
     found(&o, "N5", "recovery point");
     oracle_end(&o);
