@@ -100,22 +100,38 @@ static const struct {
 // Most jobs are small, because those find most bugs per second.
 enum shape {
     SHAPE_SMALL,
-    SHAPE_WIDE,  // many short subtasks in concurrent stages, which finish inside checkpoints
-    SHAPE_LARGE, // few subtasks, with snapshots and payloads around the limits of a record
+    SHAPE_WIDE, // many short subtasks in concurrent stages, which finish inside checkpoints
 };
 
-// Tiny buffers would make the larger shapes slow. A checkpoint is written in parts of 256 KiB,
-// which one payload of a small job, or all of a wide one, can exceed.
-static const struct {
+struct sizes {
     const char *buffer, *read, *payload;
-} sizes[] = {
+    const char *state; // of a small job's coordinator
+    const char *source_state;
+};
+
+// Tiny buffers would make wide jobs slow.
+static const struct sizes flink_sizes[] = {
     [SHAPE_SMALL] = {"  job-event.store.write-buffer.size: <1 b|64 b|300 b|4 kb>\n",
                      "  read-size: <1000 b|4 kb|64 kb>\n",
-                     "  payload: <1 b|40 b|40 b|3 kb|3 kb|3 kb|30 kb|30 kb|65 kb|257 kb>\n"},
+                     "  payload: <1 b|40 b|40 b|3 kb|3 kb|3 kb|30 kb|30 kb|65 kb|257 kb>\n",
+                     "<1|1|40|270> kb", "<|||, coordinator: {state: 100 kb}>"},
     [SHAPE_WIDE] = {"  job-event.store.write-buffer.size: <4|32> kb\n", "  read-size: <16|64> kb\n",
-                    "  payload: <1|2|4|12> kb\n"},
-    [SHAPE_LARGE] = {"  job-event.store.write-buffer.size: 256 kb\n", "  read-size: 256 kb\n",
-                     "  payload: <1 b|1048575 b|1 mb>\n"},
+                    "  payload: <1|2|4|12> kb\n", NULL, NULL},
+};
+
+// The limit of a record is scaled from 64 MiB down to these. With 32 KiB, a checkpoint has parts of
+// 128 bytes, so it takes many steps, and nearly every stage end compacts the log.
+#define RECORD_LIMITS "<32|32|32|512> kb"
+// Around the limits of a snapshot (32,740 bytes), of a record with two, and of half the queue.
+#define LARGE_STATE "<5 kb|15 kb|17 kb|17 kb|31 kb|32740 b|32741 b>"
+
+static const struct sizes hardened_sizes[] = {
+    [SHAPE_SMALL] = {"  job-event.store.write-buffer.size: <1 b|64 b|300 b|4 kb>\n",
+                     "  read-size: <300 b|1000 b|4 kb|64 kb>\n",
+                     "  payload: <1|40|40|100|100|130|500|2100> b\n", LARGE_STATE,
+                     "<|||, coordinator: {state: 3 kb}>"},
+    [SHAPE_WIDE] = {"  job-event.store.write-buffer.size: <1|4> kb\n", "  read-size: <4|16> kb\n",
+                    "  payload: <1|8|24|130> b\n", NULL, NULL},
 };
 
 struct planned_fault {
@@ -130,6 +146,8 @@ struct focus {
     bool has_only_crashes;
     bool is_chain;         // of stages that take minutes, so that planned faults hit a running job
     bool has_late_workers; // they report after the new master has stopped waiting
+    bool is_busy;          // subtasks keep finishing for minutes, with large and late snapshots
+    bool has_broken_stage; // the coordinator of its first stage fails, and its others do not
     uint32_t n_planned;    // the first faults
     struct planned_fault planned[FUZZ_FAULTS_MAX];
 };
@@ -143,6 +161,9 @@ static const struct focus focuses[] = {
     // Nothing but the master fails, so the library has no excuse for lost work.
     {.percent = 8, .has_only_crashes = true},
     {.percent = 8, .has_only_crashes = true, .is_chain = true},
+    // The bounds on time and bytes are tested by what lasts long.
+    {.percent = 6, .is_busy = true},
+    {.percent = 4, .is_busy = true, .has_broken_stage = true},
     // The storage is down when a master starts.
     {.percent = 6,
      .is_chain = true,
@@ -177,6 +198,7 @@ static const struct focus focuses[] = {
 struct generator {
     const struct focus *focus;
     enum shape shape;
+    const struct sizes *sizes;
     bool is_hardened;
     bool aims_at_recovery; // a crash comes first, and workers fail while they report
     bool has_failover;     // an earlier fault ends the master
@@ -290,6 +312,10 @@ static const char *draw_effect(struct generator *g, const struct fuzz_kind *kind
     if (g->has_namenode && strcmp(kind->name, "freeze storage") == 0 && chance(g, 50)) {
         return "freeze: namenode, for: " SPAN SELECTION;
     }
+    // Flink does not sync its log.
+    if (g->is_hardened && strcmp(kind->name, "fail storage") == 0 && chance(g, 15)) {
+        return "fail: EIO, for: " SPAN ", on: store.sync";
+    }
     return kind->effect;
 }
 
@@ -380,14 +406,20 @@ static void add_wide_stage(struct generator *g, uint32_t stage)
     }
 }
 
-// A record has room for 64 MiB, which two snapshots, or one and a payload, can exceed.
-static void add_large_stage(struct generator *g, uint32_t stage)
+// The stages run side by side, or as a pipeline.
+static void add_busy_stage(struct generator *g, uint32_t stage)
 {
     results_text_format(g->text, "    - {name: s%" PRIu32, stage);
-    add(g, ", duration: <10|40> s, output: 1 mb, parallelism: <1|2>, coordinator: "
-           "{batch-snapshot: true, state: <255 kb|257 kb|31 mb|33 mb|34 mb|63 mb>}");
-    if (stage > 0 && chance(g, 60)) {
+    add(g, ", duration: {uniform: {from: 1 s, to: <90|90|200> s}}, output: 1 mb, "
+           "parallelism: <8|20|20>");
+    if (stage > 0 && chance(g, 50)) {
         add_inputs(g, stage);
+    }
+    if (stage == 0 && g->focus->has_broken_stage) {
+        add(g, ", coordinator: {batch-snapshot: true, <snapshot-failures: 100%|"
+               "snapshot-failures: 100%|snapshot-failures: 80%|state: 513 kb>}");
+    } else if (stage == 0 || chance(g, 50)) {
+        add(g, ", coordinator: {batch-snapshot: <true|true|true|false>, state: " LARGE_STATE "}");
     }
     add(g, "}\n");
 }
@@ -410,9 +442,12 @@ static void add_small_stage(struct generator *g, uint32_t stage)
         add(g, ", source: {connector: input-format, splits: <7|40>}");
     } else if (is_source) {
         add(g, ", source: {batch-snapshot: <true|true|false>, splits: <0|1|7|40>, "
-               "assignment: <pull|fixed>}<|||, coordinator: {state: 100 kb}>");
+               "assignment: <pull|fixed>}");
+        add(g, g->sizes->source_state);
     } else if (chance(g, 20)) {
-        add(g, ", coordinator: {batch-snapshot: <true|false>, state: <1|1|40|270> kb}");
+        add(g, ", coordinator: {batch-snapshot: <true|false>, state: ");
+        add(g, g->sizes->state);
+        add(g, "}");
     }
     add(g, "<||, rerun: fresh><|||, reading: 1 s|, reading: 1 h>");
     add(g, stage + 1 == g->n_stages ? "<|||||, commits: true>}\n" : "}\n");
@@ -431,7 +466,8 @@ static void add_chain_stage(struct generator *g, uint32_t stage)
                ", coordinator: {batch-snapshot: false}>}\n");
     } else {
         add(g, "<|, source: {batch-snapshot: true, splits: 16, assignment: fixed}|"
-               ", source: {batch-snapshot: true, splits: 16, assignment: pull}>}\n");
+               ", source: {batch-snapshot: true, splits: 16, assignment: pull}|"
+               ", source: {batch-snapshot: false, splits: 16, assignment: fixed}>}\n");
     }
 }
 
@@ -465,7 +501,10 @@ static void add_storage(struct generator *g)
         add_sometimes(g, 10, ", bandwidth: <10 kb/s|1 mb/s>");
         add_sometimes(g, 10, ", capacity: <300 b|5 kb|50 kb|1 mb>");
     } else if (g->shape == SHAPE_WIDE) {
-        add_sometimes(g, 60, ", bandwidth: <100 kb/s|1 mb/s>");
+        // Slow enough for finishes to arrive inside a checkpoint.
+        add_sometimes(g, 60,
+                      g->is_hardened ? ", bandwidth: <3 kb/s|30 kb/s>"
+                                     : ", bandwidth: <100 kb/s|1 mb/s>");
     }
     add(g, "}\n");
 }
@@ -481,6 +520,8 @@ static void add_cluster(struct generator *g)
     add(g, "cluster: {workers: ");
     if (g->focus->has_late_workers) {
         add(g, "<4|6>, slots: 2"); // so that each worker has partitions of every stage
+    } else if (g->focus->is_busy) {
+        add(g, "<4|6>, slots: 4");
     } else {
         add(g, g->shape == SHAPE_WIDE ? "<6|16|70>" : "<1|2|3|6>");
         add(g, ", slots: <1|2|4>");
@@ -511,7 +552,7 @@ static void add_environment(struct generator *g)
            "  restart-strategy.type: ");
     add(g, chance(g, 80) ? "fixed-delay\n  restart-strategy.fixed-delay.attempts: 1000000\n"
                          : "<none|fixed-delay|failure-rate|exponential-delay>\n");
-    add_sometimes(g, 25, sizes[g->shape].buffer);
+    add_sometimes(g, 25, g->sizes->buffer);
     add(g, g->focus->has_late_workers ? late_worker_options : "");
     for (uint32_t i = 0; !g->focus->has_late_workers && i < COUNT(options); i++) {
         if (chance(g, 25)) {
@@ -524,19 +565,26 @@ static void add_environment(struct generator *g)
 
 static void add_engine(struct generator *g)
 {
-    bool differs = g->shape != SHAPE_SMALL || chance(g, 67);
+    bool differs = g->shape != SHAPE_SMALL || g->focus->is_busy || chance(g, 67);
     add(g, differs || g->is_hardened ? "engine:\n" : "");
     add(g, g->is_hardened ? "  audit: true\n" : "");
+    if (g->focus->has_late_workers) {
+        add_sometimes(g, 40, "  adoption-losses: <10|40>%\n");
+    }
     if (!differs) {
         return;
     }
     add(g, "  clean-up-failures: <0|5|20>%\n");
-    add_sometimes(g, g->shape == SHAPE_SMALL ? 40 : 100, sizes[g->shape].payload);
-    add_sometimes(g, 20, sizes[g->shape].read);
+    add_sometimes(g, g->shape == SHAPE_SMALL ? 40 : 100, g->sizes->payload);
+    add_sometimes(g, 20, g->sizes->read);
     // Flink has no timeout for snapshots, so it would log nothing more.
     add_sometimes(g, g->is_hardened ? 15 : 0, "  unanswered-snapshots: <3|30|50|100>%\n");
+    if (g->is_hardened) {
+        add(g, "  record-limit: " RECORD_LIMITS "\n");
+        add_sometimes(g, 25, "  extra-coordinators: <1|1|2>\n");
+    }
     // The snapshot timeout of `hardened` is 10 s.
-    if (g->focus != &no_focus && chance(g, 25)) {
+    if (g->focus != &no_focus && chance(g, g->focus->is_busy ? 50 : 25)) {
         add(g, "  snapshot-time: <12 s|25 s|40 s|3 min>\n");
     } else {
         add_sometimes(g, 45,
@@ -550,19 +598,6 @@ static void add_engine(struct generator *g)
             add(g, "\n");
         }
     }
-}
-
-// Flink has neither checkpoints nor librecoup's limits. A large job takes as long as 1,000 small
-// ones.
-static enum shape draw_shape(struct generator *g)
-{
-    if (!g->is_hardened) {
-        return chance(g, 3) ? SHAPE_WIDE : SHAPE_SMALL;
-    }
-    if (below(g, 2000) == 0) {
-        return SHAPE_LARGE;
-    }
-    return chance(g, 15) ? SHAPE_WIDE : SHAPE_SMALL;
 }
 
 static const struct focus *draw_focus(struct generator *g)
@@ -589,25 +624,29 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
     struct generator g = {.seed = seed, .run = run, .text = text};
     results_text_format(text, "version: 1\nname: fuzz\nprofile: %s\n", profile);
     g.is_hardened = strcmp(profile, "hardened") == 0;
-    g.shape = draw_shape(&g);
+    // Flink has no checkpoints.
+    g.shape = chance(&g, g.is_hardened ? 15 : 3) ? SHAPE_WIDE : SHAPE_SMALL;
+    g.sizes = g.is_hardened ? &hardened_sizes[g.shape] : &flink_sizes[g.shape];
     g.focus = draw_focus(&g);
     g.aims_at_recovery = chance(&g, g.is_hardened ? 25 : 5);
     add_environment(&g);
     g.n_stages = g.shape == SHAPE_SMALL ? 1 + (uint32_t)below(&g, STAGES_MAX) : 3;
-    if (g.focus->is_chain && g.n_stages < CHAIN_STAGES_MIN) {
+    if (g.focus->is_busy || (g.focus->is_chain && g.n_stages < CHAIN_STAGES_MIN)) {
         g.n_stages = CHAIN_STAGES_MIN;
     }
     g.duration_ms = (g.shape == SHAPE_WIDE ? UINT64_C(10000) : UINT64_C(40000)) * g.n_stages;
-    add(&g, "job:\n<|||  jar: 200 mb\n>  stages:\n");
+    // The storage of a wide job can be too slow to load a jar within the time limit.
+    add(&g, g.is_hardened && g.shape == SHAPE_WIDE ? "job:\n" : "job:\n<|||  jar: 200 mb\n>");
+    add(&g, "  stages:\n");
     for (uint32_t i = 0; i < g.n_stages; i++) {
         if (g.focus->is_chain) {
             add_chain_stage(&g, i);
+        } else if (g.focus->is_busy) {
+            add_busy_stage(&g, i);
         } else if (g.shape == SHAPE_SMALL) {
             add_small_stage(&g, i);
-        } else if (g.shape == SHAPE_WIDE) {
-            add_wide_stage(&g, i);
         } else {
-            add_large_stage(&g, i);
+            add_wide_stage(&g, i);
         }
     }
     add(&g, "faults: ");
