@@ -76,8 +76,11 @@ static void unknown_option(const struct cli_command *command, const char *name, 
     }
     cli_nearest_offer(&nearest, "help");
     results_text_format(errors, "unknown option '--%s'", typed);
-    if (strcmp(typed, "config") == 0 && option_find(command, "set", 3) < command->n_options) {
+    bool has_set = option_find(command, "set", 3) < command->n_options;
+    if (has_set && strcmp(typed, "config") == 0) {
         results_text_add(errors, "; to use a Flink configuration, add --set config-file=FILE\n");
+    } else if (has_set && strcmp(typed, "profile") == 0) {
+        results_text_add(errors, "; to use another profile, add --set profile=NAME\n");
     } else if (nearest.best != NULL) {
         results_text_format(errors, "; did you mean '--%s'?\n", nearest.best);
     } else {

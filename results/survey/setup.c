@@ -254,6 +254,7 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
     *setup = (struct survey_setup){
         .is_durable_at_close = is(lines, "storage.", "durable-at", "close"),
         .recovers = !is(lines, "config.", "execution.batch.job-recovery.enabled", "false"),
+        .is_flink = !is(lines, "", "profile", "hardened"),
         .restarts = is(lines, "config.", "restart-strategy.type", "exponential-delay") ||
                     is(lines, "config.", "restart-strategy.type", "fixed-delay") ||
                     is(lines, "config.", "restart-strategy.type", "failure-rate")};

@@ -307,6 +307,7 @@ struct survey_setup {                   // what a point was simulated with
     bool is_durable_at_close;
     bool recovers; // job recovery is enabled
     bool restarts; // there is a restart strategy
+    bool is_flink; // the profile is one of Flink's, and not hardened
     bool has_lower_bounds; // a pruned scan lacks the share that its filter keeps
 };
 

@@ -315,6 +315,8 @@ void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
     } else if (is_wait && c->failure == SCENARIO_FAILURE_KILLED && c->n_faults == 1 &&
                losses->most[MODEL_CAUSE_WORKER_LATE] <= 0) {
         reason = "No TaskManager reported late.";
+    } else if (c->is_flink && strstr(axis->path, "recoup.") != NULL) {
+        reason = "If this policy needs those of hardened, add --set profile=hardened.";
     }
     // The settings of the event log often share their reason.
     if (reason != NULL && reason != b->last_reason) {
