@@ -1,99 +1,231 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares the work that builds of librecoup lose when only JobManagers crash.
+"""Compares librecoup with earlier releases, scenario by scenario.
 
-Generates scenarios with the profile hardened, a third of them with slow snapshots, and runs each
-with every program. Prints the means, and where the first program loses more than another.
+Generates scenarios with the profile hardened, in which JobManagers crash and snapshots can be
+large, slow or fail. Runs each with every program, and compares lost work, bytes written and the
+partitions that a TaskManager holds. A result is an exception if it is over twice that of an older
+program, beyond a small absolute amount.
+
+A crash just before or after a recovery point makes a large difference by chance. Each exception is
+therefore repeated with other seeds and crash times, and counts only if its mean is one too.
+
+Exit codes: 0 every exception is by chance or a listed trade; 1 another one remains; 2 a run failed.
 """
 import argparse
+import copy
 import json
+import os
 import random
 import statistics
 import subprocess
+import sys
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
+
+Scenario = dict[str, Any]
+Result = dict[str, float]
 
 NS_PER_S = 1e9
+KIB = 1 << 10
+PARTITION_BYTES = 1 << 20
+FACTOR = 2
+MARGINS = {'lost slot-s': 300, 'KiB written': 64, 'partitions held': 8}
+REPETITIONS = 10
+NEW, OLD = 0, 1
+CHANCE, TRADE = 'chance', 'trade'
 SNAPSHOT_TIMES = ['50 ms', '50 ms', '200 ms', '1 s', '2 s', '5 s', '15 s', '40 s',
                   {'mixture': [[0.6, '2 s'], [0.4, '90 s']]}]
 
 
-def draw_stage(draw: random.Random, index: int) -> dict[str, Any]:
-    parallelism = draw.choice([4, 8, 16, 40, 100])
-    median_s = draw.choice([10, 30, 60, 300])
-    stage: dict[str, Any] = {
+class Trade(NamedTuple):
+    """A cost that a later release accepted. It explains an exception if that vanishes when one of
+    the two programs runs a control scenario instead."""
+    reason: str
+    control: Callable[[Scenario], Scenario]
+    program: int  # NEW or OLD
+
+
+def with_prompt_snapshots(scenario: Scenario) -> Scenario:
+    return scenario | {'engine': {key: value for key, value in scenario['engine'].items()
+                                  if 'snapshot' not in key}}
+
+
+def with_snapshots_after_first_stage(scenario: Scenario) -> Scenario:
+    first, *others = copy.deepcopy(scenario['job']['stages'])
+    for stage in others:
+        stage.get('source', stage.get('coordinator', {}))['batch-snapshot'] = True
+    return scenario | {'job': {'stages': [first, *others]}}
+
+
+# By the older version and the metric.
+TRADES = {
+    ('0.8.0', 'KiB written'): Trade(
+        '0.8.0 does not write a recovery point that is late or incomplete, and loses its work.',
+        with_prompt_snapshots, OLD),
+    ('0.8.0', 'partitions held'): Trade(
+        '0.8.0 releases the input of a stage that a successor restarts, and reruns the producers.',
+        with_snapshots_after_first_stage, NEW),
+}
+
+
+def draw_stage(draw: random.Random, index: int, state: str, is_pipeline: bool) -> Scenario:
+    """In a pipeline, stages overlap, so partitions are held only as long as librecoup wants."""
+    parallelism = 100 if is_pipeline else draw.choice([4, 8, 16, 40, 100])
+    median_s = 10 if is_pipeline and index > 0 else draw.choice([10, 30, 60, 300])
+    stage: Scenario = {
         'name': f's{index}', 'parallelism': parallelism, 'output': '1 mb',
         'duration': {'lognormal': {'median': f'{median_s} s', 'sigma': draw.choice([0.1, 0.5, 1])}}}
-    if index == 0 or draw.random() < 0.15:
+    if index == 0 or (not is_pipeline and draw.random() < 0.15):
         stage['source'] = {'splits': parallelism * draw.choice([1, 4]),
                            'assignment': draw.choice(['pull', 'fixed']),
-                           'batch-snapshot': draw.random() < 0.85}
+                           'batch-snapshot': draw.random() < (0.5 if is_pipeline else 0.85)}
+        stage['coordinator'] = {'state': state}
         return stage
-    exchanges = ['pointwise', 'all-to-all']
+    exchanges = ['pointwise'] if is_pipeline else ['pointwise', 'all-to-all']
+    producers = {index - 1} if is_pipeline else {index - 1, draw.randrange(index)}
     stage['inputs'] = [{'from': f's{producer}', 'exchange': draw.choice(exchanges)}
-                       for producer in sorted({index - 1, draw.randrange(index)})]
-    if draw.random() < 0.3:
-        stage['coordinator'] = {'batch-snapshot': draw.random() < 0.5}
+                       for producer in sorted(producers)]
+    if draw.random() < (0.1 if is_pipeline else 0.3):
+        stage['coordinator'] = {'batch-snapshot': draw.random() < 0.5, 'state': state}
     return stage
 
 
-def draw_scenario(seed: int) -> dict[str, Any]:
+def draw_crashes(draw: random.Random, count: int) -> list[Scenario]:
+    return [{'at': f'{percent}%', 'kill': 'master'}
+            for percent in sorted(draw.sample(range(5, 96), count))]
+
+
+def draw_scenario(seed: int) -> Scenario:
+    """Uses only keys that release 0.8.0 knows."""
     draw = random.Random(seed)
-    crashes = sorted(draw.sample(range(5, 96), draw.choice([1, 1, 2, 3])))
+    engine: Scenario = {'snapshot-time': draw.choice(SNAPSHOT_TIMES)}
+    state = '0 b'
+    if draw.random() < 0.3:
+        engine['queue-limit'] = '400 kb'
+        state = draw.choice(['30 kb', '150 kb', '210 kb'])
+    if draw.random() < 0.25:
+        key = draw.choice(['snapshot-failures', 'unanswered-snapshots'])
+        engine[key] = draw.choice(['5%', '30%', '70%'])
+    is_pipeline = draw.random() < 0.15
+    stages = [draw_stage(draw, index, state, is_pipeline) for index in range(draw.randint(2, 5))]
+    faults = draw_crashes(draw, draw.choice([1, 1, 2, 3]))
+    if draw.random() < 0.1:
+        faults.append({'at': f'{draw.randrange(5, 96)}%', 'fail': 'EIO', 'for': '5 min',
+                       'on': draw.choice(['store.flush', 'store.sync', 'store.close'])})
     return {
         'version': 1, 'name': f'kept-{seed}', 'seed': seed, 'profile': 'hardened',
         'config': {'execution.batch.job-recovery.enabled': True,
                    'execution.batch.job-recovery.snapshot.min-pause':
-                       draw.choice(['0 s', '30 s', '3 min', '3 min', '10 min'])},
-        'job': {'stages': [draw_stage(draw, index) for index in range(draw.randint(2, 5))]},
-        'cluster': {'workers': draw.choice([2, 5, 10]), 'slots': draw.choice([2, 4, 8])},
-        'storage': draw.choice(['hdfs', 's3', 'posix']),
-        'engine': {'snapshot-time': draw.choice(SNAPSHOT_TIMES)},
-        'faults': [{'at': f'{percent}%', 'kill': 'master'} for percent in crashes]}
+                       draw.choice(['0 s', '5 s', '30 s', '3 min', '3 min', '10 min']),
+                   'restart-strategy.type': 'exponential-delay'},
+        'job': {'stages': stages},
+        'cluster': {'workers': draw.choice([2, 5, 10]),
+                    'slots': 60 if is_pipeline else draw.choice([2, 4, 8])},
+        'storage': draw.choice(['hdfs', 's3', 'posix']), 'engine': engine, 'faults': faults}
 
 
-def run(program: str, scenario: Path) -> dict[str, float]:
-    done = subprocess.run([program, 'run', str(scenario), '--format', 'json'],
+def repeat(scenario: Scenario, repetition: int) -> Scenario:
+    draw = random.Random(f'{scenario["seed"]}/{repetition}')
+    others = [fault for fault in scenario['faults'] if 'kill' not in fault]
+    crashes = draw_crashes(draw, len(scenario['faults']) - len(others))
+    return scenario | {'name': f'{scenario["name"]}-{repetition}', 'seed': draw.randrange(10**6),
+                       'faults': crashes + others}
+
+
+def run(program: str, file: Path) -> Result:
+    done = subprocess.run([program, 'run', str(file), '--format', 'json'],
                           capture_output=True, text=True, check=False)
-    if done.returncode != 0:
-        print(f'{program} exits with {done.returncode} for {scenario}. {done.stderr}')
+    # A job that fails exits with 1, and has a result.
+    if done.returncode not in (0, 1):
+        print(f'{program} exits with {done.returncode} for {file}. {done.stderr}', file=sys.stderr)
+        sys.exit(2)
     result = json.loads(done.stdout)
     return {'lost slot-s': result['job']['lost_work_ns'] / NS_PER_S,
-            'bytes': result['io']['event_store']['bytes'],
-            'requests': sum(result['io']['requests'].values())}
+            'KiB written': result['io']['event_store']['bytes'] / KIB,
+            'partitions held': result['taskmanager']['shuffle_peak_bytes'] / PARTITION_BYTES}
 
 
-def print_comparison(files: list[Path], new: list[float], old: list[float]) -> None:
-    changes = [a - b for a, b in zip(new, old, strict=True)]
-    margin = 1.96 * statistics.stdev(changes) / len(changes) ** 0.5
-    print(f'  change of lost work: {statistics.mean(changes):+.0f} ± {margin:.0f} slot-s (95% CI), '
-          f'less in {sum(c < 0 for c in changes)}, more in {sum(c > 0 for c in changes)}')
-    for change, before, file in sorted(zip(changes, old, files, strict=True), reverse=True)[:5]:
-        if change > 0:
-            print(f'  {file}: {before:.0f} to {before + change:.0f} slot-s')
+def run_all(program: str, scenarios: list[Scenario], folder: Path) -> list[Result]:
+    files = [folder / f'{scenario["name"]}.yaml' for scenario in scenarios]
+    for file, scenario in zip(files, scenarios, strict=True):
+        file.write_text(json.dumps(scenario, indent=1))
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        return list(pool.map(lambda file: run(program, file), files))
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+def is_exception(metric: str, new: float, old: float) -> bool:
+    return new > FACTOR * old + MARGINS[metric]
+
+
+def mean(results: list[Result], metric: str) -> float:
+    return statistics.mean(result[metric] for result in results)
+
+
+def version_of(program: str) -> str:
+    return subprocess.run([program, '--version'], capture_output=True, text=True,
+                          check=True).stdout.split()[1]
+
+
+def judge(programs: tuple[str, str], scenario: Scenario, metric: str, trade: Trade | None,
+          folder: Path) -> str:
+    """Returns CHANCE, TRADE, or the description of an exception that remains."""
+    repetitions = [repeat(scenario, repetition) for repetition in range(REPETITIONS)]
+    new, old = (mean(run_all(program, repetitions, folder), metric) for program in programs)
+    if not is_exception(metric, new, old):
+        return CHANCE
+    if trade is not None:
+        controls = [trade.control(one) | {'name': one['name'] + '-control'} for one in repetitions]
+        means = [new, old]
+        means[trade.program] = mean(run_all(programs[trade.program], controls, folder), metric)
+        if not is_exception(metric, *means):
+            return TRADE
+    return f'{folder / scenario["name"]}.yaml: a mean of {new:.0f} {metric} instead of {old:.0f}'
+
+
+def compare(programs: tuple[str, str], scenarios: list[Scenario], new: list[Result],
+            folder: Path) -> list[str]:
+    """Prints a table, and returns the exceptions that remain."""
+    old = run_all(programs[OLD], scenarios, folder)
+    version = version_of(programs[OLD])
+    remaining = []
+    print(f'\n| Against {version} | Mean | Mean before | Under half | Over twice | By chance '
+          '| Trade |\n|---|--:|--:|--:|--:|--:|--:|')
+    for metric in MARGINS:
+        pairs = [(a[metric], b[metric]) for a, b in zip(new, old, strict=True)]
+        verdicts = [judge(programs, scenario, metric, TRADES.get((version, metric)), folder)
+                    for scenario, pair in zip(scenarios, pairs, strict=True)
+                    if is_exception(metric, *pair)]
+        remaining += [f'{text} with {version}' for text in verdicts if text not in (CHANCE, TRADE)]
+        print(f'| {metric} | {mean(new, metric):.0f} | {mean(old, metric):.0f} '
+              f'| {sum(is_exception(metric, b, a) for a, b in pairs)} | {len(verdicts)} '
+              f'| {verdicts.count(CHANCE)} | {verdicts.count(TRADE)} |', flush=True)
+    for (older, metric), trade in TRADES.items():
+        if older == version:
+            print(f'\nThe trade in {metric}: {trade.reason}')
+    return remaining
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('folder', type=Path, help='a new folder for the scenarios')
-    parser.add_argument('programs', nargs='+', help='the new build, and then older ones')
-    parser.add_argument('--count', type=int, default=1000)
+    parser.add_argument('new', help='the new build')
+    parser.add_argument('old', nargs='+', help='the programs of earlier releases')
+    parser.add_argument('--count', type=int, default=2000)
     parser.add_argument('--seed', type=int, default=1, help='of the first scenario')
     arguments = parser.parse_args()
     arguments.folder.mkdir()
-    files = []
-    for seed in range(arguments.seed, arguments.seed + arguments.count):
-        files.append(arguments.folder / f'{seed}.yaml')
-        files[-1].write_text(json.dumps(draw_scenario(seed), indent=1))
-    lost = []
-    for program in arguments.programs:
-        results = [run(program, file) for file in files]
-        means = [f'{statistics.mean(r[name] for r in results):.0f} {name}' for name in results[0]]
-        print(f'{program}: a mean of {", ".join(means)}')
-        lost.append([result['lost slot-s'] for result in results])
-        if len(lost) > 1:
-            print_comparison(files, lost[0], lost[-1])
+    scenarios = [draw_scenario(arguments.seed + i) for i in range(arguments.count)]
+    new = run_all(arguments.new, scenarios, arguments.folder)
+    remaining = [text for old in arguments.old
+                 for text in compare((arguments.new, old), scenarios, new, arguments.folder)]
+    print(f'\n{len(remaining)} exceptions remain in {len(scenarios)} scenarios.', *remaining,
+          sep='\n')
+    return 1 if remaining else 0
 
 
 if __name__ == '__main__':
-    main()
+    sys.exit(main())
