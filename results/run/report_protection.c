@@ -23,6 +23,29 @@ static void describe_details(const struct model_result *r, struct results_text *
                         results_duration(other, r->recording_ns));
 }
 
+static void describe_overflows(const struct model_config *config, uint64_t count,
+                               struct results_text *words)
+{
+    uint64_t record_bytes = model_record_bytes_max(config);
+    uint64_t queue_bytes =
+        config->engine.queue_bytes > 0 ? config->engine.queue_bytes : record_bytes;
+    char amount[RESULTS_UNITS_SIZE], limit[RESULTS_UNITS_SIZE];
+
+    results_text_format(words,
+                        "librecoup dropped %s of the snapshots and events, because at most %s may "
+                        "wait to be written",
+                        results_count(amount, count), results_size(limit, queue_bytes));
+    if (config->engine.record_bytes > 0) {
+        results_text_format(words,
+                            " and a record has at most %s. Raise engine.queue-limit or "
+                            "engine.record-limit.",
+                            results_size(limit, record_bytes));
+    } else {
+        results_text_add(words, ". Flink has no such limit. Lengthen the snapshot pause, or raise "
+                                "engine.queue-limit.");
+    }
+}
+
 void results_report_event_log(struct results_page *page, const struct results_run *run,
                               struct results_text *words)
 {
@@ -50,17 +73,7 @@ void results_report_event_log(struct results_page *page, const struct results_ru
     }
     results_report_paragraph(page, "Event log", RESULTS_PLAIN, words);
     if (r->io.overflows > 0) {
-        const struct model_config *config = &run->scenario->config;
-        uint64_t limit_bytes = config->engine.queue_bytes > 0 ? config->engine.queue_bytes
-                                                              : model_record_bytes_max(config);
-        char limit[RESULTS_UNITS_SIZE];
-
-        results_text_format(words,
-                            "librecoup dropped %s of the snapshots and events, because at most "
-                            "%s may wait to be written. Flink has no such limit. Lengthen the "
-                            "snapshot pause, or raise engine.queue-limit.",
-                            results_count(amount, r->io.overflows),
-                            results_size(limit, limit_bytes));
+        describe_overflows(&run->scenario->config, r->io.overflows, words);
         results_report_paragraph(page, "Limit", RESULTS_YELLOW, words);
     }
 }

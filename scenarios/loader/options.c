@@ -480,7 +480,9 @@ static const struct scenario_option rows[] = {
      "Half of librecoup's timers, chosen at random, fire this much too late.", NULL},
     {SCENARIO_SECTION_ENGINE, "payload", SCENARIO_SIZE, NULL, 0, RECOUP_PAYLOAD_MAX, NULL, 0,
      CONFIG(engine.payload_bytes), NONE,
-     "Size of the engine's own data in the event of each finished subtask, up to 1 mb.", NULL},
+     "Size of the engine's own data in the event of each finished subtask, up to 1 mb and half of "
+     "record-limit.",
+     NULL},
     {SCENARIO_SECTION_ENGINE, "record-limit", SCENARIO_SIZE, NULL, 4096, RECOUP_EVENT_SIZE_MAX,
      NULL, 0, CONFIG(engine.record_bytes), NONE,
      "Lowers the 64 mb that a record with snapshots may have, down to 4 kb, so that a small job "

@@ -43,6 +43,10 @@ class CombinedFaults(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
+    def test_the_report_names_a_lowered_record_limit(self):
+        screen = " ".join(run("snapshot-just-too-large").stdout.split())
+        self.assertIn("a record has at most 32 KiB", screen)
+
     def test_early_reports_leak_unless_workers_are_asked_again(self):
         result = self.result("early-report-before-empty-log", "--set",
                              "recoup.recovery.late-worker=ignore")

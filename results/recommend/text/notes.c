@@ -316,7 +316,7 @@ void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
                losses->most[MODEL_CAUSE_WORKER_LATE] <= 0) {
         reason = "No TaskManager reported late.";
     } else if (c->is_flink && strstr(axis->path, "recoup.") != NULL) {
-        reason = "If this policy needs those of hardened, add --set profile=hardened.";
+        reason = "If this policy builds on the profile hardened, add --set profile=hardened.";
     }
     // The settings of the event log often share their reason.
     if (reason != NULL && reason != b->last_reason) {
