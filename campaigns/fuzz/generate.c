@@ -106,7 +106,7 @@ enum shape {
 struct sizes {
     const char *buffer, *read, *payload;
     const char *state; // of a small job's coordinator
-    const char *source_state;
+    const char *source; // the coordinator of a small job's source, or that of a wide first stage
 };
 
 // Tiny buffers would make wide jobs slow.
@@ -116,7 +116,9 @@ static const struct sizes flink_sizes[] = {
                      "  payload: <1 b|40 b|40 b|3 kb|3 kb|3 kb|30 kb|30 kb|65 kb|257 kb>\n",
                      "<1|1|40|270> kb", "<|||, coordinator: {state: 100 kb}>"},
     [SHAPE_WIDE] = {"  job-event.store.write-buffer.size: <4|32> kb\n", "  read-size: <16|64> kb\n",
-                    "  payload: <1|2|4|12> kb\n", NULL, NULL},
+                    "  payload: <1|2|4|12> kb\n", NULL,
+                    "<|, coordinator: {batch-snapshot: true, state: 100 b}|"
+                    ", source: {batch-snapshot: true, splits: 200, assignment: fixed}>"},
 };
 
 // The limit of a record is scaled from 64 MiB down to these. With 32 KiB, a checkpoint has parts of
@@ -130,8 +132,11 @@ static const struct sizes hardened_sizes[] = {
                      "  read-size: <300 b|1000 b|4 kb|64 kb>\n",
                      "  payload: <1|40|40|100|100|130|500|2100> b\n", LARGE_STATE,
                      "<|||, coordinator: {state: 3 kb}>"},
-    [SHAPE_WIDE] = {"  job-event.store.write-buffer.size: <1|4> kb\n", "  read-size: <4|16> kb\n",
-                    "  payload: <1|8|24|130> b\n", NULL, NULL},
+    [SHAPE_WIDE] =
+        {"  job-event.store.write-buffer.size: <1|4> kb\n", "  read-size: <4|16> kb\n",
+         "  payload: <1|8|24|130> b\n", NULL,
+         "<|, coordinator: {batch-snapshot: true, state: 100 b}|"
+         ", source: {batch-snapshot: true, splits: 200, split-state: 4 b, assignment: fixed}>"},
 };
 
 struct planned_fault {
@@ -401,8 +406,8 @@ static void add_wide_stage(struct generator *g, uint32_t stage)
         add_inputs(g, stage);
         add(g, "<||, coordinator: {batch-snapshot: true, state: 100 b}>}\n");
     } else {
-        add(g, "<|, coordinator: {batch-snapshot: true, state: 100 b}|"
-               ", source: {batch-snapshot: true, splits: 200, assignment: fixed}>}\n");
+        add(g, g->sizes->source);
+        add(g, "}\n");
     }
 }
 
@@ -443,7 +448,7 @@ static void add_small_stage(struct generator *g, uint32_t stage)
     } else if (is_source) {
         add(g, ", source: {batch-snapshot: <true|true|false>, splits: <0|1|7|40>, "
                "assignment: <pull|fixed>}");
-        add(g, g->sizes->source_state);
+        add(g, g->sizes->source);
     } else if (chance(g, 20)) {
         add(g, ", coordinator: {batch-snapshot: <true|false>, state: ");
         add(g, g->sizes->state);

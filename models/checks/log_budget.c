@@ -108,9 +108,20 @@ static void add_action(struct model_world *w, const struct recoup_action *action
         }
     } else if (action->type == RECOUP_ACTION_CREATE) {
         budget->files++;
-    } else if (action->type == RECOUP_ACTION_PROTECTION_LOST &&
-               action->protection_lost.error == RECOUP_ELIMIT) {
-        add_overflow(w);
+    }
+}
+
+// An interruption can precede the action that tells of its cause, such as an adoption.
+static void add_update(struct model_world *w, const struct recoup_update *update, bool is_timer)
+{
+    for (uint32_t i = 0; i < update->n_actions; i++) {
+        add_action(w, &update->actions[i], is_timer);
+    }
+    for (uint32_t i = 0; i < update->n_actions; i++) {
+        if (update->actions[i].type == RECOUP_ACTION_PROTECTION_LOST &&
+            update->actions[i].protection_lost.error == RECOUP_ELIMIT) {
+            add_overflow(w);
+        }
     }
 }
 
@@ -207,9 +218,7 @@ void watch_log_budget_step(struct model_world *w, const struct recoup_event *eve
         budget->states++;
     }
     budget->overflows = overflows;
-    for (uint32_t i = 0; i < update->n_actions; i++) {
-        add_action(w, &update->actions[i], event->type == RECOUP_EVENT_TIMER);
-    }
+    add_update(w, update, event->type == RECOUP_EVENT_TIMER);
     budget->operation = w->invariants.own->watch.writer.operation.type;
     if (event->type == RECOUP_EVENT_IO) {
         check_written(w, stats);

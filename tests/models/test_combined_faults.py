@@ -39,7 +39,8 @@ class CombinedFaults(unittest.TestCase):
                      "compaction-resumes-at-the-deadline", "point-in-a-failed-checkpoint",
                      "late-report-after-failed-recovery", "saved-snapshots-delay-persisting",
                      "saved-snapshots-overlap", "snapshot-just-too-large",
-                     "deposed-master-logs-released-finish", "finish-long-after-reset"):
+                     "deposed-master-logs-released-finish", "finish-long-after-reset",
+                     "adoption-overflows-queue"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 

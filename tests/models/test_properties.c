@@ -188,12 +188,16 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     make_constant(&c->engine.snapshot_time);
     // Each of these can start librecoup's back-off.
     c->engine.queue_bytes = 0;
+    c->engine.record_bytes = 0;
     c->engine.allocation_failures_nano = 0;
     c->engine.distrusts_storage = false;
     if (recoup__repair_applies(&c->options))
         c->options.policy[RECOUP_POLICY_TRIM] = 0;
-    if (c->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] == 0)
+    if (c->options.policy[RECOUP_POLICY_SNAPSHOT_FAILURE] == 0) {
         c->engine.snapshot_failures_nano = 0;
+        for (uint32_t s = 0; s < c->n_stages; s++)
+            t->stages[s].coordinator.failures_nano = 0;
+    }
     c->storage.capacity_bytes = 0; // like any error, it starts librecoup's back-off
     c->storage.client.stall_timeout_ns = 0; // so does a timeout
     c->master.cpu_factor_nano = 0;
@@ -744,7 +748,7 @@ static void TheWorldsAreOfAllKinds(void **state)
     uint32_t states[MODEL_JOB_TIMEOUT + 1] = {0}, failovers = 0, again = 0;
 
     (void)state;
-    for (uint32_t seed = 1; seed <= 200; seed++) {
+    for (uint32_t seed = 1; seed <= 500; seed++) {
         struct drawn d;
         struct model_test t;
         draw(&d, seed, true, TURN_NONE);
