@@ -68,6 +68,9 @@ TRADES = {
     ('0.8.0', 'partitions held'): Trade(
         '0.8.0 releases the input of a stage that a successor restarts, and reruns the producers.',
         with_snapshots_after_first_stage, NEW),
+    ('0.9.0', 'KiB written'): Trade(
+        '0.9.0 does not write a large, late snapshot while subtasks finish, and loses its work.',
+        with_prompt_snapshots, OLD),
 }
 
 
