@@ -9,6 +9,9 @@ standard output. "..." stands for any number of lines, and a command without lin
 anything. The last command of a block marked ```console exit=N must exit with N, and all others
 with 0. A help example must exit with 0, unless its comment says "exit code N".
 
+A ```yaml block that is a whole sweep file is saved in the page's folder after its last command.
+`recoup sweep --dry-run` must accept it there, which loads the scenario of every point.
+
 The pages of START_EMPTY start in an empty folder. Other pages and each command's help start in
 a copy of the examples. --only selects pages, or "help". --update rewrites the output. It keeps the
 paragraphs before a final "...", the last with its length, and leaves other output with "..." alone.
@@ -23,6 +26,7 @@ import sys
 import tempfile
 
 BLOCK = re.compile(r'^```console(?: exit=(\d+))?\n(.*?)^```$', re.MULTILINE | re.DOTALL)
+SWEEP_FILE = re.compile(r'^```yaml\n(version:[^`]*?^(?:scenario|axes):[^`]*)^```$', re.MULTILINE)
 START_EMPTY = ('README.md', 'docs/getting-started.md', 'docs/tutorial.md')
 NEEDS_EXAMPLE = 'docs/library/embedding.md'
 TIMEOUT_S = 900  # only ends a command that hangs
@@ -94,6 +98,11 @@ def wrong_exit(command, done, code):
     return [f'{command}\nexits with {done.returncode}, not {code}:\n{done.stdout}{done.stderr}']
 
 
+def check_sweep_file(shell, text):
+    command = f"cat > shown.yaml <<'END'\n{text}END\nrecoup sweep shown.yaml --dry-run"
+    return wrong_exit(command, shell.run(command), 0)
+
+
 def check_page(shell, path, update):
     """Returns the number of commands and the problems."""
     text = path.read_text(encoding='utf-8')
@@ -118,6 +127,9 @@ def check_page(shell, path, update):
     renewed = BLOCK.sub(check_block, text)
     if renewed != text:
         path.write_text(renewed, encoding='utf-8')
+    for sweep in SWEEP_FILE.findall(text):
+        commands.append(sweep)
+        problems += check_sweep_file(shell, sweep)
     return len(commands), [f'{path}: {problem}' for problem in problems]
 
 
