@@ -54,8 +54,11 @@ def main():
     tables = {f'Blind campaign {name}': campaign.results for name, campaign in campaigns.items()}
     tables |= {f'Control {name}': control.results for name, control in controls.items()}
     pages = {'README.md': filled('README.md', accuracy=overview.headline(settings.sweep)),
-             'docs/accuracy.md': filled('docs/accuracy.md', evidence=overview.evidence_table(runs),
-                                        settings=settings.summary, pauses=pauses.summary),
+             'docs/accuracy.md': filled('docs/accuracy.md',
+                                        predictions=overview.predictions(settings.sweep)),
+             'validation/blind-tests.md': filled(
+                 'validation/blind-tests.md', evidence=overview.evidence_table(runs),
+                 settings=settings.summary, pauses=pauses.summary),
              'validation/experiments.md': filled(
                  'validation/experiments.md',
                  fitted=page.fitted_summary(scores, replayed, outages)),

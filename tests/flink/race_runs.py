@@ -172,8 +172,7 @@ def main():
     arguments = parser.parse_args()
     each, means = remote_tables(arguments.recoup)
     for path, blocks in ((HOME / 'races.md', race_tables(arguments.recoup)),
-                         (HOME / 'remote.md', {'runs': each}),
-                         (ROOT / 'docs' / 'accuracy.md', {'daily': means})):
+                         (HOME / 'remote.md', {'runs': each, 'daily': means})):
         held = path.read_text(encoding='utf-8')
         text = page.fill(held, **blocks)
         if arguments.update:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Replays real recoveries. With RECOUP_UPDATE=1, it rewrites their tables in the manual."""
+"""Replays real recoveries. With RECOUP_UPDATE=1, it rewrites their published tables."""
 import os
 import pathlib
 import re
@@ -47,14 +47,19 @@ class Records(unittest.TestCase):
         self.assertEqual([one.name for one in self.scores if tables.verdict(one) == 'unexplained'],
                          [])
 
-    def test_the_manual_has_these_figures(self):
-        path = ROOT / 'docs' / 'accuracy.md'
-        text = page.fill(path.read_text(encoding='utf-8'),
-                         recoveries=tables.agreement(self.sets, self.controls),
-                         features=tables.features(self.scores))
+    def check_page(self, path, **blocks):
+        text = page.fill(path.read_text(encoding='utf-8'), **blocks)
         if os.environ.get('RECOUP_UPDATE') == '1':
             path.write_text(text, encoding='utf-8')
         self.assertEqual(path.read_text(encoding='utf-8'), text)
+
+    def test_the_manual_has_these_figures(self):
+        self.check_page(ROOT / 'docs' / 'accuracy.md', replays=tables.first_blind_set(self.sets))
+
+    def test_the_page_of_the_records_has_these_figures(self):
+        self.check_page(scoring.HERE / 'README.md',
+                        recoveries=tables.agreement(self.sets, self.controls),
+                        features=tables.features(self.scores))
 
     def test_the_records_stay_small(self):
         self.assertLess(sum(path.stat().st_size for path in FILES), 1_000_000)

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Summarises the blind campaigns for the README and for the table that opens docs/accuracy.md."""
+"""Summarises the blind campaigns for the README, the manual and validation/blind-tests.md."""
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from page import marked, table
-from setting_targets import Settings, is_predicted_bad, log_hits
+from page import marked, share, table
+from setting_targets import BAD_TARGET, Settings, is_predicted_bad, log_hits
 from sweep_targets import Sweep
-from targets import AdviceRun
+from targets import AdviceRun, rate
 
 Selects = Callable[[AdviceRun], bool]
 
@@ -26,7 +26,7 @@ def begins(field: str, prefix: str) -> Selects:
 
 
 def fitted(anchor: str, note: str = '') -> str:
-    return f'[Fitted](../validation/experiments.md#{anchor}){note}'
+    return f'[Fitted](experiments.md#{anchor}){note}'
 
 
 # A blind row selects its runs. Any other row has its evidence as text.
@@ -51,14 +51,15 @@ ROWS: dict[str, dict[str, Selects | str]] = {
         'Full or stalled disk, then a crash': setting('then a crash'),
         'TaskManager node loss': fitted('lost-taskmanagers', ': the delay is rough'),
         'Other storage errors': fitted(
-            'storage-faults', ', also [on HDFS and MinIO](../validation/flink/remote.md'
+            'storage-faults', ', also [on HDFS and MinIO](flink/remote.md'
             '#storage-incidents); slow storage was not run')},
     'Platform': {
         'Flink 1.20, standalone, ZooKeeper': begins('flink', '1.20'),
         'Flink 2.3, standalone, ZooKeeper': begins('flink', '2.3'),
         'A job that computes': begins('job', 'shipping'),
         'Kubernetes HA, HDFS, MinIO': fitted(
-            'fitted-runs', '; [eight blind runs](../validation/flink/remote.md)'),
+            'fitted-runs', '; [eight blind runs](flink/remote.md), and 37 of the '
+            '[first campaign](flink/README.md#earlier-campaigns)'),
         'YARN': fitted('timeouts-and-yarn', ', on one host'),
         'Flink 2.0 to 2.2': 'Read; a few runs of 2.0.1 and one of 2.2',
         'Native Kubernetes, the operator, Amazon S3, GCS, Celeborn': 'Read'}}
@@ -73,8 +74,11 @@ def cells(evidence: Selects | str, runs: Sequence[AdviceRun]) -> tuple[str, str,
         return evidence, '', ''
     chosen = list(filter(evidence, runs))
     assert chosen, 'a row that is called blind has runs'
-    return ('Blind', count([run.most_likely for run in chosen]),
-            count([mean.hit for mean in Settings({}, chosen, []).means('lost_work_s')]))
+    means = count([mean.hit for mean in Settings({}, chosen, []).means('lost_work_s')])
+    if evidence is ROWS['Setting']['Snapshot pause']:
+        own = count([mean.hit for mean in Sweep({}, chosen, []).means('lost_work_s')])
+        means += f"; {own} at that test's own target of {Sweep.TOLERANCES['lost_work_s']:.0%}"
+    return 'Blind', count([run.most_likely for run in chosen]), means
 
 
 def evidence_table(runs: Sequence[AdviceRun]) -> str:
@@ -83,6 +87,26 @@ def evidence_table(runs: Sequence[AdviceRun]) -> str:
                  [('' if number else kind, subject, *cells(evidence, runs))
                   for kind, rows in ROWS.items()
                   for number, (subject, evidence) in enumerate(rows.items())])
+
+
+def predictions(scored: Sweep) -> str:
+    """The table of docs/accuracy.md: the scores of the settings campaign, in a user's words."""
+    assert isinstance(scored, Settings)
+    runs = scored.runs
+    return table('Prediction | Right in | Target', [
+        rate('The most likely outcome', [run.most_likely for run in runs], scored.OUTCOME_TARGET),
+        rate('The job finishes with the right output in every seed',
+             [not run.ended_badly for run in runs if run.predicted_safe], 1),
+        rate('The job very likely fails, hangs or writes wrong output',
+             [run.ended_badly for run in runs if is_predicted_bad(run)], BAD_TARGET),
+        rate('The mean lost work of a setting, within 25%',
+             [mean.hit for mean in scored.means('lost_work_s')], 1),
+        rate('Which of two settings loses less, if predicted over 25% apart',
+             [low.observed < high.observed for low, high in scored.pairs()], 1),
+        ('The 90% range of lost work', share(run.in_range('lost_work_s') for run in runs), ''),
+        ("The 90% range of a completed job's duration",
+         share(run.in_range('duration_s') for run in runs if run.completed), ''),
+        ("The size of a completed job's event log, within 10%", share(log_hits(runs)), '')])
 
 
 def headline(scored: Sweep) -> str:

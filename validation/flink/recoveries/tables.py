@@ -10,9 +10,12 @@ from blind import Record
 from scoring import HERE, Score
 
 # By the start of a file's name in records/.
-SETS = {'first': 'First runs, fitted', 'search': 'Search, fitted', 'blind': 'New seeds, blind',
-        'connectors': 'Connectors, fitted', 'paired': 'More new seeds on 2.3, blind'}
-CONTROLS = {'paired': 'Their controls, scored twice', 'other': 'Other controls, fitted'}
+SETS = {'first': 'TPC-DS queries and generated jobs, fitted',
+        'search': 'Features, queries and more generated jobs, fitted',
+        'blind': 'Generated jobs, first blind set', 'connectors': 'Connectors, fitted',
+        'paired': 'Generated jobs on Flink 2.3, later blind set'}
+CONTROLS = {'paired': 'The later set without job recovery, not blind',
+            'other': 'Other jobs without job recovery, fitted'}
 NOT_RUN = ('Hudi and Delta',)
 
 
@@ -27,9 +30,18 @@ def markdown(head: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
 
 
 def agreement(sets: dict[str, list[Score]], controls: dict[str, list[Score]]) -> str:
-    rows = []
     groups = {title: sets[name] for name, title in SETS.items()}
     groups |= {title: controls[name] for name, title in CONTROLS.items()}
+    return agreement_of(groups)
+
+
+def first_blind_set(sets: dict[str, list[Score]]) -> str:
+    """The one row that docs/accuracy.md shows."""
+    return agreement_of({SETS['blind']: sets['blind']})
+
+
+def agreement_of(groups: dict[str, list[Score]]) -> str:
+    rows = []
     for title, group in groups.items():
         scores = [one for one in group if 'note' not in one.record]
         same = sum(one.has_same_reruns for one in scores)
