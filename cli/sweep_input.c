@@ -185,6 +185,15 @@ static void add_absolute_configs(const char *list, struct hazard_overrides *vary
     free(folder);
 }
 
+static bool varies_secret(const char *vary)
+{
+    struct results_text path = {0};
+    results_text_bytes(&path, vary, strcspn(vary, "="));
+    bool is_secret = scenario_path_is_secret(results_text_string(&path));
+    results_text_release(&path);
+    return is_secret;
+}
+
 static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
                         struct hazard_overrides *vary)
 {
@@ -194,7 +203,7 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
         if (strcmp(arguments->command->options[given->option].name, "vary") != 0) {
             continue;
         }
-        if (scenario_key_is_secret(given->value) && scenario_path_is_secret(given->value)) {
+        if (varies_secret(given->value)) {
             cli_complain("--vary: this option holds a secret and does not affect results");
             return CLI_USAGE;
         }

@@ -212,13 +212,6 @@ const char *scenario_mask_joined(struct scenario_memory *memory, const char *tex
     return scenario_print(memory, "%.*s***", (int)shown, copy);
 }
 
-bool scenario_path_is_secret(const char *path)
-{
-    static const char config[] = "config.";
-    return strncmp(path, config, sizeof(config) - 1) == 0 &&
-           scenario_key_is_secret(path + sizeof(config) - 1);
-}
-
 size_t scenario_indentation(const char *line, size_t size)
 {
     size_t n = 0;

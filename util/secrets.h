@@ -27,9 +27,6 @@ void scenario_mask_urls(char *text, size_t size);
 const char *scenario_secret_end(const char *text, size_t size);
 // How far a line of YAML is indented, the dashes of lists included.
 size_t scenario_indentation(const char *line, size_t size);
-// Whether a path is that of a secret key of Flink's configuration. Names of one's own (a stage
-// "tokenize") are no secrets.
-bool scenario_path_is_secret(const char *path);
 // A wrong indentation, quote or separator joins an option to the value before it, as in
 // "50 s s3.secret-key=VALUE". Returns where the value of the first such option starts, or `size`.
 size_t scenario_joined_value(const char *text, size_t size, enum scenario_joined joined);

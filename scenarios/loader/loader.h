@@ -294,9 +294,11 @@ bool scenario_change_apply(struct scenario_loader *loader, const struct scenario
                            struct scenario_node *value);
 // Whether a path is well-formed and may be set; false after an error.
 bool scenario_change_check(struct scenario_loader *loader, const struct scenario_change *change);
-// Whether a path is a Flink option without "config.", and not a key of the scenario. For example,
-// cluster.io-pool.size is such an option, and cluster.workers is not.
-bool scenario_path_is_bare_option(const char *path);
+// The key in `config` that a path names, with or without "config."; NULL for a key of the scenario.
+// For example, cluster.io-pool.size is an option of Flink, and cluster.workers is not.
+const char *scenario_path_option(const char *path);
+// Whether a path names a secret option. Names of one's own (a stage "tokenize") are no secrets.
+bool scenario_path_is_secret(const char *path);
 
 // A scenario that has been read, to be changed and bound any number of times.
 struct scenario_source {

@@ -150,6 +150,31 @@ static bool below_config(const struct scenario_file *file, uint32_t line)
     return false;
 }
 
+static bool starts_with_scenario_key(const char *path)
+{
+    char first[128];
+    (void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(path, "."), path);
+    return scenario_options_find(SCENARIO_SECTION_ROOT, first) != NULL;
+}
+
+// Whether a word names an option whose value is not known to be harmless.
+static bool is_unused_option(const char *word, bool in_config)
+{
+    const char *key = scenario_path_option(word);
+    key = key == NULL && in_config && strchr(word, '.') != NULL ? word : key;
+    return strstr(word, "java.opts") != NULL || (key != NULL && !util_starts_with(key, "recoup.") &&
+                                                 scenario_flink_keys_find(key) == NULL);
+}
+
+// Whether a key can stand at `at`: first in its line, or first in an item of a flow mapping.
+static bool starts_entry(const char *text, size_t at)
+{
+    while (at > 0 && strchr(" \t\"'-", text[at - 1]) != NULL) {
+        at--;
+    }
+    return at == 0 || text[at - 1] == '{' || text[at - 1] == ',';
+}
+
 // Ends a line before the value of the first option in `config` that Recoup does not use, because
 // it could be a secret. Flow mappings and overrides can have such an option anywhere in the line.
 static size_t size_before_unused_value(const char *text, size_t size, bool in_config)
@@ -161,17 +186,17 @@ static size_t size_before_unused_value(const char *text, size_t size, bool in_co
         }
         (void)snprintf(word, sizeof(word), "%.*s", (int)(end - from), text + from);
         size_t separator = end + (end < size && strchr("\"'", text[end]) != NULL);
-        if (separator >= size || (text[separator] != ':' && text[separator] != '=')) {
-            continue;
+        bool is_assigned = separator < size && (text[separator] == ':' || text[separator] == '=');
+        // Where the colon is missing, a blank is all that separates a key from its value.
+        bool lacks_colon = separator < size && isblank((unsigned char)text[separator]) != 0 &&
+                           starts_entry(text, from);
+        // An override may leave out "config.", so a path that no scenario has may be an option.
+        bool may_be_option = in_config || (is_assigned && text[separator] == '=' && from == 0 &&
+                                           !starts_with_scenario_key(word));
+        if ((is_assigned || lacks_colon) && is_unused_option(word, may_be_option)) {
+            return is_assigned ? separator + 1 : separator;
         }
-        bool has_prefix = util_starts_with(word, "config.");
-        const char *key = has_prefix ? word + strlen("config.") : word;
-        bool is_used = util_starts_with(key, "recoup.") || scenario_flink_keys_find(key) != NULL;
-        if (strstr(key, "java.opts") != NULL ||
-            ((has_prefix || (in_config && strchr(key, '.') != NULL)) && !is_used)) {
-            return separator + 1;
-        }
-        in_config = in_config || strcmp(word, "config") == 0;
+        in_config = in_config || (is_assigned && strcmp(word, "config") == 0);
     }
     return size;
 }
@@ -527,6 +552,11 @@ const char *scenario_quote_empty_key(struct scenario_loader *loader, struct scen
     bool has_line = place.file != NULL && place.line > 0 && place.line <= place.file->n_lines;
     if (has_line && !is_known_key(key) && continues_hidden_value(place.file, place.line)) {
         return "***";
+    }
+    // Without its colon, an option and its value are read as one key.
+    size_t shown = size_before_unused_value(key, strlen(key), true);
+    if (key[shown] != '\0') {
+        key = scenario_print(&loader->memory, "%.*s ***", (int)shown, key);
     }
     return scenario_quote(loader, key);
 }

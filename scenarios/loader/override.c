@@ -11,6 +11,7 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/metrics.h"
 #include "scenarios/loader/vocabulary.h"
+#include "util/names.h"
 
 #define SEGMENTS_MAX 16u
 
@@ -36,13 +37,27 @@ static struct scenario_place segment_place(const struct path *path, uint32_t i)
     return place_at(path, path->offsets[i]);
 }
 
-bool scenario_path_is_bare_option(const char *path)
+static bool is_bare_option(const char *path)
 {
     char first[SCENARIO_NAME_BYTES_MAX + 1];
     (void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(path, "."), path);
     return scenario_flink_keys_find(path) != NULL ||
            (scenario_options_find(SCENARIO_SECTION_ROOT, first) == NULL &&
             config_key_is_flink(path));
+}
+
+const char *scenario_path_option(const char *path)
+{
+    if (util_starts_with(path, "config.")) {
+        return path + strlen("config.");
+    }
+    return is_bare_option(path) ? path : NULL;
+}
+
+bool scenario_path_is_secret(const char *path)
+{
+    const char *key = scenario_path_option(path);
+    return key != NULL && scenario_key_is_secret(key);
 }
 
 // Whether the dot at `at` is inside the key that starts at `from`. Flink's keys have dots, and so
@@ -61,8 +76,7 @@ static bool is_inside_key(const struct path *path, const char *text, size_t from
 static bool path_split(struct path *path, const char *text, size_t size)
 {
     size_t from = 0;
-    if (size > 0 &&
-        scenario_path_is_bare_option(scenario_copy(&path->loader->memory, text, size))) {
+    if (size > 0 && is_bare_option(scenario_copy(&path->loader->memory, text, size))) {
         path->segments[path->count++] = "config";
     }
     for (size_t i = 0; i <= size; i++) {

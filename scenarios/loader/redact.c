@@ -8,7 +8,6 @@
 #include "scenarios/loader/loader.h"
 #include "util/shell.h"
 
-#define SECTION "config"
 #define POLICY_PREFIX "recoup." // the loader rejects unknown keys below it
 #define KEY_SIZE 256u
 
@@ -23,13 +22,14 @@ static bool is_simulated(const char *key)
 // Returns the replacement of a value, or NULL if the value may stay.
 static const char *replacement(const char *path, const char *value)
 {
-    bool has_section = strncmp(path, SECTION ".", strlen(SECTION ".")) == 0;
-    const char *key = has_section ? path + strlen(SECTION ".") : path;
+    const char *key = scenario_path_option(path);
+    if (key == NULL) {
+        return NULL;
+    }
     if (scenario_choice_index(SCENARIO_JVM_KEYS, key, false) >= 0) {
         return scenario_flink_has_xrs(value) ? "-Xrs" : SCENARIO_REDACTED;
     }
-    bool is_option = has_section || scenario_flink_keys_find(key) != NULL;
-    return is_option && !is_simulated(key) ? SCENARIO_REDACTED : NULL;
+    return is_simulated(key) ? NULL : SCENARIO_REDACTED;
 }
 
 // Appends a value without credentials and without the value of an option that is joined to it.

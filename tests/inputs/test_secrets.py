@@ -24,6 +24,7 @@ OPTIONS = {
     's3.secret-key': f'{SECRET}6',
     'my.vault': f'{SECRET}7',
 }
+OF_FLINK = {key: value for key, value in OPTIONS.items() if key != 'my.vault'}
 JOB = f"""# {SECRET}8
 version: 1
 name: job
@@ -131,6 +132,33 @@ class Secrets(unittest.TestCase):
         self.simulate('job.yaml', *(word for key, value in OPTIONS.items()
                                     for word in ('--set', f'config.{key}={json.dumps(value)}')))
         self.call('run', 'job.yaml', '--set', f'config={json.dumps(OPTIONS)}', codes=(2,))
+
+    def test_the_command_line_without_the_prefix(self):
+        self.simulate('job.yaml', *(word for key, value in OF_FLINK.items()
+                                    for word in ('--set', f'{key}={json.dumps(value)}')))
+        self.call('fuzz', 'job.yaml', '--set', JOINED, '--runs', 60, codes=(0, 1, 3))
+        self.call('run', 'job.yaml', '--set', JOINED, '--set', 'cluster.wrkers=3', codes=(2,))
+        self.call('run', 'job.yaml', '--set', f'my.vault={SECRET}', codes=(2,))
+        self.call('sweep', 'job.yaml', '--vary', f'{JOINED},other', codes=(2,))
+
+    def test_a_sweep_file_without_the_prefix(self):
+        head = 'version: 1\nname: sweep\nscenario: job.yaml\nreplications: 2\n'
+        axis = 'axes:\n  - path: heartbeat.timeout\n    values: [20 s, 50 s]\n'
+        self.call('sweep', self.write('sweep.yaml', f'{head}set:\n{as_yaml(OF_FLINK)}{axis}'))
+        self.call('report', 'sweep.db')
+        beside = f'    with: [{{path: s3.secret-key, values: [{SECRET}, other]}}]\n'
+        self.call('sweep', self.write('with.yaml', head + axis + beside), codes=(2,))
+
+    def test_a_missing_colon(self):
+        for key in 's3.secret-key', 'my.vault':
+            line = f'{key} {SECRET}'
+            for text in (f'config:\n  {line}\n  s3.endpoint: example.com\n',
+                         f'config:\n  s3.endpoint: example.com\n  {line}\n',
+                         f'config:\n  {line}\n',
+                         f'config: {{{line}}}\n',
+                         f'config: {{heartbeat.timeout: 20 s, {line}}}\n'):
+                self.call('run', self.write('bad.yaml', JOB + text), codes=(2,))
+        self.call('run', self.write('bad.yaml', f'{JOB}s3.secret-key {SECRET}\n'), codes=(2,))
 
     def test_simulated_options_are_not_redacted(self):
         values = self.user.json('lint', 'job.yaml')['values']

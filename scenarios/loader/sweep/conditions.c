@@ -7,15 +7,13 @@
 #include "scenarios/loader/sweep/parts.h"
 
 #define POLICY_PREFIX "recoup."
-#define CONFIG_PREFIX "config."
 
 bool scenario_path_is_setting(const char *path)
 {
     return strcmp(path, SCENARIO_SWEEP_FIXES_AXIS) == 0 ||
            scenario_flink_key_of_path(path) != NULL ||
-           strncmp(path, CONFIG_PREFIX, strlen(CONFIG_PREFIX)) == 0 ||
            strncmp(path, POLICY_PREFIX, strlen(POLICY_PREFIX)) == 0 ||
-           scenario_path_is_bare_option(path);
+           scenario_path_option(path) != NULL;
 }
 
 void sweep_read_role(struct sweep_reader *reader, struct sweep_axis *axis)

@@ -128,10 +128,7 @@ static const struct scenario_node *value_node(struct sweep_reader *reader,
 static const char *config_key_of(const char *path)
 {
     const char *key = scenario_flink_key_of_path(path);
-    return key != NULL                          ? key
-           : util_starts_with(path, "config.")  ? path + strlen("config.")
-           : scenario_path_is_bare_option(path) ? path
-                                                : NULL;
+    return key != NULL ? key : scenario_path_option(path);
 }
 
 // The option of an axis that sets nothing else, or NULL.
