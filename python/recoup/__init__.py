@@ -127,7 +127,10 @@ def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] =
 
 
 def _open(database: File) -> closing[sqlite3.Connection]:
-    return closing(sqlite3.connect(Path(database).resolve().as_uri() + '?mode=ro', uri=True))
+    path = Path(database).resolve()
+    # After an interrupted write, SQLite needs write access to roll the journal back.
+    mode = 'rw' if Path(f'{path}-journal').exists() else 'ro'
+    return closing(sqlite3.connect(f'{path.as_uri()}?mode={mode}', uri=True))
 
 
 def _runs_query(file: sqlite3.Connection) -> str:

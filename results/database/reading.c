@@ -76,6 +76,10 @@ static int open_with(struct results_database *database, const char *name, int fl
     // This also forgets the error of an earlier attempt.
     database->code = sqlite3_open_v2(name, &database->connection, flags, vfs);
     if (database->code == SQLITE_OK) {
+        // Only the extended code tells an interrupted write from a file that is read-only.
+        database->code = sqlite3_extended_result_codes(database->connection, 1);
+    }
+    if (database->code == SQLITE_OK) {
         database->code = sqlite3_busy_timeout(database->connection, RESULTS_DATABASE_WAIT_MS);
     }
     results_script(database, pragma);
@@ -121,7 +125,13 @@ static int open_somehow(struct results_database *database, struct facts *facts)
     if (code == SQLITE_READONLY_ROLLBACK) {
         // A program died while it wrote. To undo that is to have the file as it was before.
         code = open_with(database, database->path, SQLITE_OPEN_READWRITE, NULL, "", facts);
-    } else if ((code & 0xff) == SQLITE_CANTOPEN || (code & 0xff) == SQLITE_READONLY) {
+    }
+    if (code != SQLITE_OK && (code & 0xff) != SQLITE_BUSY &&
+        size_beside(database, "-journal") > 0) {
+        // Reading past the journal would show rows that were never committed.
+        return SQLITE_READONLY_ROLLBACK;
+    }
+    if ((code & 0xff) == SQLITE_CANTOPEN || (code & 0xff) == SQLITE_READONLY) {
         int other = open_without_writing(database, facts);
 
         code = other == SQLITE_OK ? other : code;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A database error is reported and commits nothing. Usage: test_database_errors.py RECOUP"""
 import contextlib
+import os
 import resource
 import shutil
 import sqlite3
@@ -75,6 +76,33 @@ class Errors(Case):
             file.write(b'\x03')
         for words in WRITERS:
             self.assert_nothing_is_written(words, 'read-only')
+
+    def interrupt_a_write(self):
+        """Leaves the files as a killed writer does: uncommitted pages, and their journal."""
+        with contextlib.closing(sqlite3.connect(self.folder / 'job.db')) as writer:
+            writer.executescript('PRAGMA journal_mode = DELETE; PRAGMA cache_size = 1; BEGIN;'
+                                 ' DELETE FROM run WHERE id > 1;'
+                                 ' CREATE TABLE filler AS SELECT zeroblob(1000000)')
+            for suffix in '', '-journal':
+                shutil.copy(self.folder / f'job.db{suffix}', f'{self.path}{suffix}')
+
+    def test_readers_roll_back_an_interrupted_write(self):
+        committed = self.recoup('report', 'job.db', '--format', 'csv')
+        self.interrupt_a_write()
+        self.assertEqual(self.recoup('report', 'to.db', '--format', 'csv'), committed)
+        self.assertFalse((self.folder / 'to.db-journal').exists())
+
+    def test_a_reader_that_may_not_roll_back(self):
+        self.interrupt_a_write()
+        self.path.chmod(0o444)
+        self.folder.chmod(0o555)
+        self.addCleanup(self.folder.chmod, 0o755)
+        # Permissions do not stop root, unless it gives up the capability that overrides them.
+        as_user = ['setpriv', '--bounding-set=-dac_override'] if os.geteuid() == 0 else []
+        done = subprocess.run([*as_user, RECOUP, 'report', 'to.db', '--format', 'csv'],
+                              cwd=self.folder, text=True, capture_output=True, check=False)
+        self.assertIn('a write to the database was interrupted', done.stderr)
+        self.assertEqual((done.returncode, done.stdout), (OUTSIDE, ''))
 
     def damage(self, table):
         [(size,)] = self.sql('to.db', 'PRAGMA page_size')
