@@ -8,11 +8,7 @@ recoup: '0.9.0'
 model: 13
 source-digest: '43095517921141fe'
 reasons:
-  - {recoup: '0.6.0', why: 'Guard the costs of the hardened policies.'}
-  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
-  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
-  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
-  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -8,32 +8,7 @@ recoup: '0.9.0'
 model: 13
 source-digest: '43095517921141fe'
 reasons:
-  - {recoup: '0.1.0', why: 'The first baselines.'}
-  - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
-  - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
-  - {recoup: '0.2.0', why: 'Recovery as seen on Flink 1.20.5: lost inputs are missed when they are read, workers may be asked twice, new masters start in 0.5 to 2 s'}
-  - {recoup: '0.2.0', why: 'Under flink-1.20 the records of the event log are as long as those that Flink 1.20.5 wrote'}
-  - {recoup: '0.2.0', why: 'Scenarios have job.stages[].records, which is 0 here.'}
-  - {recoup: '0.2.0', why: 'In the log a snapshot is told by its content and its length; its nominal bytes are padding'}
-  - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
-  - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
-  - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
-  - {recoup: '0.2.0', why: 'One of 25 masters asks workers only after they have dropped what they held'}
-  - {recoup: '0.2.0', why: 'Where it is said how often workers are asked, they are asked in time'}
-  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
-  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
-  - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
-  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
-  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
-  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
-  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
-  - {recoup: '0.5.0', why: 'Model 8: timed storage faults.'}
-  - {recoup: '0.6.0', why: 'Model 9 simulates REPORT-RACE and NEXT-RECOVERY.'}
-  - {recoup: '0.6.0', why: 'Baselines of version 6.'}
-  - {recoup: '0.7.0', why: 'Model 10: recoveries that lose rows.'}
-  - {recoup: '0.8.0', why: 'Model 11: late vertices on Flink 2.x, and more causes of wrong output.'}
-  - {recoup: '0.8.0', why: 'Model 12: librecoup repairs missed recovery points'}
-  - {recoup: '0.9.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
   - seed: 1
     state: FAILED
