@@ -20,7 +20,7 @@ static int predict(struct cli_advisor *advisor, const struct advise_input *input
         hazard_print_output_risks(&job.context, &drill->output_risks);
         drill_aim(drill, &job.scenario.config, summary.costs[RESULTS_COST_FAULTLESS].p50);
         (void)snprintf(crash, sizeof(crash),
-                       "faults=[{when: {stage: \"%s\", finished: 50%%}, kill: master}]",
+                       "faults=[{when: {stage: \"%s\", finished: 50%%}, kill: jobmanager}]",
                        drill->sink);
         struct advise_trials trials = advise_simulate(&job, &(struct advise_variant){.set = crash},
                                                       ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO));

@@ -164,8 +164,8 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
                   int64_t delays_ns[INSTANTS])
 {
     static const char *const faults[INSTANTS] = {
-        "{at: 10%, kill: master}", "{at: 30%, kill: master}", "{at: 50%, kill: master}",
-        "{at: 70%, kill: master}", "{at: 90%, kill: master}"};
+        "{at: 10%, kill: jobmanager}", "{at: 30%, kill: jobmanager}", "{at: 50%, kill: jobmanager}",
+        "{at: 70%, kill: jobmanager}", "{at: 90%, kill: jobmanager}"};
 
     if (w->job->config_file != NULL ||
         (w->job->flink.options.size > 0 && !w->job->flink.is_rejected)) { // it may be off there

@@ -4,8 +4,8 @@ base: base.yaml
 name: crash-during-replay
 about: Is more lost if the new JobManager crashes while it replays the log?
 faults:
-  - {name: first, when: {stage: join, finished: 20%}, kill: master}
-  - {name: in-replay, on: store.read, nth: 1, moment: mid, kill: master}
+  - {name: first, when: {stage: join, finished: 20%}, kill: jobmanager}
+  - {name: in-replay, on: store.read, nth: 1, moment: mid, kill: jobmanager}
 # Replay writes nothing, so the third master finds what the second found.
 expect:
   state: FINISHED

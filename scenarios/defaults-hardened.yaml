@@ -5,7 +5,7 @@ name: defaults-hardened
 about: What does a crash in the second stage cost under the hardened profile?
 profile: hardened
 faults:
-  - {when: {stage: join, finished: 20%}, kill: master}
+  - {when: {stage: join, finished: 20%}, kill: jobmanager}
 # The scan comes back from the checkpoint that replaced the log at its end, and what the join had
 # finished up to the last flush comes back, too, since the join has no coordinator.
 expect:

@@ -4,7 +4,7 @@ base: base.yaml
 name: defaults
 about: What does a crash in the second stage cost with recovery on and everything else at Flink's defaults?
 faults:
-  - {when: {stage: join, finished: 20%}, kill: master}
+  - {when: {stage: join, finished: 20%}, kill: jobmanager}
 # The scan ended with a recovery point, so it comes back; the join, of which 8 subtasks had
 # finished since, runs again.
 expect:

@@ -22,7 +22,7 @@ job:
       duration: 1 s
       commits: true
       inputs: [{from: write, exchange: pointwise}]
-faults: [{when: {stage: commit, finished: 50%}, kill: master}]
+faults: [{when: {stage: commit, finished: 50%}, kill: jobmanager}]
 expect:
   outcome: wrong-output
   findings: [T7]

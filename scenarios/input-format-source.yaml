@@ -17,7 +17,7 @@ job:
       duration: 5 min
       source: {connector: input-format, splits: 64}
     - {name: sum, parallelism: 4, duration: 1 min, inputs: [{from: read}]}
-faults: [{at: 70%, kill: master}]
+faults: [{at: 70%, kill: jobmanager}]
 expect:
   outcome: wrong-output
   findings: [T11]

@@ -6,7 +6,7 @@ about: Does recovery help on Kubernetes, where TaskManagers can find the new lea
 preset: kubernetes-standby
 ha: {old-address: replaced}
 faults:
-  - {when: {stage: join, finished: 20%}, kill: master}
+  - {when: {stage: join, finished: 20%}, kill: jobmanager}
 # A worker that registers at a new leader while it still believes in the old one first tells what it
 # holds and then drops it. The new leader counts on it, its consumers find nothing, and without a
 # restart strategy the first failure ends the job. (One master in 25 asks too late, finds nothing, and

@@ -14,7 +14,7 @@ job:
   stages:
     - {name: scan, parallelism: 16, duration: 5 min, output: 64 mb}
     - {name: join, parallelism: 8, duration: 10 min, inputs: [{from: scan}]}
-faults: [{at: 75%, node-loss: master, workers: 1}]
+faults: [{at: 75%, node-loss: jobmanager, workers: 1}]
 expect:
   outage: {at-least: 10 min}
   tasks-rerun: {equals: 4}

@@ -9,7 +9,7 @@ config:
   restart-strategy.fixed-delay.attempts: 3
 faults:
   - {name: full, on: store.append, nth: 6, fail: ENOSPC, count: all}
-  - {name: crash, when: {stage: join, finished: 50%}, kill: master}
+  - {name: crash, when: {stage: join, finished: 50%}, kill: jobmanager}
 # The next master reads the log, marks what it holds, and may not go on before its own first records
 # are durable. After 5 min its recovery fails, all of that is void, and the job starts over.
 expect:

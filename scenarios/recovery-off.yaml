@@ -5,7 +5,7 @@ name: recovery-off
 about: What does a JobManager crash half-way cost when recovery is off, as it is by default?
 config: {execution.batch.job-recovery.enabled: false}
 faults:
-  - {at: 50%, kill: master}
+  - {at: 50%, kill: jobmanager}
 # Everything that had finished runs again.
 expect:
   state: FINISHED

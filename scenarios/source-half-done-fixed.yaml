@@ -16,7 +16,7 @@ job:
       inputs: [{from: scan, exchange: all-to-all}]
       duration: {lognormal: {median: 20 s, sigma: 0.2}}
 faults:
-  - {when: {stage: scan, finished: 50%}, kill: master}
+  - {when: {stage: scan, finished: 50%}, kill: jobmanager}
 # All but the finishes of the last few seconds.
 expect:
   state: FINISHED

@@ -16,7 +16,7 @@ job:
       inputs: [{from: scan, exchange: all-to-all}]
       duration: {lognormal: {median: 20 s, sigma: 0.2}}
 faults:
-  - {when: {stage: scan, finished: 50%}, kill: master}
+  - {when: {stage: scan, finished: 50%}, kill: jobmanager}
 # Nothing: the whole stage is reset, since nobody knows which splits its subtasks had read. The
 # outputs that it had stay on their workers until the job ends (W4).
 expect:

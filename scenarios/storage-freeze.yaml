@@ -5,7 +5,7 @@ name: storage-freeze
 about: What does a crash cost during a NameNode failover of two minutes?
 faults:
   - {name: namenode, when: {stage: scan, finished: 100%}, freeze: namenode, for: 2 min}
-  - {name: crash, when: {stage: join, finished: 50%}, kill: master}
+  - {name: crash, when: {stage: join, finished: 50%}, kill: jobmanager}
 # The job runs on during the freeze, but the join gets no event file. The new JobManager waits.
 expect:
   outcome: finished

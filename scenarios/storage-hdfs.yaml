@@ -6,7 +6,7 @@ about: How much of a half-finished stage is recovered from an event log on HDFS?
 config: {execution.batch.job-recovery.snapshot.min-pause: 2 s}
 storage: hdfs
 faults:
-  - {when: {stage: join, finished: 75%}, kill: master}
+  - {when: {stage: join, finished: 75%}, kill: jobmanager}
 # A flush is durable there: at most the last second is not recorded.
 expect:
   state: FINISHED

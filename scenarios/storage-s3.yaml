@@ -6,7 +6,7 @@ about: How much of a half-finished stage is recovered from an event log on S3?
 config: {execution.batch.job-recovery.snapshot.min-pause: 2 s}
 storage: s3
 faults:
-  - {when: {stage: join, finished: 75%}, kill: master}
+  - {when: {stage: join, finished: 75%}, kill: jobmanager}
 # Nothing exists there before a file is closed, and files close at the ends of stages only. The
 # flush interval has no effect.
 expect:

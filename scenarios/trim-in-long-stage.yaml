@@ -9,7 +9,7 @@ job:
       parallelism: 2000
       duration: {lognormal: {median: 10 s, sigma: 0.3}}
 faults:
-  - {at: 300 s, kill: master}
+  - {at: 300 s, kill: jobmanager}
 # About 4 finishes a second; snapshots at the first finish (about 5 s) and 180 s later. Everything
 # after the one at about 185 s is on the store and is dropped all the same: about 115 s of it.
 expect:

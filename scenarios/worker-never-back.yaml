@@ -5,8 +5,8 @@ name: worker-never-back
 about: What is lost if a TaskManager with needed partitions fails together with the JobManager?
 cluster: {restart: never}
 faults:
-  - {name: master, when: {stage: join, finished: 20%}, kill: master}
-  - {name: worker, when: {stage: join, finished: 20%}, kill: worker, target: 3}
+  - {name: master, when: {stage: join, finished: 20%}, kill: jobmanager}
+  - {name: worker, when: {stage: join, finished: 20%}, kill: taskmanager, target: 3}
 # The new master waits the whole 30 s for the worker, then makes its data again.
 expect:
   state: FINISHED

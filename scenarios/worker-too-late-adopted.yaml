@@ -25,7 +25,7 @@ job:
       inputs: [{from: join, exchange: all-to-all}]
       duration: 5 s
 faults:
-  - {when: {stage: join, finished: 20%}, kill: master}
+  - {when: {stage: join, finished: 20%}, kill: jobmanager}
 # The world of worker-too-late.yaml. There the outputs of late workers are made again, all of them,
 # about 610 s of slot time (mean of the seeds 1 to 100); here only what was made anew before its
 # worker came back, about 45 s, and what runs for the rest is given up (cause speculation, about

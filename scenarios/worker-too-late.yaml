@@ -22,7 +22,7 @@ job:
       inputs: [{from: join, exchange: all-to-all}]
       duration: 5 s
 faults:
-  - {when: {stage: join, finished: 20%}, kill: master}
+  - {when: {stage: join, finished: 20%}, kill: jobmanager}
 # The wait lasts 30 s; on average 6 of 10 workers come later.
 expect:
   state: FINISHED

@@ -5,7 +5,7 @@ name: workers-asked-twice
 about: What does a crash cost if a slow JobManager makes the TaskManagers register twice?
 cluster: {asked: twice}
 faults:
-  - {when: {stage: join, finished: 20%}, kill: master}
+  - {when: {stage: join, finished: 20%}, kill: jobmanager}
 # A new master enters a worker, asks it for its outputs and answers; the worker has asked again
 # meanwhile, is entered again, and its second list comes when the wait is over. Flink lets go of all
 # that a late list names, though the first one counts on it. Without a restart strategy the first

@@ -26,8 +26,8 @@ job:
       inputs: [{from: join, exchange: all-to-all}]
       duration: 5 s
 faults:
-  - {name: cut-off, when: {stage: join, finished: 30%}, partition: master, for: 2 min}
-  - {name: crash, at: 57 s, kill: master}
+  - {name: cut-off, when: {stage: join, finished: 30%}, partition: jobmanager, for: 2 min}
+  - {name: crash, at: 57 s, kill: jobmanager}
 # The first master may write what it likes: nothing of it counts, and no invariant breaks.
 expect:
   state: FINISHED

@@ -26,8 +26,8 @@ job:
       inputs: [{from: join, exchange: all-to-all}]
       duration: 5 s
 faults:
-  - {name: cut-off, when: {stage: join, finished: 30%}, partition: master, for: 2 min}
-  - {name: crash, at: 57 s, kill: master}
+  - {name: cut-off, when: {stage: join, finished: 30%}, partition: jobmanager, for: 2 min}
+  - {name: crash, at: 57 s, kill: jobmanager}
 # The first master cannot be told that it leads no more. The second one has read the log and makes anew
 # the 12 joins that were not in it, when at 56 s the timer of the first one fires and its buffer goes to
 # its file. By Flink's rules that is a file of the log as any other: the third master takes for

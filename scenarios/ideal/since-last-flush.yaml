@@ -18,7 +18,7 @@ job:
   stages:
     - {name: work, parallelism: 20, duration: 700 ms}
 faults:
-  - {at: 12 s, kill: master}
+  - {at: 12 s, kill: jobmanager}
 expect:
   makespan: {equals: 26200000000 ns}
   outage: {equals: 10000000000 ns}

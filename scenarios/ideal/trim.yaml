@@ -18,7 +18,7 @@ job:
   stages:
     - {name: work, parallelism: 30, duration: 1 s}
 faults:
-  - {at: 18500 ms, kill: master}
+  - {at: 18500 ms, kill: jobmanager}
 expect:
   makespan: {equals: 47500000000 ns}
   outage: {equals: 10000000000 ns}

@@ -15,7 +15,7 @@ job:
     - {name: produce, parallelism: 4, duration: 10 s, output: 1 mb}
     - {name: consume, parallelism: 4, duration: 20 s, inputs: [{from: produce, exchange: all-to-all}]}
 faults:
-  - {at: 15 s, kill: master}
+  - {at: 15 s, kill: jobmanager}
 expect:
   makespan: {equals: 49000000000 ns}
   faultless-makespan: {equals: 30000000000 ns}

@@ -18,8 +18,8 @@ job:
     - {name: produce, parallelism: 4, duration: 10 s, output: 1 mb}
     - {name: consume, parallelism: 4, duration: 20 s, inputs: [{from: produce, exchange: all-to-all}]}
 faults:
-  - {at: 15 s, kill: master}
-  - {at: 16 s, kill: worker, target: 1}
+  - {at: 15 s, kill: jobmanager}
+  - {at: 16 s, kill: taskmanager, target: 1}
 expect:
   makespan: {equals: 105000000000 ns}
   outage: {equals: 40000000000 ns}

@@ -16,7 +16,7 @@ job:
     - {name: wave-5, parallelism: 4, duration: 10 s, output: 1 mb, inputs: [{from: wave-4, exchange: all-to-all}]}
     - {name: wave-6, parallelism: 4, duration: 10 s, inputs: [{from: wave-5, exchange: all-to-all}]}
 faults:
-  - {at: 35 s, kill: master}
+  - {at: 35 s, kill: jobmanager}
 expect:
   makespan: {equals: 105000000000 ns}
   delay: {equals: 45000000000 ns}

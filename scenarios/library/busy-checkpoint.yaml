@@ -15,7 +15,7 @@ job:
       duration: {uniform: {from: 1 s, to: 30 s}}
       coordinator: {batch-snapshot: true, state: 2 kb}
 faults:
-  - {name: crash, when: {stage: long, finished: 95%}, kill: master}
+  - {name: crash, when: {stage: long, finished: 95%}, kill: jobmanager}
 expect:
   state: FINISHED
   outcome: finished

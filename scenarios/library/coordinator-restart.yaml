@@ -9,8 +9,8 @@ job:
     - {name: a, parallelism: 2, duration: 1 s, coordinator: {batch-snapshot: false}}
     - {name: b, parallelism: 2, duration: 3 min, inputs: [{from: a, exchange: pointwise}]}
 faults:
-  - {name: crash, at: 20 s, kill: master}
-  - {name: worker, at: 6 min, kill: worker}
+  - {name: crash, at: 20 s, kill: jobmanager}
+  - {name: worker, at: 6 min, kill: taskmanager}
 expect:
   state: FINISHED
   outcome: finished

@@ -6,7 +6,7 @@ about: Does a deposed JobManager stop instead of resuming its log?
 ha: {detect: 1 s}
 faults:
   - {name: errors, at: 40 s, fail: EIO, on: store.append, for: 15 s}
-  - {name: cut, at: 46 s, partition: master, for: 2 min}
+  - {name: cut, at: 46 s, partition: jobmanager, for: 2 min}
 expect:
   state: FINISHED
   outcome: finished

@@ -5,7 +5,7 @@ name: failing-snapshots
 about: Does logging continue after a failed snapshot?
 engine: {snapshot-time: 1 s, snapshot-failures: 30%}
 faults:
-  - {name: crash, when: {stage: filter, finished: 80%}, kill: master}
+  - {name: crash, when: {stage: filter, finished: 80%}, kill: jobmanager}
 expect:
   state: FINISHED
   outcome: finished

@@ -5,7 +5,7 @@ name: global-failure
 about: Does a global failure stay in effect after a crash?
 faults:
   - {name: global, when: {stage: filter, finished: 50%}, restart: job}
-  - {name: crash, at: 4 min, kill: master}
+  - {name: crash, at: 4 min, kill: jobmanager}
 expect:
   state: FINISHED
   outcome: finished

@@ -11,8 +11,8 @@ job:
     - {name: b, parallelism: 400, duration: 2 min, inputs: [{from: a, exchange: pointwise}]}
     - {name: c, parallelism: 600, duration: 2 min, inputs: [{from: b, exchange: pointwise}]}
 faults:
-  - {name: first, when: {stage: b, finished: 50%}, kill: master}
-  - {name: second, when: {stage: c, finished: 50%}, terminate: master}
+  - {name: first, when: {stage: b, finished: 50%}, kill: jobmanager}
+  - {name: second, when: {stage: c, finished: 50%}, terminate: jobmanager}
 expect:
   state: FINISHED
   outcome: finished

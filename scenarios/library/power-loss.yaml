@@ -7,9 +7,9 @@ storage: {profile: posix, durable-at: sync}
 master: {replace: 20 s}
 engine: {batches-failures: true, duplicates: 10%}
 faults:
-  - {name: first, when: {stage: filter, finished: 50%}, power-loss: master, workers: 1}
-  - {name: worker, when: {stage: count, finished: 50%}, kill: worker}
-  - {name: second, when: {stage: join, finished: 50%}, power-loss: master, workers: 0}
+  - {name: first, when: {stage: filter, finished: 50%}, power-loss: jobmanager, workers: 1}
+  - {name: worker, when: {stage: count, finished: 50%}, kill: taskmanager}
+  - {name: second, when: {stage: join, finished: 50%}, power-loss: jobmanager, workers: 0}
 expect:
   state: FINISHED
   outcome: finished

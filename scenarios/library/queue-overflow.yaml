@@ -6,7 +6,7 @@ about: Does logging resume after its queue has overflowed?
 engine: {payload: 8 kb, queue-limit: 512 kb}
 faults:
   - {name: stall, at: 30 s, freeze: storage, for: 3 min}
-  - {name: crash, when: {stage: join, finished: 50%}, kill: master}
+  - {name: crash, when: {stage: join, finished: 50%}, kill: jobmanager}
 expect:
   state: FINISHED
   outcome: finished

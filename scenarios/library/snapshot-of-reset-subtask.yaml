@@ -14,8 +14,8 @@ job:
       duration: 10 s
       source: {batch-snapshot: true, assignment: fixed}
 faults:
-  - {name: worker, at: 40 s, kill: worker, target: 0}
-  - {name: crash, at: 80 s, kill: master}
+  - {name: worker, at: 40 s, kill: taskmanager, target: 0}
+  - {name: crash, at: 80 s, kill: jobmanager}
 expect:
   state: FINISHED
   outcome: finished

@@ -11,5 +11,5 @@ config:
   recoup.event-store.compaction: never
 master: {replace: 20 s}
 faults:
-  - {name: power, when: {stage: join, finished: 50%}, power-loss: master, workers: 0}
+  - {name: power, when: {stage: join, finished: 50%}, power-loss: jobmanager, workers: 0}
 # There is no expect, because the violations depend on which files the power loss damages.

@@ -331,7 +331,7 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
     } else if (b->loader->draft.config.ha.kind != MODEL_HA_ZOOKEEPER) {
         scenario_error(b->loader, node->key_place,
                        "this cluster does not use ZooKeeper; to interrupt another HA service, use "
-                       "'partition: master' with 'heals-after'");
+                       "'partition: jobmanager' with 'heals-after'");
     }
 }
 

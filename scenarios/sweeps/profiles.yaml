@@ -8,20 +8,20 @@ axes:
   - path: faults
     name: failure
     values:
-      - {label: master, value: [{at: {uniform: {from: 1%, to: 99%}}, kill: master}]}
-      - label: master-twice
+      - {label: crash, value: [{at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}]}
+      - label: two-crashes
         value:
-          - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
-          - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
-      - label: master-and-worker
+          - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
+          - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
+      - label: crash-and-taskmanager-loss
         value:
-          - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
-          - {at: {uniform: {from: 1%, to: 99%}}, kill: worker, target: random}
+          - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
+          - {at: {uniform: {from: 1%, to: 99%}}, kill: taskmanager, target: random}
       - label: during-replay
         value:
-          - {at: {uniform: {from: 20%, to: 99%}}, kill: master}
-          - {on: store.read, nth: 5, moment: after, kill: master}
-      - label: eviction
-        value: [{at: {uniform: {from: 1%, to: 99%}}, terminate: master, grace: 30 s}]
+          - {at: {uniform: {from: 20%, to: 99%}}, kill: jobmanager}
+          - {on: store.read, nth: 5, moment: after, kill: jobmanager}
+      - label: stop
+        value: [{at: {uniform: {from: 1%, to: 99%}}, terminate: jobmanager, grace: 30 s}]
   - {path: storage, values: [hdfs, s3], name: store}
 replications: 60

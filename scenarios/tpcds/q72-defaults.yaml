@@ -8,7 +8,7 @@ estimates: {report-race: 0%} # leaves out REPORT-RACE, which bugs/report-race sh
 config:
   execution.batch.job-recovery.enabled: true
 faults:
-  - {at: 50%, kill: master}
+  - {at: 50%, kill: jobmanager}
 # The scans come back; what remains is the join that was running, and the outage: ZooKeeper needs
 # up to 40 s to notice.
 expect:

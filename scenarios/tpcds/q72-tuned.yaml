@@ -11,7 +11,7 @@ config:
   high-availability.zookeeper.client.session-timeout: 10 s
 master: {standby: true}
 faults:
-  - {at: 50%, kill: master}
+  - {at: 50%, kill: jobmanager}
 # Nothing but the running join is lost either way; what tuning shortens is the outage.
 expect:
   state: FINISHED

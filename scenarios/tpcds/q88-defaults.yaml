@@ -8,7 +8,7 @@ estimates: {report-race: 0%} # leaves out REPORT-RACE, which bugs/report-race sh
 config:
   execution.batch.job-recovery.enabled: true
 faults:
-  - {at: 50%, kill: master}
+  - {at: 50%, kill: jobmanager}
 # Finished scans come back. The scan in progress starts over, since a file source cannot snapshot.
 expect:
   state: FINISHED

@@ -11,7 +11,7 @@ config:
   high-availability.zookeeper.client.session-timeout: 10 s
 master: {standby: true}
 faults:
-  - {at: 50%, kill: master}
+  - {at: 50%, kill: jobmanager}
 # The outage shrinks. The scan in progress still starts over: no setting mends a source that cannot
 # snapshot.
 expect:

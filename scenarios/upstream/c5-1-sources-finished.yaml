@@ -7,7 +7,7 @@ base: base.yaml
 name: c5-1-sources-finished
 about: Do finished sources keep their partitions while their running consumers restart?
 faults:
-  - {at: 15 s, kill: master}
+  - {at: 15 s, kill: jobmanager}
 expect:
   state: FINISHED
   makespan: {equals: 50 s}

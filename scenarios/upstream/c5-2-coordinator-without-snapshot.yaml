@@ -22,7 +22,7 @@ job:
       inputs: [{from: source, exchange: pointwise}]
     - {name: sink, parallelism: auto, duration: 5 s, inputs: [{from: middle, exchange: all-to-all}]}
 faults:
-  - {at: 17 s, kill: master}
+  - {at: 17 s, kill: jobmanager}
 expect:
   state: FINISHED
   makespan: {equals: 53 s}

@@ -17,8 +17,8 @@ job:
     - {name: middle, parallelism: 5, duration: 20 s, output: 6 mb, inputs: [{from: source, exchange: pointwise}]}
     - {name: sink, parallelism: auto, duration: 5 s, inputs: [{from: middle, exchange: all-to-all}]}
 faults:
-  - {at: 15 s, kill: master}
-  - {at: 30 s, kill: worker, target: 0}
+  - {at: 15 s, kill: jobmanager}
+  - {at: 30 s, kill: taskmanager, target: 0}
 expect:
   state: FINISHED
   finished-forgotten: {equals: 0}

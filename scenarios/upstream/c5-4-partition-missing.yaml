@@ -10,8 +10,8 @@ name: c5-4-partition-missing
 about: Does only the producer of the missing partition run again?
 cluster: {workers: 6}
 faults:
-  - {at: 15 s, kill: master}
-  - {at: 16 s, kill: worker, target: 0}
+  - {at: 15 s, kill: jobmanager}
+  - {at: 16 s, kill: taskmanager, target: 0}
 expect:
   state: FINISHED
   makespan: {equals: 61 s}

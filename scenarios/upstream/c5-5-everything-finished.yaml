@@ -15,7 +15,7 @@ job:
     - {name: sink, parallelism: auto, duration: 5 s, output: 1 mb, inputs: [{from: middle, exchange: all-to-all}]}
     - {name: commit, parallelism: 1, duration: 5 s, inputs: [{from: sink, exchange: all-to-all}]}
 faults:
-  - {at: 37 s, kill: master}
+  - {at: 37 s, kill: jobmanager}
 expect:
   state: FINISHED
   makespan: {equals: 52 s}

@@ -8,7 +8,7 @@ base: base.yaml
 name: c5-7-replay-fails
 about: Does the job start over when the log cannot be read?
 faults:
-  - {name: crash, at: 15 s, kill: master}
+  - {name: crash, at: 15 s, kill: jobmanager}
   - {name: unreadable, on: store.read, nth: 1, fail: EIO}
 expect:
   state: FINISHED

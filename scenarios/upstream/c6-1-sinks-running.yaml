@@ -7,7 +7,7 @@ base: failover-base.yaml
 name: c6-1-sinks-running
 about: Do finished sources survive a failover while the sinks run?
 faults:
-  - {at: 15 s, kill: master}
+  - {at: 15 s, kill: jobmanager}
 expect:
   state: FINISHED
   makespan: {equals: 45 s}

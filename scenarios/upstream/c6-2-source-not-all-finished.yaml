@@ -16,7 +16,7 @@ job:
       source: {splits: 80, split-state: 100 b, assignment: fixed, batch-snapshot: true}
     - {name: sink, parallelism: 8, duration: 20 s, inputs: [{from: source, exchange: all-to-all}]}
 faults:
-  - {at: 15 s, kill: master}
+  - {at: 15 s, kill: jobmanager}
 expect:
   state: FINISHED
   makespan: {equals: 65 s}

@@ -9,7 +9,7 @@ about: Does the job stay correct when no TaskManager registers in time?
 config: {execution.batch.job-recovery.previous-worker.recovery.timeout: 0 s}
 network: {latency: 1 ms}
 faults:
-  - {at: 15 s, kill: master}
+  - {at: 15 s, kill: jobmanager}
 expect:
   state: FINISHED
   finished-forgotten: {equals: 8}

@@ -8,7 +8,7 @@ name: lost-initialization-hardened
 about: Does the hardened profile finish a job that hangs on Flink?
 profile: hardened
 faults:
-  - {on: store.flush, nth: 5, moment: after, kill: master}  # the one after the last middle's finish
+  - {on: store.flush, nth: 5, moment: after, kill: jobmanager}  # the one after the last middle's finish
 expect:
   state: FINISHED
   makespan: {equals: 45 s}

@@ -8,7 +8,7 @@ base: base.yaml
 name: lost-initialization
 about: Does a job hang if the JobManager crashes between a stage's end and the next stage's initialization?
 faults:
-  - {on: store.flush, nth: 3, moment: after, kill: master}
+  - {on: store.flush, nth: 3, moment: after, kill: jobmanager}
 expect:
   state: TIMEOUT
   findings: [L4]

@@ -68,7 +68,7 @@ TABLES = {
         lambda short, long: long['lost'] > short['lost'] and long['delay'] > short['delay']),
     'profiles': (
         ('store', 'failure', 'profile'),
-        [('hdfs', failure, profile) for failure in ('master', 'eviction')
+        [('hdfs', failure, profile) for failure in ('crash', 'stop')
          for profile in ('flink-1.20', 'hardened')],
         lambda crash, crash_hardened, stop, stop_hardened: (
             0 < crash['lost'] - crash_hardened['lost'] < stop['lost'] - stop_hardened['lost']

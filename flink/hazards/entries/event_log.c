@@ -275,7 +275,7 @@ static const struct hazard flush_long = {
     .cost = "Up to one flush per second in every run, as by default.",
     .side_effects = "The JobManager sends more requests to the storage.",
     .example = "scenarios/defaults.yaml --set " KEY_FLUSH_INTERVAL
-               "=1min --set 'faults=[{at: 5 s, kill: master}]'",
+               "=1min --set 'faults=[{at: 5 s, kill: jobmanager}]'",
     .example_result = "DID NOT FINISH",
     .is_verified = true,
     .is_partial = true,

@@ -268,7 +268,7 @@ static const struct hazard no_restart = {
     .side_effects = "A job with a permanent error fails only after all its restarts, and repeats "
                     "its writes until then. Streaming jobs that read the option lose their own "
                     "default, which is unlimited.",
-    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",
+    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: taskmanager}'",
     .example_result = "FAILED after",
     .is_verified = true,
     .harms = HAZARD_HARM_SECOND_COMMIT,

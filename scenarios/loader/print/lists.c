@@ -125,22 +125,22 @@ int scenario_list_presets(FILE *out, enum scenario_format format)
 static const struct {
     const char *form, *meaning;
 } fault_forms[] = {
-    {"{at: 95 s, kill: master}", "A JobManager crash at a fixed or random time."},
-    {"{at: 50%, terminate: master, grace: 30 s}",
+    {"{at: 95 s, kill: jobmanager}", "A JobManager crash at a fixed or random time."},
+    {"{at: 50%, terminate: jobmanager, grace: 30 s}",
      "SIGTERM at a share of the fault-free duration, and SIGKILL after the grace period."},
-    {"{at: 50%, drain: master, grace: 30 s, workers: 1}",
+    {"{at: 50%, drain: jobmanager, grace: 30 s, workers: 1}",
      "The JobManager and one TaskManager on its node get SIGTERM at the same time."},
-    {"{at: 50%, node-loss: master, workers: 2}",
+    {"{at: 50%, node-loss: jobmanager, workers: 2}",
      "The JobManager's node fails, with two TaskManagers on it."},
-    {"{on: store.sync, nth: 3, power-loss: master, workers: 0}",
+    {"{on: store.sync, nth: 3, power-loss: jobmanager, workers: 0}",
      "The JobManager's node loses power. On posix and nfs storage, writes that are not yet durable "
      "are lost or torn."},
-    {"{when: {stage: join, finished: 50%}, kill: master}",
+    {"{when: {stage: join, finished: 50%}, kill: jobmanager}",
      "A crash when that share of a stage's subtasks has finished."},
-    {"{every: {exponential: {mean: 1 h}}, kill: worker, target: random}",
+    {"{every: {exponential: {mean: 1 h}}, kill: taskmanager, target: random}",
      "Repeated crashes of a random TaskManager, of each one independently, or of a given one. "
      "count limits their number."},
-    {"{on: store.flush, nth: 3, moment: mid, kill: master}",
+    {"{on: store.flush, nth: 3, moment: mid, kill: jobmanager}",
      "A crash before, during or after the n-th storage operation of a type."},
     {"{on: store.append, nth: 3, fail: EIO, count: 2}",
      "Storage operations fail from the n-th on, with EIO, ENOSPC, EACCES or ETIMEDOUT. count may "

@@ -44,7 +44,7 @@ master: {standby: true}
 cluster: {workers: 25, slots: 4}
 storage: hdfs
 faults:
-  - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
+  - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
 expect:
   state: FINISHED
   allow: [known-issues]

@@ -20,7 +20,7 @@ ha: zookeeper
 preset: standalone-zookeeper
 storage: hdfs
 faults:
-  - {name: crash, at: {uniform: {from: 5%, to: 95%}}, kill: master}
+  - {name: crash, at: {uniform: {from: 5%, to: 95%}}, kill: jobmanager}
 expect:
   state: FINISHED
   # The job has no restart strategy, and a long flush interval can hang it.

@@ -10,7 +10,7 @@ config:
   restart-strategy.fixed-delay.attempts: 100
 master: {standby: true}
 faults:
-  - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
+  - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
 expect:
   state: FINISHED
   allow: [known-issues]

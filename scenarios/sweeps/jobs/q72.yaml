@@ -12,7 +12,7 @@ config:
   high-availability.zookeeper.client.session-timeout: 10 s
 master: {standby: true}
 faults:
-  - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
+  - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
 expect:
   state: FINISHED
   # Some failures in profiles.yaml use up the restarts or the attempts that YARN allows.

@@ -30,7 +30,7 @@ master: {standby: true}
 cluster: {workers: 100, slots: 8}
 storage: hdfs
 faults:
-  - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
+  - {at: {uniform: {from: 1%, to: 99%}}, kill: jobmanager}
 expect:
   state: FINISHED
   allow: [known-issues]

@@ -8,4 +8,4 @@ job:
   stages:
     - {name: segments, parallelism: 60, duration: 846 s}
 faults:
-  - {every: {exponential: {mean: 15 min}}, kill: master}
+  - {every: {exponential: {mean: 15 min}}, kill: jobmanager}

@@ -17,7 +17,7 @@ ha: {detect: 1 s}
 storage: ideal
 network: {latency: 0 s}
 faults:
-  - {at: {uniform: {from: 4 s, to: 8 s}}, kill: master}
+  - {at: {uniform: {from: 4 s, to: 8 s}}, kill: jobmanager}
 stop-at: 9500 ms
 expect:
   state: TIMEOUT

@@ -15,7 +15,7 @@ ha: {detect: 1 s}
 storage: ideal
 network: {latency: 0 s}
 faults:
-  - {at: {uniform: {from: 20 s, to: 40 s}}, kill: master}
+  - {at: {uniform: {from: 20 s, to: 40 s}}, kill: jobmanager}
 stop-at: 42 s
 expect:
   state: TIMEOUT

@@ -14,4 +14,4 @@ cluster: {workers: 1, slots: 1, deploy: 0 s}
 network: {latency: 0 s}
 storage: ideal
 faults:
-  - {at: {uniform: {from: 100 s, to: 200 s}}, kill: master}
+  - {at: {uniform: {from: 100 s, to: 200 s}}, kill: jobmanager}

@@ -24,6 +24,6 @@ ha: {detect: 1 s}
 storage: ideal
 network: {latency: 0 s}
 faults:
-  - {at: 20 s, kill: master}
+  - {at: 20 s, kill: jobmanager}
 expect:
   state: FINISHED

@@ -15,7 +15,7 @@ ha: {detect: 1 s}
 storage: ideal
 network: {latency: 0 s}
 faults:
-  - {at: {uniform: {from: 6000 s, to: 12000 s}}, kill: master}
+  - {at: {uniform: {from: 6000 s, to: 12000 s}}, kill: jobmanager}
 stop-at: 12010 s
 expect:
   state: TIMEOUT
