@@ -18,6 +18,7 @@
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/input/input.h"
+#include "util/names.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
 
@@ -136,6 +137,20 @@ static void compare(struct blessing *b)
     b->changed = b->changed || baseline->n_metrics != scenario_metric_count();
 }
 
+// A copy of a scenario keeps its name, and so finds the baseline of the original.
+static void warn_of_other_scenario(struct blessing *b)
+{
+    char *recorded = campaign_notes_scenario(b->item->baseline_path);
+    if (recorded != NULL && util_is_file(recorded) &&
+        !util_is_same_file(recorded, b->item->file->path)) {
+        results_text_add(b->text, "      warning: replaces the baseline of ");
+        results_shown(b->text, recorded);
+        results_text_add(b->text, "\n      If that scenario is still in use, change the 'name' of "
+                                  "one, and restore the baseline.\n");
+    }
+    free(recorded);
+}
+
 static void compare_notes(struct blessing *b)
 {
     if (b->item->has_baseline && b->item->baseline.version < SCENARIO_BASELINE_VERSION) {
@@ -145,6 +160,7 @@ static void compare_notes(struct blessing *b)
     }
     if (b->item->has_baseline && campaign_notes_lack_scenario(b->bless->check, b->item)) {
         results_text_add(b->text, "      records the path of the scenario file\n");
+        warn_of_other_scenario(b);
         b->changed = true;
     }
     campaign_unsimulated_text(&b->unsimulated, "      ", b->text);
