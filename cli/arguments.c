@@ -218,9 +218,16 @@ static void check_words(const struct cli_arguments *arguments, struct results_te
     if (arguments->n_words < command->words_min) {
         results_text_format(errors, "%s; see recoup %s --help\n", command->missing, command->name);
     }
+    // With a blank in place of its '=', the value of an override becomes an argument.
+    bool may_be_secret = false;
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const struct cli_given *given = &arguments->given[i];
+        may_be_secret |= strcmp(command->options[given->option].name, "set") == 0 &&
+                         strchr(given->value, '=') == NULL;
+    }
     for (uint32_t i = command->words_max; i < arguments->n_words; i++) {
         results_text_format(errors, "unexpected argument '%s'; see recoup %s --help\n",
-                            arguments->words[i], command->name);
+                            may_be_secret ? "***" : arguments->words[i], command->name);
     }
 }
 

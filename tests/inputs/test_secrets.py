@@ -139,6 +139,7 @@ class Secrets(unittest.TestCase):
         self.call('fuzz', 'job.yaml', '--set', JOINED, '--runs', 60, codes=(0, 1, 3))
         self.call('run', 'job.yaml', '--set', JOINED, '--set', 'cluster.wrkers=3', codes=(2,))
         self.call('run', 'job.yaml', '--set', f'my.vault={SECRET}', codes=(2,))
+        self.call('run', 'job.yaml', '--set', 's3.secret-key', SECRET, codes=(2,))
         self.call('sweep', 'job.yaml', '--vary', f'{JOINED},other', codes=(2,))
 
     def test_a_sweep_file_without_the_prefix(self):
