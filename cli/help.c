@@ -17,7 +17,7 @@ static const struct cli_exit_code exit_codes[] = {
     {CLI_DONE,
      "Success.",
      {"`advise`, `explain`, `postmortem`: also if the job fails or no JobManager takes over.",
-      "`lint`: also if there are warnings, or known issues in a scenario.",
+      "`lint`: also if there are warnings, or a rule applies to a scenario.",
       "`sweep`: instead of 1 and 3 with `--exit-zero`."}},
     {CLI_FAILED,
      "A check failed.",
@@ -284,7 +284,7 @@ const struct cli_command cli_help = {
     .options = help_options,
     .n_options = sizeof(help_options) / sizeof(help_options[0]),
     .words_max = 1,
-    .examples = "recoup help rules  # list the known issues\n"
+    .examples = "recoup help rules  # list the rules\n"
                 "recoup help K8S-RACE  # explain one of them\n"
                 "recoup help exit-codes  # list the exit codes of all commands\n",
     .execute = help_execute,

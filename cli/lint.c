@@ -58,7 +58,7 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
     return cli_screen_print(&screen);
 }
 
-// Known issues are messages about the input, like its warnings.
+// Findings are messages about the input, like its warnings.
 static void print_hazards(struct cli_lint_files *files, const struct scenario *scenario,
                           uint32_t *n_issues, bool *fails_strict)
 {
@@ -83,13 +83,13 @@ static int print_summary(const char *path, uint32_t n_issues, bool suggests_stri
 
     results_shown(&text, path);
     if (n_issues == 0) {
-        results_text_add(&text, " is valid, and no known issue affects it.\n");
+        results_text_add(&text, " is valid, and passes all lint rules.\n");
     } else {
-        results_text_format(&text, " can be simulated, but %u known issue%s it.\n",
-                            (unsigned)n_issues, n_issues == 1 ? " affects" : "s affect");
+        results_text_format(&text, " can be simulated, but %u lint rule%s to it.\n",
+                            (unsigned)n_issues, n_issues == 1 ? " applies" : "s apply");
     }
     if (suggests_strict) {
-        results_text_add(&text, "To exit with 1 for a known issue, add --strict.\n");
+        results_text_add(&text, "To exit with 1 for an error or a warning, add --strict.\n");
     }
     results_text_add(&text, "To see every value with its origin, add --verbose.\n");
     int code = cli_output_page(&text);
@@ -322,13 +322,13 @@ const struct cli_command cli_lint = {
         "The type of each file is detected from its content. For a folder, lint checks the "
         "configurations, scenarios and sweeps below it, and counts them. A message about a shared "
         "file appears once.\n\n"
-        "For a Flink configuration, lint reports the known issues, each with a fix and its cost. "
+        "For a Flink configuration, lint reports the rules that apply, with fixes and their costs. "
         "It reads config.yaml, flink-conf.yaml, Kubernetes manifests, Helm values, Compose files, "
         "shell scripts and the response of /jobmanager/config. Use `--config -` for standard "
         "input. `recoup help rules` lists the rules.\n\n"
         "URL is a running JobManager (http://HOST:PORT), or a job on a history server "
         "(http://HOST:PORT/jobs/ID). " CLI_URLS_HELP "\n\n"
-        "For a scenario, lint reports errors in the file and the known issues that affect the "
+        "For a scenario, lint reports errors in the file and the rules that apply to the "
         "job.\n\n"
         "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
         "invalid. With --strict, it is 1 if any rule reports an error or a warning, in a "

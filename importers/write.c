@@ -17,7 +17,7 @@
 #include "util/allocate.h"
 #include "util/units.h"
 
-// Fitted to real runs (docs/accuracy.md).
+// Fitted to real runs (validation/experiments.md).
 #define VARIATION "8%"
 // No record shows when a subtask had read its inputs.
 #define SORTED_READING "50%"

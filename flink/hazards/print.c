@@ -173,7 +173,7 @@ void hazard_print_assumed_version(const struct hazard_context *context,
     results_page_line(page);
     results_page_wrap(page, "", 0, RESULTS_YELLOW,
                       "The changes need Flink 1.20 or later, and the file shows no version. To "
-                      "state yours, add --overlay FILE with a line such as `flinkVersion: v1_18`.");
+                      "state yours, add --overlay FILE with a line such as `flinkVersion: v1_20`.");
 }
 
 void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text)

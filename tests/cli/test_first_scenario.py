@@ -141,7 +141,7 @@ class FirstScenario(unittest.TestCase):
         self.assertTrue(json.loads(data.stdout))
 
     def test_all_three_settings_of_the_first_example_matter(self):
-        self.assertIn('no known issue affects it', self.prose('lint orders.yaml'))
+        self.assertIn('passes all lint rules', self.prose('lint orders.yaml'))
         self.screen('sweep orders-grid.yaml')
         connection = sqlite3.connect(self.folder / 'orders-grid.db')
         self.addCleanup(connection.close)

@@ -184,7 +184,7 @@ class SmallFaults(Case):
     def test_lint_prints_findings_and_the_values_only_on_request(self):
         done = self.recoup('lint', 'job.yaml', codes=(0,))
         count = len(re.findall(r': (?:error|warning) [A-Z]', done.stderr))
-        self.assertIn(f'job.yaml can be simulated, but {count} known issues affect', done.stdout)
+        self.assertIn(f'job.yaml can be simulated, but {count} lint rules apply', done.stdout)
         self.assertEqual(len(done.stdout.splitlines()), 3)
         self.assertRegex(self.text('lint', 'job.yaml', '--verbose'), r'cluster.workers +2 +given')
 

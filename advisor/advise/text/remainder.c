@@ -10,6 +10,7 @@
 #include "flink/hazards/print.h"
 #include "flink/hazards/verdict.h"
 #include "results/run/assumptions.h"
+#include "util/names.h"
 #include "util/shown.h"
 #include "util/units.h"
 
@@ -87,9 +88,8 @@ static void print_risks(const struct advice *advice, struct results_page *page)
         }
     }
     if (n_notes > 0) {
-        results_text_format(&text,
-                            "%" PRIu32 " rare risk%s that these figures omit; see --verbose.",
-                            n_notes, n_notes == 1 ? " remains" : "s remain");
+        results_text_format(&text, "%" PRIu32 " rare risk%s; see --verbose.", n_notes,
+                            n_notes == 1 ? " remains" : "s remain");
     }
     print_line(page, "Risks", RESULTS_PLAIN, &text);
 }
@@ -213,6 +213,24 @@ static void print_best_alternative(const struct advice *advice, struct results_p
     }
 }
 
+static void describe_kept_faults(const struct scenario *scenario, struct results_text *text)
+{
+    uint32_t n_kept = scenario_count_kept_faults(scenario);
+    const char *name = NULL;
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        name = scenario_failure_replaces(fault) ? name : fault->name;
+    }
+    // A fault without a name is called "fault-0", which tells the user nothing.
+    if (n_kept == 1 && name != NULL && !util_starts_with(name, "fault-")) {
+        results_text_format(text, " Every run also includes the fault %s.", name);
+    } else if (n_kept > 0) {
+        results_text_format(text,
+                            " Every run also includes %" PRIu32 " other fault%s of the scenario.",
+                            n_kept, n_kept == 1 ? "" : "s");
+    }
+}
+
 static void print_assumptions(const struct advice *advice, struct results_page *page)
 {
     const struct advise_job *job = &advice->job;
@@ -230,14 +248,11 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     }
     results_text_char(&text, '.');
     // The job of a fleet's advice is only one of its jobs, so its faults are not named.
-    uint32_t kept = job->fleet.simulate == NULL ? scenario_count_kept_faults(&job->scenario) : 0;
     if (job->fleet.simulate == NULL && !advice_has_type(advice, SCENARIO_FAILURE_SCENARIO)) {
         scenario_describe_random_times(&job->scenario, " Failures occur", &text);
     }
-    if (kept > 0) {
-        results_text_format(
-            &text, " Every run also has the scenario's %" PRIu32 " fault%s outside the JobManager.",
-            kept, kept == 1 ? "" : "s");
+    if (job->fleet.simulate == NULL) {
+        describe_kept_faults(&job->scenario, &text);
     }
     if (config->ha.session_granted_max_ns > 0 && advice_pause_suspends_zookeeper(advice)) {
         results_text_format(&text, " ZooKeeper's maxSessionTimeout is %s (ha.session-granted-max).",
@@ -317,7 +332,7 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
                             : "--verbose has reasons and alternatives.");
     // The job of a fleet's advice has no baseline.
     if (has_cost(advice) && advice->job.fleet.simulate == NULL) {
-        results_text_add(&next, " If recoup check reports the cost, accept it with recoup bless.");
+        results_text_add(&next, " If these costs make recoup check fail, run recoup bless.");
     }
     print_line(page, "Next", RESULTS_DIM, &next);
 }

@@ -434,7 +434,7 @@ static const struct hazard main_again = {
                 "the job. All were right without job recovery. CREATE TABLE AS failed on both "
                 "versions, and the remedy for Paimon was right on both. TRUNCATE and statements "
                 "on databases and partitions were not run.",
-    .remedy = MAIN_REMEDY,
+    .remedy = "Do not use job recovery, or make main() safe to repeat. " MAIN_REMEDY,
     .cost = "A crash then restarts the job; to keep job recovery, delete before the application "
             "starts, or for Paimon use CREATE TABLE IF NOT EXISTS and INSERT OVERWRITE.",
     .caveat = "Recoup sees only SQL scripts, so check any other main() yourself. The rule is a "

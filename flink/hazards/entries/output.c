@@ -187,6 +187,10 @@ static bool sink_twice_applies(struct hazard_check *check)
     return !hazard_is_streaming(&reading);
 }
 
+#define ZERO_PAUSE_COST                                                                            \
+    "Every finished subtask then writes a snapshot of all sources, which can stop event logging "  \
+    "(ZERO-PAUSE). FileSink's enableCompact is the better remedy."
+
 static void sink_twice_fix(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
@@ -200,8 +204,10 @@ static void sink_twice_fix(struct hazard_check *check)
         hazard_set(check, HAZARD_JOBMANAGER, KEY_MIN_PAUSE, "0 s");
     }
     if (context->job.is_known) {
-        hazard_cost(&check->finding->fix, "%s A recovery needs %s.", check->finding->hazard->cost,
+        hazard_cost(&check->finding->fix, ZERO_PAUSE_COST " A recovery needs %s.",
                     hazard_heap_words_for(context, 0).text);
+    } else {
+        hazard_cost(&check->finding->fix, ZERO_PAUSE_COST);
     }
     if (hazard_value(check, KEY_FLUSH_INTERVAL).number > 100 * NS_PER_MS) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL, "100 ms");
@@ -239,16 +245,15 @@ static const struct hazard sink_twice = {
         "sink.parallelism on 1.20.5, in 2 of 3 runs with job recovery and 2 of 2 without.",
     .remedy = "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "
               "ConcatFileCompactor for row formats. No file is then committed before all writers "
-              "have finished. With the event log on replicated HDFS, a snapshot pause of 0 s and a "
-              "short flush interval also narrow the window, if the heap allows it "
-              "(HEAP). " HAZARD_ICEBERG_REMEDY " " DIRECT_REMEDY,
-    .caveat = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
-              "added 0.9 s. A failure during its commit still duplicates rows or fails the job, so "
-              "check the output after a failover. A snapshot pause of 0 s can stop event logging "
-              "(ZERO-PAUSE). Only a committer in a scenario fails `lint --strict`.",
+              "have finished. " HAZARD_ICEBERG_REMEDY " " DIRECT_REMEDY,
+    .caveat = "A failure during the commit of the compacted files still duplicates rows or fails "
+              "the job, so check the output after a failover. Recoup cannot change the job's code. "
+              "With the event log on replicated HDFS, it may therefore narrow the window with "
+              "options, and states their cost (ZERO-PAUSE). Only a committer in a scenario fails "
+              "`lint --strict`.",
     .last_resort = "Use FileSink's enableCompact, or check the output after a failover.",
-    .cost = "Every finished subtask then writes a snapshot of all sources, which can stop event "
-            "logging (ZERO-PAUSE). FileSink's enableCompact is the better remedy.",
+    .cost = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
+            "added 0.9 s.",
     .side_effects =
         "The event log grows with every finished subtask, and its snapshots take heap (HEAP).",
     .example = "scenarios/file-sink-commits-twice.yaml",

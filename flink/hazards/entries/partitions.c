@@ -373,9 +373,9 @@ static const struct hazard leader_first = {
     .title = "a TaskManager that missed the loss of leadership releases its partitions",
     .description =
         "A TaskManager keeps its partitions only if it notices the loss of the old leader before "
-        "it finds the new one or is disconnected. K8S-RACE and STOP are the common causes. A pause "
-        "or a network fault during the failover has the same effect, and so has a JobManager pause "
-        "that suspends its connection to ZooKeeper.",
+        "it finds the new one or is disconnected. K8S-RACE and STOP are the common causes. Other "
+        "causes are a pause or a network fault during the failover, and a JobManager pause that "
+        "suspends its connection to ZooKeeper.",
     .evidence = "Read in Flink's source. The JobManager pause was observed (see TIMEOUTS).",
     .remedy = "For a JobManager pause, see TIMEOUTS. Otherwise no option prevents it, but a "
               "restart strategy lets the job continue (see NO-RESTART).",
@@ -473,7 +473,7 @@ static const struct hazard gc_pause = {
                    "GC logs.",
     .side_effects = "None, but real failures are noticed later.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
-               "heartbeat.interval=2s --fault '{at: 50%, freeze: worker, for: 15 s}'",
+               "heartbeat.interval=2s --fault '{at: 50%, freeze: taskmanager, for: 15 s}'",
     .example_result = "FAILED after",
     .applies = gc_pause_applies,
     .fix = gc_pause_fix,

@@ -144,13 +144,12 @@ void tradeoff_describe_guesses(const struct tradeoff *t, struct results_text *te
 static void describe_possible_choices(const struct tradeoff *t, struct results_text *text)
 {
     const struct survey *survey = t->survey;
-    const char *lead = "More runs could choose";
     size_t start = text->size;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         uint32_t low = 0;
         uint32_t high = 0;
         if (tradeoff_find_possible_choices(t, a, &low, &high) && low < high) {
-            results_text_format(text, "%s any ", text->size == start ? lead : ", and");
+            results_text_add(text, text->size == start ? "Values of " : ", and of ");
             results_shown(text, survey_axis_title(&survey->axes[a]));
             results_text_add(text, " from ");
             results_shown(text, survey->axes[a].texts[low]);
@@ -158,7 +157,7 @@ static void describe_possible_choices(const struct tradeoff *t, struct results_t
             results_shown(text, survey->axes[a].texts[high]);
         }
     }
-    results_text_add(text, text->size > start ? ".\n" : "");
+    results_text_add(text, text->size > start ? " are too close to rank.\n" : "");
 }
 
 static void describe_certainty(const struct tradeoff *t, struct results_text *text)

@@ -188,7 +188,7 @@ void table_describe_conditions(const struct table_builder *b, enum sweep_table_k
     results_text_add(text, ". Means");
     for (uint32_t a = 0, n = 0; survey->source != NULL && a < survey->source->n_axes; a++) {
         if (survey_pools_axis(survey, &survey->source->axes[a])) {
-            results_text_add(text, n++ == 0 ? " over every " : " and ");
+            results_text_add(text, n++ == 0 ? " over all values of " : " and ");
             results_shown(text, survey->source->axes[a].name);
         }
     }
