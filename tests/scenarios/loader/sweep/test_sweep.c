@@ -429,10 +429,11 @@ static void FilesThatChangeAreNoticed(void **state)
 
 // --- the manual ----------------------------------------------------------------------------------
 
-// Every sweep file shown in docs/sweeps.md loads, from where it would stand.
+// Every sweep file shown in docs/sweeps.md loads in the folder of the examples.
 static void TheManualsExamplesLoad(void **state)
 {
     static const char path[] = RECOUP_SOURCE_DIR "/docs/sweeps.md";
+    static const char beside_examples[] = RECOUP_SOURCE_DIR "/docs/examples/sweep.yaml";
     static const char fence[] = "```yaml\nversion:";
     static const char before[] = "```yaml\n";
     size_t size = 0;
@@ -445,7 +446,7 @@ static void TheManualsExamplesLoad(void **state)
         at += strlen(before);
         char *end = strstr(at, "```");
         assert_non_null(end);
-        if (scenario_sweep_parse(&s, path, at, (size_t)(end - at)) != SCENARIO_OK) {
+        if (scenario_sweep_parse(&s, beside_examples, at, (size_t)(end - at)) != SCENARIO_OK) {
             char *messages = support_messages(s.errors, s.n_errors, NULL, "");
             print_error("%s", messages);
             free(messages);
