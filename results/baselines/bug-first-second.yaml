@@ -4,9 +4,9 @@ baseline: bug-first-second
 scenario: aa7684abfda6b77d68120dd62015ae13
 scenario-file: '../../scenarios/bugs/first-second.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

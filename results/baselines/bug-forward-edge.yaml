@@ -4,9 +4,9 @@ baseline: bug-forward-edge
 scenario: 998cb68b22124e6f7a31e6a02cf5a24d
 scenario-file: '../../scenarios/bugs/forward-edge.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: bug-frame-size
 scenario: dd9b024053fc22698a83f5e0e81d3759
 scenario-file: '../../scenarios/bugs/frame-size.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

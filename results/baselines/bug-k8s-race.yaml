@@ -4,9 +4,9 @@ baseline: bug-k8s-race
 scenario: 8704a1c77718c393f732971581e89055
 scenario-file: '../../scenarios/bugs/k8s-race.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

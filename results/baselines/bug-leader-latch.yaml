@@ -4,9 +4,9 @@ baseline: bug-leader-latch
 scenario: 9db159dab16c3f99465fd626cb3f608b
 scenario-file: '../../scenarios/bugs/leader-latch.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: bug-left-overs
 scenario: 87663f467e904e89049a7679d81672e7
 scenario-file: '../../scenarios/bugs/left-overs.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: bug-output-format
 scenario: df917f854ff44a56f13cf20809a6cf76
 scenario-file: '../../scenarios/bugs/output-format.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

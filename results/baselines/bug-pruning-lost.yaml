@@ -4,9 +4,9 @@ baseline: bug-pruning-lost
 scenario: 0c4db3af946b20fe02d400b25fe4acac
 scenario-file: '../../scenarios/bugs/pruning-lost.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

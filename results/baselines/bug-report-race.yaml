@@ -4,9 +4,9 @@ baseline: bug-report-race
 scenario: d633b3b2c503ed4571b38ffc13eba84f
 scenario-file: '../../scenarios/bugs/report-race.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

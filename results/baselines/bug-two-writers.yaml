@@ -4,9 +4,9 @@ baseline: bug-two-writers
 scenario: b3cef3c3ca718ae850e798ec98a19f4f
 scenario-file: '../../scenarios/bugs/two-writers.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: bug-worker-timer
 scenario: 9fbf0a25793fb62d95dd081418b353a2
 scenario-file: '../../scenarios/bugs/worker-timer.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: bug-write-error
 scenario: 462170f70e4f1a8123513d06e2b54034
 scenario-file: '../../scenarios/bugs/write-error.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: busy-checkpoint
 scenario: 32eb81b0c58fb1d1a9f1a1cd7b77ad46
 scenario-file: '../../scenarios/library/busy-checkpoint.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

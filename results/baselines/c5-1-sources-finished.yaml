@@ -4,9 +4,9 @@ baseline: c5-1-sources-finished
 scenario: 9579be2102c151f55417d2f4df538b78
 scenario-file: '../../scenarios/upstream/c5-1-sources-finished.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: c5-2-coordinator-without-snapshot
 scenario: dc56a64c7273d05906a684b277088a86
 scenario-file: '../../scenarios/upstream/c5-2-coordinator-without-snapshot.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

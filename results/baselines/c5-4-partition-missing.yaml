@@ -4,9 +4,9 @@ baseline: c5-4-partition-missing
 scenario: 9c461434cf1d1819210f85f2c5f6f0e4
 scenario-file: '../../scenarios/upstream/c5-4-partition-missing.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: c5-5-everything-finished
 scenario: 4870855e46bccc212d1624b0a8b90a32
 scenario-file: '../../scenarios/upstream/c5-5-everything-finished.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

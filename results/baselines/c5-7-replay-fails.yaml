@@ -4,9 +4,9 @@ baseline: c5-7-replay-fails
 scenario: a14a49cc394995b77de490ac23933890
 scenario-file: '../../scenarios/upstream/c5-7-replay-fails.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: c6-2-source-not-all-finished
 scenario: 8fe22e9ccdee7e1912698bafb54d5c0a
 scenario-file: '../../scenarios/upstream/c6-2-source-not-all-finished.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: c6-3-workers-not-on-time
 scenario: e22e7860aa6f6a1d360abd4bf61a15ec
 scenario-file: '../../scenarios/upstream/c6-3-workers-not-on-time.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

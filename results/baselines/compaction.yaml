@@ -4,9 +4,9 @@ baseline: compaction
 scenario: 1cbc3c917fd134d11eac1a7859afb247
 scenario-file: '../../scenarios/library/compaction.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: coordinator-restart
 scenario: 73ddb5ba67968345df4ffcbc0c7a0bae
 scenario-file: '../../scenarios/library/coordinator-restart.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

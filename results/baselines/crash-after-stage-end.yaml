@@ -4,9 +4,9 @@ baseline: crash-after-stage-end
 scenario: 4338e1df2d8289cd48b4f95264c90b55
 scenario-file: '../../scenarios/crash-after-stage-end.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

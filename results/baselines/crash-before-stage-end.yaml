@@ -4,9 +4,9 @@ baseline: crash-before-stage-end
 scenario: 9bb9d197cf26803f3a3d6dea480c36c1
 scenario-file: '../../scenarios/crash-before-stage-end.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: crash-during-replay
 scenario: 7352583f04b06964df6ff3abb7f2fda0
 scenario-file: '../../scenarios/crash-during-replay.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

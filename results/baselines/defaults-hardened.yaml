@@ -4,9 +4,9 @@ baseline: defaults-hardened
 scenario: 4fe36050e1058d2cd1af41a13b60d218
 scenario-file: '../../scenarios/defaults-hardened.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: defaults
 scenario: 38dd94cc57a16f5e3fabb43f0a4c36e1
 scenario-file: '../../scenarios/defaults.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: deposed-after-error
 scenario: 9c4dbcef7148d1a5cd3e8ded03cc20ec
 scenario-file: '../../scenarios/library/deposed-after-error.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

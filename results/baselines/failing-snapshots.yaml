@@ -4,9 +4,9 @@ baseline: failing-snapshots
 scenario: 0c2d0ea0a64eeadc301743124e9a8a3c
 scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

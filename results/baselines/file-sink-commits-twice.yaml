@@ -5,9 +5,9 @@ scenario: d1cc65d510a36df740828a88d03d4650
 scenario-file: '../../scenarios/file-sink-commits-twice.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

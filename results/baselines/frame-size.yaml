@@ -4,9 +4,9 @@ baseline: frame-size
 scenario: 6fff7d97858c5e9fb57c0e924435efd1
 scenario-file: '../../scenarios/frame-size.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

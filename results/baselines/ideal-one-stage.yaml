@@ -4,9 +4,9 @@ baseline: ideal-one-stage
 scenario: 9f44e2416edeaa0580a89d4032545a80
 scenario-file: '../../scenarios/ideal/one-stage.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: ideal-since-last-flush
 scenario: 1b1087f3bd2b2471d9edf6f0471018e7
 scenario-file: '../../scenarios/ideal/since-last-flush.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

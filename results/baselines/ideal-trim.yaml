@@ -4,9 +4,9 @@ baseline: ideal-trim
 scenario: 0eba985d8f35c8a6b91339c97c633702
 scenario-file: '../../scenarios/ideal/trim.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: ideal-wait-ends-early
 scenario: ad3ebf045a9bfb38a73a1f0a529d872e
 scenario-file: '../../scenarios/ideal/wait-ends-early.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

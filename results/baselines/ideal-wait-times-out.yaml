@@ -4,9 +4,9 @@ baseline: ideal-wait-times-out
 scenario: 060f74f609793bb32be1ac1196c7e587
 scenario-file: '../../scenarios/ideal/wait-times-out.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

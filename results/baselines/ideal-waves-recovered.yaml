@@ -4,9 +4,9 @@ baseline: ideal-waves-recovered
 scenario: b8d625d9e52ad085753144939b848124
 scenario-file: '../../scenarios/ideal/waves-recovered.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: kubernetes-new-leader-first
 scenario: 51bb7d512cc2ca1236256b84af6d4c6f
 scenario-file: '../../scenarios/kubernetes-new-leader-first.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

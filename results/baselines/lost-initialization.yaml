@@ -4,9 +4,9 @@ baseline: lost-initialization
 scenario: 9236242c7bbb97954bf9ae50e47652f2
 scenario-file: '../../scenarios/upstream/lost-initialization.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: power-loss
 scenario: cab3a9bf38798305f0c562c7b8b4e61b
 scenario-file: '../../scenarios/library/power-loss.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q72-defaults
 scenario: d1e7b62870165d884314bf29f70c9388
 scenario-file: '../../scenarios/tpcds/q72-defaults.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q72-faultless
 scenario: 47cfe118511af4b65636458b3f32152f
 scenario-file: '../../scenarios/tpcds/q72-faultless.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

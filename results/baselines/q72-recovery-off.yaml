@@ -4,9 +4,9 @@ baseline: q72-recovery-off
 scenario: 3e4586e97c13af6113fe670dcf3cf5e7
 scenario-file: '../../scenarios/tpcds/q72-recovery-off.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q72-tuned
 scenario: 1268fdcb67fd2917c7cc47f1637ff15b
 scenario-file: '../../scenarios/tpcds/q72-tuned.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q88-defaults
 scenario: 3ae8fd4cb4cf5c12e2f4a1c013e8dc1f
 scenario-file: '../../scenarios/tpcds/q88-defaults.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q88-faultless
 scenario: 6e70a911f1343cb76ca3b5a14e11600c
 scenario-file: '../../scenarios/tpcds/q88-faultless.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q88-recovery-off
 scenario: d3d0904d57a085eb2ec48b76dbf30705
 scenario-file: '../../scenarios/tpcds/q88-recovery-off.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: q88-tuned
 scenario: 9616eda4fbffc84741f24eb563497bb0
 scenario-file: '../../scenarios/tpcds/q88-tuned.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

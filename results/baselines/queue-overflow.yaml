@@ -4,9 +4,9 @@ baseline: queue-overflow
 scenario: 9427e5fd97314137c6f09d04507650f6
 scenario-file: '../../scenarios/library/queue-overflow.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: recovery-not-accepted
 scenario: 4459a07193cddb5f70d2c050c3ec5cdd
 scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: recovery-off
 scenario: f5339c9da1ae40965dfe488a2039b3fa
 scenario-file: '../../scenarios/recovery-off.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: release-waits
 scenario: f7f9f47b1e8edb0b08a601939c78e780
 scenario-file: '../../scenarios/library/release-waits.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

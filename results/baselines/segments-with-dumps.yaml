@@ -4,9 +4,9 @@ baseline: segments-with-dumps
 scenario: 0a45902984efe5caf7b072b9c5ff93c6
 scenario-file: '../../scenarios/sweeps/validation/jobs/daly.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

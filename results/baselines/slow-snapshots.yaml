@@ -4,9 +4,9 @@ baseline: slow-snapshots
 scenario: c8b5c9454efe76e09cff367d56d62010
 scenario-file: '../../scenarios/library/slow-snapshots.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: snapshot-of-reset-subtask
 scenario: 0b9211e2655f8689ad288445a0bbf936
 scenario-file: '../../scenarios/library/snapshot-of-reset-subtask.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

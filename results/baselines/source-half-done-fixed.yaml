@@ -4,9 +4,9 @@ baseline: source-half-done-fixed
 scenario: b8435fef429756048082bbe3789fa98c
 scenario-file: '../../scenarios/source-half-done-fixed.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

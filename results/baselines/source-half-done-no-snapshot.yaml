@@ -4,9 +4,9 @@ baseline: source-half-done-no-snapshot
 scenario: 9ede0600c53c9d8b14a404d6b03339f3
 scenario-file: '../../scenarios/source-half-done-no-snapshot.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: storage-freeze
 scenario: 1a12e5d04140fe180a3ee62661ee575c
 scenario-file: '../../scenarios/storage-freeze.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: storage-hdfs
 scenario: 2e0ea176cc3dd47fc1c73447a51c0a3b
 scenario-file: '../../scenarios/storage-hdfs.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: storage-outage
 scenario: b001a5b88547b8d0f2315df250fca4c0
 scenario-file: '../../scenarios/storage-outage.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: storage-quota
 scenario: b41b6f719d5a0c65f471246a6f52bb2f
 scenario-file: '../../scenarios/storage-quota.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: storage-slow
 scenario: 5d93af511d2d2c6925995bd6ce4589c0
 scenario-file: '../../scenarios/storage-slow.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

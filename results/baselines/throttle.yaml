@@ -4,9 +4,9 @@ baseline: throttle
 scenario: e5476b501c4a49965c48489631ca7e4d
 scenario-file: '../../scenarios/library/throttle.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

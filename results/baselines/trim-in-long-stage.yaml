@@ -4,9 +4,9 @@ baseline: trim-in-long-stage
 scenario: 931270dc2e436be01e73062c5abf08b9
 scenario-file: '../../scenarios/trim-in-long-stage.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: two-masters-in-a-row
 scenario: 0f3834070cad66e368fef90c033d7d05
 scenario-file: '../../scenarios/two-masters-in-a-row.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: unsynced-files
 scenario: 6235423bc0292ac88420d6f30891d1c8
 scenario-file: '../../scenarios/library/unsynced-files.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: worker-never-back
 scenario: 454c3bec161e99f9321eef48f8ba266c
 scenario-file: '../../scenarios/worker-never-back.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: worker-too-late
 scenario: c0ea06fcefc5412d69ae2c1775247a94
 scenario-file: '../../scenarios/worker-too-late.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: workers-asked-twice
 scenario: 55dfe68c6f80ad0b1d128e03c6f4d7ff
 scenario-file: '../../scenarios/workers-asked-twice.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: zombie-master-fenced
 scenario: e37fcd1e7a914dd329b099ee60696993
 scenario-file: '../../scenarios/zombie-master-fenced.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:

@@ -4,9 +4,9 @@ baseline: zombie-master
 scenario: 96b4e34475c4718b91e5ee34ac63cbbd
 scenario-file: '../../scenarios/zombie-master.yaml'
 not-simulated: []
-recoup: '0.9.0'
+recoup: '0.10.0'
 model: 13
-source-digest: '43095517921141fe'
+source-digest: 'feed68183811c687'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
 runs:
