@@ -33,18 +33,24 @@ class Objective(Workspace):
         self.write('s.yaml', SWEEP % runs)
         self.recoup('sweep', 's.yaml', '--db', database, *words)
 
-    def test_a_comparison_in_a_shard_is_unknown_in_both_forms_or_in_neither(self):
+    def test_a_comparison_in_a_shard_claims_nothing_that_the_table_lacks_runs_for(self):
         states = set()
         for shard, count in [(1, 1)] + [(i, n) for n in (3, 4) for i in range(1, n + 1)]:
             name = f'{shard}-{count}.db'
             self.sweep(20, '--shard', f'{shard}/{count}', database=name)
             words = ('recommend', name, '--minimize', 'lost-work')
             answer = self.json(*words, codes=(0, 4))
-            is_unknown = answer['runner_up']['difference']['too_few_common_runs']
+            difference = answer['runner_up']['difference']
+            is_unknown = difference['too_few_common_runs']
             states.add(is_unknown)
             screen = self.recoup(*words, codes=(0, 4))
-            self.assertEqual('too few runs' in self.recoup('recommend', name, codes=(0, 4)),
-                             is_unknown, name)
+            # The two forms estimate their intervals separately, so with a few pairs only the
+            # table's may be unbounded.
+            if 'too few runs' in self.recoup('recommend', name, codes=(0, 4)):
+                self.assertFalse(difference['clear'], name)
+                self.assertTrue(is_unknown or difference['pairs'] > 2, name)
+            else:
+                self.assertFalse(is_unknown, name)
             self.assertEqual('too few common runs' in screen, is_unknown, name)
             if 'Best in these runs' in screen:
                 self.assertLessEqual(answer['best']['mean'], answer['runner_up']['mean'], name)

@@ -363,7 +363,9 @@ void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     if (d->n > 0 || !r->common) {
         d->claim = claims_judge(b->source, a->source, &difference);
     }
-    d->lacks_common_runs = r->common && lacks_common_runs(d, a->source, b->source);
+    // A shard may have no seed that its points share, although the whole sweep has.
+    d->lacks_common_runs =
+        (r->common || r->survey->lacks_runs) && lacks_common_runs(d, a->source, b->source);
     d->clear = difference.clear && !d->lacks_common_runs;
     d->certain = !d->lacks_common_runs && excludes_zero(&d->t) &&
                  (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
