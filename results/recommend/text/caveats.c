@@ -287,6 +287,9 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
         results_text_add(text, "Run it again to resume it, or merge its shards.");
     }
     table_end_note(text);
+    // A missed bound decides the exit code, so it must be among the few notes that are shown.
+    study_describe_bounds(study, text);
+    table_end_note(text);
     describe_risks(study, changes, text);
     study_describe_unused_options(study->survey, text);
     table_end_note(text);
@@ -298,7 +301,6 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     }
     describe_limits(shown, text);
     describe_slowdown(shown, text);
-    study_describe_bounds(study, text);
     table_end_note(text);
     if (is_complete) {
         study_describe_conditions(study, text);
