@@ -51,7 +51,9 @@ class PlantedBugs(unittest.TestCase):
         self.violates('release-waits-without-log', 'W10', 'engine.changes-plan=true')
 
     def test_repair_never_retries(self):
-        self.violates('repair-never-retries', 'L7')
+        # Only the timer can repeat a failed snapshot while no subtask finishes.
+        self.violates('repair-never-retries', 'L7', 'engine.snapshot-failures=70%',
+                      'job.stages.join.duration=20min')
 
     def test_repair_covers_too_much(self):
         self.violates('repair-covers-too-much', 'S18', 'engine.snapshot-time=40 s')
