@@ -186,9 +186,9 @@ class Agreement(unittest.TestCase):
         report = self.call('report', 'sweep.db', '--format', 'md')
         cells = [line[2:-2].split(' | ') for line in report.splitlines()
                  if re.search(r' \| \d+/\d+ \| ', line)]
-        self.assertEqual(len(rows), 5)  # the choice for HDFS, and two rows for each storage
+        self.assertEqual(len(rows), 4)  # two rows for each storage
         self.assertEqual([[re.sub(' +', ' ', cell) for cell in row] for row in rows], cells)
-        self.assertCountEqual([row[1] for row in rows[1:]], [
+        self.assertCountEqual([row[1] for row in rows], [
             f'{failed}/{runs}'
             for failed, runs in self.sql('sweep.db', 'SELECT failed, runs FROM v_setting')])
 
