@@ -88,8 +88,9 @@ static void print_risks(const struct advice *advice, struct results_page *page)
         }
     }
     if (n_notes > 0) {
-        results_text_format(&text, "%" PRIu32 " rare risk%s; see --verbose.", n_notes,
-                            n_notes == 1 ? " remains" : "s remain");
+        results_text_format(
+            &text, "%" PRIu32 " rare risk%s, which no simulated result includes; see --verbose.",
+            n_notes, n_notes == 1 ? " remains" : "s remain");
     }
     print_line(page, "Risks", RESULTS_PLAIN, &text);
 }
