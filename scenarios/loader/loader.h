@@ -294,6 +294,8 @@ bool scenario_change_apply(struct scenario_loader *loader, const struct scenario
                            struct scenario_node *value);
 // Whether a path is well-formed and may be set; false after an error.
 bool scenario_change_check(struct scenario_loader *loader, const struct scenario_change *change);
+// Whether the first segment of a path is a key of the scenario, such as "cluster".
+bool scenario_path_starts_with_key(const char *path);
 // The key in `config` that a path names, with or without "config."; NULL for a key of the scenario.
 // For example, cluster.io-pool.size is an option of Flink, and cluster.workers is not.
 const char *scenario_path_option(const char *path);

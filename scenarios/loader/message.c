@@ -150,13 +150,6 @@ static bool below_config(const struct scenario_file *file, uint32_t line)
     return false;
 }
 
-static bool starts_with_scenario_key(const char *path)
-{
-    char first[128];
-    (void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(path, "."), path);
-    return scenario_options_find(SCENARIO_SECTION_ROOT, first) != NULL;
-}
-
 // Whether a word names an option whose value is not known to be harmless.
 static bool is_unused_option(const char *word, bool in_config)
 {
@@ -192,7 +185,7 @@ static size_t size_before_unused_value(const char *text, size_t size, bool in_co
                            starts_entry(text, from);
         // An override may leave out "config.", so a path that no scenario has may be an option.
         bool may_be_option = in_config || (is_assigned && text[separator] == '=' && from == 0 &&
-                                           !starts_with_scenario_key(word));
+                                           !scenario_path_starts_with_key(word));
         if ((is_assigned || lacks_colon) && is_unused_option(word, may_be_option)) {
             return is_assigned ? separator + 1 : separator;
         }

@@ -37,13 +37,17 @@ static struct scenario_place segment_place(const struct path *path, uint32_t i)
     return place_at(path, path->offsets[i]);
 }
 
-static bool is_bare_option(const char *path)
+bool scenario_path_starts_with_key(const char *path)
 {
     char first[SCENARIO_NAME_BYTES_MAX + 1];
     (void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(path, "."), path);
+    return scenario_options_find(SCENARIO_SECTION_ROOT, first) != NULL;
+}
+
+static bool is_bare_option(const char *path)
+{
     return scenario_flink_keys_find(path) != NULL ||
-           (scenario_options_find(SCENARIO_SECTION_ROOT, first) == NULL &&
-            config_key_is_flink(path));
+           (!scenario_path_starts_with_key(path) && config_key_is_flink(path));
 }
 
 const char *scenario_path_option(const char *path)
