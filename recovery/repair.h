@@ -13,8 +13,7 @@
 //   - While finishes remain uncovered, a timer asks for new snapshots, which are saved in the same
 //     way. Before the pause is over, it asks only those that have failed.
 //   - A recovery point makes the store persist the log. If it stays incomplete, the log is
-//   persisted
-//     without it, so that one coordinator cannot hold up the other stages.
+//     persisted without it, so that one coordinator cannot hold up the other stages.
 //
 // A snapshot is saved by repeating the FINISHED record of the newest finish that it covers. A
 // repeated finish keeps its place in the replay, so the snapshot covers exactly the right finishes.
