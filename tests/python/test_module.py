@@ -9,6 +9,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import sqlite3
 import statistics
 import subprocess
@@ -134,6 +135,20 @@ class Module(unittest.TestCase):
                 self.assertEqual(sum(row['runs'] for row in recoup.settings(database)
                                      if row['sweep'] == 'flush'), 12)
                 self.assertEqual(database.read_bytes(), stored)
+
+    @mock.patch.dict(sys.modules, pandas=types.SimpleNamespace(read_sql_query=rows))
+    def test_an_interrupted_write_is_rolled_back(self):
+        source = pathlib.Path('source.db')
+        source.write_bytes(gzip.decompress((SAMPLES / 'release-0.9.0/finished.db.gz').read_bytes()))
+        committed = recoup.frame(source)
+        with contextlib.closing(sqlite3.connect(source)) as writer:
+            # The filler overflows the cache, so that uncommitted pages reach the file.
+            writer.executescript('PRAGMA journal_mode = DELETE; PRAGMA cache_size = 1; BEGIN;'
+                                 ' DELETE FROM run WHERE id > 1;'
+                                 ' CREATE TABLE filler AS SELECT zeroblob(1000000)')
+            for suffix in '', '-journal':
+                shutil.copy(f'{source}{suffix}', f'interrupted.db{suffix}')
+        self.assertEqual(recoup.frame('interrupted.db'), committed)
 
     @unittest.skipUnless(importlib.util.find_spec('pandas'), 'pandas is not installed')
     def test_readme_gives_the_means_of_the_sweep(self):
