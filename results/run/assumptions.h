@@ -17,8 +17,8 @@ void results_print_assumed_splits(const struct scenario *scenario, struct result
 
 // The consequence of pulled splits, as a format for the name of the stage.
 #define RESULTS_PULLED_SPLITS                                                                      \
-    "The subtasks of %s request splits until none is left, so all finish at the end of the stage " \
-    "(source.assignment: pull)"
+    "The subtasks of %s pull their splits, so all finish at the end of the stage "                 \
+    "(source.assignment)"
 // Appends that sentence if a source with several waves pulls its splits by default. A failure then
 // loses far more work than its subtasks' duration suggests.
 void results_describe_assumed_assignment(const struct scenario *scenario,

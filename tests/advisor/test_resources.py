@@ -294,7 +294,7 @@ class Defaults(Case):
     def test_a_run_explains_why_no_reader_has_finished(self):
         early = ('run', 'job.yaml', '--set=faults.0.at=6min')
         pull = '--set=job.stages.scan.source.assignment=pull'
-        self.assertIn('The subtasks of scan request splits until none is left',
+        self.assertIn('The subtasks of scan pull their splits',
                       words(self.user.run(*early, pull)))
         self.assertNotIn('request splits', words(self.user.run(*early, '--set=faults.0.at=30s')))
 

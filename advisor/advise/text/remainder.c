@@ -178,6 +178,22 @@ static void explain_costly_worker_loss(const struct advice *advice, struct resul
     }
 }
 
+// --verbose lists all alternatives elsewhere.
+static const struct advice_alternative *shown_alternative(const struct advice *advice,
+                                                          const struct results_page *page)
+{
+    return page->style.verbose ? NULL : advice_best_alternative(advice);
+}
+
+// An alternative that prevents bad outcomes is described by their number instead.
+static bool alternative_quotes_delay(const struct advice *advice, const struct results_page *page,
+                                     enum scenario_failure_type type)
+{
+    const struct advice_alternative *best = shown_alternative(advice, page);
+    return best != NULL && best->failure == type &&
+           best->summary.outcomes.bad >= best->before.outcomes.bad;
+}
+
 static void print_largest_delay(const struct advice *advice, bool is_brief,
                                 struct results_page *page)
 {
@@ -198,17 +214,23 @@ static void print_largest_delay(const struct advice *advice, bool is_brief,
         }
         results_text_char(&text, '.');
     }
+    const size_t delay_size = text.size;
     if (!is_brief && !names_reason) {
         explain_costly_worker_loss(advice, &text);
+    }
+    // The line is omitted if it has nothing that the line "Consider" lacks.
+    if (!names_reason && text.size == delay_size &&
+        alternative_quotes_delay(advice, page, largest)) {
+        results_text_release(&text);
     }
     print_line(page, "Slowest", RESULTS_PLAIN, &text);
 }
 
 static void print_best_alternative(const struct advice *advice, struct results_page *page)
 {
-    const struct advice_alternative *best = advice_best_alternative(advice);
+    const struct advice_alternative *best = shown_alternative(advice, page);
     struct results_text text = {0};
-    if (best != NULL && !page->style.verbose) {
+    if (best != NULL) {
         advice_describe_alternative(best, false, &page->style, &text);
         print_line(page, "Consider", RESULTS_PLAIN, &text);
     }
