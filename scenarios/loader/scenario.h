@@ -132,7 +132,7 @@ struct scenario_failure;
 struct scenario_overrides {
     const char *const *sets;    // "PATH=VALUE"
     uint32_t n_sets;
-    const char *const *faults;  // "{at: 95 s, kill: master}"
+    const char *const *faults; // "{at: 95 s, kill: jobmanager}"
     uint32_t n_faults;
     bool seed_given;
     uint64_t seed;
