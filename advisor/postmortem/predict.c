@@ -39,12 +39,12 @@ static void write_faults(const struct story *story, int64_t first_ms, char *text
         faults[i] = texts + (size_t)i * FAULT_SIZE;
         if (f->how == STORY_DEATH_HUNG) {
             (void)snprintf(texts + (size_t)i * FAULT_SIZE, FAULT_SIZE,
-                           "{at: %" PRId64 " ms, freeze: master, for: %" PRId64 " ms}",
+                           "{at: %" PRId64 " ms, freeze: jobmanager, for: %" PRId64 " ms}",
                            f->death_ms - start_ms, f->back_ms - f->death_ms);
             continue;
         }
         (void)snprintf(texts + (size_t)i * FAULT_SIZE, FAULT_SIZE,
-                       "{at: %" PRId64 " ms, %s: master}", f->death_ms - start_ms,
+                       "{at: %" PRId64 " ms, %s: jobmanager}", f->death_ms - start_ms,
                        f->how == STORY_DEATH_STOPPED ? "terminate" : "kill");
     }
 }

@@ -104,8 +104,8 @@ enum explore_status explore_plan(struct explore *e)
 static void add_time(struct results_text *text, int64_t ns)
 {
     bool is_whole = ns % NS_PER_MS == 0;
-    results_text_format(text, "{at: %" PRId64 " %s, kill: master}", is_whole ? ns / NS_PER_MS : ns,
-                        is_whole ? "ms" : "ns");
+    results_text_format(text, "{at: %" PRId64 " %s, kill: jobmanager}",
+                        is_whole ? ns / NS_PER_MS : ns, is_whole ? "ms" : "ns");
 }
 
 void explore_faults(const struct explore *e, uint64_t run, struct results_text *text)
@@ -116,7 +116,7 @@ void explore_faults(const struct explore *e, uint64_t run, struct results_text *
     if (point->nth == 0) {
         add_time(text, point->at_ns);
     } else {
-        results_text_format(text, "{on: store.%s, nth: %" PRIu64 ", moment: %s, kill: master}",
+        results_text_format(text, "{on: store.%s, nth: %" PRIu64 ", moment: %s, kill: jobmanager}",
                             model_storage_op_name(point->op), point->nth, moments[point->moment]);
     }
     if (run % FUZZ_PHASES != 0) {

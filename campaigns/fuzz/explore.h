@@ -15,7 +15,7 @@
 #define EXPLORE_TIMED_POINTS 100u
 #define EXPLORE_NO_RESULT UINT8_MAX
 // The scenario must be loaded with these faults. The runs change only their triggers.
-#define EXPLORE_FAULTS "faults=[{at: 1 s, kill: master}, {at: 1 s, kill: master}]"
+#define EXPLORE_FAULTS "faults=[{at: 1 s, kill: jobmanager}, {at: 1 s, kill: jobmanager}]"
 
 // A run is numbered point * FUZZ_PHASES + variant. Variant 0 is the single crash; variant
 // 1 + phase adds a second crash in the middle of that phase of the recovery.

@@ -28,20 +28,23 @@ enum {
 };
 
 static const struct fuzz_kind kinds[] = {
-    [KIND_KILL_MASTER] = {"kill master", MODEL_FAULT_KILL, 6, true, "kill: master"},
-    [KIND_KILL_WORKER] = {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
-    {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <0|1|30> s"},
+    [KIND_KILL_MASTER] = {"kill master", MODEL_FAULT_KILL, 6, true, "kill: jobmanager"},
+    [KIND_KILL_WORKER] = {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: taskmanager" TARGET},
+    {"terminate master", MODEL_FAULT_TERMINATE, 2, true,
+     "terminate: jobmanager, grace: <0|1|30> s"},
     [KIND_TERMINATE_WORKER] = {"terminate worker", MODEL_FAULT_TERMINATE, 1, false,
-                               "terminate: worker" TARGET},
+                               "terminate: taskmanager" TARGET},
     {"drain", MODEL_FAULT_TERMINATE, 1, false,
-     "drain: master, grace: <0|1|30> s, workers: <0|1|1>"},
+     "drain: jobmanager, grace: <0|1|30> s, workers: <0|1|1>"},
     {"node loss", MODEL_FAULT_KILL, 1, false,
-     "node-loss: <master, workers: 0|master, workers: 1|worker|master, workers: 1>"},
-    {"power loss", MODEL_FAULT_KILL, 2, true, "power-loss: master, workers: <0|0|1>"},
-    {"partition master", MODEL_FAULT_PARTITION, 1, true, "partition: master, for: " SPAN},
-    {"HA unreachable", MODEL_FAULT_UNREACHABLE, 1, true, "partition: master, heals-after: " SPAN},
-    {"freeze master", MODEL_FAULT_FREEZE, 1, false, "freeze: master, for: " SPAN},
-    {"freeze worker", MODEL_FAULT_FREEZE, 1, false, "freeze: worker, for: " SPAN TARGET},
+     "node-loss: <jobmanager, workers: 0|jobmanager, workers: 1|taskmanager|"
+     "jobmanager, workers: 1>"},
+    {"power loss", MODEL_FAULT_KILL, 2, true, "power-loss: jobmanager, workers: <0|0|1>"},
+    {"partition master", MODEL_FAULT_PARTITION, 1, true, "partition: jobmanager, for: " SPAN},
+    {"HA unreachable", MODEL_FAULT_UNREACHABLE, 1, true,
+     "partition: jobmanager, heals-after: " SPAN},
+    {"freeze master", MODEL_FAULT_FREEZE, 1, false, "freeze: jobmanager, for: " SPAN},
+    {"freeze worker", MODEL_FAULT_FREEZE, 1, false, "freeze: taskmanager, for: " SPAN TARGET},
     {"restart ZooKeeper", MODEL_FAULT_RESTART, 1, false, "restart: zookeeper, for: " SPAN},
     {"store error", MODEL_FAULT_STORE_ERROR, 2, true,
      "fail: <EIO|ENOSPC|EACCES|ETIMEDOUT>, count: <1|1|2|5|20>"},
@@ -377,8 +380,8 @@ static void add_faults(struct generator *g, struct fuzz_draw *draw)
         add(g, ", ");
         add(g, draw_effect(g, &kinds[k]));
         add(g, "}");
-        g->has_failover = g->has_failover ||
-                          (kinds[k].can_follow_store && strstr(kinds[k].effect, "master") != NULL);
+        g->has_failover = g->has_failover || (kinds[k].can_follow_store &&
+                                              strstr(kinds[k].effect, "jobmanager") != NULL);
     }
     add(g, "]");
     draw->seed = below(g, 1000000);

@@ -228,6 +228,14 @@ void scenario_describe_random_times(const struct scenario *scenario, const char 
 
 // --- the list of faults --------------------------------------------------------------------------
 
+// Users read and paste these faults, so the processes have Flink's names.
+static const char *flink_process_name(const char *process)
+{
+    return strcmp(process, "master") == 0   ? "jobmanager"
+           : strcmp(process, "worker") == 0 ? "taskmanager"
+                                            : process;
+}
+
 // Appends the resolved values directly below `prefix` as members of a map. Returns their number.
 static uint32_t append_members(const struct scenario *scenario, const char *prefix,
                                struct results_text *text)
@@ -238,8 +246,11 @@ static uint32_t append_members(const struct scenario *scenario, const char *pref
         const struct scenario_value *value = &scenario->values[i];
         if (strncmp(value->path, prefix, length) == 0 &&
             strchr(value->path + length, '.') == NULL) {
-            results_text_format(text, "%s%s: %s", n++ > 0 ? ", " : "", value->path + length,
-                                value->value);
+            const char *key = value->path + length;
+            // A fault or a stage can be called "worker" too.
+            const bool is_name = strcmp(key, "name") == 0 || strcmp(key, "stage") == 0;
+            results_text_format(text, "%s%s: %s", n++ > 0 ? ", " : "", key,
+                                is_name ? value->value : flink_process_name(value->value));
         }
     }
     return n;
@@ -269,9 +280,9 @@ static void append_failure(const struct scenario *scenario, const struct scenari
                            struct results_text *text)
 {
     char time[SCENARIO_UNITS_TEXT];
-    results_text_format(text, "{at: %s, %s: %s",
-                        failure->at != NULL ? failure->at : SCENARIO_FAILURE_RANDOM_TIME,
-                        types[failure->type].action, types[failure->type].process);
+    results_text_format(
+        text, "{at: %s, %s: %s", failure->at != NULL ? failure->at : SCENARIO_FAILURE_RANDOM_TIME,
+        types[failure->type].action, flink_process_name(types[failure->type].process));
     if (failure->type == SCENARIO_FAILURE_STOPPED || failure->type == SCENARIO_FAILURE_DRAINED) {
         scenario_units_duration_text(failure->has_grace ? failure->grace_ns : GRACE_NS, time);
         results_text_format(text, ", grace: %s", time);

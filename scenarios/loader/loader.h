@@ -255,7 +255,8 @@ struct scenario_node *scenario_node_copy(struct scenario_loader *loader,
                                          const struct scenario_node *node,
                                          const struct scenario_file *from,
                                          const struct scenario_file *to);
-// The node as one would write it on one line, in braces and brackets: "{at: 95 s, kill: master}".
+// The node as one would write it on one line, in braces and brackets: "{at: 95 s, kill:
+// jobmanager}".
 const char *scenario_node_text(struct scenario_loader *loader, const struct scenario_node *node);
 // A default or a preset's value as a node.
 struct scenario_node *scenario_node_default(struct scenario_loader *loader, const char *text,

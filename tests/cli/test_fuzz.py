@@ -175,7 +175,7 @@ class Fuzz(unittest.TestCase):
         self.assertIn('"H18"', self.call(*shlex.split(repeat), '--format', 'json',
                                          codes=(1,)).stdout)
         out = self.call('explore', job, '--depth', 2, codes=(1,)).stdout
-        self.assertRegex(out, r'(?s)a second crash.*kill: master}, {at:')
+        self.assertRegex(out, r'(?s)a second crash.*kill: jobmanager}, {at:')
 
     def test_explore_exit_codes(self):
         job = self.job(more='ha: none\n')

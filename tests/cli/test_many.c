@@ -411,10 +411,10 @@ static void the_curve_keeps_the_kind_of_death(void **state)
     assert_code(&p, 0);
     assert_has(p.out, "shutdown is 3 s");
     assert_has(p.out, "one graceful shutdown each");
-    assert_has(p.out, "faults=[{at: 3 s, terminate: master, grace: 30 s}]");
+    assert_has(p.out, "faults=[{at: 3 s, terminate: jobmanager, grace: 30 s}]");
     support_program_release(&p);
     support_program_call(&p, CALL("curve", TINY, "--points", "2"));
-    assert_has(p.out, "faults=[{at: 1 s, kill: master}]");
+    assert_has(p.out, "faults=[{at: 1 s, kill: jobmanager}]");
     support_program_release(&p);
 }
 
@@ -434,7 +434,7 @@ static void the_curve_in_every_format(void **state)
     assert_has(p.out, "TIMEOUT (FIRST-SECOND)");
     assert_has(p.out, "8 runs with one JobManager crash each");
     assert_has(p.out, " run ");
-    assert_has(p.out, " --set 'faults=[{at: 250 ms, kill: master}]'\n");
+    assert_has(p.out, " --set 'faults=[{at: 250 ms, kill: jobmanager}]'\n");
     support_program_release(&p);
     support_program_release(&other);
     support_program_call(&p, CALL("curve", TINY, "--points", "3", "--format", "csv"));

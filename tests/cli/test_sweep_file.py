@@ -158,7 +158,7 @@ class SweepFile(unittest.TestCase):
             self.sweep(text + PAUSES, '--failure', 'pause', '--longest-pause', '70s')
             self.assertEqual(self.runs(), wanted)
         self.sweep('failure: pause\nlongest-pause: 5 s\n', '--failure', 'crash')
-        self.assertIn('kill: master', self.commands()[0])
+        self.assertIn('kill: jobmanager', self.commands()[0])
 
     def test_bad_input(self):
         for text, flags, wanted in (

@@ -129,7 +129,7 @@ class Play(unittest.TestCase):
         words = shlex.split(command)
         self.assertEqual(words[:2], ['recoup', 'run'])
         self.assertIn('cluster.workers=6', words)
-        self.assertIn('faults=[{at: 30%, kill: master}]', words)
+        self.assertIn('faults=[{at: 30%, kill: jobmanager}]', words)
         self.assertIn(native(words[2:])['fingerprint'], self.browser.run('return ' + SHOWN))
 
     def test_a_configuration_counts_and_keeps_its_secrets(self):
