@@ -2,6 +2,7 @@
 //
 // "did you mean": the known name with the smallest edit distance.
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
@@ -46,6 +47,15 @@ void scenario_nearest_init(struct scenario_nearest *nearest, const char *name)
     nearest->distance = UINT32_MAX;
 }
 
+// Of two versions with the same edit distance, such as flink-2.0 and flink-2.3 for flink-2.4, the
+// nearer one has the nearer last digit.
+static bool has_nearer_digit(const char *name, const char *known, const char *best)
+{
+    const size_t last = strlen(name) - 1;
+    return isdigit((unsigned char)name[last]) && strlen(known) == last + 1 &&
+           strlen(best) == last + 1 && abs(known[last] - name[last]) < abs(best[last] - name[last]);
+}
+
 void scenario_nearest_offer(struct scenario_nearest *nearest, const char *known)
 {
     // Where Flink's own word is known, it is nearer than ours for the same thing.
@@ -63,7 +73,9 @@ void scenario_nearest_offer(struct scenario_nearest *nearest, const char *known)
         return;
     }
     uint32_t found = util_edit_distance(nearest->name, known);
-    if (found <= allowed && found < nearest->distance) {
+    if (found <= allowed &&
+        (found < nearest->distance ||
+         (found == nearest->distance && has_nearer_digit(nearest->name, known, nearest->best)))) {
         nearest->distance = found;
         nearest->best = known;
     }
