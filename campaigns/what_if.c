@@ -35,12 +35,8 @@ static void add(struct campaign_what_if *w, enum results_owner owner, const char
 
 static const char *value_of(const struct scenario *scenario, const char *path)
 {
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        if (strcmp(scenario->values[i].path, path) == 0) {
-            return scenario->values[i].value;
-        }
-    }
-    return NULL;
+    const struct scenario_value *value = scenario_find_value(scenario, path);
+    return value != NULL ? value->value : NULL;
 }
 
 // Each word of a choice but the one that holds.

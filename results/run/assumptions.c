@@ -10,14 +10,8 @@
 static const struct scenario_value *find_assumed(const struct scenario *scenario,
                                                  const struct model_stage *stage, const char *key)
 {
-    char path[sizeof("job.stages..source.split-state") + MODEL_NAME_MAX];
-    (void)snprintf(path, sizeof(path), "job.stages.%s.%s", stage->name, key);
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        if (scenario->values[i].assumed && strcmp(scenario->values[i].path, path) == 0) {
-            return &scenario->values[i];
-        }
-    }
-    return NULL;
+    const struct scenario_value *value = scenario_find_stage_value(scenario, stage, key);
+    return value != NULL && value->assumed ? value : NULL;
 }
 
 void results_describe_assumed_reading(const struct scenario *scenario, struct results_text *text)
@@ -41,12 +35,8 @@ void results_describe_assumed_reading(const struct scenario *scenario, struct re
 static bool has_origin(const struct scenario *scenario, const char *path,
                        enum scenario_origin origin)
 {
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        if (strcmp(scenario->values[i].path, path) == 0) {
-            return scenario->values[i].origin == origin;
-        }
-    }
-    return false;
+    const struct scenario_value *value = scenario_find_value(scenario, path);
+    return value != NULL && value->origin == origin;
 }
 
 void results_describe_assumed_storage(const struct scenario *scenario, struct results_text *text)
@@ -69,14 +59,9 @@ void results_describe_assumed_storage(const struct scenario *scenario, struct re
 
 static bool is_given(const struct scenario *scenario, const struct model_stage *stage)
 {
-    char path[sizeof("job.stages..source.assignment") + MODEL_NAME_MAX];
-    (void)snprintf(path, sizeof(path), "job.stages.%s.source.assignment", stage->name);
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        if (strcmp(scenario->values[i].path, path) == 0) {
-            return scenario->values[i].origin != SCENARIO_DEFAULT;
-        }
-    }
-    return false;
+    const struct scenario_value *value =
+        scenario_find_stage_value(scenario, stage, "source.assignment");
+    return value != NULL && value->origin != SCENARIO_DEFAULT;
 }
 
 void results_describe_assumed_assignment(const struct scenario *scenario, struct results_text *text)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
+#include "sim/assert.h"
 
 #define SEED_BYTES 24u  // the digits of any seed, and a zero
 
@@ -335,6 +336,26 @@ int scenario_reseed(struct scenario *scenario, uint64_t seed)
         memcpy(at, loader->seed_digits, size);
     }
     return SCENARIO_OK;
+}
+
+const struct scenario_value *scenario_find_value(const struct scenario *scenario, const char *path)
+{
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (strcmp(scenario->values[i].path, path) == 0) {
+            return &scenario->values[i];
+        }
+    }
+    return NULL;
+}
+
+const struct scenario_value *scenario_find_stage_value(const struct scenario *scenario,
+                                                       const struct model_stage *stage,
+                                                       const char *key)
+{
+    char path[MODEL_NAME_MAX + 64];
+    const int length = snprintf(path, sizeof(path), "job.stages.%s.%s", stage->name, key);
+    SIM_ALWAYS(length > 0 && (size_t)length < sizeof(path));
+    return scenario_find_value(scenario, path);
 }
 
 void scenario_release(struct scenario *scenario)

@@ -172,6 +172,13 @@ static inline int scenario_or_exit(int status)
 // config, in the resolved values and in the canonical text. Returns SCENARIO_OK or SCENARIO_ENOMEM.
 int scenario_reseed(struct scenario *scenario, uint64_t seed);
 
+// The resolved value with this path, or NULL.
+const struct scenario_value *scenario_find_value(const struct scenario *scenario, const char *path);
+// The same for a key of a stage, such as "source.splits".
+const struct scenario_value *scenario_find_stage_value(const struct scenario *scenario,
+                                                       const struct model_stage *stage,
+                                                       const char *key);
+
 void scenario_release(struct scenario *scenario);  // accepts a zeroed scenario
 
 // A canonical value times `times` / `parts` (both more than 0), rounded to the nearest whole
