@@ -178,7 +178,7 @@ static void add_if(struct hazard_job *job, enum hazard_property property, bool c
 }
 
 // Import fixes the shares, because the recorded durations show which subtask pulled the splits.
-static bool has_fixed_file_shares(const struct model_stage *stage)
+bool hazard_has_fixed_file_shares(const struct model_stage *stage)
 {
     const struct scenario_connector *connector =
         stage->source.connector != NULL ? scenario_connectors_find(stage->source.connector) : NULL;
@@ -198,7 +198,7 @@ static void describe_stage(const struct model_config *config, const struct model
                strcmp(stage->source.connector, SCENARIO_OTHER_CONNECTOR) == 0);
     add_if(job, JOB_PRUNED_SCAN, stage->source.is_pruned);
     add_if(job, JOB_HYBRID_SOURCE, stage->source.is_hybrid);
-    add_if(job, JOB_FIXED_FILE_SHARES, has_fixed_file_shares(stage));
+    add_if(job, JOB_FIXED_FILE_SHARES, hazard_has_fixed_file_shares(stage));
     // A forward edge counts even at its maximum parallelism, because a smaller input lowers that.
     // A scenario may describe a FileSink's writer and committer as one stage.
     bool forwards = stage->is_forward || (stage->commits && !stage->appends_again);

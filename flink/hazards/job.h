@@ -71,6 +71,8 @@ struct hazard_job {
 
 // Whether the job has a property. An unknown job has none.
 bool hazard_job_has(const struct hazard_job *job, enum hazard_property property);
+// Whether the stage reads files in fixed shares, without recorded durations.
+bool hazard_has_fixed_file_shares(const struct model_stage *stage);
 // Whether a stage of the job has this sink.
 bool hazard_job_has_sink(const struct hazard_job *job, const struct scenario_connector *connector);
 

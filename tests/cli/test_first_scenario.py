@@ -181,6 +181,13 @@ class FirstScenario(unittest.TestCase):
             self.assertIn('orders.yaml is valid', text)
             self.assertNotIn('FIXED-SHARES', text)
 
+    def test_fixed_shares_are_reported_at_their_line(self):
+        path = self.folder / 'orders.yaml'
+        before, after = path.read_text().split('assignment: pull}')
+        path.write_text(before + 'assignment: fixed}' + after)
+        line = before.count('\n') + 1
+        self.assertIn(f'orders.yaml:{line}: note FIXED-SHARES', self.prose('lint orders.yaml'))
+
     def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
         self.scenario.write_text(COMMITTING)
         self.assertRegex(self.prose('advise etl.yaml --no-tune'),

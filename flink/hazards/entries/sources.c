@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Hazards by which a source or a cache makes a recovery slow or useless, without wrong output.
+#include <stdlib.h>
+#include <string.h>
+
 #include "flink/hazards/check.h"
 #include "scenarios/loader/scenario.h"
 
@@ -116,11 +119,31 @@ static const struct hazard zero_pause = {
     .applies = zero_pause_applies,
 };
 
+// A value from a base or from --set has no line in this file, and gets the first.
+static uint32_t assignment_line(const struct scenario *scenario, const struct model_stage *stage)
+{
+    const struct scenario_value *value =
+        scenario_find_stage_value(scenario, stage, "source.assignment");
+    const size_t length = strlen(scenario->path);
+    const char *place = value != NULL ? value->origin_detail : NULL;
+    const bool is_here =
+        place != NULL && strncmp(place, scenario->path, length) == 0 && place[length] == ':';
+    return is_here ? (uint32_t)strtoul(place + length + 1, NULL, 10) : 1;
+}
+
 static bool fixed_shares_applies(struct hazard_check *check)
 {
+    const struct scenario *scenario = check->context->scenario;
     hazard_describe(check, KEY_MIN_PAUSE,
                     "A file source has `assignment: fixed`, but Flink's pulls its splits. The "
                     "simulation can then overstate the gain of a short snapshot pause.");
+    for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_stages; i++) {
+        if (hazard_has_fixed_file_shares(&scenario->config.stages[i])) {
+            check->finding->path = scenario->path;
+            check->finding->line = assignment_line(scenario, &scenario->config.stages[i]);
+            break;
+        }
+    }
     return hazard_job_has(&check->context->job, JOB_FIXED_FILE_SHARES);
 }
 
