@@ -141,17 +141,19 @@ static void print_basis(const struct hazard *hazard, struct results_text *text)
 {
     static const char *const bases[] = {
         [HAZARD_WAS_READ] = "Read in the source or documentation, not run",
-        [HAZARD_WAS_RUN] = "Run on Flink",
         [HAZARD_WAS_PARTLY_RUN] = "Partly observed on Flink, partly inferred from its source",
         [HAZARD_IS_OWN] = "A rule of Recoup, not run on Flink"};
-    results_text_format(text, "- **Basis**: %s.", bases[hazard->basis]);
+    // The head of the page states what holds for most rules, so that the exceptions stand out.
+    if (hazard->basis != HAZARD_WAS_RUN) {
+        results_text_format(text, "- **Basis**: %s.\n", bases[hazard->basis]);
+    }
     if (hazard->ticket != NULL) {
-        results_text_format(text, " Related: [%s](https://issues.apache.org/jira/browse/%s).",
+        results_text_format(text, "- **Related**: [%s](https://issues.apache.org/jira/browse/%s)\n",
                             hazard->ticket, hazard->ticket);
     }
-    results_text_format(text, "\n- **Lint**: %s\n",
-                        is_lint_rule(hazard) ? hazard_severity_name(hazard->severity)
-                                             : "not reported");
+    if (is_lint_rule(hazard)) {
+        results_text_format(text, "- **Lint**: %s\n", hazard_severity_name(hazard->severity));
+    }
 }
 
 static void print_entry(const struct hazard *hazard, struct results_text *text)
@@ -217,9 +219,10 @@ void hazard_print_manual(struct results_text *text)
                      "This page covers Flink 1.20 to 2.3. A rule describes a known issue (a defect "
                      "in Flink or a connector), a normal behaviour that costs work, or a mistake "
                      "in a configuration. The rules are in the order of their "
-                     "harm, and then of their severity. "
-                     "[`recoup lint`](ci.md#lint-configurations) finds most of them in a "
-                     "configuration, and\n"
+                     "harm, and then of their severity. Each was run on Flink, unless its entry "
+                     "gives another basis. "
+                     "[`recoup lint`](ci.md#lint-configurations) reports those that have a line "
+                     "\"Lint\", and\n"
                      "[`recoup advise`](tuning.md) computes the fixes for your job.\n"
                      "`recoup help NAME` prints one entry with its "
                      "[evidence and the bug in Flink](../validation/known-issues.md).\n");
