@@ -117,8 +117,8 @@ class Statistical(unittest.TestCase):
         self.baseline.write_text(text)
 
     def test_the_documented_recipe_catches_harmful_changes(self):
-        tutorial = (SOURCE / 'docs/tutorial.md').read_text()
-        runs = re.search(r'bless \S+ --runs (\d+)', tutorial).group(1)
+        guide = (SOURCE / 'docs/getting-started.md').read_text()
+        runs = re.search(r'bless \S+ --runs (\d+)', guide).group(1)
         self.bless(FIXED, runs)
         for change, cause in [({LEASE: None, INITIAL: None, TIMEOUT: None}, 'K8S-RACE'),
                               ({TIMEOUT: None}, 'WORKER-TIMER'),
