@@ -296,7 +296,8 @@ class Defaults(Case):
         pull = '--set=job.stages.scan.source.assignment=pull'
         self.assertIn('The subtasks of scan pull their splits',
                       words(self.user.run(*early, pull)))
-        self.assertNotIn('request splits', words(self.user.run(*early, '--set=faults.0.at=30s')))
+        self.assertNotIn('pull their splits',
+                         words(self.user.run(*early, '--set=faults.0.at=30s')))
 
 
 if __name__ == '__main__':

@@ -188,6 +188,11 @@ class FirstScenario(unittest.TestCase):
         line = before.count('\n') + 1
         self.assertIn(f'orders.yaml:{line}: note FIXED-SHARES', self.prose('lint orders.yaml'))
 
+    def test_a_printed_fault_has_flinks_process_name_and_keeps_its_own(self):
+        fault = '{name: worker, at: 1 min, freeze: worker, for: 1 s}'
+        text = self.prose(f"curve my-job.yaml --points 2 --set 'faults=[{fault}]'")
+        self.assertRegex(text, r'kill: jobmanager}, {name: worker,[^}]* freeze: taskmanager')
+
     def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
         self.scenario.write_text(COMMITTING)
         self.assertRegex(self.prose('advise etl.yaml --no-tune'),
