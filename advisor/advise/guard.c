@@ -22,7 +22,6 @@
 
 // A sampled sweep has hundreds of values, and each attempt takes hundreds of runs.
 #define ATTEMPTS_MAX 8u
-#define LESSER_PAUSE_MAX_NS (480 * NS_PER_S)
 #define AXIS(index) (UINT64_C(1) << (index))
 
 struct guard {
@@ -134,28 +133,6 @@ static struct survey_test begin_test(const struct guard *g, uint64_t axes)
     return test;
 }
 
-// The longest pause can expire both the current and the shorter timeout, and so hide the harm of
-// the pauses between them. These are tried from the assumed one, at twice the length each time.
-static void compare_lesser_pauses(struct advise_job *job, struct advise_change change,
-                                  struct survey_test *test)
-{
-    const int64_t longest_ns = job->input.failure.pause_ns;
-    change.types = change.cost_types &= ADVISE_ONLY(SCENARIO_FAILURE_PAUSED);
-    for (int64_t pause_ns = SCENARIO_ASSUMED_PAUSE_NS;
-         pause_ns < longest_ns && pause_ns <= LESSER_PAUSE_MAX_NS &&
-         !test->effects[SCENARIO_FAILURE_PAUSED].is_harm;
-         pause_ns *= 2) {
-        struct survey_effect effects[SCENARIO_FAILURE_COUNT];
-        job->input.failure.pause_ns = pause_ns;
-        advise_compare_change(job, &change, effects);
-        if (effects[SCENARIO_FAILURE_PAUSED].is_harm) {
-            test->effects[SCENARIO_FAILURE_PAUSED] = effects[SCENARIO_FAILURE_PAUSED];
-            test->pause_ns = pause_ns;
-        }
-    }
-    job->input.failure.pause_ns = longest_ns;
-}
-
 // Compares the choice with the same options, but without the values of the axes `undone`. Returns
 // whether those values prevent bad outcomes or fix a known issue.
 static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advise_change change,
@@ -166,11 +143,9 @@ static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advi
     change.before = &before;
     change.after = &after;
     change.needs_all_costs = fixes_known_issue(&g->advice->job, &change);
+    change.has_timeout = tradeoff_changes_timeout(g->tradeoff);
     *test = begin_test(g, undone);
-    advise_compare_change(&g->advice->job, &change, test->effects);
-    if (tradeoff_changes_timeout(g->tradeoff)) {
-        compare_lesser_pauses(&g->advice->job, change, test);
-    }
+    test->pause_ns = advise_compare_change(&g->advice->job, &change, test->effects);
     hazard_report_release(&before);
     hazard_report_release(&after);
     return change.needs_all_costs || advise_types_with_outcomes(test->effects, CLAIM_BETTER) != 0;

@@ -84,8 +84,8 @@ static bool is_settled(const struct advise_change *change, const struct survey_e
            advise_types_with_outcomes(effects, CLAIM_BETTER) == 0;
 }
 
-void advise_compare_change(struct advise_job *job, const struct advise_change *change,
-                           struct survey_effect effects[SCENARIO_FAILURE_COUNT])
+static void compare_types(struct advise_job *job, const struct advise_change *change,
+                          struct survey_effect effects[SCENARIO_FAILURE_COUNT])
 {
     struct sample samples[SCENARIO_FAILURE_COUNT][2] = {{{0}}};
     unsigned open = change->types;
@@ -118,4 +118,29 @@ void advise_compare_change(struct advise_job *job, const struct advise_change *c
         free(samples[type][0].runs);
         free(samples[type][1].runs);
     }
+}
+
+// The longest pause can expire both the current and the new timeout, and so hide the harm of the
+// pauses between them.
+int64_t advise_compare_change(struct advise_job *job, const struct advise_change *change,
+                              struct survey_effect effects[SCENARIO_FAILURE_COUNT])
+{
+    const enum scenario_failure_type type = SCENARIO_FAILURE_PAUSED;
+    const int64_t given_ns = job->input.failure.pause_ns;
+    int64_t shown_ns = scenario_failure_pause_ns(&job->input.failure);
+    struct advise_change paused = *change;
+    paused.types = paused.cost_types &= ADVISE_ONLY(type);
+    compare_types(job, change, effects);
+    for (int64_t pause_s = shown_ns / NS_PER_S / 2;
+         change->has_timeout && pause_s > 0 && !effects[type].is_harm; pause_s /= 2) {
+        struct survey_effect shorter[SCENARIO_FAILURE_COUNT];
+        job->input.failure.pause_ns = pause_s * NS_PER_S;
+        compare_types(job, &paused, shorter);
+        if (shorter[type].is_harm) {
+            effects[type] = shorter[type];
+            shown_ns = pause_s * NS_PER_S;
+        }
+    }
+    job->input.failure.pause_ns = given_ns;
+    return shown_ns;
 }

@@ -13,12 +13,14 @@ struct advise_change {
     // The other types are compared only if runs end badly with the change, and only in that.
     unsigned cost_types;
     bool needs_all_costs; // a harm does not end the comparison
+    bool has_timeout;     // JobManager pauses below the longest one are compared too
 };
 
 // Compares paired runs, and adds blocks of them until each harm is clear or ruled out, up to 320
 // runs. A harm is more bad outcomes, more delay, more lost work, or a slower fault-free run.
-void advise_compare_change(struct advise_job *job, const struct advise_change *change,
-                           struct survey_effect effects[SCENARIO_FAILURE_COUNT]);
+// Returns the length of the JobManager pause that `effects` describes.
+int64_t advise_compare_change(struct advise_job *job, const struct advise_change *change,
+                              struct survey_effect effects[SCENARIO_FAILURE_COUNT]);
 // The set of the types that are harmed.
 unsigned advise_harmed_types(const struct survey_effect *effects);
 // The set of the types whose outcomes have this state.
