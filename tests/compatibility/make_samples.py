@@ -12,8 +12,7 @@ default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json
 tuned-sweep.yaml. If it has options.yaml, a sweep file of Flink options, that sweep becomes
 options.db.xz, and a default sweep with too few runs for a clear choice unclear.db.xz, each with its
 recommendation. So does conditions.yaml, a sweep file without settings, with its JSON report.
-The sweep files instant.yaml, whose runs all crash at one time, and filesink.yaml, whose points all
-have a known issue, are also stored with their recommendations.
+The sweep files of SPECIAL_SWEEPS are also stored with their recommendations.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -34,6 +33,16 @@ import time
 DONE_BEFORE_THE_KILL = 12
 TUNED_RUNS = '10'  # more than the 8 after which a point could stop early
 UNCLEAR_RUNS = '4'
+SPECIAL_SWEEPS = (
+    'instant',        # all runs crash at one time
+    'filesink',       # all points have a known issue
+    'harmful',        # the chosen value fails the test for harm
+    'withheld',       # the same, in a file without the current value
+    'no-gain',        # the chosen value is no better than the current one, which the file lacks
+    'omitted-axis',   # only one of two axes is advised, so no row has the advised values
+    'open-issue',     # a known issue must be fixed first
+    'cluster-sizes',  # two conditions, and a test for harm that ran under neither
+)
 
 
 def runs_in(path: str) -> int:
@@ -155,7 +164,7 @@ def main() -> None:
     if os.path.exists(os.path.join(source, 'conditions.yaml')):
         make_recommended(options.recoup, source, folder, 'conditions', 'conditions.yaml',
                          '--exit-zero', reader='report')
-    for name in ('instant', 'filesink'):
+    for name in SPECIAL_SWEEPS:
         if os.path.exists(os.path.join(source, name + '.yaml')):
             make_recommended(options.recoup, source, folder, name, name + '.yaml', '--exit-zero')
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:

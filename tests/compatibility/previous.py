@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASE = '24017ffc'  # the last commit of 0.9.0
+RELEASE = '6b414022'  # the last commit of 0.10.0
 
 
 def git(*words):

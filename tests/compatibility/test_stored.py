@@ -21,9 +21,9 @@ import unittest
 NOBODY = 65534
 # Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
 TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40),
-         '0.7.0': (10, 9, 10), '0.8.0': (10, 9, 10), '0.9.0': (10, 9, 10)}
+         '0.7.0': (10, 9, 10), '0.8.0': (10, 9, 10), '0.9.0': (10, 9, 10), '0.10.0': (10, 9, 10)}
 # The selection rule of each release that stored one.
-RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5, '0.9.0': 6}
+RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5, '0.9.0': 6, '0.10.0': 6}
 # Cases for what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.json',
          'test_a_sweep_of_options_keeps_its_recommendation': 'options.json',
@@ -31,11 +31,26 @@ NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.jso
          'conditions.json',
          'test_a_sweep_of_one_crash_time_keeps_its_recommendation': 'instant.json',
          'test_a_sweep_of_a_filesink_job_keeps_its_recommendation': 'filesink.json',
+         'test_a_harmful_value_stays_rejected': 'harmful.json',
+         'test_a_withheld_value_stays_rejected': 'withheld.json',
+         'test_a_value_without_a_gain_stays_rejected': 'no-gain.json',
+         'test_an_omitted_axis_stays_omitted': 'omitted-axis.json',
+         'test_an_open_issue_still_comes_first': 'open-issue.json',
+         'test_each_condition_keeps_its_recommendation': 'cluster-sizes.json',
          'test_a_default_sweep_keeps_its_recommendation': 'tuned.json',
          'test_a_printed_sweep_file_runs': 'tuned-sweep.yaml',
          'test_fleet_tables_survive_and_accept_new_results': 'fleet.db.gz',
          'test_statistical_baseline': 'guarded.yaml',
          'test_migration_keeps_a_view_of_the_user': 'guarded.yaml'}  # as old as the outcomes
+
+
+def harm_tests(result):
+    return [(test['values'], test['result'], test['effects']) for test in result['harm_tests']]
+
+
+def choices_by_condition(result):
+    return [(condition['values'], condition['verdict'], condition['balanced']['point'])
+            for condition in result['conditions']]
 
 
 class Stored(unittest.TestCase):
@@ -269,6 +284,36 @@ class Stored(unittest.TestCase):
 
     def test_a_sweep_of_a_filesink_job_keeps_its_recommendation(self):
         self.assert_same_recommendation_after_migration('filesink')
+
+    def assert_same_tests_for_harm(self, name, results):
+        """Checks the released file, a copy that is upgraded in place, and a merged one."""
+        then = json.loads(self.bytes(name + '.json')[0])
+        self.assertEqual([test['result'] for test in then['harm_tests']], results)
+        self.assert_same_recommendation_after_migration(name)
+        shutil.copy(self.path('released.db'), self.path('upgraded.db'))
+        self.expect(0, 'merge', 'upgraded.db', 'released.db')
+        for database in 'released.db', 'upgraded.db', name + '.db':
+            now = json.loads(self.expect(0, 'recommend', database, '--format', 'json'))
+            self.assertEqual(harm_tests(now), harm_tests(then), database)
+            self.assertEqual(choices_by_condition(now), choices_by_condition(then), database)
+
+    def test_a_harmful_value_stays_rejected(self):
+        self.assert_same_tests_for_harm('harmful', ['harmful'])
+
+    def test_a_withheld_value_stays_rejected(self):
+        self.assert_same_tests_for_harm('withheld', ['withheld', 'no-gain'])
+
+    def test_a_value_without_a_gain_stays_rejected(self):
+        self.assert_same_tests_for_harm('no-gain', ['no-gain'])
+
+    def test_an_omitted_axis_stays_omitted(self):
+        self.assert_same_tests_for_harm('omitted-axis', ['passed'])
+
+    def test_an_open_issue_still_comes_first(self):
+        self.assert_same_tests_for_harm('open-issue', ['passed'])
+
+    def test_each_condition_keeps_its_recommendation(self):
+        self.assert_same_tests_for_harm('cluster-sizes', ['passed'])
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
         # 0.6.0 compared each point with itself.
