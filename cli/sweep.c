@@ -220,7 +220,7 @@ static void describe_limits(const struct sweep_command *c, const struct scenario
     }
 }
 
-// Every invocation plans the sweep again, which also discards the tests of an earlier one.
+// Every invocation tests again, because it can have other runs or another JobManager pause.
 static int test_for_harm(struct sweep_command *c, struct survey *survey, struct study *study)
 {
     struct results_text command = {0};
@@ -230,9 +230,11 @@ static int test_for_harm(struct sweep_command *c, struct survey *survey, struct 
     }
     // The command stays in the database, which may be read on another machine.
     cli_command_resume(&command, &(struct cli_program){.name = "recoup"}, c->arguments, false);
+    const bool had_tests = survey->tests->count > 0;
     int code = survey_begin_tests(survey, results_text_string(&command));
 
     results_text_release(&command);
+    code = code == 0 && had_tests ? study_decide_again(study) : code;
     if (code != 0 || c->sweeper.job != NULL) {
         return code == 0 ? advice_adopt_tuning(&c->advice, survey, study) : code;
     }

@@ -122,6 +122,7 @@ static struct survey_test begin_test(const struct guard *g, uint64_t axes)
 {
     const struct survey *survey = g->tradeoff->survey;
     struct survey_test test = {.swept = find_swept_type(g),
+                               .condition_label = survey->points[0].condition_label,
                                .pause_ns =
                                    scenario_failure_pause_ns(&g->advice->job.input.failure)};
     for (uint32_t a = 0; a < survey->n_axes && test.n_values < SCENARIO_SWEEP_AXES_MAX; a++) {
@@ -273,12 +274,6 @@ static bool attempt(struct guard *g, uint32_t number)
     return true;
 }
 
-static int decide_again(struct survey *survey, struct study *study)
-{
-    study_release(study);
-    return study_decide(study, survey, NULL);
-}
-
 int advice_guard_choice(struct advice *advice, struct survey *survey, struct study *study)
 {
     struct advise_job *job = &advice->job;
@@ -295,7 +290,7 @@ int advice_guard_choice(struct advice *advice, struct survey *survey, struct stu
             job->status == ADVISE_INTERRUPTED || job->status == ADVISE_ABORTED;
         survey_set_interrupted(survey, survey->is_interrupted || is_cut_short);
         if (g.code == SQLITE_OK && (is_cut_short || survey->tests->count > n_tests)) {
-            g.code = decide_again(survey, study);
+            g.code = study_decide_again(study);
         }
     }
     job->is_choosing = was_choosing;

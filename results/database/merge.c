@@ -55,6 +55,11 @@ static const char *const copy_conditions[] = {
     " WHERE id = here",
     "DROP TABLE temp.newer"};
 
+// What any part has found holds for the whole, in whichever order the parts come.
+static const char *const copy_findings[] = {
+    "INSERT INTO main.harm_test SELECT * FROM source.harm_test WHERE true"
+    " ON CONFLICT DO UPDATE SET n = min(n, excluded.n)"};
+
 static const char *const copy_details[] = {
     "CREATE UNIQUE INDEX temp.run_map_there ON run_map(there)",
     "INSERT INTO lost_work SELECT m.here, d.stage, d.cause, d.ns, d.attempts"
@@ -127,6 +132,7 @@ static void copy_all(struct results_database *database, struct results_merge_cou
 {
     execute_all(database, copy_origin, sizeof(copy_origin) / sizeof(copy_origin[0]));
     execute_all(database, copy_conditions, sizeof(copy_conditions) / sizeof(copy_conditions[0]));
+    execute_all(database, copy_findings, sizeof(copy_findings) / sizeof(copy_findings[0]));
     copy_runs(database, counts);
     execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]));
 }

@@ -163,6 +163,26 @@ static void from_version_9(struct results_database *database)
     struct results_text sql = {0};
 
     results_schema_claims(&sql);
+    results_script_text(database, &sql);
+}
+
+// Version 10 had the tests for harm in the definition. They ran on the scenario as written, which
+// need not be one of the sweep's conditions.
+static void from_version_10(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    results_schema_recommendations(&sql);
+    results_text_add(
+        &sql,
+        "INSERT OR IGNORE INTO harm_test SELECT sweep_key,"
+        "  coalesce((SELECT condition_label FROM point JOIN point_origin ON point_id = point.id"
+        "    WHERE sweep_id = sweep.id AND is_own_condition), 'the scenario as written'),"
+        "  json_extract(value, '$.values'), json_extract(value, '$.pause_ns'),"
+        "  json_extract(value, '$.result'), json_extract(value, '$.swept'),"
+        "  json_extract(value, '$.effects'), key"
+        " FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.tests')"
+        " WHERE type = 'object';");
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     results_script_text(database, &sql);
@@ -196,6 +216,9 @@ void results_database_migrate(struct results_database *database, int64_t version
     }
     if (version <= 9) {
         from_version_9(database);
+    }
+    if (version <= 10) {
+        from_version_10(database);
     }
     results_database_metrics(database);
     results_database_views(database);

@@ -255,6 +255,18 @@ void results_schema_claims(struct results_text *sql)
                           "ALTER TABLE point_role ADD COLUMN is_on_front INTEGER;\n");
 }
 
+// These tables have no foreign keys, because a script that deletes a sweep may be older than they.
+void results_schema_recommendations(struct results_text *sql)
+{
+    results_text_add(sql, "CREATE TABLE harm_test("
+                          "  sweep_key TEXT NOT NULL, condition_label TEXT NOT NULL,"
+                          "  tested_values TEXT NOT NULL, pause_ns INTEGER NOT NULL,"
+                          "  result TEXT NOT NULL, swept TEXT NOT NULL, effects TEXT NOT NULL,"
+                          "  n INTEGER NOT NULL,"
+                          "  PRIMARY KEY(sweep_key, condition_label, tested_values, pause_ns,"
+                          "    result, effects)) STRICT;\n");
+}
+
 // `is_usual` is survey_exports_usual_io.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -361,4 +373,5 @@ void results_schema(struct results_text *sql)
     results_schema_decisions(sql);
     results_schema_digests(sql);
     results_schema_claims(sql);
+    results_schema_recommendations(sql);
 }

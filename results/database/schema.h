@@ -34,6 +34,8 @@ void results_schema_decisions(struct results_text *sql);
 void results_schema_digests(struct results_text *sql);
 // Adds point_role.lost_change_state and point_role.is_on_front.
 void results_schema_claims(struct results_text *sql);
+// The stored recommendation, and what it rests on besides the runs.
+void results_schema_recommendations(struct results_text *sql);
 // The view v_setting. `columns` are the expressions of the axes, each after a comma.
 void results_schema_settings(struct results_text *sql, const char *columns);
 

@@ -170,6 +170,12 @@ int study_read(struct study *study, const struct survey *survey)
     if (code != SQLITE_OK || is_stored) {
         return code == SQLITE_OK ? conclude(study, &common) : code;
     }
+    return study_decide_again(study);
+}
+
+int study_decide_again(struct study *study)
+{
+    const struct survey *survey = study->survey;
     study_release(study);
     return study_decide(study, survey, NULL);
 }

@@ -35,6 +35,8 @@ struct study {
 // condition of its point recommends something. Returns a SQLite code. To be released in all cases.
 int study_decide(struct study *study, const struct survey *survey,
                  const struct study_objective *objective);
+// Repeats the decision of a sweep, after something was added to its survey.
+int study_decide_again(struct study *study);
 // Reads the stored decision instead, unless the survey is a selection or has other runs.
 int study_read(struct study *study, const struct survey *survey);
 // Frees a study. Accepts a zeroed one.

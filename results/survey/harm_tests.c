@@ -61,6 +61,12 @@ bool survey_test_covers(const struct survey_test *test, const struct survey *sur
     return n_equal == test->n_values;
 }
 
+bool survey_test_ran_under(const struct survey_test *test, const struct survey_point *point)
+{
+    return point->condition_label != NULL &&
+           strcmp(test->condition_label, point->condition_label) == 0;
+}
+
 bool survey_test_has_axis(const struct survey_test *test, const struct survey_axis *axis)
 {
     for (uint32_t i = 0; i < test->n_values; i++) {
@@ -122,52 +128,73 @@ static void put_effects(struct results_json *json, const struct survey_effect *e
     results_json_end_object(json);
 }
 
+static void put_test(struct results_json *json, const struct survey_test *test)
+{
+    results_json_object(json);
+    results_json_put_string(json, "result", result_names[test->result]);
+    results_json_put_string(json, "condition", test->condition_label);
+    results_json_put_object(json, "values");
+    for (uint32_t k = 0; k < test->n_values; k++) {
+        results_json_put_string(json, test->values[k].path, test->values[k].text);
+    }
+    results_json_end_object(json);
+    results_json_put_string(json, "swept", scenario_failure_info(test->swept)->word);
+    results_json_put_i64(json, "pause_ns", test->pause_ns);
+    put_effects(json, test->effects);
+    results_json_end_object(json);
+}
+
 void survey_tests_json(const struct survey_tests *tests, struct results_json *json)
 {
     results_json_array(json);
     for (uint32_t i = 0; tests != NULL && i < tests->count; i++) {
-        const struct survey_test *test = &tests->list[i];
-        results_json_object(json);
-        results_json_put_string(json, "result", result_names[test->result]);
-        results_json_put_object(json, "values");
-        for (uint32_t k = 0; k < test->n_values; k++) {
-            results_json_put_string(json, test->values[k].path, test->values[k].text);
-        }
-        results_json_end_object(json);
-        results_json_put_string(json, "swept", scenario_failure_info(test->swept)->word);
-        results_json_put_i64(json, "pause_ns", test->pause_ns);
-        put_effects(json, test->effects);
-        results_json_end_object(json);
+        put_test(json, &tests->list[i]);
     }
     results_json_end_array(json);
 }
 
-static int store(const struct survey *survey)
+// The list is full whenever its length is a power of two.
+static void append(struct survey *survey, const struct survey_test *test)
 {
-    struct results_text text = {0};
-    struct results_json json;
-    struct results_statement s;
-    results_json_init(&json, &text);
-    survey_tests_json(survey->tests, &json);
-    results_statement_init(&s, survey->database.connection,
-                           "UPDATE sweep SET definition = json_set(definition, '$.origin.tests',"
-                           " json(?), '$.origin.command', ?) WHERE sweep_key = ?");
-    RESULTS_EXECUTE(&s, results_text_string(&text), survey->tests->command, survey->key);
-    results_text_release(&text);
-    return results_statement_release(&s);
+    struct survey_tests *tests = survey->tests;
+    if ((tests->count & (tests->count - 1)) == 0) {
+        struct survey_test *list =
+            SURVEY_NEW(survey, struct survey_test, 2 * (uint64_t)tests->count + 1);
+        for (uint32_t i = 0; i < tests->count; i++) {
+            list[i] = tests->list[i];
+        }
+        tests->list = list;
+    }
+    tests->list[tests->count++] = *test;
 }
 
 int survey_begin_tests(struct survey *survey, const char *command)
 {
-    survey->tests->command = survey_copy(survey, command);
-    return store(survey);
+    struct results_database *database = &survey->database;
+    *survey->tests = (struct survey_tests){.command = survey_copy(survey, command)};
+    RESULTS_QUERY(database, "DELETE FROM harm_test WHERE sweep_key = ?", survey->key);
+    RESULTS_QUERY(database,
+                  "UPDATE sweep SET definition = json_set(definition, '$.origin.command', ?)"
+                  " WHERE sweep_key = ?",
+                  command, survey->key);
+    return database->code;
 }
 
 int survey_add_test(struct survey *survey, const struct survey_test *test)
 {
-    SIM_ALWAYS(survey->tests->count < SURVEY_TESTS_MAX);
-    survey->tests->list[survey->tests->count++] = *test;
-    return store(survey);
+    struct results_text text = {0};
+    struct results_json json;
+    results_json_init(&json, &text);
+    put_test(&json, test);
+    RESULTS_QUERY(&survey->database,
+                  "INSERT INTO harm_test VALUES(?1, ?2, json_extract(?3, '$.values'), ?4,"
+                  " json_extract(?3, '$.result'), json_extract(?3, '$.swept'),"
+                  " json_extract(?3, '$.effects'), ?5) ON CONFLICT DO NOTHING",
+                  survey->key, test->condition_label, results_text_string(&text), test->pause_ns,
+                  survey->tests->count);
+    results_text_release(&text);
+    append(survey, test);
+    return survey->database.code;
 }
 
 // --- reading -------------------------------------------------------------------------------------
@@ -218,8 +245,7 @@ static int read_effects(struct survey *survey, const char *json, struct survey_t
         "SELECT e.key, e.value ->> 'runs', e.value ->> 'is_harm', m.key, m.value ->> 'before',"
         " m.value ->> 'after', m.value ->> 'state', m.value ->> 'is_identical',"
         " m.value ->> 'change_ppm', m.value ->> 'low_ppm', m.value ->> 'high_ppm'"
-        " FROM json_each(?, '$.effects') AS e, json_each(iif(e.type = 'object', e.value, '{}')) AS "
-        "m"
+        " FROM json_each(?) AS e, json_each(iif(e.type = 'object', e.value, '{}')) AS m"
         " WHERE m.type = 'object'");
     results_statement_text(&s, json);
     while (results_statement_row(&s)) {
@@ -235,8 +261,7 @@ static int read_effects(struct survey *survey, const char *json, struct survey_t
 static int read_values(struct survey *survey, const char *json, struct survey_test *test)
 {
     struct results_statement s;
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT key, value FROM json_each(?, '$.values')");
+    results_statement_init(&s, survey->database.connection, "SELECT key, value FROM json_each(?)");
     results_statement_text(&s, json);
     while (test->n_values < SCENARIO_SWEEP_AXES_MAX && results_statement_row(&s)) {
         test->values[test->n_values].path = survey_column(survey, &s, 0);
@@ -248,36 +273,36 @@ static int read_values(struct survey *survey, const char *json, struct survey_te
 static int read_test(struct survey *survey, sqlite3_stmt *row)
 {
     struct survey_test test = {.swept = scenario_failure_find(results_column_text(row, 3)),
-                               .pause_ns = sqlite3_column_int64(row, 4)};
+                               .pause_ns = sqlite3_column_int64(row, 4),
+                               .condition_label = survey_copy(survey, results_column_text(row, 5))};
     while (test.result < SURVEY_TEST_RESULTS &&
            strcmp(result_names[test.result], results_column_text(row, 2)) != 0) {
         test.result++;
     }
-    if (test.result == SURVEY_TEST_RESULTS || test.swept == SCENARIO_FAILURE_COUNT ||
-        survey->tests->count == SURVEY_TESTS_MAX) {
+    if (test.result == SURVEY_TEST_RESULTS || test.swept == SCENARIO_FAILURE_COUNT) {
         return SQLITE_CORRUPT;
     }
     int code = read_values(survey, results_column_text(row, 1), &test);
-    code = code == SQLITE_OK ? read_effects(survey, results_column_text(row, 1), &test) : code;
-    survey->tests->list[survey->tests->count++] = test;
+    code = code == SQLITE_OK ? read_effects(survey, results_column_text(row, 6), &test) : code;
+    append(survey, &test);
     return code;
 }
 
 int survey_load_tests(struct survey *survey)
 {
     struct results_statement s;
-    // A sensitivity sweep recommends nothing, and the list is large.
+    // A sensitivity sweep recommends nothing.
     if (!survey->is_sweep || survey->is_sensitivity) {
         return SQLITE_OK;
     }
     survey->tests = SURVEY_NEW(survey, struct survey_tests, 1);
     survey->tests->command = "";
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.command', value,"
-                           " value ->> 'result', value ->> 'swept', value ->> 'pause_ns' FROM sweep"
-                           " LEFT JOIN json_each(" RESULTS_SWEEP_DEFINITION_SQL
-                           ", '$.origin.tests')"
-                           " ON type = 'object' WHERE sweep_key = ?");
+    results_statement_init(
+        &s, survey->database.connection,
+        "SELECT json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.command'),"
+        " tested_values, result, swept, pause_ns, condition_label, effects"
+        " FROM sweep LEFT JOIN harm_test USING (sweep_key) WHERE sweep_key = ?"
+        " ORDER BY n, tested_values, pause_ns, result, condition_label, effects");
     results_statement_text(&s, survey->key);
     while (results_statement_row(&s)) {
         survey->tests->command = survey_column(survey, &s, 0);

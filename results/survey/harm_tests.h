@@ -2,15 +2,13 @@
 //
 // The tests for harm of a sweep. Its own runs have one type of failure, so the values that it would
 // recommend are compared with the current ones under the other types. The results are stored in the
-// sweep's origin, which is no part of the content hash.
+// table harm_test, which is no part of the content hash.
 #ifndef RECOUP_RESULTS_SURVEY_HARM_TESTS_H
 #define RECOUP_RESULTS_SURVEY_HARM_TESTS_H
 
 #include "results/statistics/claim.h"
 #include "results/survey/survey.h"
 #include "util/json.h"
-
-#define SURVEY_TESTS_MAX 32u
 
 enum survey_test_result {
     SURVEY_TEST_PASSED,   // the values may be pasted; any harm is their justified cost
@@ -33,6 +31,7 @@ struct survey_effect {
 
 struct survey_test {
     enum survey_test_result result;
+    const char *condition_label;                        // under which it ran
     struct survey_with values[SCENARIO_SWEEP_AXES_MAX]; // by the paths of their axes
     uint32_t n_values;
     enum scenario_failure_type swept; // under which the values have their gain
@@ -41,7 +40,7 @@ struct survey_test {
 };
 
 struct survey_tests { // shared by a survey, its conditions and its pools
-    struct survey_test list[SURVEY_TESTS_MAX];
+    struct survey_test *list;
     uint32_t count;
     const char *command; // that runs the tests, without --db; "" for a sweep of an earlier release
 };
@@ -49,7 +48,8 @@ struct survey_tests { // shared by a survey, its conditions and its pools
 // The effect that a comparison shows.
 struct survey_effect survey_effect_of(const struct results_comparison *comparison, bool is_harm);
 
-// Notes the command that runs the tests, in the survey and in its database. Returns a SQLite code.
+// Discards earlier tests and notes the command that runs them, in the survey and in its database.
+// Returns a SQLite code.
 int survey_begin_tests(struct survey *survey, const char *command);
 // Adds a test, whose texts the survey must own, in both places. Returns a SQLite code.
 int survey_add_test(struct survey *survey, const struct survey_test *test);
@@ -59,6 +59,8 @@ bool survey_has_tests(const struct survey *survey);
 // Whether a point has all values of a test.
 bool survey_test_covers(const struct survey_test *test, const struct survey *survey,
                         const struct survey_point *point);
+// Whether a test ran under the condition of a point, so that its figures apply there.
+bool survey_test_ran_under(const struct survey_test *test, const struct survey_point *point);
 // Whether a test has a value of this axis.
 bool survey_test_has_axis(const struct survey_test *test, const struct survey_axis *axis);
 // The first test with this result that covers a point; or NULL. `point` NULL stands for any.

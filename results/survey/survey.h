@@ -117,6 +117,7 @@ struct survey_point {
     const uint32_t *values;          // per axis an index into its values; SURVEY_NONE: none
     struct survey_setting *settings; // per axis
     uint32_t condition;              // index in the whole survey's `conditions`
+    const char *condition_label;     // as in table `point_origin`; NULL for a pooled point
     // It has the values that the scenario has under this condition, without and with the fixes.
     bool is_current, is_fixed;
     bool has_own_condition;

@@ -116,6 +116,16 @@ class Harm(Case):
         self.assertEqual(pasted(self.result()), {})
         self.user.run('merge', 'other.db', 'study.db')
 
+    def test_a_merge_keeps_the_tests_in_any_order(self):
+        self.sweep_file({SESSION: '20 s, 60 s'}, runs=20)
+        whole = self.result()
+        self.assertEqual(results(whole), [('harmful', '20 s')])
+        self.user.run('sweep', 'study.yaml', '--shard=1/2', '--db=part.db')
+        for files in (('a.db', 'part.db', 'study.db'), ('b.db', 'study.db', 'part.db'),
+                      ('part.db', 'study.db'), ('study.db', 'a.db')):
+            self.user.run('merge', *files)
+            self.assertEqual(self.user.json('recommend', files[0]), whole, files)
+
     def test_an_objective_says_how_to_test(self):
         self.sweep_file({SESSION: '20 s, 60 s', 'min-pause': '10 s, 3 min'})
         self.assertIn('Not recommended: session-timeout 20 s',
