@@ -7,8 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/guard.h"
-#include "advisor/advise/tuning.h"
+#include "advisor/advise/sweep_steps.h"
 #include "campaigns/pool/pool.h"
 #include "cli/output.h"
 #include "cli/sweep_input.h"
@@ -220,26 +219,31 @@ static void describe_limits(const struct sweep_command *c, const struct scenario
     }
 }
 
-// Every invocation tests again, because it can have other runs or another JobManager pause.
-static int test_for_harm(struct sweep_command *c, struct survey *survey, struct study *study)
+// Varied configurations run as written.
+static bool has_advised_fixes(const struct sweep_command *c)
+{
+    bool has_fixes = c->sweeper.job != NULL;
+
+    for (uint32_t a = 0; a < c->sweep.n_axes; a++) {
+        has_fixes &= strcmp(c->sweep.axes[a].path, SCENARIO_SWEEP_CONFIG_AXIS) != 0;
+    }
+    return has_fixes;
+}
+
+static int conclude(struct sweep_command *c, struct survey *survey, struct study *study)
 {
     struct results_text command = {0};
 
-    if (survey->tests == NULL) {
-        return 0;
-    }
     // The command stays in the database, which may be read on another machine.
     cli_command_resume(&command, &(struct cli_program){.name = "recoup"}, c->arguments, false);
-    const bool had_tests = survey->tests->count > 0;
-    int code = survey_begin_tests(survey, results_text_string(&command));
-
+    struct advice_sweep steps = {.sweep = &c->sweep,
+                                 .advice = has_advised_fixes(c) ? &c->advice : NULL,
+                                 .input = cli_advisor_input(&c->advisor),
+                                 .command = results_text_string(&command)};
+    int code = advice_conclude_sweep(&steps, survey, study);
+    c->advice.job.status = steps.status;
     results_text_release(&command);
-    code = code == 0 && had_tests ? study_decide_again(study) : code;
-    if (code != 0 || c->sweeper.job != NULL) {
-        return code == 0 ? advice_adopt_tuning(&c->advice, survey, study) : code;
-    }
-    return advice_guard_sweep_file(&c->sweep, cli_advisor_input(&c->advisor), survey, study,
-                                   &c->advice.job.status);
+    return code;
 }
 
 static int describe_results(void *context, struct survey *survey, struct study *study)
@@ -249,11 +253,8 @@ static int describe_results(void *context, struct survey *survey, struct study *
     struct results_style style;
     struct results_page page;
     struct tradeoff_changes changes = {0};
-    int code = test_for_harm(c, survey, study);
+    int code = conclude(c, survey, study);
 
-    if (code == 0 && c->advice.with_held.n_findings > 0) {
-        code = survey_note_held_fixes(survey);
-    }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         c->misses_bound = c->misses_bound || survey_misses_bound(&survey->points[i]);
     }

@@ -10,9 +10,7 @@
 // until one passes. The tests are added to the survey, and `study` is decided again. Returns a
 // SQLite code; other errors go to the status of the advice's job.
 int advice_guard_choice(struct advice *advice, struct survey *survey, struct study *study);
-// The same for a sweep file, whose scenario becomes the job. `input` supplies the means to make
-// runs. If that scenario is not valid without the axes, nothing is tested.
-int advice_guard_sweep_file(const struct scenario_sweep *sweep, struct advise_input input,
-                            struct survey *survey, struct study *study, enum advise_status *status);
+// Whether the answer of a study has options that await this test.
+bool advice_must_guard(const struct study *study);
 
 #endif

@@ -64,8 +64,10 @@ static int add_choice(const struct advice *advice, const struct study *study,
                : SQLITE_OK;
 }
 
-int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct study *study)
+// Adds the choice of the sweep to the plan, once it has passed the test for harm.
+static int adopt(void *context, struct survey *survey, struct study *study)
 {
+    struct advice *advice = context;
     struct hazard_report first_choice = {0};
     int code = add_choice(advice, study, &first_choice);
     code = code == SQLITE_OK ? advice_guard_choice(advice, survey, study) : code;
@@ -82,11 +84,6 @@ int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct stu
     }
     hazard_report_release(&first_choice);
     return code;
-}
-
-static int adopt(void *advice, struct survey *survey, struct study *study)
-{
-    return advice_adopt_tuning(advice, survey, study);
 }
 
 void advice_tune(struct advice *advice)

@@ -6,9 +6,6 @@
 
 #include "advisor/advise/advice.h"
 
-// Adds the choice of the advice's sweep to the plan, once it has passed advice_guard_choice.
-// Returns a SQLite code; other errors go to the status of the advice's job.
-int advice_adopt_tuning(struct advice *advice, struct survey *survey, struct study *study);
 // Runs the default sweep and adopts its result. Does nothing unless the input asks for tuning and
 // the plan leaves the job with recovery.
 void advice_tune(struct advice *advice);

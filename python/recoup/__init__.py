@@ -34,7 +34,7 @@ __all__ = ['InvalidInput', 'RecoupError', 'Sweep', 'advise', 'frame', 'program',
            'sweep']
 
 # The first version of the result database that has all columns of the view v_setting.
-_SETTINGS_VERSION = 10
+_SETTINGS_VERSION = 11
 
 
 class Sweep(NamedTuple):
@@ -162,7 +162,7 @@ def _has_settings(file: sqlite3.Connection) -> bool:
     ((version,),) = file.execute('PRAGMA user_version')
     return version >= _SETTINGS_VERSION and not file.execute(
         "SELECT 1 FROM point JOIN sweep ON sweep.id = sweep_id WHERE kind = 'sweep'"
-        ' AND point.id NOT IN (SELECT point_id FROM point_role WHERE is_on_front IS NOT NULL)'
+        ' AND point.id NOT IN (SELECT point_id FROM point_role WHERE status IS NOT NULL)'
     ).fetchone()
 
 

@@ -27,15 +27,21 @@ static void write_origins(const struct results_plan *plan, struct results_databa
 {
     const struct scenario_sweep *sweep = plan->sweep;
 
-    struct results_statement s =
-        RESULTS_PREPARE(database, "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL)");
+    struct results_statement s = RESULTS_PREPARE(
+        database, "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL, ?)");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         uint32_t condition = sweep->points[p].condition;
+        uint64_t current_axes = 0;
+
+        for (uint32_t a = 0; a < sweep->n_axes; a++) {
+            const uint32_t own = sweep->conditions[condition].own_values[a];
+            current_axes |= (uint64_t)(sweep->points[p].values[a] == own) << a;
+        }
 
         if (plan->point_ids[p] != 0) {
             RESULTS_EXECUTE(&s, plan->point_ids[p], p == sweep->conditions[condition].current_point,
                             p == sweep->conditions[condition].fixed_point,
-                            condition == sweep->own_condition);
+                            condition == sweep->own_condition, current_axes);
         }
     }
     results_statement_release(&s);

@@ -40,8 +40,8 @@ static const char *const copy_conditions[] = {
     "UPDATE main.axis SET role = o.role FROM newer JOIN source.axis AS o ON o.sweep_id = there"
     " WHERE axis.sweep_id = here AND axis.n = o.n",
     "INSERT INTO point_origin SELECT m.here, o.is_current, o.is_fixed, o.is_own_condition,"
-    " o.condition_label FROM source.point_origin AS o JOIN point_map AS m ON m.there = o.point_id "
-    "WHERE true"
+    " o.condition_label, o.current_axes FROM source.point_origin AS o"
+    " JOIN point_map AS m ON m.there = o.point_id WHERE true"
     " ON CONFLICT DO UPDATE SET is_current = excluded.is_current, is_fixed = excluded.is_fixed,"
     " is_own_condition = excluded.is_own_condition, condition_label = excluded.condition_label"
     " WHERE (SELECT sweep_id FROM main.point"
@@ -58,7 +58,42 @@ static const char *const copy_conditions[] = {
 // What any part has found holds for the whole, in whichever order the parts come.
 static const char *const copy_findings[] = {
     "INSERT INTO main.harm_test SELECT * FROM source.harm_test WHERE true"
-    " ON CONFLICT DO UPDATE SET n = min(n, excluded.n)"};
+    " ON CONFLICT DO UPDATE SET n = min(n, excluded.n)",
+    "INSERT INTO main.known_issue SELECT here, rule, is_withheld FROM source.known_issue"
+    " JOIN point_map ON there = point_id WHERE true"
+    " ON CONFLICT DO UPDATE SET is_withheld = max(is_withheld, excluded.is_withheld)"};
+
+// How much the decision of the sweep `s` in a file rests on: its runs, and then its tests.
+#define EVIDENCE_SQL(file, s)                                                                      \
+    "((SELECT total(judged_runs) FROM " file ".point_role JOIN " file ".point ON id = point_id"    \
+    " WHERE sweep_id = " s ".id),"                                                                 \
+    " (SELECT count(*) FROM " file ".harm_test WHERE sweep_key = " s ".sweep_key))"
+#define THEIR_EVIDENCE_SQL EVIDENCE_SQL("source", "o")
+#define OWN_EVIDENCE_SQL EVIDENCE_SQL("main", "h")
+#define HERE_SQL(column) "(SELECT here FROM point_map WHERE there = " column ")"
+#define LEAST_SQL HERE_SQL("least_point_id")
+#define RECOMMENDED_SQL HERE_SQL("recommended_point_id")
+#define CENTER_SQL HERE_SQL("center_point_id")
+
+// A sweep of an earlier release keeps its decision, which today's rule need not repeat.
+static const char *const copy_decisions[] = {
+    "CREATE TEMP TABLE decided AS WITH better AS MATERIALIZED (SELECT o.id FROM source.sweep AS o"
+    "  JOIN main.sweep AS h USING (sweep_key) WHERE " THEIR_EVIDENCE_SQL " > " OWN_EVIDENCE_SQL ")"
+    " SELECT here, there FROM point_map JOIN source.point ON id = there WHERE sweep_id IN better",
+    "DELETE FROM main.decision WHERE point_id IN (SELECT here FROM decided)",
+    "DELETE FROM main.step WHERE point_id IN (SELECT here FROM decided)",
+    "INSERT OR REPLACE INTO main.point_role(point_id, is_current, is_recommended, is_stopped,"
+    " verdict, rule, is_common, judged_runs) SELECT here, is_current, is_recommended, is_stopped,"
+    " verdict, rule, is_common, judged_runs"
+    " FROM source.point_role JOIN decided ON there = point_id",
+    "INSERT INTO main.decision SELECT here, " LEAST_SQL
+    ", verdict, new_seeds, status, " RECOMMENDED_SQL ", changed_axes, blocker"
+    " FROM source.decision JOIN decided ON there = point_id"
+    " WHERE least_point_id IN (SELECT there FROM decided)",
+    "INSERT INTO main.step SELECT here, axis_n, " CENTER_SQL ", runs"
+    " FROM source.step JOIN decided ON there = point_id"
+    " WHERE center_point_id IN (SELECT there FROM decided)",
+    "DROP TABLE temp.decided"};
 
 static const char *const copy_details[] = {
     "CREATE UNIQUE INDEX temp.run_map_there ON run_map(there)",
@@ -132,6 +167,7 @@ static void copy_all(struct results_database *database, struct results_merge_cou
 {
     execute_all(database, copy_origin, sizeof(copy_origin) / sizeof(copy_origin[0]));
     execute_all(database, copy_conditions, sizeof(copy_conditions) / sizeof(copy_conditions[0]));
+    execute_all(database, copy_decisions, sizeof(copy_decisions) / sizeof(copy_decisions[0]));
     execute_all(database, copy_findings, sizeof(copy_findings) / sizeof(copy_findings[0]));
     copy_runs(database, counts);
     execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]));

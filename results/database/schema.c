@@ -264,7 +264,17 @@ void results_schema_recommendations(struct results_text *sql)
                           "  result TEXT NOT NULL, swept TEXT NOT NULL, effects TEXT NOT NULL,"
                           "  n INTEGER NOT NULL,"
                           "  PRIMARY KEY(sweep_key, condition_label, tested_values, pause_ns,"
-                          "    result, effects)) STRICT;\n");
+                          "    result, effects)) STRICT;\n"
+                          "CREATE TABLE known_issue("
+                          "  point_id INTEGER NOT NULL, rule TEXT NOT NULL,"
+                          "  is_withheld INTEGER NOT NULL, PRIMARY KEY(point_id, rule))"
+                          "  STRICT, WITHOUT ROWID;\n"
+                          "ALTER TABLE point_origin ADD COLUMN current_axes INTEGER;"
+                          "ALTER TABLE point_role ADD COLUMN status TEXT;"
+                          "ALTER TABLE decision ADD COLUMN status TEXT;"
+                          "ALTER TABLE decision ADD COLUMN recommended_point_id INTEGER;"
+                          "ALTER TABLE decision ADD COLUMN changed_axes INTEGER;"
+                          "ALTER TABLE decision ADD COLUMN blocker TEXT;\n");
 }
 
 // `is_usual` is survey_exports_usual_io.
@@ -287,7 +297,7 @@ void results_schema_settings(struct results_text *sql, const char *columns)
         "    lost_change_high_percent, point_role.verdict, point_role.reason, is_common,"
         "    condition_label, avg(io_faultless_event_store_bytes) AS faultless_bytes,"
         "    avg(io_faultless_server_requests) AS faultless_requests,"
-        "    lost_change_state, is_on_front"
+        "    lost_change_state, is_on_front, point_role.status"
         "  FROM point JOIN kind ON kind.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",

@@ -18,7 +18,8 @@
 #define FIGURE_CONDITIONS_MAX 4u // that the trade-off chart shows together
 #define FIGURE_PARETO_CAPTION "Lower left is better."
 
-enum figure_verdict { FIGURE_PERMITTED, FIGURE_RECOMMENDED, FIGURE_RULED_OUT }; // as in the tables
+// As in the tables.
+enum figure_verdict { FIGURE_PERMITTED, FIGURE_RECOMMENDED, FIGURE_UNTESTED, FIGURE_RULED_OUT };
 
 // What the figures emphasize. Points are indices in the whole survey, and all but `centers` and
 // `verdicts` belong to one condition.

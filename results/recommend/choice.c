@@ -27,9 +27,31 @@ static uint32_t point_of(const struct choice *c, uint32_t row)
     return row != SURVEY_NONE ? (uint32_t)(c->rows[row].point - c->survey->points) : SURVEY_NONE;
 }
 
+// A finding of harm holds under every condition. Up to 0.9.0, a sweep noted only one harmful point.
 static bool is_harmful(const struct survey *survey, const struct survey_point *point)
 {
-    return survey_find_test(survey, point, SURVEY_TEST_HARMFUL) != NULL;
+    return !point->is_fixed && (point - survey->points == survey->rejected ||
+                                survey_find_test(survey, point, SURVEY_TEST_HARMFUL) != NULL);
+}
+
+static bool changes_timeout(const struct survey *survey, const struct survey_point *point)
+{
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (survey->axes[a].is_timeout &&
+            point->values[a] != survey->points[survey->fixed].values[a]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether the tests for harm keep a point from being chosen, even if they did not reach it.
+static bool is_ruled_out(const struct survey *survey, const struct survey_point *point)
+{
+    return is_harmful(survey, point) ||
+           (survey->fixed != SURVEY_NONE && !point->is_fixed &&
+            (survey_find_test(survey, NULL, SURVEY_TEST_GAVE_UP) != NULL ||
+             (survey->rejected != SURVEY_NONE && changes_timeout(survey, point))));
 }
 
 // Collects the points of an axis or of the grid. The current row has the center's other values.
@@ -62,6 +84,19 @@ static void begin(struct choice *c, const struct tradeoff *t, uint32_t axis)
             (fixed != NULL && axis != ALL_AXES && point->values[axis] == fixed->values[axis])) {
             c->table.current = row;
         }
+    }
+}
+
+// The steps of a search come before its tests, so only the whole grid takes these into account. If
+// they leave no row and there is no current one, the recommendation omits the harmful values.
+static void exclude_harm(struct choice *c)
+{
+    bool has_other = c->table.current != SURVEY_NONE;
+    for (uint32_t row = 0; row < c->table.n_rows; row++) {
+        has_other |= !c->rows[row].has_issue && !is_ruled_out(c->survey, c->rows[row].point);
+    }
+    for (uint32_t row = 0; has_other && row < c->table.n_rows; row++) {
+        c->rows[row].has_issue |= is_ruled_out(c->survey, c->rows[row].point);
     }
 }
 
@@ -109,7 +144,9 @@ static void store_grades(const struct choice *c, struct tradeoff *t)
 {
     for (uint32_t row = 0; t->rows != NULL && row < c->table.n_rows; row++) {
         enum tradeoff_grade grade = c->decision.grades[row];
-        if (row == c->decision.best_guess) {
+        if (is_harmful(c->survey, c->rows[row].point)) {
+            grade = TRADEOFF_OVERRULED;
+        } else if (row == c->decision.best_guess) {
             grade = TRADEOFF_BEST_GUESS;
         } else if (grade == TRADEOFF_NOT_COMPARED && c->slows_job[row]) {
             grade = TRADEOFF_SLOWS_JOB;
@@ -167,37 +204,40 @@ static uint32_t check_path_end(const struct choice *grid, struct tradeoff *t)
     return SURVEY_NONE;
 }
 
-static enum tradeoff_verdict find_verdict(const struct tradeoff *t, bool is_tie)
+static enum tradeoff_verdict find_verdict(const struct tradeoff *t)
 {
     if (t->balanced == SURVEY_NONE) {
         return t->least == SURVEY_NONE ? TRADEOFF_ALL_FLAGGED : TRADEOFF_HARMFUL;
     }
     if (t->balanced != t->survey->fixed) {
-        return is_tie ? TRADEOFF_KEEP : TRADEOFF_UNCONFIRMED;
+        return TRADEOFF_UNCONFIRMED;
     }
-    for (uint32_t i = 0; i < t->survey->n_points; i++) {
-        if (t->rows[i].grade == TRADEOFF_BEST_GUESS) {
-            return TRADEOFF_UNCLEAR;
-        }
+    enum tradeoff_verdict verdict = TRADEOFF_KEEP;
+    for (uint32_t i = 0; verdict != TRADEOFF_REFUTED && i < t->survey->n_points; i++) {
+        verdict = t->rows[i].grade == TRADEOFF_OVERRULED    ? TRADEOFF_REFUTED
+                  : t->rows[i].grade == TRADEOFF_BEST_GUESS ? TRADEOFF_UNCLEAR
+                                                            : verdict;
     }
-    return TRADEOFF_KEEP;
+    return verdict;
 }
 
 static int choose(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     struct choice grid;
+    const bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
     begin(&grid, t, ALL_AXES);
+    exclude_harm(&grid);
     int code = decide(&grid);
     t->least = point_of(&grid, grid.decision.least);
-    if (code == SQLITE_OK && survey->is_stepwise && survey->fixed != SURVEY_NONE) {
-        code = follow_path(t);
+    code = code == SQLITE_OK && has_steps ? follow_path(t) : code;
+    if (has_steps && !is_ruled_out(survey, &survey->points[t->path.end])) {
         t->balanced = check_path_end(&grid, t);
     } else {
         store_grades(&grid, t);
         t->balanced = point_of(&grid, grid.decision.recommended);
     }
-    t->verdict = find_verdict(t, grid.decision.is_tie);
+    t->verdict = find_verdict(t);
     release(&grid);
     // Without a recommendation, the tables still need a point to be built around.
     if (t->verdict == TRADEOFF_ALL_FLAGGED) {
@@ -301,88 +341,6 @@ static bool loses_as_little(const struct survey_point *point, const struct surve
                (1 + DECISION_UNSEEN_SHARE) * least->all[SURVEY_LOST_WORK].mean;
 }
 
-static bool changes_timeout(const struct survey *survey, const struct survey_point *point)
-{
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (survey->axes[a].is_timeout &&
-            point->values[a] != survey->points[survey->fixed].values[a]) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// Up to 0.9.0, a sweep noted only one point that did harm after another type of failure. It then
-// chose again, without changing a timeout.
-static int choose_without_timeouts(struct tradeoff *t)
-{
-    const struct survey *survey = t->survey;
-    struct choice grid;
-    begin(&grid, t, ALL_AXES);
-    for (uint32_t row = 0; row < grid.table.n_rows; row++) {
-        grid.rows[row].has_issue |= changes_timeout(survey, grid.rows[row].point);
-    }
-    int code = decide(&grid);
-    uint32_t point = point_of(&grid, grid.decision.recommended);
-    if (point == SURVEY_NONE || point == survey->fixed || point == survey->rejected) {
-        withdraw_change(t, TRADEOFF_REFUTED);
-    } else {
-        store_grades(&grid, t);
-        t->balanced = point;
-    }
-    t->rows[survey->rejected].grade = TRADEOFF_OVERRULED;
-    release(&grid);
-    return code;
-}
-
-// The tables of a stepwise sweep stay those of its path, but the next best point can be in any.
-static int choose_without_harm(struct tradeoff *t)
-{
-    const struct survey *survey = t->survey;
-    struct choice grid;
-    begin(&grid, t, ALL_AXES);
-    for (uint32_t row = 0; row < grid.table.n_rows; row++) {
-        grid.rows[row].has_issue |= is_harmful(survey, grid.rows[row].point);
-    }
-    int code = decide(&grid);
-    const uint32_t point = point_of(&grid, grid.decision.recommended);
-    store_grades(&grid, t);
-    t->n_new_seeds = 0;
-    if (point != SURVEY_NONE && point != survey->fixed) {
-        t->balanced = point;
-        t->verdict = TRADEOFF_UNCONFIRMED;
-    } else if (survey->fixed != SURVEY_NONE) {
-        withdraw_change(t, TRADEOFF_REFUTED);
-    } else {
-        t->verdict = TRADEOFF_KEEP;
-    }
-    release(&grid);
-    return code;
-}
-
-// Without the current values, TRADEOFF_KEEP recommends no point.
-static int apply_tests(struct tradeoff *t)
-{
-    const struct survey *survey = t->survey;
-    const bool changes = t->verdict == TRADEOFF_UNCONFIRMED || t->verdict == TRADEOFF_CONFIRMED;
-    const bool has_given_up = survey_find_test(survey, NULL, SURVEY_TEST_GAVE_UP) != NULL;
-    int code = changes && is_harmful(survey, &survey->points[t->balanced]) ? choose_without_harm(t)
-                                                                           : SQLITE_OK;
-    if (changes && survey->fixed == SURVEY_NONE &&
-        (has_given_up || survey_find_test(survey, NULL, SURVEY_TEST_NO_GAIN) != NULL)) {
-        t->verdict = TRADEOFF_KEEP;
-        t->rows[t->balanced].grade = TRADEOFF_OVERRULED;
-    } else if (changes && has_given_up && t->balanced != survey->fixed) {
-        withdraw_change(t, TRADEOFF_REFUTED);
-    }
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        if (i != survey->fixed && is_harmful(survey, &survey->points[i])) {
-            t->rows[i].grade = TRADEOFF_OVERRULED;
-        }
-    }
-    return code;
-}
-
 int choice_make(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
@@ -392,17 +350,11 @@ int choice_make(struct tradeoff *t)
     }
     code = choose(t);
     tradeoff_check_runs(t);
-    if (t->verdict == TRADEOFF_UNCONFIRMED && survey->fixed != SURVEY_NONE) {
-        if (survey->is_stepwise) {
-            confirm(t);
-        }
-        if (code == SQLITE_OK && !survey->is_stepwise && survey->rejected != SURVEY_NONE) {
-            code = choose_without_timeouts(t);
-        } else if (tradeoff_is_conclusive(t) && t->balanced == survey->rejected) {
-            withdraw_change(t, TRADEOFF_REFUTED);
-        }
+    // Only the end of the path has runs with new seeds.
+    if (t->verdict == TRADEOFF_UNCONFIRMED && survey->is_stepwise && survey->fixed != SURVEY_NONE &&
+        t->balanced == t->path.end) {
+        confirm(t);
     }
-    code = code == SQLITE_OK ? apply_tests(t) : code;
     if (tradeoff_is_conclusive(t) &&
         loses_as_little(&survey->points[t->balanced], &survey->points[t->least])) {
         t->least = t->balanced;

@@ -464,41 +464,9 @@ static uint32_t choose_lasting_change(struct judge *j, enum tradeoff_grade *grad
 
 // --- the whole -----------------------------------------------------------------------------------
 
-static bool looks_equal(double a, double b)
-{
-    return fabs(a - b) <= DECISION_UNSEEN_SHARE * fabs(b);
-}
-
-// Less I/O is a reason to prefer a row, except among timeouts.
-static bool are_tied(const struct judge *j, uint32_t chosen, uint32_t other)
-{
-    const struct score *x = &j->scores[chosen];
-    const struct score *y = &j->scores[other];
-    if (differ_only_in_timeouts(j, chosen, other)) {
-        return !is_clearly_less(point_of(j, chosen), point_of(j, other), SURVEY_LOST_WORK);
-    }
-    return looks_equal(x->lost_ns, y->lost_ns) && looks_equal(x->delay_ns, y->delay_ns) &&
-           looks_equal(x->bytes, y->bytes) && looks_equal(x->requests, y->requests);
-}
-
 static bool is_permitted(enum tradeoff_grade grade)
 {
     return grade == TRADEOFF_EQUALLY_GOOD || grade == TRADEOFF_MORE_LOST_WORK;
-}
-
-static bool ties_with_all(const struct judge *j, const enum tradeoff_grade *grades, uint32_t chosen)
-{
-    bool has_rival = false;
-    for (uint32_t row = 0; row < j->table->n_rows; row++) {
-        if (row == chosen || grades[row] == TRADEOFF_NOT_COMPARED) {
-            continue;
-        }
-        if (!is_permitted(grades[row]) || !are_tied(j, chosen, row)) {
-            return false;
-        }
-        has_rival = true;
-    }
-    return has_rival;
 }
 
 static int rank(const struct judge *j, uint32_t a, uint32_t b)
@@ -550,7 +518,6 @@ static void judge_table(struct judge *j, const struct decision_table *table, str
         bool is_clear = has_clear_gain(j, d->grades, chosen);
         d->recommended = is_clear ? chosen : table->current;
         d->best_guess = is_clear ? SURVEY_NONE : chosen;
-        d->is_tie = table->current == SURVEY_NONE && ties_with_all(j, d->grades, chosen);
     }
 }
 

@@ -31,7 +31,6 @@ struct decision {
     uint32_t recommended;
     uint32_t best_guess; // it would be recommended if its gain were clear
     uint32_t least;      // the row without an issue that ends badly least often and loses the least
-    bool is_tie;         // there is no current row, and the runs give no reason to prefer any
     // By row. The recommended row and the best guess have the grades that they were compared by.
     enum tradeoff_grade *grades;
     bool *is_unreliable; // by row: it ends badly mostly, or clearly more often than another

@@ -35,6 +35,10 @@ int selection_follow_path(const struct survey *survey, struct tradeoff_path *pat
 // The known issue that rejects a point's value of an axis in a sweep up to 0.8.0, or NULL.
 const struct hazard *selection_rule_against_value(const struct survey *survey,
                                                   const struct survey_point *point, uint32_t axis);
+// Whether a sweep up to 0.10.0 lacks the current values, and found a tie or no gain.
+bool selection_has_no_best(const struct tradeoff *t);
+// Which of a set of axes such a sweep pastes. Clears `is_exact` if its test left one out.
+uint64_t selection_find_pasted_axes(const struct tradeoff *t, uint64_t axes, bool *is_exact);
 // Whether two points differ, and only in timeouts.
 bool selection_differ_in_timeouts(const struct survey *survey, uint32_t a, uint32_t b);
 

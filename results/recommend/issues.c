@@ -1,82 +1,79 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The known issues that have a fix, and hit the current or the recommended point of a sweep.
+#include <sqlite3.h>
 #include <stdlib.h>
 
 #include "flink/hazards/print.h"
 #include "results/recommend/original.h"
 #include "results/recommend/tradeoff.h"
 #include "results/survey/harm_tests.h"
-#include "util/array.h"
-#include "util/sort.h"
+#include "util/allocate.h"
 
-// Leftover files cost only disk space, and a late flush has a fix of its own.
-static uint32_t count_hits(const struct survey_point *point, enum model_root_cause root)
+// Only the user's files show whether a rule was suppressed in such a sweep.
+static int keep_open_in_earlier_sweep(struct survey_issues *issues, const struct survey *survey,
+                                      const struct survey_point *point)
 {
-    uint32_t runs = (uint32_t)point->outcomes.causes.runs[root];
-    for (uint32_t i = 0; root != MODEL_ROOT_LEFT_OVERS && i < point->n_violations; i++) {
-        const struct results_violation *violation = &point->violations[i];
-        if (violation->root == root && !results_is_late_flush(root, violation->invariant) &&
-            violation->runs > runs) {
-            runs = violation->runs;
-        }
+    struct survey_review review;
+    struct scenario original = {0};
+    int code = survey_review_init(&review, survey, point);
+    code = code == SQLITE_OK ? original_load(survey, &original) : code;
+    if (review.context.scenario == NULL) {
+        issues->count = 0;
     }
-    return runs;
+    survey_keep_open_issues(issues, &review.context);
+    if (original.canonical != NULL) {
+        const struct hazard_context context = hazard_context_of_scenario(&original);
+        survey_keep_open_issues(issues, &context);
+    }
+    for (uint32_t i = 0; i < issues->count; i++) {
+        issues->list[i].is_withheld = survey->tuning > 0;
+    }
+    scenario_release(&original);
+    survey_review_release(&review);
+    return code;
 }
 
-// A fix that is the user's decision, or a suppressed rule, must not stand in the way of tuning.
-static bool find_fix(const struct hazard_context *context, const struct hazard *hazard,
-                     struct hazard_finding *finding)
+int tradeoff_read_issues(const struct survey *survey, uint32_t index, struct survey_issues *issues)
 {
-    const bool is_decision =
-        hazard->is_manual ||
-        ((hazard->harms & HAZARD_HARM_SECOND_COMMIT) != 0 && hazard_forbids_duplicates(context));
-    return !is_decision && hazard_test(context, hazard, finding) &&
-           hazard_finding_is_open(finding) && finding->fix.n_options > 0;
+    const struct survey_point *point = &survey->points[index];
+    *issues = survey_find_hits(point);
+    if (issues->count == 0) {
+        return SQLITE_OK;
+    }
+    return survey_predates_status(survey) ? keep_open_in_earlier_sweep(issues, survey, point)
+                                          : survey_keep_stored_issues(issues, survey, point);
 }
 
-static bool hits_more_runs(const void *a, const void *b, const void *context)
-{
-    (void)context;
-    return ((const struct tradeoff_issue *)a)->runs > ((const struct tradeoff_issue *)b)->runs;
-}
-
-void tradeoff_find_issues(struct tradeoff_changes *changes, const struct tradeoff *tradeoff)
+int tradeoff_find_issues(struct tradeoff_changes *changes, const struct tradeoff *tradeoff)
 {
     const struct survey *survey = tradeoff->survey;
-    const struct survey_point *pasted = &survey->points[tradeoff_pasted_point(tradeoff)];
-    const struct survey_point *current =
-        survey->current != SURVEY_NONE ? &survey->points[survey->current] : pasted;
+    const uint32_t pasted = tradeoff_pasted_point(tradeoff);
+    const uint32_t current = survey->current != SURVEY_NONE ? survey->current : pasted;
+    struct survey_issues before = {0};
+    struct survey_issues after = {0};
     struct hazard_context changed = changes->context;
-    uint32_t capacity = 0;
     changed.applied = &changes->plan;
-    for (enum model_root_cause root = 0; changed.scenario != NULL && root < MODEL_ROOT_COUNT;
-         root++) {
-        const struct hazard *hazard = hazard_of_root(root);
-        const struct survey_point *hit = count_hits(current, root) > 0 ? current : pasted;
-        struct tradeoff_issue issue = {.point = hit, .runs = count_hits(hit, root)};
-        struct hazard_finding remaining;
-        if (hazard == NULL || issue.runs == 0 ||
-            !find_fix(&changes->context, hazard, &issue.finding)) {
-            continue;
-        }
-        issue.is_fixed = !find_fix(&changed, hazard, &remaining);
-        // The advice has already weighed the fixes of a job's sweep.
-        issue.comes_first = !issue.is_fixed && survey->tuning == 0 && count_hits(pasted, root) > 0;
-        UTIL_ARRAY_RESERVE(changes->issues, capacity, changes->n_issues + 1);
-        changes->issues[changes->n_issues++] = issue;
-    }
-    util_sort(changes->issues, changes->n_issues, sizeof(*changes->issues), hits_more_runs, NULL);
-}
-
-const struct tradeoff_issue *tradeoff_first_issue(const struct tradeoff_changes *changes)
-{
-    for (uint32_t i = 0; i < changes->n_issues; i++) {
-        if (changes->issues[i].comes_first) {
-            return &changes->issues[i];
+    int code = tradeoff_read_issues(survey, current, &before);
+    code = code == SQLITE_OK ? tradeoff_read_issues(survey, pasted, &after) : code;
+    struct survey_issues unfixed = before;
+    survey_keep_open_issues(&unfixed, &changed);
+    changes->issues = util_calloc((size_t)before.count + after.count + 1, sizeof(*changes->issues));
+    for (uint32_t i = 0; i < before.count + after.count; i++) {
+        const bool is_current = i < before.count;
+        const struct survey_issue *hit =
+            is_current ? &before.list[i] : &after.list[i - before.count];
+        const struct survey_issue *left = survey_find_issue(&after, hit->rule);
+        if (is_current || survey_find_issue(&before, hit->rule) == NULL) {
+            struct tradeoff_issue *issue = &changes->issues[changes->n_issues++];
+            hazard_remedy(&changes->context, hit->rule, &issue->finding);
+            issue->point = &survey->points[is_current ? current : pasted];
+            issue->runs = hit->runs;
+            issue->is_fixed = left == NULL && survey_find_issue(&unfixed, hit->rule) == NULL;
+            issue->is_open = left != NULL && !left->is_withheld;
         }
     }
-    return NULL;
+    return code;
 }
 
 void tradeoff_issues_json(const struct tradeoff_changes *changes, const struct survey *survey,
@@ -93,7 +90,7 @@ void tradeoff_issues_json(const struct tradeoff_changes *changes, const struct s
         results_json_put_u64(json, "runs", issue->runs);
         hazard_fix_json(&changes->context, &issue->finding.fix, "fix", json);
         results_json_put_bool(json, "is_fix_simulated", issue->is_fixed);
-        results_json_put_bool(json, "comes_first", issue->comes_first);
+        results_json_put_bool(json, "comes_first", issue->is_open);
         results_json_put_string(json, "command", results_text_string(&command));
         results_json_end_object(json);
     }

@@ -17,6 +17,7 @@ bool tradeoff_has_range(const struct tradeoff *tradeoff, uint32_t axis)
     bool stands = tradeoff->verdict == TRADEOFF_KEEP || tradeoff->verdict == TRADEOFF_CONFIRMED ||
                   tradeoff->verdict == TRADEOFF_UNCONFIRMED ||
                   tradeoff->verdict == TRADEOFF_ONE_MOMENT ||
+                  tradeoff->verdict == TRADEOFF_KNOWN_ISSUE ||
                   (tradeoff->verdict == TRADEOFF_UNCLEAR && !selection_is_earlier(survey));
     return stands && values->is_log_setting && !values->is_condition && values->numeric &&
            values->n_values <= SURVEY_GROUPS_MAX && !selection_rule_of(survey)->has_stopped &&

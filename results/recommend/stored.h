@@ -16,7 +16,7 @@ bool recommend_unquote(const char *text, char *value, size_t size);
 void recommend_flink_value(const char *key, const char *text, bool is_sampled,
                            char value[RECOMMEND_TEXT]);
 // Adds a stored option to a fix, placed in the user's files. Of JVM options, only -Xrs is stored,
-// so it is added to those that the files have.
+// so it is added to those that the files have. Without a context, the option has no place.
 void recommend_place_option(const struct hazard_context *context, struct hazard_fix *fix,
                             const struct hazard_option *stored);
 // Reads a member of the sweep's origin: a list of texts, or one text. Returns a SQLite code.

@@ -5,7 +5,9 @@
 
 #include "results/database/definition.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/database/statement.h"
+#include "results/recommend/earlier_rules.h"
 #include "results/recommend/study.h"
 
 #define OF_SWEEP_SQL                                                                               \
@@ -29,7 +31,7 @@ static bool is_current(const struct survey *survey, uint32_t point)
 
 // `survey` is the one in which the point is compared. SQLite stores NAN as NULL.
 static void store_row(struct results_statement *s, const struct survey *survey, uint32_t index,
-                      struct tradeoff_row row, bool is_pasted)
+                      struct tradeoff_row row, enum recommendation_status status)
 {
     const struct survey_point *point = &survey->points[index];
     const struct claim lost = claims_lost_change(survey, index);
@@ -44,7 +46,7 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
                                   ? scenario_failure_info(setup.failure)->word
                                   : "other");
     results_statement_i64(s, is_current(survey, index));
-    results_statement_i64(s, row.grade == TRADEOFF_RECOMMENDED && is_pasted);
+    results_statement_i64(s, row.grade == TRADEOFF_RECOMMENDED);
     results_statement_i64(s, point->is_stopped);
     results_statement_real(s, change.value);
     // The interval is not symmetric, and its margin must not suggest a saving of over 100%.
@@ -59,26 +61,30 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
     results_statement_i64(s, point->n_runs);
     results_statement_text(s, claim_state_name(lost.state));
     results_statement_i64(s, point->front[SURVEY_BYTES] && !survey->is_sensitivity);
-    results_statement_execute(s);
+    RESULTS_EXECUTE(s, recommendation_status_name(status));
     results_text_release(&reason);
 }
 
-static int store_rows(const struct survey *survey, const struct study *study)
+// Without a study, all rows get `status`.
+static int store_rows(const struct survey *survey, const struct study *study,
+                      enum recommendation_status status)
 {
     struct results_statement s;
-    results_statement_init(&s, survey->database.connection,
-                           "INSERT OR REPLACE INTO point_role"
-                           " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?, ?, ?)");
+    results_statement_init(
+        &s, survey->database.connection,
+        "INSERT OR REPLACE INTO point_role"
+        " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?, ?, ?, ?)");
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         const struct survey *part =
             study != NULL ? study_compared_in(study, point->condition) : survey;
         store_row(&s, part, survey_point_index(part, point->id),
-                  study != NULL            ? study_row(study, i)
-                  : survey->is_sensitivity ? tradeoff_sensitivity_row(survey, i)
-                                           : (struct tradeoff_row){0},
-                  study == NULL || !study_has_runs(study, point->condition) ||
-                      !tradeoff_leaves_out_any_axis(&study->tradeoffs[point->condition]));
+                  study != NULL ? study_row(study, i)
+                  : survey->is_sensitivity && status != RECOMMENDATION_FIX_FIRST
+                      ? tradeoff_sensitivity_row(survey, i)
+                      : (struct tradeoff_row){0},
+                  study != NULL ? study->tradeoffs[point->condition].recommendation.status
+                                : status);
     }
     return results_statement_release(&s);
 }
@@ -101,9 +107,16 @@ static int store_tradeoff(const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const struct survey_point *points = survey->points;
-    int code = execute(survey, "INSERT INTO decision VALUES(?2, ?3, ?1, ?4)",
-                       tradeoff_verdict_name(t->verdict),
-                       (int64_t[]){points[t->balanced].id, points[t->least].id, t->n_new_seeds}, 3);
+    const struct sweep_recommendation *r = &t->recommendation;
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection,
+                           "INSERT INTO decision VALUES(?, ?, ?, ?, ?, ?, ?, ?)");
+    RESULTS_EXECUTE(&s, points[t->balanced].id, points[t->least].id,
+                    tradeoff_verdict_name(t->verdict), t->n_new_seeds,
+                    recommendation_status_name(r->status),
+                    results_optional(r->point != SURVEY_NONE, points[t->balanced].id),
+                    r->changed_axes, r->blocker != NULL ? r->blocker->name : NULL);
+    int code = results_statement_release(&s);
     bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
     for (uint32_t a = 0; has_steps && a < survey->n_axes; a++) {
         for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
@@ -118,11 +131,13 @@ static int store_tradeoff(const struct tradeoff *t)
 
 int study_store(const struct survey *survey, const struct study *study)
 {
+    const enum recommendation_status status =
+        study != NULL ? study_status(study) : RECOMMENDATION_NONE;
     int code = execute(survey, "DELETE FROM decision WHERE" OF_SWEEP_SQL, survey->key, NULL, 0);
     code = code == SQLITE_OK
                ? execute(survey, "DELETE FROM step WHERE" OF_SWEEP_SQL, survey->key, NULL, 0)
                : code;
-    code = code == SQLITE_OK ? store_rows(survey, study) : code;
+    code = code == SQLITE_OK ? store_rows(survey, study, status) : code;
     for (uint32_t c = 0; code == SQLITE_OK && study != NULL && c < survey->n_conditions; c++) {
         code = study->has_choice && study_has_runs(study, c) ? store_tradeoff(&study->tradeoffs[c])
                                                              : code;
@@ -135,10 +150,10 @@ int study_store(const struct survey *survey, const struct study *study)
                        &common->members[m]->id, 1);
     }
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
-        code = store_rows(&survey->sensitivities[i], NULL);
+        code = store_rows(&survey->sensitivities[i], NULL, status);
     }
     return code == SQLITE_OK && survey->confirmation != NULL
-               ? store_rows(survey->confirmation, NULL)
+               ? store_rows(survey->confirmation, NULL, status)
                : code;
 }
 
@@ -154,13 +169,17 @@ int study_store_all(struct results_database *database, bool is_missing_only)
                            "SELECT sweep.id FROM sweep JOIN point ON sweep_id = sweep.id"
                            " LEFT JOIN point_role ON point_id = point.id WHERE kind = 'sweep'"
                            " AND " RESULTS_SWEEP_PARENT_SQL " IS NULL GROUP BY sweep.id"
-                           " HAVING NOT ? OR count(is_on_front) = 0");
+                           " HAVING NOT ? OR count(status) = 0");
     results_statement_i64(&s, is_missing_only);
     while (results_statement_row(&s)) {
         struct survey survey;
         struct study study = {0};
         code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
-        code = code == SQLITE_OK && survey.n_runs > 0 ? study_decide(&study, &survey, NULL) : code;
+        if (code == SQLITE_OK && survey.n_runs > 0) {
+            // The rule of 0.8.0 to 0.10.0 survives only in the decisions that it stored.
+            const bool is_kept = survey_predates_status(&survey) && !selection_is_earlier(&survey);
+            code = is_kept ? study_read(&study, &survey) : study_decide(&study, &survey, NULL);
+        }
         s.code = code == SQLITE_OK ? study_store(&survey, survey.n_runs > 0 ? &study : NULL) : code;
         study_release(&study);
         survey_release(&survey);
@@ -174,6 +193,25 @@ int study_store_all(struct results_database *database, bool is_missing_only)
 static uint32_t index_in(const struct survey *survey, sqlite3_stmt *row, int column)
 {
     return survey_point_index(survey, sqlite3_column_int64(row, column));
+}
+
+// Up to 0.10.0, a decision has no status, and the recommendation is built from its other columns.
+static void load_recommendation(struct tradeoff *t, sqlite3_stmt *row)
+{
+    const uint64_t axes = (uint64_t)sqlite3_column_int64(row, 11);
+    const struct hazard *blocker = hazard_find(results_column_text(row, 12));
+    const bool has_known_axes =
+        t->survey->n_axes < SURVEY_AXES_MAX && axes >> t->survey->n_axes == 0;
+    for (enum recommendation_status status = 0; status < RECOMMENDATION_STATUSES; status++) {
+        if (strcmp(recommendation_status_name(status), results_column_text(row, 9)) == 0 &&
+            has_known_axes && (status != RECOMMENDATION_FIX_FIRST || blocker != NULL)) {
+            t->recommendation = (struct sweep_recommendation){.status = status,
+                                                              .point = index_in(t->survey, row, 10),
+                                                              .changed_axes = axes,
+                                                              .blocker = blocker,
+                                                              .is_stored = true};
+        }
+    }
 }
 
 // Returns whether the row has a known verdict and fits the runs. Any other one is decided again.
@@ -193,6 +231,7 @@ static bool load_row(struct tradeoff *t, sqlite3_stmt *row)
             t->balanced = i;
             t->least = index_in(survey, row, 6);
             t->n_new_seeds = (uint32_t)sqlite3_column_int64(row, 7);
+            load_recommendation(t, row);
         }
     }
     uint32_t axis = (uint32_t)sqlite3_column_int64(row, 8);
@@ -209,7 +248,8 @@ int study_load(struct study *study, bool *is_complete, uint32_t *common)
     struct results_statement s;
     prepare(&s, survey,
             "SELECT point.id, point_role.verdict, rule, judged_runs, is_common, decision.verdict,"
-            " least_point_id, new_seeds, axis_n FROM point JOIN sweep ON sweep.id = sweep_id"
+            " least_point_id, new_seeds, axis_n, decision.status, recommended_point_id,"
+            " changed_axes, blocker FROM point JOIN sweep ON sweep.id = sweep_id"
             " LEFT JOIN point_role ON point_role.point_id = point.id"
             " LEFT JOIN decision ON decision.point_id = point.id"
             " LEFT JOIN step ON step.point_id = point.id AND center_point_id = point.id"

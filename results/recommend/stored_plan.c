@@ -79,9 +79,13 @@ void recommend_place_option(const struct hazard_context *context, struct hazard_
                             const struct hazard_option *stored)
 {
     struct hazard_option option = *stored;
-    if (scenario_flink_has_xrs(option.value) &&
-        !restore_value(context, hazard_find("STOP"), &option) &&
-        hazard_lookup(context, CONFIG_MASTER, option.key).text[0] != '\0') {
+    if (context == NULL) {
+        option.block = NULL;
+        option.replaces = NULL;
+        fix->options[fix->n_options++] = option;
+    } else if (scenario_flink_has_xrs(option.value) &&
+               !restore_value(context, hazard_find("STOP"), &option) &&
+               hazard_lookup(context, CONFIG_MASTER, option.key).text[0] != '\0') {
         fix->options[fix->n_options++] = option; // without a place, it is printed to be appended
     } else {
         hazard_fix_set(context, fix, option.processes, option.key, option.value);

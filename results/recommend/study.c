@@ -36,11 +36,13 @@ static void begin(struct study *study, const struct survey *survey)
                        .agrees = true};
     for (uint32_t c = 0, n = 0; c < survey->n_conditions; n += survey->conditions[c++].n_points) {
         const struct survey_condition *condition = &survey->conditions[c];
-        study->tradeoffs[c] = (struct tradeoff){.survey = condition->survey,
-                                                .least = condition->survey->best,
-                                                .balanced = condition->survey->best,
-                                                .verdict = TRADEOFF_INCOMPLETE,
-                                                .rows = study->rows + n};
+        study->tradeoffs[c] =
+            (struct tradeoff){.survey = condition->survey,
+                              .least = condition->survey->best,
+                              .balanced = condition->survey->best,
+                              .verdict = TRADEOFF_INCOMPLETE,
+                              .rows = study->rows + n,
+                              .recommendation = {.best = SURVEY_NONE, .point = SURVEY_NONE}};
         if (study_has_runs(study, c)) {
             study->n_with_runs++;
             study->shown = study->shown == SURVEY_NONE || condition->is_own ? c : study->shown;
@@ -115,7 +117,9 @@ static int find_common(struct study *study, const uint32_t *stored)
         struct tradeoff t = {.survey = pooled,
                              .rows = util_calloc(pooled->n_points, sizeof(*t.rows))};
         code = tradeoff_decide(&t);
-        study->common = tradeoff_has_best(&t) ? t.balanced : SURVEY_NONE;
+        code = code == SQLITE_OK ? tradeoff_recommend(&t, false) : code;
+        const bool is_spoiled = t.recommendation.blocker != NULL && !survey_predates_status(survey);
+        study->common = is_spoiled ? SURVEY_NONE : t.recommendation.best;
         free(t.rows);
     }
     return code;
@@ -123,17 +127,21 @@ static int find_common(struct study *study, const uint32_t *stored)
 
 static int conclude(struct study *study, const uint32_t *stored_common)
 {
-    int code = front_mark(study, stored_common != NULL);
+    int code = SQLITE_OK;
+    for (uint32_t c = 0; code == SQLITE_OK && c < study->survey->n_conditions; c++) {
+        if (study_has_runs(study, c)) {
+            code = tradeoff_recommend(&study->tradeoffs[c],
+                                      study->objective != NULL && c == study->shown);
+        }
+    }
+    code = code == SQLITE_OK ? front_mark(study, stored_common != NULL) : code;
     if (code != SQLITE_OK) {
         return code;
     }
     uint32_t first = SURVEY_NONE;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        code = study_has_runs(study, c) ? tradeoff_measure(&study->tradeoffs[c]) : SQLITE_OK;
-        if (code != SQLITE_OK) {
-            return code;
-        }
-        if (tradeoff_has_best(&study->tradeoffs[c])) {
+        tradeoff_measure(&study->tradeoffs[c]);
+        if (study->tradeoffs[c].recommendation.best != SURVEY_NONE) {
             first = first != SURVEY_NONE ? first : c;
             study->agrees = study->agrees && recommend_the_same(study, first, c);
         }
@@ -213,7 +221,7 @@ const struct tradeoff *study_find_one_moment(const struct study *study)
     const struct tradeoff *found = NULL;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
         const struct tradeoff *t = &study->tradeoffs[c];
-        if (tradeoff_has_best(t) && t->setup.moment[0] != '\0' &&
+        if (t->recommendation.best != SURVEY_NONE && t->setup.moment[0] != '\0' &&
             (found == NULL || c == study->shown)) {
             found = t;
         }
@@ -237,13 +245,15 @@ bool study_has_options(const struct study *study)
     return study->agrees;
 }
 
-int study_changes_init(struct tradeoff_changes *changes, const struct study *study,
-                       const struct hazard_context *known, const char *today)
+enum recommendation_status study_status(const struct study *study)
 {
-    struct tradeoff shown = study->tradeoffs[study->shown];
-    // An objective's options that are sound are printed, even if its point is not recommended.
-    shown.verdict = study->objective != NULL   ? TRADEOFF_CHOSEN
-                    : study_has_options(study) ? shown.verdict
-                                               : TRADEOFF_NO_CHOICE;
-    return tradeoff_changes_init(changes, &shown, known, today);
+    const enum recommendation_status status = study->tradeoffs[study->shown].recommendation.status;
+    return study_has_options(study) || status == RECOMMENDATION_FIX_FIRST ? status
+                                                                          : RECOMMENDATION_NONE;
+}
+
+const char *study_sensitivity_label(const struct study *study)
+{
+    return study->tradeoffs[study->shown].recommendation.blocker == NULL ? "recommended"
+                                                                         : "baseline";
 }

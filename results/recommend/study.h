@@ -57,7 +57,12 @@ bool study_is_incomplete(const struct study *study);
 const struct tradeoff *study_find_one_moment(const struct study *study);
 // Whether the shown condition's options may be pasted: it is the scenario's own, or all agree.
 bool study_has_options(const struct study *study);
-// Finds those options, as tradeoff_changes_init does. The plan is empty if there are none.
+// The status of the whole answer: that of the shown condition, unless that speaks for no other.
+enum recommendation_status study_status(const struct study *study);
+// The label of the value from which a sensitivity sweep starts.
+const char *study_sensitivity_label(const struct study *study);
+// Finds the options to paste. `known` is the context of the job that was swept, or NULL to look for
+// its files. `today` is as in that struct. Returns a SQLite code. To be released in all cases.
 int study_changes_init(struct tradeoff_changes *changes, const struct study *study,
                        const struct hazard_context *known, const char *today);
 
@@ -98,6 +103,10 @@ void study_describe_conditions(const struct study *study, struct results_text *t
 void study_describe_notes(const struct study *study, struct results_text *text);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
 void study_describe_staleness(const struct survey *survey, struct results_text *text);
+// Appends a sentence and a command if the tuned options have passed no test for harm.
+void study_describe_missing_test(const struct study *study, struct results_text *text);
+// Prints the same as a paragraph.
+void study_print_missing_test(const struct study *study, struct results_page *page);
 // Appends the whole screen.
 void study_print(const struct study *study, const struct tradeoff_changes *changes,
                  struct results_page *page);

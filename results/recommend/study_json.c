@@ -117,10 +117,17 @@ static void put_claims(struct results_json *json, const char *key, const struct 
     results_json_end_object(json);
 }
 
-static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff)
+static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff,
+                         enum recommendation_status status)
 {
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
+    const struct sweep_recommendation *r = &tradeoff->recommendation;
+    const bool has_point = r->point != SURVEY_NONE && r->blocker == NULL && status == r->status;
+    results_json_put_string(json, "status", recommendation_status_name(status));
+    results_json_put_string(json, "recommended",
+                            has_point ? survey->points[r->point].stored_label : NULL);
+    results_json_put_string(json, "blocker", r->blocker != NULL ? r->blocker->name : NULL);
     results_json_put_string(json, "verdict", tradeoff_verdict_name(tradeoff->verdict));
     results_json_put_string(json, "moment",
                             tradeoff->setup.moment[0] != '\0' ? tradeoff->setup.moment : NULL);
@@ -171,7 +178,7 @@ static void put_condition(struct results_json *json, const struct study *study, 
     }
     results_json_end_object(json);
     results_json_put_bool(json, "is_own", condition->is_own);
-    put_tradeoff(json, &study->tradeoffs[index]);
+    put_tradeoff(json, &study->tradeoffs[index], study->tradeoffs[index].recommendation.status);
     results_json_end_object(json);
 }
 
@@ -208,7 +215,11 @@ static void put_rows(struct results_json *json, const struct study *study)
             results_json_put_string(json, "sweep", survey->name);
             results_json_put_string(json, "point", survey->points[i].stored_label);
             study_row_json(survey, i,
-                           k > 0 ? tradeoff_sensitivity_row(survey, i) : study_row(study, i), json);
+                           k == 0 ? study_row(study, i)
+                           : study_status(study) != RECOMMENDATION_FIX_FIRST
+                               ? tradeoff_sensitivity_row(survey, i)
+                               : (struct tradeoff_row){0},
+                           json);
             if (k == 0) {
                 put_standing(json, study, &survey->points[i]);
             }
@@ -227,11 +238,11 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
     results_json_object(&json);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "sweep", survey->name);
-    put_tradeoff(&json, &study->tradeoffs[study->shown]);
+    put_tradeoff(&json, &study->tradeoffs[study->shown], study_status(study));
     put_lines(&json, changes);
     tradeoff_issues_json(changes, survey, &json);
     results_json_put_bool(&json, "is_tested_for_harm",
-                          tradeoff_passed_test(&study->tradeoffs[study->shown]) != NULL);
+                          study->tradeoffs[study->shown].recommendation.test != NULL);
     results_json_key(&json, "harm_tests");
     survey_tests_json(survey->tests, &json);
     hazard_verdict_json(&changes->context, &changes->plan, &json);

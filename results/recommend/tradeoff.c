@@ -18,6 +18,13 @@ static bool has_effect(const struct results_comparison *change)
            change->costs[RESULTS_COST_BYTES].clear;
 }
 
+static bool is_moved(const struct tradeoff *t, uint32_t axis)
+{
+    const struct survey *survey = t->survey;
+    return survey->fixed != SURVEY_NONE && !tradeoff_is_for_one_moment(t) &&
+           survey->points[t->balanced].values[axis] != survey->points[survey->fixed].values[axis];
+}
+
 // Compares the shown settings with the points that differ from them in one axis.
 static void find_effects(struct tradeoff *t)
 {
@@ -37,8 +44,7 @@ static void find_effects(struct tradeoff *t)
             while (center->values[axis] == other->values[axis]) {
                 axis++;
             }
-            is_effective[axis] = is_effective[axis] || has_effect(&change) ||
-                                 (survey->fixed != SURVEY_NONE && tradeoff_changes_axis(t, axis));
+            is_effective[axis] |= has_effect(&change) || is_moved(t, axis);
             t->has_no_effect[axis] = !is_effective[axis] && change.pairs > 1;
         }
     }
@@ -107,17 +113,6 @@ static void keep_fixed_value(struct tradeoff *t)
     t->verdict = survey->lacks_runs ? TRADEOFF_INCOMPLETE : TRADEOFF_KEEP;
 }
 
-// A snapshot just before that moment can make the worst value look best.
-static int limit_to_moment(struct tradeoff *t)
-{
-    int code = survey_read_setup(t->survey, &t->survey->points[t->balanced], &t->setup);
-    if (tradeoff_is_for_one_moment(t) && tradeoff_recommends(t)) {
-        t->verdict = TRADEOFF_ONE_MOMENT;
-        t->rows[t->balanced].grade = TRADEOFF_BEST_AT_MOMENT;
-    }
-    return code;
-}
-
 int tradeoff_decide(struct tradeoff *tradeoff)
 {
     int code =
@@ -125,8 +120,7 @@ int tradeoff_decide(struct tradeoff *tradeoff)
     if (code == SQLITE_OK && tradeoff->survey->is_sensitivity) {
         keep_fixed_value(tradeoff);
     }
-    code = code == SQLITE_OK ? tradeoff_grade_rows(tradeoff) : code;
-    return code == SQLITE_OK ? limit_to_moment(tradeoff) : code;
+    return code == SQLITE_OK ? tradeoff_grade_rows(tradeoff) : code;
 }
 
 int tradeoff_grade_rows(struct tradeoff *t)
@@ -148,10 +142,6 @@ int tradeoff_grade_rows(struct tradeoff *t)
         if (row->rule != NULL && row->grade != TRADEOFF_MORE_FAILURES && !survey->is_sensitivity) {
             row->grade = TRADEOFF_FLAGGED;
         }
-    }
-    bool is_tie = t->verdict == TRADEOFF_KEEP && survey->fixed == SURVEY_NONE;
-    if (tradeoff_is_conclusive(t) && (!is_tie || survey->is_sensitivity)) {
-        t->rows[t->balanced].grade = TRADEOFF_RECOMMENDED;
     }
     return code;
 }
@@ -211,23 +201,36 @@ static struct claims find_forgone(const struct tradeoff *t)
                : (struct claims){0};
 }
 
-int tradeoff_measure(struct tradeoff *t)
+static bool has_compared_rows(const struct tradeoff *t)
+{
+    return t->verdict != TRADEOFF_CHOSEN &&
+           (tradeoff_is_conclusive(t) || t->verdict == TRADEOFF_HARMFUL);
+}
+
+int tradeoff_recommend(struct tradeoff *t, bool has_objective)
+{
+    int code = survey_read_setup(t->survey, &t->survey->points[t->balanced], &t->setup);
+    if (has_compared_rows(t)) {
+        find_effects(t);
+    }
+    return code == SQLITE_OK ? recommendation_build(t, has_objective) : code;
+}
+
+void tradeoff_measure(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const struct survey_point *points = survey->points;
-    int code = survey_read_setup(survey, &points[t->balanced], &t->setup);
-    if (t->verdict == TRADEOFF_CHOSEN ||
-        (!tradeoff_is_conclusive(t) && t->verdict != TRADEOFF_HARMFUL)) {
-        return code;
+    if (!has_compared_rows(t)) {
+        return;
     }
     if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
         t->change = claims_compare(&points[survey->fixed], &points[t->balanced], &t->setup);
     }
-    if (survey->fixed == SURVEY_NONE && tradeoff_passed_test(t) != NULL) {
-        t->change = claims_of_test(tradeoff_passed_test(t));
+    if (survey->fixed == SURVEY_NONE && t->recommendation.test != NULL) {
+        t->change = claims_of_test(t->recommendation.test);
     }
     if (survey->current != SURVEY_NONE && survey->fixed != SURVEY_NONE &&
-        survey->current != survey->fixed && tradeoff_recommends_fixes(t)) {
+        survey->current != survey->fixed && t->recommendation.has_fixes) {
         t->overall =
             claims_compare(&points[survey->current], &points[tradeoff_pasted_point(t)], &t->setup);
     }
@@ -235,8 +238,6 @@ int tradeoff_measure(struct tradeoff *t)
         !survey->is_sensitivity) {
         t->forgone = find_forgone(t);
     }
-    find_effects(t);
-    return code;
 }
 
 uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff)
@@ -268,18 +269,6 @@ bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32
                                   (own->values[axis] != center->values[axis] ? 1 : 0);
 }
 
-bool tradeoff_recommends(const struct tradeoff *tradeoff)
-{
-    return tradeoff->verdict == TRADEOFF_CHOSEN ||
-           (tradeoff_is_conclusive(tradeoff) &&
-            tradeoff->rows[tradeoff->balanced].grade == TRADEOFF_RECOMMENDED);
-}
-
-bool tradeoff_has_best(const struct tradeoff *tradeoff)
-{
-    return tradeoff_recommends(tradeoff) || tradeoff->verdict == TRADEOFF_ONE_MOMENT;
-}
-
 bool tradeoff_is_for_one_moment(const struct tradeoff *tradeoff)
 {
     return tradeoff->setup.moment[0] != '\0' && survey_has_unified_rule(tradeoff->survey) &&
@@ -291,95 +280,21 @@ bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)
     return tradeoff->verdict < TRADEOFF_INCOMPLETE;
 }
 
-// The advice has tested the fixes, which do not depend on a choice among the swept values.
-bool tradeoff_recommends_fixes(const struct tradeoff *tradeoff)
-{
-    return tradeoff_is_conclusive(tradeoff) ||
-           (tradeoff->verdict == TRADEOFF_HARMFUL && !selection_is_earlier(tradeoff->survey));
-}
-
-// Values that do not differ from each other can still be better than the current ones.
-static bool awaits_test_of_any_axis(const struct tradeoff *t)
-{
-    const struct survey *survey = t->survey;
-    bool differs = false;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        differs |= survey->axes[a].is_varied && !tradeoff_is_given(&survey->axes[a]) &&
-                   !t->has_no_effect[a];
-    }
-    return !differs && survey_has_tests(survey);
-}
-
 bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis)
 {
-    const struct survey *survey = tradeoff->survey;
-    uint32_t value = survey->points[tradeoff->balanced].values[axis];
-    if (!tradeoff_recommends(tradeoff) || value == SURVEY_NONE ||
-        tradeoff_is_given(&survey->axes[axis])) {
-        return false;
-    }
-    if (survey->fixed != SURVEY_NONE) {
-        return value != survey->points[survey->fixed].values[axis];
-    }
-    if (tradeoff->verdict == TRADEOFF_CHOSEN) {
-        return true;
-    }
-    // Only the test has seen the current values.
-    const struct survey_test *test =
-        survey_find_test(survey, &survey->points[tradeoff->balanced], SURVEY_TEST_PASSED);
-    if (test != NULL) {
-        return survey_test_has_axis(test, &survey->axes[axis]);
-    }
-    return !survey->is_sensitivity && survey->axes[axis].is_varied &&
-           (!tradeoff->has_no_effect[axis] || awaits_test_of_any_axis(tradeoff));
+    return (tradeoff->recommendation.changed_axes & SURVEY_AXIS(axis)) != 0;
 }
 
-uint64_t tradeoff_changed_axes(const struct tradeoff *tradeoff)
+uint64_t tradeoff_option_axes(const struct tradeoff *tradeoff, uint64_t axes)
 {
-    uint64_t axes = 0;
-    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
-        axes |= (uint64_t)tradeoff_changes_axis(tradeoff, a) << a;
+    const struct survey *survey = tradeoff->survey;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const char *value = survey->points[tradeoff->balanced].settings[a].text;
+        if (value == NULL || tradeoff_option_of(survey->axes[a].path, value) == NULL) {
+            axes &= ~SURVEY_AXIS(a);
+        }
     }
     return axes;
-}
-
-const struct survey_test *tradeoff_passed_test(const struct tradeoff *tradeoff)
-{
-    const struct survey *survey = tradeoff->survey;
-    const struct survey_point *point = &survey->points[tradeoff->balanced];
-    const struct survey_test *test = survey_find_test(survey, point, SURVEY_TEST_PASSED);
-    for (uint32_t a = 0; test != NULL && a < survey->n_axes; a++) {
-        const bool is_pasted =
-            tradeoff_changes_axis(tradeoff, a) &&
-            tradeoff_option_of(survey->axes[a].path, point->settings[a].text) != NULL;
-        test = is_pasted && !survey_test_has_axis(test, &survey->axes[a]) ? NULL : test;
-    }
-    return test;
-}
-
-bool tradeoff_leaves_out_axis(const struct tradeoff *tradeoff, uint32_t axis)
-{
-    const struct survey *survey = tradeoff->survey;
-    const struct survey_axis *own = &survey->axes[axis];
-    if (survey->fixed != SURVEY_NONE || !own->is_varied || tradeoff_is_given(own) ||
-        tradeoff_passed_test(tradeoff) == NULL || tradeoff_changes_axis(tradeoff, axis)) {
-        return false;
-    }
-    // Otherwise the test has found that the chosen value is the current one.
-    bool is_left_out = tradeoff->has_no_effect[axis];
-    for (uint32_t i = 0; i < survey->tests->count; i++) {
-        is_left_out |= survey_test_has_axis(&survey->tests->list[i], own);
-    }
-    return is_left_out;
-}
-
-bool tradeoff_leaves_out_any_axis(const struct tradeoff *tradeoff)
-{
-    bool found = false;
-    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
-        found |= tradeoff_leaves_out_axis(tradeoff, a);
-    }
-    return found;
 }
 
 const struct survey_test *tradeoff_failed_test(const struct tradeoff *tradeoff)
@@ -387,7 +302,6 @@ const struct survey_test *tradeoff_failed_test(const struct tradeoff *tradeoff)
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *point = &survey->points[tradeoff->balanced];
     const struct survey_test *test = survey_find_test(survey, point, SURVEY_TEST_HARMFUL);
-    test = test != NULL ? test : survey_find_test(survey, point, SURVEY_TEST_WITHHELD);
     return tradeoff->verdict == TRADEOFF_CHOSEN ? test : NULL;
 }
 

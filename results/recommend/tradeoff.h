@@ -7,7 +7,9 @@
 #define RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 
 #include "results/recommend/claims.h"
+#include "results/recommend/recommendation.h"
 #include "results/survey/harm_tests.h"
+#include "results/survey/known_issues.h"
 #include "results/survey/review.h"
 #include "util/page.h"
 
@@ -19,6 +21,7 @@ enum tradeoff_verdict {
     TRADEOFF_REFUTED,     // the selected point proved worse, so `balanced` is the fixed point
     TRADEOFF_CHOSEN,      // `balanced` is the answer to an objective of the user
     TRADEOFF_ONE_MOMENT,  // `balanced` is best only for the moment at which all runs fail
+    TRADEOFF_KNOWN_ISSUE, // `balanced` is best, but a known issue spoils its runs
     // In the following cases, no change is recommended.
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
@@ -43,6 +46,7 @@ enum tradeoff_grade { // the verdict on one point
     TRADEOFF_NOT_ADVISED, // a value of a sensitivity sweep that has its own reason
     TRADEOFF_BEST_GUESS,  // it would be recommended if its gain were clear
     TRADEOFF_BEST_AT_MOMENT,
+    TRADEOFF_BEST, // it was chosen, but the answer is not to use its values
     TRADEOFF_GRADES
 };
 
@@ -66,6 +70,7 @@ struct tradeoff {
     uint32_t n_new_seeds;      // that tested the choice
     struct tradeoff_path path; // of a stepwise sweep with a `fixed` point
     struct tradeoff_row *rows; // by point; in a stepwise sweep, from the last step that had it
+    struct sweep_recommendation recommendation;
     // The members above are the decision, which is stored. The others describe it.
     struct survey_setup setup;         // of the balanced point
     struct claims change;              // from the fixed point to the balanced one, if they differ
@@ -81,18 +86,15 @@ struct tradeoff {
 int tradeoff_decide(struct tradeoff *tradeoff);
 // Completes the rows once the verdict is known. Returns a SQLite code.
 int tradeoff_grade_rows(struct tradeoff *tradeoff);
-// Fills in the members that describe a decision. Returns a SQLite code.
-int tradeoff_measure(struct tradeoff *tradeoff);
+// Builds the recommendation from the choice; see recommendation_build. Returns a SQLite code.
+int tradeoff_recommend(struct tradeoff *tradeoff, bool has_objective);
+// Fills in the comparisons that describe it.
+void tradeoff_measure(struct tradeoff *tradeoff);
 // Whether the verdict allows a recommendation.
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff);
-// Whether the balanced point is recommended. A tie without the current values recommends none.
-bool tradeoff_recommends(const struct tradeoff *tradeoff);
-// Whether the balanced point is recommended, or would be if the runs failed at random times.
-bool tradeoff_has_best(const struct tradeoff *tradeoff);
-// Whether no tuning may be printed to paste, because all runs fail at the same moment.
+// Whether no tuning may be printed to paste, because all runs fail at the same moment. A snapshot
+// just before that moment can make the worst value look best.
 bool tradeoff_is_for_one_moment(const struct tradeoff *tradeoff);
-// Whether the verdict allows the fixes of a tuning sweep to be pasted.
-bool tradeoff_recommends_fixes(const struct tradeoff *tradeoff);
 // The point that results from pasting the printed options.
 uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff);
 // The point around which the table of an axis varies it.
@@ -105,16 +107,10 @@ bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32
 struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point);
 // Whether the balanced setting needs the user to change the value of this axis.
 bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
-// The set of such axes.
-uint64_t tradeoff_changed_axes(const struct tradeoff *tradeoff);
-// The test for harm that exactly these changes have passed, or NULL.
-const struct survey_test *tradeoff_passed_test(const struct tradeoff *tradeoff);
+// Those of a set of axes whose balanced value is an option that can be pasted.
+uint64_t tradeoff_option_axes(const struct tradeoff *tradeoff, uint64_t axes);
 // The test that has found the answer to an objective harmful, or NULL.
 const struct survey_test *tradeoff_failed_test(const struct tradeoff *tradeoff);
-// Whether an axis keeps a current value that may differ from the balanced point's, because the
-// sweep lacks the current values. Then no point has the values to paste.
-bool tradeoff_leaves_out_axis(const struct tradeoff *tradeoff, uint32_t axis);
-bool tradeoff_leaves_out_any_axis(const struct tradeoff *tradeoff);
 // Whether the balanced setting changes any timeout.
 bool tradeoff_changes_timeout(const struct tradeoff *tradeoff);
 
@@ -170,7 +166,7 @@ bool tradeoff_find_possible_choices(const struct tradeoff *tradeoff, uint32_t ax
 const char *tradeoff_option_of(const char *path, const char *value);
 #define TRADEOFF_ALL_AXES UINT64_MAX
 // Adds the changed Flink options of a set of axes to a plan, under the rule TUNING, and removes the
-// plan's own values for them. Returns a SQLite code.
+// plan's own values for them. Without a context, they have no place. Returns a SQLite code.
 int tradeoff_add_options(const struct tradeoff *tradeoff, uint64_t axes,
                          const struct hazard_context *context, struct hazard_report *plan);
 
@@ -180,7 +176,7 @@ struct tradeoff_issue {
     const struct survey_point *point; // the current one if that is hit
     uint32_t runs;
     bool is_fixed;    // by the options of the sweep, which were simulated
-    bool comes_first; // it remains with those options, and no advice has weighed its fix
+    bool is_open;     // it remains with those options, and the advice does not withhold its fix
 };
 
 struct tradeoff_changes {        // must not be moved
@@ -189,24 +185,17 @@ struct tradeoff_changes {        // must not be moved
     struct sim_arena arena;      // owns keys of the plan
     struct hazard_context context;
     struct hazard_report plan; // the sweep's fixes, the tuned options, then exempt errors
-    struct tradeoff_issue *issues; // the most frequent first
+    struct tradeoff_issue *issues; // those of the current point first
     uint32_t n_issues;
-    bool awaits_fix; // the plan is empty only because an issue comes first
 };
 
-// Finds the options to paste. `known` is the context of the job that was swept, or NULL to look for
-// its files. `today` is as in that struct. Returns a SQLite code. To be released in all cases.
-int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeoff *tradeoff,
-                          const struct hazard_context *known, const char *today);
 // Frees the changes. Accepts zeroed ones.
 void tradeoff_changes_release(struct tradeoff_changes *changes);
-// Whether the changes have tuned options that passed no test for harm.
-bool tradeoff_lacks_test(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes);
 
-// Sets the issues of changes that have their plan (issues.c).
-void tradeoff_find_issues(struct tradeoff_changes *changes, const struct tradeoff *tradeoff);
-// The most frequent issue that comes first, or NULL.
-const struct tradeoff_issue *tradeoff_first_issue(const struct tradeoff_changes *changes);
+// Lists the open issues of a point (issues.c). Returns a SQLite code.
+int tradeoff_read_issues(const struct survey *survey, uint32_t index, struct survey_issues *issues);
+// Sets the issues of changes that have their plan. Returns a SQLite code.
+int tradeoff_find_issues(struct tradeoff_changes *changes, const struct tradeoff *tradeoff);
 // Writes the member "known_issues".
 void tradeoff_issues_json(const struct tradeoff_changes *changes, const struct survey *survey,
                           struct results_json *json);
@@ -217,7 +206,7 @@ void tradeoff_issues_json(const struct tradeoff_changes *changes, const struct s
 
 struct tradeoff_column {
     const char *name;  // in JSON
-    const char *label; // in text
+    const char *label; // in text; NULL for the last column, which recommendation_label names
     const struct survey_point *point;
 };
 
@@ -256,13 +245,6 @@ void tradeoff_describe_rejection(const struct survey *survey, const struct surve
                                  struct results_text *text);
 // Appends a line of those for each such test.
 void tradeoff_describe_tests(const struct survey *survey, struct results_text *text);
-// Appends a sentence and a command if the changes have tuned options that passed no test.
-void tradeoff_describe_missing_test(const struct tradeoff *tradeoff,
-                                    const struct tradeoff_changes *changes,
-                                    struct results_text *text);
-// Prints the same as a paragraph.
-void tradeoff_print_missing_test(const struct tradeoff *tradeoff,
-                                 const struct tradeoff_changes *changes, struct results_page *page);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);
 

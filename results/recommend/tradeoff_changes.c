@@ -9,6 +9,7 @@
 #include "results/database/statement.h"
 #include "results/recommend/original.h"
 #include "results/recommend/stored.h"
+#include "results/recommend/study.h"
 #include "results/recommend/tradeoff.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
@@ -138,15 +139,10 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, uint64_t axes,
                          const struct hazard_context *context, struct hazard_report *plan)
 {
     const struct survey *survey = tradeoff->survey;
-    const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     struct results_text cost = {0};
     tradeoff_describe_cost(tradeoff, &cost);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
-        bool is_rejected =
-            tradeoff->verdict == TRADEOFF_CHOSEN &&
-            (balanced->settings[a].flagged != NULL || survey_exceeds_heap(balanced) ||
-             tradeoff_failed_test(tradeoff) != NULL);
-        if ((axes >> a & 1) != 0 && tradeoff_changes_axis(tradeoff, a) && !is_rejected) {
+        if ((axes >> a & 1) != 0 && tradeoff_changes_axis(tradeoff, a)) {
             add_axis(tradeoff, a, context, results_text_string(&cost), plan);
         }
     }
@@ -156,68 +152,43 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, uint64_t axes,
 
 // --- the origin of the sweep ---------------------------------------------------------------------
 
-static bool has_fixes(const struct tradeoff *tradeoff)
+// The user's files give the options their places. Without them, the stored scenario serves the
+// notes.
+static int find_context(struct tradeoff_changes *changes, const struct tradeoff *t)
 {
-    const struct survey *survey = tradeoff->survey;
-    return tradeoff->balanced != survey->current || survey->current == survey->fixed;
-}
-
-// The lines of a scenario that was restored from the database mean nothing to the user.
-static void forget_places(struct hazard_report *plan)
-{
-    for (uint32_t i = 0; i < plan->n_findings; i++) {
-        for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
-            plan->findings[i].fix.options[k].block = NULL;
-            plan->findings[i].fix.options[k].replaces = NULL;
-        }
-    }
-}
-
-// Tuning that was chosen for a job with a known issue need not suit the job with its fix. A stored
-// sweep keeps its options, and so does the user's own objective.
-static void await_fix(struct tradeoff_changes *changes, const struct tradeoff *tradeoff)
-{
-    if (tradeoff_first_issue(changes) != NULL && tradeoff->verdict != TRADEOFF_CHOSEN &&
-        survey_has_tests(tradeoff->survey)) {
-        changes->awaits_fix = changes->plan.n_findings > 0;
-        hazard_report_release(&changes->plan);
-    }
-}
-
-int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeoff *tradeoff,
-                          const struct hazard_context *known, const char *today)
-{
-    const struct survey *survey = tradeoff->survey;
-    *changes = (struct tradeoff_changes){.context = hazard_context_of_config(NULL)};
-    sim_arena_init(&changes->arena, 0);
-    int code = known == NULL ? original_load(survey, &changes->original) : SQLITE_OK;
-    bool has_files = known != NULL || changes->original.canonical != NULL;
-    if (has_files) {
-        changes->context = known != NULL ? *known : hazard_context_of_scenario(&changes->original);
+    const struct survey *survey = t->survey;
+    int code = original_load(survey, &changes->original);
+    if (changes->original.canonical != NULL) {
+        changes->context = hazard_context_of_scenario(&changes->original);
     } else if (code == SQLITE_OK && survey->current != SURVEY_NONE) {
         code = survey_review_init(&changes->stored, survey, &survey->points[survey->current]);
         changes->context = changes->stored.restored ? changes->stored.context : changes->context;
     }
-    changes->context.today = today;
-    if (code == SQLITE_OK && tradeoff_recommends_fixes(tradeoff) && has_fixes(tradeoff)) {
-        code = recommend_read_plan(survey, has_files ? &changes->context : NULL, &changes->arena,
-                                   &changes->plan);
-    }
-    if (code == SQLITE_OK) {
-        code = tradeoff_add_options(tradeoff, TRADEOFF_ALL_AXES, &changes->context, &changes->plan);
-    }
-    if (code == SQLITE_OK && has_files && survey->tuning > 0 &&
-        tradeoff_recommends_fixes(tradeoff)) {
-        hazard_plan_add_exempt(&changes->context, &changes->plan);
-    }
-    if (code == SQLITE_OK) {
-        tradeoff_find_issues(changes, tradeoff);
-        await_fix(changes, tradeoff);
-    }
-    if (!has_files) {
-        forget_places(&changes->plan);
-    }
     return code;
+}
+
+int study_changes_init(struct tradeoff_changes *changes, const struct study *study,
+                       const struct hazard_context *known, const char *today)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const bool has_fixes = study_has_options(study) && t->recommendation.has_fixes;
+    *changes = (struct tradeoff_changes){.context = known != NULL ? *known
+                                                                  : hazard_context_of_config(NULL)};
+    sim_arena_init(&changes->arena, 0);
+    int code = known == NULL ? find_context(changes, t) : SQLITE_OK;
+    const struct hazard_context *files =
+        known != NULL || changes->original.canonical != NULL ? &changes->context : NULL;
+    changes->context.today = today;
+    if (code == SQLITE_OK && has_fixes) {
+        code = recommend_read_plan(t->survey, files, &changes->arena, &changes->plan);
+    }
+    if (code == SQLITE_OK && study_has_options(study)) {
+        code = tradeoff_add_options(t, TRADEOFF_ALL_AXES, files, &changes->plan);
+    }
+    if (code == SQLITE_OK && has_fixes && files != NULL && t->survey->tuning > 0) {
+        hazard_plan_add_exempt(files, &changes->plan);
+    }
+    return code == SQLITE_OK ? tradeoff_find_issues(changes, t) : code;
 }
 
 void tradeoff_changes_release(struct tradeoff_changes *changes)
@@ -227,10 +198,4 @@ void tradeoff_changes_release(struct tradeoff_changes *changes)
     survey_review_release(&changes->stored);
     scenario_release(&changes->original);
     sim_arena_release(&changes->arena);
-}
-
-bool tradeoff_lacks_test(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes)
-{
-    return hazard_report_find(&changes->plan, hazard_find("TUNING")) != NULL &&
-           tradeoff_passed_test(tradeoff) == NULL;
 }

@@ -157,8 +157,7 @@ void overview_changes(const struct overview *overview, enum overview_markup mark
                             &writer);
     results_text_add(text, writer.has_reasons ? "</details>\n\n" : "");
     struct results_text note = {0};
-    tradeoff_describe_missing_test(&overview->study.tradeoffs[overview->study.shown],
-                                   &overview->changes, &note);
+    study_describe_missing_test(&overview->study, &note);
     overview_lines(markup, markup == OVERVIEW_HTML ? "<p>" : "",
                    markup == OVERVIEW_HTML ? "</p>\n" : "\n\n", &note, text);
 }

@@ -319,6 +319,7 @@ static void json_head(const struct study *study, struct results_json *json)
     results_json_put_string(json, "about", survey->about);
     results_json_put_string(json, "recoup", survey->versions);
     results_json_put_u64(json, "best", best_beside(study, study->shown) + UINT64_C(1));
+    results_json_put_string(json, "status", recommendation_status_name(study_status(study)));
     json_conditions(survey, json);
     study_validity_json(survey, json);
     results_json_put_array(json, "points");

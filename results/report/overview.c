@@ -38,15 +38,30 @@ static bool loses_least(const struct survey *survey, const struct survey_point *
     return point->exclusion == NULL;
 }
 
+// The verdict on the point of a recommendation.
+static enum figure_verdict find_verdict(const struct sweep_recommendation *r)
+{
+    if (r->point != SURVEY_NONE && r->status == RECOMMENDATION_UNTESTED) {
+        return FIGURE_UNTESTED;
+    }
+    return r->point != SURVEY_NONE && recommendation_is_final(r) ? FIGURE_RECOMMENDED
+                                                                 : FIGURE_PERMITTED;
+}
+
 // Lists the columns whose labels are true without further words. Returns their number.
 static uint32_t list_marked_columns(const struct tradeoff *tradeoff,
                                     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX])
 {
+    static const char *const labels[] = {
+        [FIGURE_RECOMMENDED] = "Recommended", [FIGURE_UNTESTED] = "Best, untested"};
     const uint32_t n_all = tradeoff_columns(tradeoff, columns);
     uint32_t n = 0;
     for (uint32_t c = 0; c < n_all; c++) {
-        const struct tradeoff_column column = columns[c];
-        if (strcmp(column.name, "balanced") == 0 && !tradeoff_recommends(tradeoff)) {
+        struct tradeoff_column column = columns[c];
+        if (column.label == NULL) {
+            column.label = labels[find_verdict(&tradeoff->recommendation)];
+        }
+        if (column.label == NULL) {
             continue;
         }
         if (strcmp(column.name, "least_lost_work") != 0 ||
@@ -63,7 +78,7 @@ static void add_marks(const struct survey_condition *condition, const struct tra
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     _Static_assert(TRADEOFF_COLUMNS_MAX <= FIGURE_MARKS_MAX, "every column can be marked");
     uint32_t n = list_marked_columns(tradeoff, columns);
-    focus->recommends = tradeoff_recommends(tradeoff);
+    focus->recommends = find_verdict(&tradeoff->recommendation) == FIGURE_RECOMMENDED;
     for (uint32_t c = 0; c < n; c++) {
         // A label has room for two names. The first and the last column say the most.
         if (c > 0 && c + 1 < n &&
@@ -147,9 +162,10 @@ static void find_verdicts(struct overview *overview)
     overview->verdicts = util_calloc((size_t)survey->n_points + 1, sizeof(*overview->verdicts));
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const uint32_t condition = survey->points[i].condition;
-        if (i == overview->centers[condition] && has_alternatives(overview, condition) &&
-            tradeoff_recommends(&study->tradeoffs[condition])) {
-            overview->verdicts[i] = FIGURE_RECOMMENDED;
+        const struct sweep_recommendation *r = &study->tradeoffs[condition].recommendation;
+        if (i == whole_index(&survey->conditions[condition], r->point) &&
+            has_alternatives(overview, condition)) {
+            overview->verdicts[i] = find_verdict(r);
         } else if (survey->points[i].exclusion != NULL &&
                    study_row(study, i).grade != TRADEOFF_NOT_COMPARED) {
             overview->verdicts[i] = FIGURE_RULED_OUT;

@@ -134,8 +134,8 @@ static void describe_centers(const struct settings_builder *b, struct results_te
         n_varied += is_varied ? 1 : 0;
         for (uint32_t i = 0; is_varied && i < b->n_conditions; i++) {
             const struct tradeoff *tradeoff = &study->tradeoffs[b->conditions[i]];
-            are_recommended &=
-                tradeoff_recommends(tradeoff) && !tradeoff_leaves_out_axis(tradeoff, a);
+            are_recommended &= recommendation_is_final(&tradeoff->recommendation) &&
+                               tradeoff->recommendation.point != SURVEY_NONE;
             are_equal &= settings_center(study, b->conditions[i])->values[a] ==
                          settings_center(study, study->shown)->values[a];
         }

@@ -17,6 +17,7 @@ struct source { // of the lines of a column
     uint32_t axis;
     const struct survey_point *anchors[SETTINGS_LINES_MAX];
     uint32_t current[SETTINGS_LINES_MAX], recommended[SETTINGS_LINES_MAX]; // values; or SURVEY_NONE
+    const char *labels[SETTINGS_LINES_MAX]; // of the recommended values
     uint32_t n_lines;
 };
 
@@ -167,22 +168,23 @@ static void add_mark(struct settings_builder *b, struct settings_column *column,
 }
 
 // A mark names its line only if the lines disagree.
-static void add_marks(struct settings_builder *b, struct settings_column *column)
+static void add_marks(struct settings_builder *b, const struct source *source,
+                      struct settings_column *column)
 {
     const struct settings_line *lines = column->lines;
-    const bool is_for_moment = !column->is_sensitivity && study_find_one_moment(b->study) != NULL &&
-                               tradeoff_is_for_one_moment(study_find_one_moment(b->study));
-    bool shares_choice = true;
+    const char *const *labels = source->labels;
+    bool shares_choice = labels[0] != NULL;
     bool shares_current = true;
     for (uint32_t i = 1; i < column->n_lines; i++) {
-        shares_choice = shares_choice && lines[i].recommended == lines->recommended;
+        shares_choice = shares_choice && lines[i].recommended == lines->recommended &&
+                        labels[i] != NULL && strcmp(labels[i], labels[0]) == 0;
         shares_current = shares_current && lines[i].current == lines->current;
     }
-    const bool keeps =
-        shares_choice && shares_current && lines->current == lines->recommended && !is_for_moment;
-    const char *choice = is_for_moment ? "best" : keeps ? "keep" : "recommended";
+    const bool keeps = shares_choice && shares_current && lines->current == lines->recommended &&
+                       strcmp(labels[0], "recommended") == 0;
     for (uint32_t i = 0; i < (shares_choice ? 1 : column->n_lines); i++) {
-        add_mark(b, column, lines[i].recommended, shares_choice ? NULL : lines[i].name, choice);
+        add_mark(b, column, lines[i].recommended, shares_choice ? NULL : lines[i].name,
+                 keeps ? "keep" : labels[i]);
     }
     for (uint32_t i = 0; !keeps && i < (shares_current ? 1 : column->n_lines); i++) {
         add_mark(b, column, lines[i].current, shares_current ? NULL : lines[i].name, "current");
@@ -208,7 +210,7 @@ static bool add_column(struct settings_builder *b, const struct source *source)
     for (uint32_t line = 0; line < source->n_lines; line++) {
         fill_line(b, source, line, column);
     }
-    add_marks(b, column);
+    add_marks(b, source, column);
     if (column->is_sensitivity) {
         drop_idle_objections(column);
     } else {
@@ -269,8 +271,8 @@ static void add_condition(struct settings_builder *b, struct source *source, uin
     source->current[line] = current != SURVEY_NONE && (b->study->has_choice || condition->is_own)
                                 ? survey->points[condition->points[current]].values[axis]
                                 : SURVEY_NONE;
-    source->recommended[line] = tradeoff_has_best(tradeoff) && survey->axes[axis].unused == NULL &&
-                                        !tradeoff_leaves_out_axis(tradeoff, axis)
+    source->labels[line] = recommendation_value_label(&tradeoff->recommendation, axis);
+    source->recommended[line] = source->labels[line] != NULL && survey->axes[axis].unused == NULL
                                     ? settings_center(b->study, index)->values[axis]
                                     : SURVEY_NONE;
     b->chart->columns[b->chart->n_columns].lines[line] = (struct settings_line){
@@ -367,6 +369,7 @@ static void add_sensitivity(struct settings_builder *b, const struct survey *sur
             const char *name = name_side(b, survey, p);
             const uint32_t series = settings_series_of(b, name);
             source.anchors[line] = p;
+            source.labels[line] = study_sensitivity_label(b->study);
             source.current[line] = find_stored(survey, survey->current_value);
             source.recommended[line] = find_stored(survey, survey->fixed_value);
             b->chart->columns[b->chart->n_columns].lines[line] =

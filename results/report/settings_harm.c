@@ -10,12 +10,13 @@
 static uint32_t find_tested(const struct survey *survey, const struct settings_column *column,
                             const struct survey_test *test)
 {
-    if (test->n_values != 1 || !survey_test_has_axis(test, column->axis)) {
+    if (survey_test_axes(test, survey) != SURVEY_AXIS(column->axis - survey->axes)) {
         return SURVEY_NONE;
     }
     for (uint32_t place = 0; place < column->n_values; place++) {
         const struct survey_point *point = column->lines[0].cells[place].point;
-        if (point != NULL && survey_test_covers(test, survey, point)) {
+        if (point != NULL && survey_test_covers(test, survey, point) &&
+            survey_test_ran_under(test, point)) {
             return place;
         }
     }

@@ -9,8 +9,15 @@
 
 #define PPM_PER_PERCENT 1e4
 
-static const char *const result_names[SURVEY_TEST_RESULTS] = {"passed", "harmful", "withheld",
-                                                              "no-gain", "gave-up"};
+// The last two were stored by 0.10.0, in a sweep without the current values.
+static const struct {
+    const char *name;
+    enum survey_test_result result;
+} results[] = {{"passed", SURVEY_TEST_PASSED},
+               {"harmful", SURVEY_TEST_HARMFUL},
+               {"gave-up", SURVEY_TEST_GAVE_UP},
+               {"withheld", SURVEY_TEST_HARMFUL},
+               {"no-gain", SURVEY_TEST_PASSED}};
 
 static const struct {
     enum survey_metric metric;
@@ -67,14 +74,15 @@ bool survey_test_ran_under(const struct survey_test *test, const struct survey_p
            strcmp(test->condition_label, point->condition_label) == 0;
 }
 
-bool survey_test_has_axis(const struct survey_test *test, const struct survey_axis *axis)
+uint64_t survey_test_axes(const struct survey_test *test, const struct survey *survey)
 {
+    uint64_t axes = 0;
     for (uint32_t i = 0; i < test->n_values; i++) {
-        if (strcmp(test->values[i].path, axis->path) == 0) {
-            return true;
+        for (uint32_t a = 0; a < survey->n_axes; a++) {
+            axes |= strcmp(test->values[i].path, survey->axes[a].path) == 0 ? SURVEY_AXIS(a) : 0;
         }
     }
-    return false;
+    return axes;
 }
 
 const struct survey_test *survey_find_test(const struct survey *survey,
@@ -131,7 +139,9 @@ static void put_effects(struct results_json *json, const struct survey_effect *e
 static void put_test(struct results_json *json, const struct survey_test *test)
 {
     results_json_object(json);
-    results_json_put_string(json, "result", result_names[test->result]);
+    results_json_put_string(json, "result",
+                            test->stored_result != NULL ? test->stored_result
+                                                        : results[test->result].name);
     results_json_put_string(json, "condition", test->condition_label);
     results_json_put_object(json, "values");
     for (uint32_t k = 0; k < test->n_values; k++) {
@@ -275,11 +285,13 @@ static int read_test(struct survey *survey, sqlite3_stmt *row)
     struct survey_test test = {.swept = scenario_failure_find(results_column_text(row, 3)),
                                .pause_ns = sqlite3_column_int64(row, 4),
                                .condition_label = survey_copy(survey, results_column_text(row, 5))};
-    while (test.result < SURVEY_TEST_RESULTS &&
-           strcmp(result_names[test.result], results_column_text(row, 2)) != 0) {
-        test.result++;
+    for (size_t i = 0; i < sizeof(results) / sizeof(results[0]); i++) {
+        if (strcmp(results[i].name, results_column_text(row, 2)) == 0) {
+            test.result = results[i].result;
+            test.stored_result = results[i].name;
+        }
     }
-    if (test.result == SURVEY_TEST_RESULTS || test.swept == SCENARIO_FAILURE_COUNT) {
+    if (test.stored_result == NULL || test.swept == SCENARIO_FAILURE_COUNT) {
         return SQLITE_CORRUPT;
     }
     int code = read_values(survey, results_column_text(row, 1), &test);

@@ -11,12 +11,9 @@
 #include "util/json.h"
 
 enum survey_test_result {
-    SURVEY_TEST_PASSED,   // the values may be pasted; any harm is their justified cost
-    SURVEY_TEST_HARMFUL,  // no point with all these values is recommended
-    SURVEY_TEST_WITHHELD, // they are harmful too, but the sweep has no other, so the current stay
-    SURVEY_TEST_NO_GAIN,  // they are not clearly better than current values that the sweep lacks
-    SURVEY_TEST_GAVE_UP,  // too many settings were harmful, so the rest were not tested
-    SURVEY_TEST_RESULTS
+    SURVEY_TEST_PASSED,  // the values may be pasted; any harm is their justified cost
+    SURVEY_TEST_HARMFUL, // no point with all these values is recommended
+    SURVEY_TEST_GAVE_UP, // too many settings were harmful, so the rest were not tested
 };
 
 // What the tested values change under one type of failure.
@@ -31,6 +28,7 @@ struct survey_effect {
 
 struct survey_test {
     enum survey_test_result result;
+    const char *stored_result; // its name, if the test was read from a database; or NULL
     const char *condition_label;                        // under which it ran
     struct survey_with values[SCENARIO_SWEEP_AXES_MAX]; // by the paths of their axes
     uint32_t n_values;
@@ -61,8 +59,8 @@ bool survey_test_covers(const struct survey_test *test, const struct survey *sur
                         const struct survey_point *point);
 // Whether a test ran under the condition of a point, so that its figures apply there.
 bool survey_test_ran_under(const struct survey_test *test, const struct survey_point *point);
-// Whether a test has a value of this axis.
-bool survey_test_has_axis(const struct survey_test *test, const struct survey_axis *axis);
+// The set of the axes of which a test has a value.
+uint64_t survey_test_axes(const struct survey_test *test, const struct survey *survey);
 // The first test with this result that covers a point; or NULL. `point` NULL stands for any.
 const struct survey_test *survey_find_test(const struct survey *survey,
                                            const struct survey_point *point,

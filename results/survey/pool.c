@@ -129,6 +129,7 @@ void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
                 struct survey_setting *setting = &point->settings[own++];
                 setting->flagged =
                     setting->flagged != NULL ? setting->flagged : member->settings[a].flagged;
+                setting->is_current &= member->settings[a].is_current;
                 setting->is_error |= member->settings[a].is_error;
                 setting->can_stop_logging |= member->settings[a].can_stop_logging;
             }

@@ -238,6 +238,11 @@ const char *survey_metric_expression(const struct survey *survey, enum survey_me
     return expression_of(metric, survey->has_usual_io);
 }
 
+bool survey_predates_status(const struct survey *survey)
+{
+    return survey->selection <= RESULTS_SELECTION_VERSION_0_10;
+}
+
 bool survey_has_unified_rule(const struct survey *survey)
 {
     return survey->is_sweep && survey->selection > RESULTS_SELECTION_VERSION_0_8;

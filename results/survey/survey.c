@@ -85,7 +85,9 @@ static int take_sweep(struct survey *survey, int64_t id)
                            " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.fixed_value',"
                            " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
                            " selection, model, " RESULTS_SWEEP_DEFINITION_SQL
-                           " ->> '$.origin.held' IS NOT NULL, source_digest"
+                           " ->> '$.origin.held' IS NOT NULL, source_digest,"
+                           " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+                           ", '$.origin.fixes[0]', '$.origin.reasons[0]') <> '[null,null]'"
                            " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (results_statement_row(&s)) {
@@ -109,6 +111,7 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
         survey->has_held_fixes = sqlite3_column_int(s.statement, 14) != 0;
         survey->source_digest = survey_column(survey, &s, 15);
+        survey->has_fixes = sqlite3_column_int(s.statement, 16) != 0;
     }
     return results_statement_release(&s);
 }

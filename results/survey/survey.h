@@ -28,6 +28,7 @@
 #define SURVEY_GROUPS 12u     // so many shares
 #define SURVEY_POINTS_MAX (UINT32_C(1) << 20)
 #define SURVEY_NONE UINT32_MAX
+#define SURVEY_AXIS(index) (UINT64_C(1) << (index)) // in a set of axes
 
 // The metrics of the report. Statistics include failed and hung runs, except that these have no
 // makespan and no outage.
@@ -102,6 +103,7 @@ struct survey_setting { // a point's value on an axis, as stored
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
     bool is_error;                // `lint` reports that rule as an error
+    bool is_current;              // the scenario has it, with the fixes; not stored up to 0.10.0
     bool can_stop_logging;        // it is a snapshot pause of 0 s, under the profile of Flink
     const struct survey_with *with;
     uint32_t n_with;
@@ -245,6 +247,7 @@ struct survey {
     bool mixes_sources;         // single runs have several digests
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
+    bool has_fixes;             // under its key `fixes` or `reasons`
     bool has_held_fixes;        // that the user must decide on, and that no point has
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
@@ -330,6 +333,8 @@ int survey_read_open(struct survey *survey, const struct results_database *datab
                      int64_t sweep_id);
 // Whether this is a sweep whose rule does not depend on `tuning`, as it did up to 0.8.0.
 bool survey_has_unified_rule(const struct survey *survey);
+// Whether this is a sweep of 0.10.0 or earlier, which stored neither a status nor known issues.
+bool survey_predates_status(const struct survey *survey);
 // Whether the bytes, requests and price of objectives and JSON are those of the fault-free runs.
 // Unlike the screens, they include the failure in a sweep that does not tune.
 bool survey_exports_usual_io(const struct survey *survey);

@@ -35,3 +35,5 @@ recoup_sample(jobs 2 4 50)
 recoup_test(sweep.routes IN release MERGE COST 5 PYTHON test_routes.py ${jobs})
 recoup_sample(rounds 1 1 10)
 recoup_test(sweep.states IN release MERGE COST 5 PYTHON test_states.py ${rounds})
+
+recoup_test(sweep.one_answer IN release MERGE COST 30 PYTHON test_one_answer.py ${rounds})

@@ -257,9 +257,9 @@ class Studies(Case):
         screen = self.user.run('sweep', 'size.yaml').stdout
         wording.check("A known issue of the scenario's size comes first",
                       wording.headline(screen))
-        self.assertEqual(self.user.sql('size.db', 'SELECT size, min_pause_s FROM v_setting'
-                                       ' WHERE is_recommended ORDER BY 1'),
-                         [(60, 10), (240, 10), (960, 60)])
+        self.assertEqual(self.user.sql('size.db', 'SELECT size FROM v_setting JOIN decision'
+                                       ' USING (point_id) WHERE min_pause_s < 180 ORDER BY 1'),
+                         [(60,), (240,), (960,)])
         self.assertEqual(self.user.sql('size.db', 'SELECT count(DISTINCT size) FROM v_pareto'
                                        ' JOIN v_point USING (point_id)'), [(3,)])
         # These issues changed no outcome and no cost.
@@ -268,9 +268,9 @@ class Studies(Case):
 
     def test_the_database_has_the_marks_of_the_screen(self):
         screen = self.user.run('sweep', 'latency.yaml', '--exit-zero').stdout
-        self.assertEqual(len(re.findall(r'\n10 s recommended ', screen)), 4)
-        self.assertEqual(self.user.sql('latency.db', 'SELECT sum(is_recommended) FROM v_setting'),
-                         [(4,)])
+        self.assertNotIn(' s recommended ', screen)
+        self.assertEqual(self.user.sql('latency.db', 'SELECT DISTINCT status, is_recommended'
+                                       ' FROM v_setting'), [('fix-first', 0)])
         self.assertIn('Fix REPORT-RACE', wording.headline(screen))
 
     def test_a_small_grid_is_printed_in_full(self):

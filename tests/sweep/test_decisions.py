@@ -262,12 +262,11 @@ class Timeouts(Case):
         wording.check('A timeout that does no harm has no cost',
                       wording.comments(screen))
 
-    def test_a_tie_recommends_no_change(self):
-        screen = self.backoffs('20 s, 20100 ms')
-        wording.check('A tie changes nothing', wording.headline(screen))
-        self.assertEqual(self.user.json('recommend', 'delay.db')['lines'], [])
+    def test_equal_values_are_compared_with_the_current_one(self):
+        self.backoffs('20 s, 20100 ms')
+        self.assertEqual(self.user.json('recommend', 'delay.db')['status'], 'change')
         self.assertEqual(self.user.sql('delay.db', 'SELECT sum(is_recommended) FROM v_setting'),
-                         [(0,)])
+                         [(1,)])
 
     def test_a_gain_in_delay_is_named_even_if_it_is_not_recommended(self):
         screen = self.screen('sweep', 'wave.yaml', '--vary', 'session-timeout=15s')
@@ -286,7 +285,7 @@ class Timeouts(Case):
     def test_a_timeout_must_survive_the_stated_pause(self):
         words = ('sweep', 'short.yaml', '--vary', 'heartbeat.timeout=20s',
                  '--failure', 'taskmanager-node-loss')
-        self.assertIn('heartbeat.timeout: 20 s', self.screen(*words))
+        self.assertIn('heartbeat.timeout: 20 s', self.screen(*words, '--longest-pause', '5s'))
         screen = self.screen(*words, '--longest-pause', '13s', '--db', 'paused.db')
         self.assertNotIn('heartbeat.timeout', options(self.user.json('recommend', 'paused.db')))
         wording.check('A short heartbeat timeout does harm after the stated pause',

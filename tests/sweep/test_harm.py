@@ -91,11 +91,11 @@ class Harm(Case):
         result = self.result()
         self.assertEqual(pasted(result), {PAUSE: '10 s'})
         self.assertRegex(result['lines'][0]['cost'], r'less lost work.*Cost: .*bytes')
-        for current, expected in ('1 s', 'withheld'), ('59 s', 'no-gain'):
+        for current in '1 s', '59 s':
             self.user.write('flink.yaml', FIXED + f'{PAUSE}: {current}\n')
             self.sweep_file({'min-pause': '1 min, 10 min'})
             result = self.result()
-            self.assertEqual((pasted(result), results(result)[0]), ({}, (expected, '1 min')))
+            self.assertEqual((pasted(result), result['status']), ({}, 'keep'))
             self.assertNotIn('recommended', verdicts(result).values())
 
     def test_harmful_values_are_left_out_if_the_file_has_no_other(self):

@@ -4,6 +4,7 @@
 // recommendations when they are merged or have no stored decision. It must not change.
 #include <sqlite3.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "results/database/definition.h"
 #include "results/recommend/earlier/selection.h"
@@ -287,4 +288,32 @@ const struct hazard *selection_rule_against_value(const struct survey *survey,
         (selection_rule_of(survey)->has_safeguards && rule == fixed->settings[axis].flagged &&
          (is_milder || is_toward_sound_value(survey, axis, point->values[axis])));
     return is_accepted ? NULL : rule;
+}
+
+bool selection_has_no_best(const struct tradeoff *t)
+{
+    return survey_predates_status(t->survey) && t->verdict == TRADEOFF_KEEP &&
+           t->survey->fixed == SURVEY_NONE && !t->survey->is_sensitivity;
+}
+
+uint64_t selection_find_pasted_axes(const struct tradeoff *t, uint64_t axes, bool *is_exact)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_test *passed =
+        survey_find_test(survey, &survey->points[t->balanced], SURVEY_TEST_PASSED);
+    uint64_t idle = 0;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        axes &= survey->axes[a].is_varied ? axes : ~SURVEY_AXIS(a);
+        idle |= t->has_no_effect[a] ? SURVEY_AXIS(a) : 0;
+    }
+    if (passed == NULL) {
+        // Values that do not differ from each other can still be better than the current ones.
+        return (axes & ~idle) == 0 && survey_has_tests(survey) ? axes : axes & ~idle;
+    }
+    // An axis that has an effect and is in no test already has its best value.
+    for (uint32_t i = 0; i < survey->tests->count; i++) {
+        idle |= survey_test_axes(&survey->tests->list[i], survey);
+    }
+    *is_exact &= (axes & idle & ~survey_test_axes(passed, survey)) == 0;
+    return strcmp(passed->stored_result, "no-gain") != 0 ? survey_test_axes(passed, survey) : 0;
 }

@@ -309,6 +309,7 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     results_json_object(&w.json);
     results_json_put_i64(&w.json, "schema", 1);
     put_question(&w);
+    results_json_put_string(&w.json, "status", recommendation_status_name(study_status(&r->study)));
     results_json_put_bool(&w.json, "found", r->best != RECOMMEND_NONE);
     results_json_put_u64(&w.json, "resamples", RECOMMEND_RESAMPLES);
     results_json_put_u64(&w.json, "resamples_none_met", r->none_met);

@@ -338,11 +338,11 @@ static void tell_best(struct teller *t)
 {
     const struct recommend_point *best = &t->r->points[t->r->best];
     const struct tradeoff *shown = &t->r->study.tradeoffs[t->r->study.shown];
-    const bool is_general =
-        !tradeoff_is_for_one_moment(shown) && tradeoff_failed_test(shown) == NULL;
 
     // A point that keeps the current values does not have the best result.
-    heading(t, t->r->objective.is_recommended && is_general ? "Recommended"
+    heading(t, recommendation_is_final(&shown->recommendation) ? "Recommended"
+               : shown->recommendation.status == RECOMMENDATION_UNTESTED
+                   ? "Best, but not tested for harm"
                : t->r->keeps_values ? "Not clearly worse than the best, but not recommended"
                                     : "Best in these runs, but not recommended");
     say(t, "", RESULTS_GREEN, "%s", best->label);
@@ -719,7 +719,7 @@ static void tell_options(struct teller *t)
     }
     if (r->changes.plan.n_findings > 0) {
         hazard_print_changes(&r->changes.context, &r->changes.plan, &t->page);
-        tradeoff_print_missing_test(shown, &r->changes, &t->page);
+        study_print_missing_test(&r->study, &t->page);
     } else {
         heading(t, "No configuration to paste");
     }
@@ -739,7 +739,7 @@ static void tell_tables(struct teller *t)
 
     // The other tables have only the rows with the fixes.
     if (shown->fixed != shown->current) {
-        sweep_comparison_init(&tables, &t->r->study, true);
+        sweep_comparison_init(&tables, &t->r->study);
         sweep_tables_print(&tables, &t->page);
         sweep_tables_release(&tables);
     }

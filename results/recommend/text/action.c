@@ -22,7 +22,6 @@ static uint32_t count_fixes(const struct hazard_report *plan, bool names_tuning)
     return n;
 }
 
-// Returns NULL if the current values stay.
 static const char *explain_no_advice(const struct tradeoff *t)
 {
     static const char *const reasons[] = {
@@ -39,24 +38,24 @@ static const char *explain_no_advice(const struct tradeoff *t)
     if (survey->is_sensitivity) {
         return "this sweep only shows the effect of a setting";
     }
-    if (!survey->is_sweep) {
-        return "the database has only single runs";
-    }
-    const bool knows_current =
-        survey->fixed != SURVEY_NONE ||
-        (survey->tests != NULL && survey->tests->count > 0 && !survey->is_selection);
-    return knows_current ? NULL : "the swept values do not clearly differ";
+    return survey->is_sweep ? "the swept values do not clearly differ"
+                            : "the database has only single runs";
 }
 
 // The shown condition speaks for all only if they agree.
 static void describe_scope(const struct study *study, struct results_text *text)
 {
     const struct survey_condition *shown = &study->survey->conditions[study->shown];
+    const struct sweep_recommendation *own = &study->tradeoffs[study->shown].recommendation;
     uint32_t n_best = 0;
+    uint32_t n_alike = 0;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        n_best += tradeoff_has_best(&study->tradeoffs[c]);
+        const struct sweep_recommendation *r = &study->tradeoffs[c].recommendation;
+        n_best += r->best != SURVEY_NONE;
+        n_alike += r->best != SURVEY_NONE && r->blocker == own->blocker &&
+                   r->changed_axes == own->changed_axes;
     }
-    if (study->agrees && n_best > 1 && n_best == study->n_with_runs) {
+    if (study->agrees && n_alike > 1 && n_alike == study->n_with_runs) {
         results_text_add(text, " for every value of ");
         table_name_conditions(study->survey, ", ", " and ", text);
     } else if (n_best > 0 && shown->label[0] != '\0' && !study_is_incomplete(study)) {
@@ -65,54 +64,66 @@ static void describe_scope(const struct study *study, struct results_text *text)
     }
 }
 
-static void describe_shown_condition(const struct study *study,
-                                     const struct tradeoff_changes *changes,
-                                     struct results_text *text)
+static void describe_change(const struct tradeoff *t, const struct hazard_report *plan,
+                            struct results_text *text)
 {
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const bool has_tuning = tradeoff_changed_axes(t) != 0;
-    const uint32_t n_fixes = count_fixes(&changes->plan, has_tuning);
+    const struct sweep_recommendation *r = &t->recommendation;
+    const bool has_tuning = r->changed_axes != 0;
+    const uint32_t n_fixes = count_fixes(plan, has_tuning);
     if (n_fixes > 0) {
-        const struct hazard_option *recovery = hazard_plan_option(&changes->plan, KEY_RECOVERY);
+        const struct hazard_option *recovery = hazard_plan_option(plan, KEY_RECOVERY);
         const char *verb = recovery == NULL                       ? "Apply"
                            : strcmp(recovery->value, "true") == 0 ? "Enable job recovery with"
                                                                   : "Disable job recovery with";
         results_text_format(text, "%s %" PRIu32 " fix%s%s", verb, n_fixes, n_fixes == 1 ? "" : "es",
                             has_tuning ? ", and set " : "");
-    } else if (has_tuning) {
-        results_text_add(text, "Set ");
-    } else if (explain_no_advice(t) != NULL) {
-        results_text_add(text, "No recommendation");
+    } else {
+        results_text_add(text, has_tuning ? "Set " : "Apply the `fixes` of the sweep file");
+    }
+    table_describe_values(t->survey, t->balanced, r->changed_axes, " to ", text);
+}
+
+static void describe_no_advice(const struct study *study, struct results_text *text)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const bool is_complete = !study_is_incomplete(study);
+    results_text_add(text, "No recommendation");
+    if (is_complete && !study->has_choice && study_varies_a_setting(study->survey)) {
+        // As in a sample of both settings and conditions.
+        results_text_add(text, ": each condition has only one setting");
+    } else if (is_complete && study->has_choice && !study_has_options(study)) {
+        results_text_add(text, ": the answer depends on ");
+        table_name_conditions(study->survey, ", ", " and ", text);
+    } else if (t->recommendation.blocker != NULL) {
+        results_text_format(text, ": %s spoils these runs, and `recoup advise` withholds its fix",
+                            t->recommendation.blocker->name);
+    } else {
         describe_scope(study, text);
         results_text_format(text, ": %s", explain_no_advice(t));
-        return;
-    } else {
-        results_text_format(text, "Keep the current values%s",
-                            t->verdict == TRADEOFF_UNCLEAR ? " for now" : "");
     }
-    table_describe_values(t->survey, t->balanced, tradeoff_changed_axes(t), " to ", text);
-    describe_scope(study, text);
-    results_text_add(text, has_tuning && tradeoff_lacks_test(t, changes)
-                               ? ", but test that for harm first"
-                               : "");
 }
 
 void sweep_describe_action(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text)
 {
-    const struct tradeoff_issue *issue = tradeoff_first_issue(changes);
-    const bool is_complete = !study_is_incomplete(study);
-    if (is_complete && issue != NULL) {
-        results_text_format(text, "Fix %s%s before you tune", issue->finding.hazard->name,
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct hazard *blocker = t->recommendation.blocker;
+    const enum recommendation_status status = study_status(study);
+    if (status == RECOMMENDATION_NONE) {
+        describe_no_advice(study, text);
+    } else if (blocker == hazard_find("RECOVERY-OFF")) {
+        results_text_add(text, "Enable job recovery before you tune");
+    } else if (blocker != NULL) {
+        results_text_format(text, "Fix %s%s before you tune", blocker->name,
                             changes->n_issues > 1 ? " and the other known issues" : "");
-    } else if (is_complete && !study->has_choice && study_varies_a_setting(study->survey)) {
-        // As in a sample of both settings and conditions.
-        results_text_add(text, "No recommendation: each condition has only one setting");
-    } else if (is_complete && study->has_choice && !study_has_options(study)) {
-        results_text_add(text, "No recommendation: the answer depends on ");
-        table_name_conditions(study->survey, ", ", " and ", text);
+    } else if (status == RECOMMENDATION_KEEP) {
+        results_text_format(text, "Keep the current values%s",
+                            t->verdict == TRADEOFF_UNCLEAR ? " for now" : "");
+        describe_scope(study, text);
     } else {
-        describe_shown_condition(study, changes, text);
+        describe_change(t, &changes->plan, text);
+        describe_scope(study, text);
     }
-    results_text_char(text, '.');
+    results_text_add(text,
+                     status == RECOMMENDATION_UNTESTED ? ", but test that for harm first." : ".");
 }

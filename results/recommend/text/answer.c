@@ -12,7 +12,7 @@ void sweep_answer_init(struct sweep_answer *answer, const struct study *study,
     uint32_t n = 0;
     *answer = (struct sweep_answer){0};
     sweep_describe_action(study, changes, &answer->action);
-    sweep_comparison_init(&answer->comparison, study, !changes->awaits_fix);
+    sweep_comparison_init(&answer->comparison, study);
     sweep_describe_caveats(study, changes, &caveats);
     results_text_bytes(&caveats, settings->warnings.data, settings->warnings.size);
     table_end_note(&caveats);

@@ -31,10 +31,8 @@ void sweep_answer_print(struct sweep_answer *answer, const struct survey *survey
 // Appends the action.
 void sweep_describe_action(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text);
-// Makes the tables of the answer. Without `shows_choice`, they have only the current values. To be
-// released with sweep_tables_release.
-void sweep_comparison_init(struct sweep_tables *tables, const struct study *study,
-                           bool shows_choice);
+// Makes the tables of the answer. To be released with sweep_tables_release.
+void sweep_comparison_init(struct sweep_tables *tables, const struct study *study);
 // Appends a line for each note that qualifies the answer, the most important first.
 void sweep_describe_caveats(const struct study *study, const struct tradeoff_changes *changes,
                             struct results_text *text);

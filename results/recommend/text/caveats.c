@@ -127,7 +127,7 @@ void tradeoff_describe_guesses(const struct tradeoff *t, struct results_text *te
     const struct survey *survey = t->survey;
     uint32_t runs = 0;
     for (uint32_t i = 0; survey->fixed != SURVEY_NONE && i < survey->n_points; i++) {
-        if (t->rows[i].grade == TRADEOFF_BEST_GUESS && tradeoff_recommends(t)) {
+        if (t->rows[i].grade == TRADEOFF_BEST_GUESS && t->recommendation.point != SURVEY_NONE) {
             describe_guess(t, i, text);
             runs = survey->tuning > 0 ? survey->tuning : survey->points[i].n_runs;
         }
@@ -201,7 +201,7 @@ void tradeoff_print_resume(const struct survey *survey, struct results_page *pag
 
 static bool recommends_policy(const struct tradeoff *tradeoff)
 {
-    for (uint32_t a = 0; tradeoff_has_best(tradeoff) && a < tradeoff->survey->n_axes; a++) {
+    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
         const char *key = tradeoff_option_of(tradeoff->survey->axes[a].path, "");
         if (key != NULL && scenario_key_is_policy(key) && tradeoff_changes_axis(tradeoff, a)) {
             return true;
@@ -214,7 +214,7 @@ static void describe_limits(const struct tradeoff *t, struct results_text *text)
 {
     const struct survey *survey = t->survey;
     const uint32_t own = survey->fixed != SURVEY_NONE ? survey->fixed : t->balanced;
-    if (tradeoff_recommends(t) &&
+    if (t->recommendation.best != SURVEY_NONE &&
         (results_cut_off_count(&survey->points[own].outcomes) > 0 ||
          results_cut_off_count(&survey->points[t->balanced].outcomes) > 0)) {
         results_text_add(text, "Runs that were cut off count as hung here, so the answer can "
@@ -223,10 +223,14 @@ static void describe_limits(const struct tradeoff *t, struct results_text *text)
     if (recommends_policy(t)) {
         results_text_add(text, "This needs a policy that Flink lacks.\n");
     }
-    if (tradeoff_changed_axes(t) == 0) {
+    if (survey->fixed == SURVEY_NONE && t->recommendation.status == RECOMMENDATION_KEEP) {
+        results_text_add(text, "The sweep lacks the current values. A separate test found no gain "
+                               "over them that is worth its cost.\n");
+    }
+    if (t->recommendation.changed_axes == 0) {
         return;
     }
-    const struct survey_test *test = tradeoff_passed_test(t);
+    const struct survey_test *test = t->recommendation.test;
     const size_t start = text->size;
     if (test != NULL) {
         tradeoff_describe_harm(test, "The change also has a cost: ", text);
@@ -246,7 +250,8 @@ static void describe_limits(const struct tradeoff *t, struct results_text *text)
 static void describe_slowdown(const struct tradeoff *t, struct results_text *text)
 {
     const struct claims *claims = t->overall.baseline != NULL ? &t->overall : &t->change;
-    if (claims->slowdown_percent > 0 && tradeoff_recommends(t)) {
+    if (claims->slowdown_percent > 0 &&
+        (claims == &t->overall || t->recommendation.changed_axes != 0)) {
         results_text_format(text, "A run without a failure takes %u%% longer.\n",
                             claims->slowdown_percent);
     }

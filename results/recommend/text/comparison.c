@@ -50,22 +50,23 @@ static struct comparison compare_by_test(const struct survey_test *test)
     return c;
 }
 
-static struct comparison compare(const struct tradeoff *t, bool shows_choice)
+static struct comparison compare(const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const uint32_t pasted = tradeoff_pasted_point(t);
-    const bool has_fixes = survey->fixed != survey->current && tradeoff_recommends_fixes(t);
-    const bool has_change =
-        shows_choice && pasted != survey->current && (tradeoff_changed_axes(t) != 0 || has_fixes);
+    const enum recommendation_status status = t->recommendation.status;
+    const bool has_change = pasted != survey->current &&
+                            (status == RECOMMENDATION_CHANGE || status == RECOMMENDATION_UNTESTED);
     struct comparison c = {0};
-    if (has_change && survey->current == SURVEY_NONE && tradeoff_passed_test(t) != NULL) {
-        return compare_by_test(tradeoff_passed_test(t));
+    if (has_change && survey->current == SURVEY_NONE && t->recommendation.test != NULL) {
+        return compare_by_test(t->recommendation.test);
     }
     if (survey->current != SURVEY_NONE && survey->points[survey->current].n_runs > 0) {
         add_point(&c, "Current", &survey->points[survey->current]);
     }
     if (has_change) {
-        add_point(&c, "Recommended", &survey->points[pasted]);
+        add_point(&c, status == RECOMMENDATION_CHANGE ? "Recommended" : "Untested",
+                  &survey->points[pasted]);
     }
     if (c.n_columns == 2) {
         c.claims = claims_compare(&survey->points[survey->current], &survey->points[pasted], NULL);
@@ -147,22 +148,21 @@ static void add_costs(const struct survey *whole, const struct comparison *c,
     }
 }
 
-static void name_condition(const struct study *study, uint32_t index, bool shows_choice,
-                           struct results_text *caption)
+static void name_condition(const struct study *study, uint32_t index, struct results_text *caption)
 {
     const struct survey_condition *condition = &study->survey->conditions[index];
     const struct tradeoff *t = &study->tradeoffs[index];
     results_shown(caption, condition->label);
     results_text_add(caption, condition->is_own ? ", as in the scenario" : "");
-    if (!study->agrees && shows_choice && tradeoff_changed_axes(t) != 0) {
-        results_text_add(caption, "; recommended is ");
+    if (!study->agrees && t->recommendation.blocker == NULL &&
+        t->recommendation.changed_axes != 0) {
+        results_text_add(caption, "; the choice is ");
         tradeoff_describe_values(t->survey, t->balanced, caption);
     }
     results_text_char(caption, ':');
 }
 
-void sweep_comparison_init(struct sweep_tables *tables, const struct study *study,
-                           bool shows_choice)
+void sweep_comparison_init(struct sweep_tables *tables, const struct study *study)
 {
     *tables =
         (struct sweep_tables){.tables = util_calloc(SWEEP_FEW_CONDITIONS, sizeof(*tables->tables))};
@@ -175,14 +175,14 @@ void sweep_comparison_init(struct sweep_tables *tables, const struct study *stud
             continue;
         }
         const struct tradeoff *t = &study->tradeoffs[index];
-        const struct comparison c = compare(t, shows_choice);
+        const struct comparison c = compare(t);
         if (c.n_columns == 0) {
             continue;
         }
         struct sweep_table *table =
             table_begin_with(&b, 1, 2 * c.n_columns - 1, SWEEP_TABLE_ANSWER);
         if (study->survey->conditions[index].label[0] != '\0') {
-            name_condition(study, index, shows_choice, &table->caption);
+            name_condition(study, index, &table->caption);
         }
         add_outcomes(t, &c, &table->cells);
         add_costs(study->survey, &c, &table->cells);

@@ -96,11 +96,12 @@ static void describe_other_failures(const struct study *study, struct results_te
     double most = 0;
     for (uint32_t i = 0; survey->n_conditions > 1 && i < survey->n_points; i++) {
         const struct results_outcomes *outcomes = &survey->points[i].outcomes;
-        const bool is_recommended = study_row(study, i).grade == TRADEOFF_RECOMMENDED;
+        const enum tradeoff_grade grade = study_row(study, i).grade;
+        const bool is_chosen = grade == TRADEOFF_RECOMMENDED || grade == TRADEOFF_BEST;
         const double amount = !study->has_choice
                                   ? (double)outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]
-                              : is_recommended ? results_outcomes_bad_share(outcomes)
-                                               : 0;
+                              : is_chosen ? results_outcomes_bad_share(outcomes)
+                                          : 0;
         if (amount > most) {
             worst = &survey->points[i];
             most = amount;
@@ -121,7 +122,8 @@ void study_describe_conditions(const struct study *study, struct results_text *t
     uint32_t n_without = 0;
     describe_other_failures(study, text);
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        n_without += study_has_runs(study, c) && !tradeoff_has_best(&study->tradeoffs[c]);
+        const struct sweep_recommendation *r = &study->tradeoffs[c].recommendation;
+        n_without += study_has_runs(study, c) && recommendation_label(r, r->best) == NULL;
     }
     if (n_without > 0 && n_without < study->n_with_runs) {
         results_text_format(text,
@@ -137,7 +139,7 @@ void study_describe_conditions(const struct study *study, struct results_text *t
     } else if (!study->agrees && !survey_has_gaps(study->survey)) {
         results_text_add(text, "No swept setting suits all conditions.");
     } else if (study->survey->source != NULL && study->n_with_runs == 1 &&
-               tradeoff_has_best(shown)) {
+               shown->recommendation.best != SURVEY_NONE) {
         describe_worst_condition(shown->survey, shown->balanced, text);
     }
 }

@@ -53,12 +53,15 @@ static void describe_marks(const struct table_builder *b, const struct tradeoff 
                     survey->fixed != SURVEY_NONE;
     bool is_current = point == survey->current;
     if (b->study->has_choice) {
-        table_describe_marks(is_current && tradeoff_is_conclusive(t), NULL, text);
+        const struct sweep_recommendation *r = &t->recommendation;
+        const char *reservation = r->blocker != NULL                     ? r->blocker->name
+                                  : r->status == RECOMMENDATION_UNTESTED ? "untested"
+                                                                         : NULL;
+        table_describe_marks(is_current && tradeoff_is_conclusive(t), reservation, text);
         return;
     }
-    table_describe_marks(
-        is_current && survey->points[point].has_own_condition,
-        t->verdict == TRADEOFF_CHOSEN && point == t->balanced ? table_name_choice(t) : NULL, text);
+    table_describe_marks(is_current && survey->points[point].has_own_condition,
+                         recommendation_label(&t->recommendation, point), text);
     results_text_add(text, has_both && !is_current ? ", with fixes" : "");
 }
 
@@ -68,7 +71,7 @@ static void add_row(const struct table_builder *b, const struct columns *columns
     const struct survey *whole = b->study->survey;
     const struct tradeoff *t = &b->study->tradeoffs[condition];
     const uint32_t *values = whole->points[whole->conditions[condition].points[point]].values;
-    bool has_none = b->study->has_choice && !tradeoff_has_best(t);
+    bool has_none = b->study->has_choice && t->recommendation.best == SURVEY_NONE;
     for (uint32_t c = 0; c < columns->n; c++) {
         uint32_t a = columns->axes[c];
         struct results_text marks = {0};

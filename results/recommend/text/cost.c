@@ -48,12 +48,12 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
         claims_describe_gains(change, gains, text);
         text->data[start] = (char)toupper((unsigned char)text->data[start]);
         // The options can be printed in separate places, each with this comment.
-        results_text_add(text, __builtin_popcountll(tradeoff_changed_axes(tradeoff)) > 1
+        results_text_add(text, __builtin_popcountll(tradeoff->recommendation.changed_axes) > 1
                                    ? ", from all tuned options together."
                                    : ".");
     } else if (tradeoff->verdict == TRADEOFF_CHOSEN) {
         results_text_add(text, "This value is best for your objective.");
-    } else if (change->baseline == NULL && tradeoff_passed_test(tradeoff) == NULL) {
+    } else if (change->baseline == NULL && tradeoff->recommendation.test == NULL) {
         results_text_add(text, "The best swept value; not compared with the current one.");
     } else {
         results_text_add(text, "The best permitted value, without a clear gain.");
@@ -61,8 +61,8 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
     claims_list(change, claims_with_state(change, CLAIM_WORSE), &cost);
     describe_zero_pause(tradeoff, &cost);
     const char *lead = cost.size > 0 ? ", and " : "";
-    if (tradeoff_passed_test(tradeoff) != NULL) {
-        tradeoff_describe_harm(tradeoff_passed_test(tradeoff), lead, &cost);
+    if (tradeoff->recommendation.test != NULL) {
+        tradeoff_describe_harm(tradeoff->recommendation.test, lead, &cost);
     } else if (tradeoff_changes_timeout(tradeoff)) {
         results_text_format(&cost, "%sit may do harm after other failures", lead);
     }

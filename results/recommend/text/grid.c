@@ -141,8 +141,8 @@ static bool have_uniform_outcomes(const struct line *lines, uint32_t n)
 static bool needs_delay(const struct grid *g, uint32_t axis)
 {
     const struct tradeoff *t = g->builder->tradeoff;
-    bool is_needed =
-        !t->survey->axes[axis].is_timeout || !tradeoff_has_best(t) || t->forgone.candidate != NULL;
+    bool is_needed = !t->survey->axes[axis].is_timeout || t->recommendation.best == SURVEY_NONE ||
+                     t->forgone.candidate != NULL;
     for (uint32_t i = 0; i < t->survey->n_points; i++) {
         is_needed |= t->rows[i].grade == TRADEOFF_MORE_DELAY;
     }
@@ -217,7 +217,8 @@ static bool has_mark(const struct grid *g, const struct survey_point *point, enu
 {
     const struct tradeoff_row row = verdict_of(g, point);
     const bool marks[MARKS] = {
-        [CHOSEN] = point == g->builder->center && tradeoff_has_best(g->builder->tradeoff),
+        [CHOSEN] = recommendation_label(&g->builder->tradeoff->recommendation,
+                                        (uint32_t)(point - g->builder->survey->points)) != NULL,
         [GUESS] = row.grade == TRADEOFF_BEST_GUESS,
         [RULED_OUT] = point->exclusion != NULL && row.grade != TRADEOFF_NOT_COMPARED,
         [MISSES_BOUND] = survey_misses_bound(point)};
@@ -375,7 +376,8 @@ static void list_reason(const struct grid *g, uint32_t point, struct results_tex
 
 static void add_legend(const struct grid *g, struct row points, struct results_text *notes)
 {
-    const char *const meanings[MARKS] = {table_name_choice(g->builder->tradeoff), "best guess",
+    const struct sweep_recommendation *r = &g->builder->tradeoff->recommendation;
+    const char *const meanings[MARKS] = {recommendation_label(r, r->best), "best guess",
                                          "ruled out", "misses a bound"};
     for (enum mark mark = 0; mark < MARKS; mark++) {
         struct results_text reasons = {0};

@@ -17,22 +17,25 @@
 void tradeoff_describe_issues(const struct tradeoff_changes *changes, const struct survey *survey,
                               struct results_text *text)
 {
-    for (uint32_t i = 0; i < changes->n_issues && survey->tuning == 0; i++) {
+    bool has_command = false;
+    for (uint32_t i = 0; i < changes->n_issues; i++) {
         const struct tradeoff_issue *issue = &changes->issues[i];
+        if (survey->tuning > 0 && !issue->is_open) {
+            continue;
+        }
         results_text_format(text, "%s hits %" PRIu32 " of %" PRIu32 " runs with the %s values: %s.",
                             issue->finding.hazard->name, issue->runs, issue->point->n_runs,
                             issue->point->is_current ? "current" : "best swept",
                             issue->finding.hazard->title);
         if (issue->is_fixed) {
             results_text_add(text, " The options below fix it.");
-        } else {
+        } else if (issue->is_open) {
             results_text_add(text, " Its fix was not simulated: ");
             hazard_print_options(&issue->finding.fix, text);
             results_text_char(text, '.');
         }
-        if (issue == tradeoff_first_issue(changes)) {
-            results_text_add(
-                text, changes->awaits_fix ? " No tuning is printed to paste until then." : "");
+        if (!issue->is_fixed && !has_command) {
+            has_command = true;
             results_text_add(text, " To test the fixes, run: ");
             original_command(survey, "advise", text);
         }
@@ -151,10 +154,10 @@ void tradeoff_describe_rejection(const struct survey *survey, const struct surve
     describe_values(survey, test, text);
     results_text_add(text, ". That gives ");
     claims_describe_gains(&claims, gains, text);
-    if (test->result == SURVEY_TEST_NO_GAIN) {
-        results_text_add(text, "no clear gain over the current values");
-    } else {
-        tradeoff_describe_harm(test, gains != 0 ? ", but " : "", text);
+    tradeoff_describe_harm(test, gains != 0 ? ", but " : "", text);
+    if (!survey_test_ran_under(test, &survey->points[0])) {
+        results_text_add(text, ", in a test with ");
+        results_shown(text, test->condition_label);
     }
     results_text_char(text, '.');
 }
@@ -207,23 +210,27 @@ static void describe_test_command(const struct tradeoff *t, struct results_text 
     }
 }
 
-void tradeoff_describe_missing_test(const struct tradeoff *tradeoff,
-                                    const struct tradeoff_changes *changes,
-                                    struct results_text *text)
+void study_describe_missing_test(const struct study *study, struct results_text *text)
 {
-    if (!tradeoff_lacks_test(tradeoff, changes)) {
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct sweep_recommendation *r = &t->recommendation;
+    if (r->changed_axes == 0 || r->test != NULL || !study_has_options(study)) {
         return;
     }
-    results_text_add(text, "These values were not tested for harm under other failures. To test "
-                           "them, run: ");
-    describe_test_command(tradeoff, text);
+    results_text_add(text, "These values were not tested for harm under other failures. ");
+    if (tradeoff_option_axes(t, r->changed_axes) == 0) {
+        results_text_add(text,
+                         "A sweep tests only options, so use `recoup bless` and `recoup check`.");
+        return;
+    }
+    results_text_add(text, "To test them, run: ");
+    describe_test_command(t, text);
 }
 
-void tradeoff_print_missing_test(const struct tradeoff *tradeoff,
-                                 const struct tradeoff_changes *changes, struct results_page *page)
+void study_print_missing_test(const struct study *study, struct results_page *page)
 {
     struct results_text text = {0};
-    tradeoff_describe_missing_test(tradeoff, changes, &text);
+    study_describe_missing_test(study, &text);
     table_end_note(&text);
     table_print_lines("", results_text_string(&text), page);
     results_text_release(&text);

@@ -52,8 +52,6 @@ struct sweep_table *table_begin_with(struct table_builder *b, uint32_t n_labels,
 void table_discard(struct sweep_tables *tables);
 // Adds a user's text and `rest`, which can be NULL, as one cell, and releases `rest`.
 void table_add_label(struct util_table *cells, const char *value, struct results_text *rest);
-// What the balanced point is called: "recommended", or "best" if it is not to be pasted.
-const char *table_name_choice(const struct tradeoff *tradeoff);
 // Appends " current", the name of the choice unless that is NULL, or both.
 void table_describe_marks(bool is_current, const char *choice, struct results_text *text);
 // The heading of the runs with a bad outcome. It is "Failed" only if none has wrong output, because

@@ -121,7 +121,7 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
     // If all rows fail as often, no value is to blame.
     bool is_worse =
         results_outcomes_bad_share(&shown) > results_outcomes_bad_share(&b->center->outcomes) ||
-        tradeoff_has_best(b->tradeoff);
+        b->tradeoff->recommendation.best != SURVEY_NONE;
     if (shown.bad > 0 && fails_more(b, row) && is_worse && text->size < WARNINGS_MAX &&
         !survey->is_stepwise && is_named && !is_told) {
         table_begin_sentence(text);
@@ -184,12 +184,13 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     const struct survey_point *first = &survey->points[row.points[0]];
     const struct hazard *rule = row.n == 1 ? b->tradeoff->rows[row.points[0]].rule : NULL;
     struct results_text rest = {0};
-    bool is_recommended = tradeoff_has_best(b->tradeoff) && !tradeoff_is_given(axis) &&
+    const struct sweep_recommendation *r = &b->tradeoff->recommendation;
+    bool is_recommended = r->best != SURVEY_NONE && !tradeoff_is_given(axis) &&
                           axis->unused == NULL && group_of(axis, b->center->values[a]) == group;
     table_describe_marks(row.n == 1 && (first->is_current || first->is_fixed) &&
                              survey->current != SURVEY_NONE &&
                              group_of(axis, survey->points[survey->current].values[a]) == group,
-                         is_recommended ? table_name_choice(b->tradeoff) : NULL, &rest);
+                         is_recommended ? recommendation_label(r, r->best) : NULL, &rest);
     // The choice of an earlier step has the verdict of a later one, which is about another setting.
     if (!is_recommended || !survey->is_stepwise || first == b->center) {
         describe_verdict(b, row, &rest);
@@ -351,12 +352,12 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
         const struct survey_point *point = &survey->points[b->selected[i]];
         struct results_text rest = {0};
         char value[RESULTS_UNITS_SIZE];
-        table_describe_marks(b->selected[i] == survey->current,
-                             point == b->center && tradeoff_has_best(b->tradeoff) &&
-                                     survey->n_points > 1
-                                 ? table_name_choice(b->tradeoff)
-                                 : NULL,
-                             &rest);
+        table_describe_marks(
+            b->selected[i] == survey->current,
+            survey->n_axes > 0 || survey->n_points > 1
+                ? recommendation_label(&b->tradeoff->recommendation, b->selected[i])
+                : NULL,
+            &rest);
         describe_verdict(b, row, &rest);
         note_rule(b->tradeoff->rows[b->selected[i]].rule, point, &table->notes);
         for (uint32_t c = 0; c < n_axes; c++) {

@@ -169,7 +169,7 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
         }
     }
     hazard_print_changes(&changes->context, &changes->plan, page);
-    tradeoff_print_missing_test(&study->tradeoffs[study->shown], changes, page);
+    study_print_missing_test(study, page);
     study_describe_notes(study, &text);
     table_end_note(&text);
     table_print_lines("", results_text_string(&text), page);

@@ -81,8 +81,7 @@ static void add_conditions(struct table_builder *b)
         table_describe_conditions(b, table->kind, &table->caption);
         table_describe_columns(b, table->kind, &table->caption);
         if (study->has_choice) {
-            results_text_format(&table->caption, " %s in each condition:",
-                                study_find_one_moment(study) != NULL ? "Best" : "Recommended");
+            results_text_add(&table->caption, " Best in each condition:");
         }
         if (study->has_choice && !shows_all) {
             table_begin_sentence(&table->notes);

@@ -114,7 +114,7 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
         bool is_own = tradeoff_sensitivity_row(survey, row.points[0]).grade == TRADEOFF_RECOMMENDED;
         own = is_own ? &survey->points[row.points[0]] : own;
         table_describe_marks(strcmp(stored, survey->current_value) == 0,
-                             is_own ? "recommended" : NULL, &marks);
+                             is_own ? study_sensitivity_label(b->study) : NULL, &marks);
         note_reason(b, row, survey->axes[0].texts[v], &table->notes);
         table_add_label(&table->cells, survey->axes[0].texts[v], &marks);
         if (!has_sides) {
@@ -151,9 +151,9 @@ static enum scenario_failure_type failure_of(const struct survey *survey,
 // A row has no room for outcomes, so all values must have the same.
 static bool fits_one_row(const struct table_builder *b, const struct survey *survey)
 {
-    bool fits = !b->style->verbose && !survey->lacks_runs && survey->n_axes == 2 &&
-                survey->axes[0].is_timeout && survey->axes[0].numeric &&
-                strcmp(survey->current_value, survey->fixed_value) == 0;
+    bool fits = !b->style->verbose && b->tradeoff->recommendation.blocker == NULL &&
+                !survey->lacks_runs && survey->n_axes == 2 && survey->axes[0].is_timeout &&
+                survey->axes[0].numeric && strcmp(survey->current_value, survey->fixed_value) == 0;
     for (uint32_t i = 0; fits && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         const struct survey_point *own = find_recommended(survey, point);

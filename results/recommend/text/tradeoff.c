@@ -6,9 +6,10 @@
 
 const char *tradeoff_verdict_name(enum tradeoff_verdict verdict)
 {
-    static const char *const names[] = {"keep",        "unclear",     "confirmed",  "unconfirmed",
-                                        "refuted",     "chosen",      "one-moment", "incomplete",
-                                        "no-failover", "all-flagged", "harmful",    "no-settings"};
+    static const char *const names[] = {"keep",       "unclear",     "confirmed",   "unconfirmed",
+                                        "refuted",    "chosen",      "one-moment",  "known-issue",
+                                        "incomplete", "no-failover", "all-flagged", "harmful",
+                                        "no-settings"};
     return names[verdict];
 }
 
@@ -30,7 +31,8 @@ static const struct {
     [TRADEOFF_NOT_ADVISED] = {"not-advised", ""},
     [TRADEOFF_BEST_GUESS] = {"best-guess", "it seems better, but its gain is not clear"},
     [TRADEOFF_BEST_AT_MOMENT] = {"best-at-moment",
-                                 "it is best only for the moment at which all runs fail"}};
+                                 "it is best only for the moment at which all runs fail"},
+    [TRADEOFF_BEST] = {"best", "it is the best row, but the answer is not to use its values"}};
 
 const char *tradeoff_grade_name(enum tradeoff_grade grade)
 {
@@ -49,6 +51,10 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
     } else if (row.grade == TRADEOFF_MORE_FAILURES &&
                tradeoff_mostly_fails(survey, &survey->points[point])) {
         results_text_add(text, "most runs end badly");
+    } else if (row.grade == TRADEOFF_OVERRULED && test != NULL &&
+               !survey_test_ran_under(test, &survey->points[point])) {
+        results_text_add(text, "it does harm with ");
+        results_shown(text, test->condition_label);
     } else if (row.grade == TRADEOFF_OVERRULED && test != NULL) {
         tradeoff_describe_harm(test, "it does harm: ", text);
     } else if (row.grade == TRADEOFF_OVERRULED && point == survey->rejected) {
@@ -57,14 +63,6 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
     } else {
         results_text_add(text, grades[row.grade].reason);
     }
-}
-
-const char *table_name_choice(const struct tradeoff *tradeoff)
-{
-    const bool is_only_best = tradeoff_is_for_one_moment(tradeoff) ||
-                              tradeoff_leaves_out_any_axis(tradeoff) ||
-                              tradeoff_failed_test(tradeoff) != NULL;
-    return is_only_best ? "best" : "recommended";
 }
 
 uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
@@ -81,7 +79,7 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
     }
     columns[n++] =
         (struct tradeoff_column){"least_lost_work", "Least lost work", &points[tradeoff->least]};
-    columns[n++] = (struct tradeoff_column){"balanced", "Recommended", &points[tradeoff->balanced]};
+    columns[n++] = (struct tradeoff_column){"balanced", NULL, &points[tradeoff->balanced]};
     return n;
 }
 
@@ -113,7 +111,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
     }
     if (tradeoff->balanced != survey->current && tradeoff_is_conclusive(tradeoff)) {
         table_begin_sentence(text);
-        results_text_format(text, "With the %s setting, ", table_name_choice(tradeoff));
+        results_text_add(text, "With the chosen setting, ");
         results_outcomes_explain(&balanced->outcomes, text);
         results_text_char(text, '.');
     }

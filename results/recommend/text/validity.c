@@ -64,9 +64,7 @@ void study_describe_bounds(const struct study *study, struct results_text *text)
     }
     if (n_tested > 0 && study->has_choice && tradeoff_is_conclusive(shown)) {
         study_describe_point_bounds(&shown->survey->points[shown->balanced],
-                                    tradeoff_recommends(shown) ? "With the recommended setting"
-                                                               : "With the best setting",
-                                    text);
+                                    "With the chosen setting", text);
     }
     for (uint32_t i = 0; untested != NULL && i < untested->n_bounds; i++) {
         if (untested->bounds[i].state == RESULTS_BOUND_UNTESTED) {

@@ -161,24 +161,34 @@ static const struct sweep_value *find_equivalent(const struct sweep_axis *axis, 
     return NULL;
 }
 
+// The scenario's value at a path, unless that is a map or a list; or NULL.
+static const char *find_scalar(struct sweep_reader *reader, const struct scenario *scenario,
+                               const char *path)
+{
+    const char *key = config_key_of(path);
+    path = key != NULL                    ? scenario_print(&reader->loader.memory, "config.%s", key)
+           : strcmp(path, "storage") == 0 ? "storage.profile"
+                                          : path;
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        if (strcmp(value->path, path) == 0 && strchr("{[", value->value[0]) == NULL) {
+            return value->value;
+        }
+    }
+    return NULL;
+}
+
 // The scenario's value at the path of an axis, or NULL.
 static const struct scenario_node *current_value(struct sweep_reader *reader,
                                                  const struct scenario *scenario,
                                                  const struct sweep_axis *axis)
 {
-    struct scenario_memory *memory = &reader->loader.memory;
-    const char *key = config_key_of(axis->path);
-    const char *path = key != NULL ? scenario_print(memory, "config.%s", key)
-                       : strcmp(axis->path, "storage") == 0 ? "storage.profile"
-                                                            : axis->path;
     if (axis->failures && reader->failure.type != SCENARIO_FAILURE_COUNT) {
         return value_node(reader, axis, scenario_failure_info(reader->failure.type)->word);
     }
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        const struct scenario_value *value = &scenario->values[i];
-        if (strcmp(value->path, path) == 0 && strchr("{[", value->value[0]) == NULL) {
-            return value_node(reader, axis, value->value);
-        }
+    const char *stated = find_scalar(reader, scenario, axis->path);
+    if (stated != NULL) {
+        return value_node(reader, axis, stated);
     }
     const char *implied = implied_default(scenario, axis);
     if (implied == NULL) {
@@ -186,6 +196,37 @@ static const struct scenario_node *current_value(struct sweep_reader *reader,
     }
     const struct sweep_value *listed = find_equivalent(axis, implied);
     return value_node(reader, axis, listed != NULL ? listed->node->text : implied);
+}
+
+static bool has_companions(struct sweep_reader *reader, const struct scenario *scenario,
+                           const struct sweep_axis *axis, const struct sweep_value *value)
+{
+    for (uint32_t i = 0; i < axis->n_with; i++) {
+        const char *own = find_scalar(reader, scenario, value->changes[i + 1]->path);
+        if (own == NULL || strcmp(own, value->with_texts[i]) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// The index of the scenario's value on an axis, or SWEEP_NO_VALUE. With `is_exact`, the scenario
+// must also have the values of `with`.
+static uint32_t find_listed_value(struct sweep_reader *reader, const struct scenario *scenario,
+                                  const struct sweep_axis *axis, bool is_exact)
+{
+    const struct scenario_node *node = current_value(reader, scenario, axis);
+    for (uint32_t i = 0; node != NULL && i < axis->n_values; i++) {
+        const struct sweep_value *value = &axis->values[i];
+        const struct sweep_quantity own = sweep_quantity_parse(node->text);
+        const bool is_equal = strcmp(value->text, node->text) == 0 ||
+                              (own.unit != SWEEP_UNIT_TEXT && own.unit == value->quantity.unit &&
+                               own.number == value->quantity.number);
+        if (is_equal && (!is_exact || has_companions(reader, scenario, axis, value))) {
+            return i;
+        }
+    }
+    return SWEEP_NO_VALUE;
 }
 
 // Whether the selection leaves open which of several scenario files it means.
@@ -247,13 +288,19 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
             nodes[a] = current_value(reader, &scenario, axis);
         }
     }
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        const bool is_needed = is_valid && !adds_values && !axis->is_condition && !axis->sampled;
+        start->values[a] =
+            is_needed ? find_listed_value(reader, &scenario, axis, true) : SWEEP_NO_VALUE;
+    }
     finish(reader, &scenario);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         struct sweep_axis *axis = &reader->axes[a];
         start->values[a] = sweep_selects(reader, selection, a) ? selection.values[a]
                            : axis->fixes      ? (selection.with_fixes ? FIXES_APPLIED : FIXES_NONE)
                            : nodes[a] != NULL ? sweep_value_find(reader, axis, nodes[a])
-                                              : SWEEP_NO_VALUE;
+                                              : start->values[a];
     }
     spell_out_defaults(reader, selection, implied, start);
 }
@@ -390,18 +437,10 @@ static const char *find_own_value(struct sweep_reader *reader, bool with_fixes)
     const struct sweep_axis *axis = &reader->axes[0];
     struct scenario scenario;
     bool is_valid = load(reader, (struct sweep_selection){.with_fixes = with_fixes}, &scenario);
-    const struct scenario_node *node = is_valid ? current_value(reader, &scenario, axis) : NULL;
+    const uint32_t value =
+        is_valid ? find_listed_value(reader, &scenario, axis, false) : SWEEP_NO_VALUE;
     finish(reader, &scenario);
-    for (uint32_t i = 0; node != NULL && i < axis->n_values; i++) {
-        const struct sweep_value *value = &axis->values[i];
-        struct sweep_quantity own = sweep_quantity_parse(node->text);
-        if (strcmp(value->text, node->text) == 0 ||
-            (own.unit != SWEEP_UNIT_TEXT && own.unit == value->quantity.unit &&
-             own.number == value->quantity.number)) {
-            return value->text;
-        }
-    }
-    return NULL;
+    return value != SWEEP_NO_VALUE ? axis->values[value].text : NULL;
 }
 
 void sweep_find_own_values(struct sweep_reader *reader)
@@ -433,8 +472,16 @@ static void publish_conditions(struct sweep_reader *reader, uint32_t count)
         load_starts(reader, true, false);
         load_starts(reader, false, false);
     }
-    for (uint32_t i = 0; i < count; i++) {
-        conditions[i].current_point = conditions[i].fixed_point = SCENARIO_SWEEP_NO_POINT;
+    for (const struct sweep_condition *at = reader->conditions.first; at != NULL; at = at->next) {
+        if (at->index == SCENARIO_SWEEP_NO_POINT) {
+            continue;
+        }
+        const struct sweep_selection selection = {
+            .values = at->values, .only_conditions = true, .with_fixes = true};
+        struct scenario_condition *own = &conditions[at->index];
+        own->current_point = own->fixed_point = SCENARIO_SWEEP_NO_POINT;
+        own->sets = sweep_list_sets(reader, selection, &own->n_sets);
+        memcpy(own->own_values, is_point ? at->values : at->fixed.values, sizeof(at->values));
     }
     for (uint32_t i = 0; i < sweep->n_points; i++) {
         const struct scenario_point *point = &sweep->points[i];

@@ -185,17 +185,17 @@ static const char *label_of(struct sweep_reader *reader, const uint32_t *values)
     return text.text;
 }
 
-static void fill_sets(struct sweep_reader *reader, struct scenario_point *point)
+const char *const *sweep_list_sets(struct sweep_reader *reader, struct sweep_selection selection,
+                                   uint32_t *count)
 {
-    struct sweep_selection selection = sweep_select_point(reader, point->values);
     struct change_list list;
     list_changes(reader, selection, &list);
     const char **sets = scenario_allocate_array(&reader->loader.memory, list.count, sizeof(*sets));
     for (uint32_t i = 0; i < list.count; i++) {
-        sets[point->n_sets++] = list.sets[i];
+        sets[i] = list.sets[i];
     }
-    point->sets = sets;
-    point->scenario = reader->trees[tree_of(reader, selection)].path;
+    *count = list.count;
+    return sets;
 }
 
 // Adds a combination, to the points or to what `where` leaves out. False when there are too many.
@@ -221,10 +221,10 @@ static bool combination_add(struct combinations *c, const uint32_t *values, bool
     }
     point->values = copy;
     point->label = label_of(reader, copy);
-    point->sets = NULL;
     point->failure_set = NULL;
-    point->n_sets = 0;
-    fill_sets(reader, point);
+    const struct sweep_selection selection = sweep_select_point(reader, copy);
+    point->sets = sweep_list_sets(reader, selection, &point->n_sets);
+    point->scenario = reader->trees[tree_of(reader, selection)].path;
     if (holds) {
         struct sweep_condition *condition = sweep_condition_of(reader, values);
         if (condition->index == SCENARIO_SWEEP_NO_POINT) {

@@ -158,7 +158,7 @@ struct sweep_explicit { // a map of `points`
 struct sweep_start {
     char key[SCENARIO_SWEEP_KEY_SIZE]; // "" if that scenario is not valid
     char point_key[SCENARIO_SWEEP_KEY_SIZE]; // the same with the implied defaults of the axes set
-    // With `tune`: the point that has its values. An axis without one has SWEEP_NO_VALUE.
+    // Its value on each axis. An axis without one has SWEEP_NO_VALUE; `tune` adds it if possible.
     uint32_t values[SCENARIO_SWEEP_AXES_MAX];
     bool is_loaded;
 };
@@ -364,6 +364,9 @@ struct sweep_selection sweep_select_point(const struct sweep_reader *reader,
 // Whether a selection applies this axis.
 bool sweep_selects(const struct sweep_reader *reader, struct sweep_selection selection,
                    uint32_t axis);
+// The overrides that give the selected scenario, as for --set.
+const char *const *sweep_list_sets(struct sweep_reader *reader, struct sweep_selection selection,
+                                   uint32_t *count);
 // Loads the selected scenario. `failure_set` is a result of sweep_failure_set, or NULL. `seed` may
 // be NULL.
 int sweep_load(const struct sweep_reader *reader, struct sweep_selection selection,

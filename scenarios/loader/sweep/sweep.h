@@ -59,11 +59,15 @@ struct scenario_axis {
     uint32_t n_with;
 };
 
-// One combination of values of the condition axes. Each member is a point or
+// One combination of values of the condition axes. Each point can be
 // SCENARIO_SWEEP_NO_POINT.
 struct scenario_condition {
     uint32_t current_point; // equals the scenario with only the condition's values applied
     uint32_t fixed_point;   // the same with `fixes`
+    // By axis: the index of the value that the scenario has with `fixes`; or UINT32_MAX.
+    uint32_t own_values[SCENARIO_SWEEP_AXES_MAX];
+    const char *const *sets; // give that scenario, as for --set; without the sweep's `failure`
+    uint32_t n_sets;
 };
 
 struct scenario_point {

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/recommend/recommendation.h"
+
+#include <sqlite3.h>
+
+#include "results/recommend/earlier_rules.h"
+#include "results/recommend/tradeoff.h"
+
+// --- the options ---------------------------------------------------------------------------------
+
+static uint64_t find_differing_axes(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *point = &survey->points[t->balanced];
+    uint64_t axes = 0;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const bool is_current = survey->fixed != SURVEY_NONE
+                                    ? point->values[a] == survey->points[survey->fixed].values[a]
+                                    : point->settings[a].is_current || survey->is_sensitivity;
+        if (!is_current && point->values[a] != SURVEY_NONE &&
+            !tradeoff_is_given(&survey->axes[a])) {
+            axes |= SURVEY_AXIS(a);
+        }
+    }
+    return axes;
+}
+
+// The test that the values of a set of axes have passed under this condition. Without a current
+// point, the test itself has selected the values that are a gain, and so it may have fewer.
+static const struct survey_test *find_passed_test(const struct tradeoff *t, uint64_t axes,
+                                                  bool may_have_fewer)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *point = &survey->points[t->balanced];
+    for (uint32_t i = 0; survey->tests != NULL && i < survey->tests->count; i++) {
+        const struct survey_test *test = &survey->tests->list[i];
+        const uint64_t tested = survey_test_axes(test, survey);
+        if (test->result == SURVEY_TEST_PASSED && survey_test_ran_under(test, point) &&
+            survey_test_covers(test, survey, point) &&
+            (may_have_fewer ? (tested & ~axes) == 0 : tested == tradeoff_option_axes(t, axes))) {
+            return test;
+        }
+    }
+    return NULL;
+}
+
+// An objective's sound values are printed even if a rule rejects another of its values.
+static uint64_t keep_sound_axes(const struct tradeoff *t, uint64_t axes)
+{
+    const struct survey_point *point = &t->survey->points[t->balanced];
+    for (uint32_t a = 0; a < t->survey->n_axes; a++) {
+        axes &= point->settings[a].flagged != NULL ? ~SURVEY_AXIS(a) : axes;
+    }
+    return survey_exceeds_heap(point) || tradeoff_failed_test(t) != NULL ? 0 : axes;
+}
+
+// A sweep without a current point has no row to fall back on, so it leaves values out instead.
+static uint64_t keep_useful_axes(const struct tradeoff *t, uint64_t axes)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *point = &survey->points[t->balanced];
+    for (uint32_t i = 0; survey->tests != NULL && i < survey->tests->count; i++) {
+        const struct survey_test *test = &survey->tests->list[i];
+        if (test->result != SURVEY_TEST_PASSED && survey_test_covers(test, survey, point)) {
+            axes &= test->result == SURVEY_TEST_HARMFUL ? ~survey_test_axes(test, survey) : 0;
+        }
+    }
+    const struct survey_test *passed = find_passed_test(t, axes, true);
+    return passed != NULL
+               ? (axes & ~tradeoff_option_axes(t, axes)) | survey_test_axes(passed, survey)
+               : axes;
+}
+
+static void find_options(struct tradeoff *t, bool has_objective)
+{
+    struct sweep_recommendation *r = &t->recommendation;
+    const struct survey *survey = t->survey;
+    const uint64_t differing = find_differing_axes(t);
+    const bool is_general = r->best != SURVEY_NONE && !tradeoff_is_for_one_moment(t);
+    bool is_exact = is_general && (survey->is_sweep || has_objective);
+    if (has_objective) {
+        r->changed_axes = keep_sound_axes(t, differing);
+    } else if (is_general && survey->fixed != SURVEY_NONE) {
+        r->changed_axes = differing;
+    } else if (is_general && survey_predates_status(survey)) {
+        r->changed_axes = selection_find_pasted_axes(t, differing, &is_exact);
+        r->point = is_exact ? r->best : SURVEY_NONE;
+        return;
+    } else if (is_general) {
+        r->changed_axes = keep_useful_axes(t, differing);
+    }
+    r->point = is_exact && r->changed_axes == differing ? r->best : SURVEY_NONE;
+}
+
+// --- the status ----------------------------------------------------------------------------------
+
+static enum recommendation_status find_status(const struct tradeoff *t, bool has_objective)
+{
+    const struct sweep_recommendation *r = &t->recommendation;
+    const struct survey *survey = t->survey;
+    if (has_objective && r->point == SURVEY_NONE) {
+        return RECOMMENDATION_NONE;
+    }
+    if (r->changed_axes != 0) {
+        return find_passed_test(t, r->changed_axes, false) != NULL ? RECOMMENDATION_CHANGE
+                                                                   : RECOMMENDATION_UNTESTED;
+    }
+    if (r->has_fixes && survey->has_fixes) {
+        return RECOMMENDATION_CHANGE;
+    }
+    const bool knows_current = has_objective || survey->fixed != SURVEY_NONE ||
+                               (survey->tests != NULL && survey->tests->count > 0);
+    return knows_current && tradeoff_is_conclusive(t) && !tradeoff_is_for_one_moment(t) &&
+                   !survey->is_sensitivity
+               ? RECOMMENDATION_KEEP
+               : RECOMMENDATION_NONE;
+}
+
+// An issue whose fix the advice withholds does not delay a change, but its row is none to keep.
+static int find_blocker(struct tradeoff *t)
+{
+    struct sweep_recommendation *r = &t->recommendation;
+    const bool is_idle = r->changed_axes == 0 && !t->survey->has_fixes && r->best != SURVEY_NONE;
+    struct survey_issues issues;
+    int code = tradeoff_read_issues(t->survey, t->balanced, &issues);
+    for (uint32_t i = 0; i < issues.count && r->status != RECOMMENDATION_FIX_FIRST; i++) {
+        if (!issues.list[i].is_withheld) {
+            r->blocker = issues.list[i].rule;
+            r->status = RECOMMENDATION_FIX_FIRST;
+        } else if (is_idle && issues.list[i].spoils_runs && r->blocker == NULL) {
+            r->blocker = issues.list[i].rule;
+        }
+    }
+    return code;
+}
+
+static void grade_best(struct tradeoff *t, bool has_objective)
+{
+    const struct sweep_recommendation *r = &t->recommendation;
+    enum tradeoff_grade *grade = &t->rows[r->best].grade;
+    if (tradeoff_is_for_one_moment(t) && !has_objective) {
+        t->verdict = TRADEOFF_ONE_MOMENT;
+        *grade = TRADEOFF_BEST_AT_MOMENT;
+    } else if (r->point != SURVEY_NONE || (has_objective && survey_predates_status(t->survey))) {
+        *grade = TRADEOFF_RECOMMENDED;
+    } else {
+        *grade = TRADEOFF_BEST;
+        t->verdict = r->blocker != NULL                 ? TRADEOFF_KNOWN_ISSUE
+                     : r->status == RECOMMENDATION_KEEP ? TRADEOFF_KEEP
+                                                        : t->verdict;
+    }
+}
+
+static int decide(struct tradeoff *t, bool has_objective)
+{
+    struct sweep_recommendation *r = &t->recommendation;
+    find_options(t, has_objective);
+    int code = has_objective || t->verdict == TRADEOFF_INCOMPLETE ? SQLITE_OK : find_blocker(t);
+    // Tuning that was chosen for a job with a known issue need not suit the job with its fix.
+    // Sweeps up to 0.10.0 keep their marked row, and those up to 0.9.0 also their options.
+    if (r->blocker == NULL) {
+        r->status = find_status(t, has_objective);
+    } else if (!survey_predates_status(t->survey)) {
+        r->changed_axes = 0;
+        r->point = SURVEY_NONE;
+    } else if (survey_has_tests(t->survey)) {
+        r->changed_axes = 0;
+    }
+    if (r->best != SURVEY_NONE) {
+        grade_best(t, has_objective);
+    }
+    return code;
+}
+
+int recommendation_build(struct tradeoff *t, bool has_objective)
+{
+    struct sweep_recommendation *r = &t->recommendation;
+    const struct survey *survey = t->survey;
+    r->best = tradeoff_is_conclusive(t) && !selection_has_no_best(t) ? t->balanced : SURVEY_NONE;
+    // The advice has tested the fixes, which do not depend on a choice among the swept values.
+    r->has_fixes = (has_objective || tradeoff_is_conclusive(t) ||
+                    (t->verdict == TRADEOFF_HARMFUL && !selection_is_earlier(survey))) &&
+                   (t->balanced != survey->current || survey->current == survey->fixed);
+    int code = r->is_stored ? SQLITE_OK : decide(t, has_objective);
+    r->test = r->changed_axes != 0 ? find_passed_test(t, r->changed_axes, false) : NULL;
+    return code;
+}
+
+// --- names ---------------------------------------------------------------------------------------
+
+const char *recommendation_status_name(enum recommendation_status status)
+{
+    static const char *const names[] = {"none", "fix-first", "untested", "keep", "change"};
+    return names[status];
+}
+
+bool recommendation_is_final(const struct sweep_recommendation *r)
+{
+    return r->status == RECOMMENDATION_KEEP || r->status == RECOMMENDATION_CHANGE;
+}
+
+static const char *name_best(const struct sweep_recommendation *r, bool is_advised)
+{
+    if (r->best == SURVEY_NONE || r->blocker != NULL) {
+        return NULL;
+    }
+    if (is_advised && r->status == RECOMMENDATION_UNTESTED) {
+        return "best, untested";
+    }
+    return is_advised && recommendation_is_final(r) ? "recommended" : "best";
+}
+
+const char *recommendation_label(const struct sweep_recommendation *r, uint32_t point)
+{
+    return point == r->best ? name_best(r, point == r->point) : NULL;
+}
+
+const char *recommendation_value_label(const struct sweep_recommendation *r, uint32_t axis)
+{
+    const bool is_advised = r->point != SURVEY_NONE || (r->changed_axes & SURVEY_AXIS(axis)) != 0;
+    const bool is_left_out =
+        !is_advised && (r->changed_axes != 0 || r->status == RECOMMENDATION_KEEP);
+    return is_left_out ? NULL : name_best(r, is_advised);
+}
