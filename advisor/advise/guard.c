@@ -18,6 +18,7 @@
 
 #include "advisor/advise/experiments/change.h"
 #include "flink/hazards/keys.h"
+#include "results/recommend/decision.h"
 #include "results/recommend/study.h"
 #include "results/run/rules.h"
 
@@ -138,6 +139,18 @@ static bool is_harmful(const struct survey_test *test, bool is_justified)
             test->effects[SCENARIO_FAILURE_NONE].is_harm);
 }
 
+// As in a table, job recovery that is off does not win by writing nothing.
+static bool lowers_cost(const struct survey_test *test)
+{
+    const struct survey_effect *loss = &test->effects[test->swept];
+    const double *after = test->effects[SCENARIO_FAILURE_NONE].after;
+    const double *before = test->effects[SCENARIO_FAILURE_NONE].before;
+    before = before[SURVEY_BYTES] > 0 ? before : after;
+    return decision_cost(loss->after[SURVEY_LOST_WORK], after[SURVEY_BYTES], after[SURVEY_REQUESTS],
+                         1) < decision_cost(loss->before[SURVEY_LOST_WORK], before[SURVEY_BYTES],
+                                            before[SURVEY_REQUESTS], 0);
+}
+
 static bool has_gain(struct guard *g, uint64_t axes, uint32_t axis)
 {
     const unsigned types = ADVISE_ONLY(find_swept_type(g)) | ADVISE_ONLY(SCENARIO_FAILURE_NONE);
@@ -145,8 +158,9 @@ static bool has_gain(struct guard *g, uint64_t axes, uint32_t axis)
     struct survey_test test;
     const bool is_justified = compare(g, axes, SURVEY_AXIS(axis), change, &test);
     const struct claim *claims = test.effects[test.swept].claims;
-    return is_justified || claims[SURVEY_LOST_WORK].state == CLAIM_BETTER ||
-           claims[SURVEY_DELAY].state == CLAIM_BETTER;
+    return is_justified || (claims[SURVEY_LOST_WORK].state == CLAIM_BETTER && lowers_cost(&test)) ||
+           (claims[SURVEY_DELAY].state == CLAIM_BETTER &&
+            g->tradeoff->survey->axes[axis].is_timeout);
 }
 
 // One value can owe its gain to another, so the search starts over when it has dropped one.

@@ -157,6 +157,25 @@ static void store_grades(const struct choice *c, struct tradeoff *t)
 
 // --- grids and steps -----------------------------------------------------------------------------
 
+// A search of an earlier release has runs only along the path that its own rule took. The end of
+// that path is the point that got new seeds.
+static uint32_t find_earlier_step(const struct choice *step, uint32_t axis)
+{
+    const struct survey *survey = step->survey;
+    uint32_t value = survey->points[survey->fixed].values[axis];
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (i != survey->fixed && survey_find_confirmation(survey, i) != NULL) {
+            value = survey->points[i].values[axis];
+        }
+    }
+    for (uint32_t row = 0; row < step->table.n_rows; row++) {
+        if (step->rows[row].point->values[axis] == value) {
+            return row;
+        }
+    }
+    return SURVEY_NONE;
+}
+
 static int follow_path(struct tradeoff *t)
 {
     struct tradeoff_path *path = &t->path;
@@ -172,9 +191,9 @@ static int follow_path(struct tradeoff *t)
         begin(&step, t, axis);
         code = decide(&step);
         store_grades(&step, t);
-        if (step.decision.recommended != SURVEY_NONE) {
-            path->end = point_of(&step, step.decision.recommended);
-        }
+        const uint32_t row = survey_predates_status(t->survey) ? find_earlier_step(&step, axis)
+                                                               : step.decision.recommended;
+        path->end = row != SURVEY_NONE ? point_of(&step, row) : path->end;
         release(&step);
     }
     return code;

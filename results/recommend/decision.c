@@ -5,12 +5,11 @@
 //   1. A row is permitted unless it has an issue, ends badly in most runs or clearly more often
 //      than any other row, or has more bad outcomes or more wrong output than the current one.
 //      Among rows that differ only in timeouts, those with a clearly longer delay drop out too.
-//   2. A permitted row is good if it loses at most 10% more work than the best one, or less than
-//      what the job does in 10 s more. The current row stays if it is good.
-//   3. Otherwise the choice is the good row with the fewest changes, unless those take over twice
-//      the bytes, and then the least I/O. At the same I/O, less lost work decides.
-//   4. The choice replaces a permitted current row only if its gain is clear. Otherwise it is the
-//      best guess.
+//   2. The candidates are the permitted rows that are current, or clearly better than the current
+//      row. The one with the lowest cost is recommended.
+//
+// The cost of a row does not depend on the other rows, so a row that is not chosen cannot keep
+// another from being chosen. Only a timeout then moves no further than its gain needs.
 #include "results/recommend/decision.h"
 
 #include <stdlib.h>
@@ -20,8 +19,10 @@
 #include "util/allocate.h"
 #include "util/sort.h"
 
-#define IO_FACTOR 1.05       // bytes or requests within this factor count as the same
-#define BYTES_FACTOR_MAX 2.0 // that saving a change may cost
+#define BYTES_EXPONENT 0.32    // twice the bytes must save a fifth of the lost work
+#define REQUESTS_EXPONENT 0.07 // twice the requests must save 5%
+#define CHANGE_FACTOR 1.05     // and so must each changed setting
+#define EQUAL_LOSS_FACTOR 1.10 // within which the lost work of two rows is about the same
 
 struct shares { // of the runs with at least this outcome
     double bad, hung, wrong;
@@ -30,7 +31,8 @@ struct shares { // of the runs with at least this outcome
 struct score {
     struct shares shares;
     uint64_t pattern; // a hash of which runs end badly, and how
-    double lost_ns, delay_ns, bytes, requests; // means
+    double lost_ns, delay_ns, bytes; // means
+    double cost;
 };
 
 struct judge {
@@ -40,7 +42,6 @@ struct judge {
     // the order of the table breaks no tie.
     uint32_t *order;
     bool *is_unreliable;
-    uint32_t best; // the permitted row with the least lost work
 };
 
 // --- scores and comparisons ----------------------------------------------------------------------
@@ -63,8 +64,7 @@ static struct score score_of(const struct survey_point *point)
 {
     struct score score = {.lost_ns = mean_of(point, SURVEY_LOST_WORK),
                           .delay_ns = mean_of(point, SURVEY_DELAY),
-                          .bytes = mean_of(point, SURVEY_BYTES),
-                          .requests = mean_of(point, SURVEY_REQUESTS)};
+                          .bytes = mean_of(point, SURVEY_BYTES)};
     struct shares counts = {0};
     double n = 0;
     // A pooled run has only the worst outcome of its members, so their own runs are counted.
@@ -218,73 +218,59 @@ static void grade_delay(const struct judge *j, enum tradeoff_grade *grades)
     }
 }
 
-// --- the good rows -------------------------------------------------------------------------------
+// --- the cost ------------------------------------------------------------------------------------
 
-// A share of the best shrinks to nothing if the best loses little, and would then buy seconds with
-// many times the bytes. The work of a few seconds is the floor of the margin.
-static double margin_ns(const struct survey_point *best)
+// The added slot-second and byte keep a zero from cancelling the other factors.
+double decision_cost(double lost_ns, double bytes, double requests, uint32_t n_changes)
 {
-    return fmax(DECISION_LOST_WORK_MARGIN * mean_of(best, SURVEY_LOST_WORK),
-                DECISION_NEGLIGIBLE_S * (double)NS_PER_S * best->busy_slots);
+    return (lost_ns + (double)NS_PER_S) * pow(bytes + 1, BYTES_EXPONENT) *
+           pow(requests + 1, REQUESTS_EXPONENT) * pow(CHANGE_FACTOR, n_changes);
 }
 
-// The point of a row in one condition of a pooled table, or its own for SURVEY_NONE.
-static const struct survey_point *part_of(const struct judge *j, uint32_t row, uint32_t member)
+static uint32_t count_changes(const struct judge *j, uint32_t row)
 {
-    return member != SURVEY_NONE ? point_of(j, row)->members[member] : point_of(j, row);
+    const uint32_t current = j->table->current;
+    const struct survey_point *point = point_of(j, row);
+    uint32_t n = 0;
+    for (uint32_t a = 0; a < j->table->n_axes; a++) {
+        n += current != SURVEY_NONE ? point->values[a] != point_of(j, current)->values[a]
+                                    : !point->settings[a].is_current;
+    }
+    return n;
 }
 
-// Marks those good rows that lose too much more than the best of them, which it returns.
-static uint32_t mark_losses(const struct judge *j, const enum tradeoff_grade *grades,
-                            uint32_t member, bool *loses_more)
+// `writer` has the I/O that counts. A geometric mean over the conditions of a pooled row weighs a
+// small job like a large one.
+static double find_cost(const struct judge *j, uint32_t row, const struct survey_point *writer)
 {
-    uint32_t best = SURVEY_NONE;
-    double least_ns = 0;
+    const struct survey_point *point = point_of(j, row);
+    const uint32_t n = point->n_members > 0 ? point->n_members : 1;
+    double cost = 1;
+    for (uint32_t m = 0; m < n; m++) {
+        const struct survey_point *loss = point->n_members > 0 ? point->members[m] : point;
+        const struct survey_point *io = writer->n_members > 0 ? writer->members[m] : writer;
+        cost *= pow(decision_cost(mean_of(loss, SURVEY_LOST_WORK), mean_of(io, SURVEY_BYTES),
+                                  mean_of(io, SURVEY_REQUESTS), count_changes(j, row)),
+                    1.0 / n);
+    }
+    return cost;
+}
+
+// No saving could outweigh a log that is not written at all, as without job recovery. Such a row
+// counts with the smallest log of the table.
+static void find_costs(struct judge *j)
+{
+    uint32_t smallest = SURVEY_NONE;
     for (uint32_t i = 0; i < j->table->n_rows; i++) {
-        const uint32_t row = j->order[i];
-        double lost_ns = mean_of(part_of(j, row, member), SURVEY_LOST_WORK);
-        if (grades[row] == TRADEOFF_EQUALLY_GOOD && (best == SURVEY_NONE || lost_ns < least_ns)) {
-            best = row;
-            least_ns = lost_ns;
+        const double bytes = j->scores[j->order[i]].bytes;
+        if (bytes > 0 && (smallest == SURVEY_NONE || bytes < j->scores[smallest].bytes)) {
+            smallest = j->order[i];
         }
     }
-    double limit_ns = best != SURVEY_NONE ? least_ns + margin_ns(part_of(j, best, member)) : 0;
     for (uint32_t row = 0; row < j->table->n_rows; row++) {
-        loses_more[row] |= grades[row] == TRADEOFF_EQUALLY_GOOD &&
-                           mean_of(part_of(j, row, member), SURVEY_LOST_WORK) > limit_ns;
+        const bool has_own_io = j->scores[row].bytes > 0 || smallest == SURVEY_NONE;
+        j->scores[row].cost = find_cost(j, row, point_of(j, has_own_io ? row : smallest));
     }
-    return best;
-}
-
-// Downgrades the marked rows, unless no good row would remain.
-static void grade_losses(const struct judge *j, const bool *loses_more, enum tradeoff_grade *grades)
-{
-    bool has_good = false;
-    for (uint32_t row = 0; row < j->table->n_rows; row++) {
-        has_good |= grades[row] == TRADEOFF_EQUALLY_GOOD && !loses_more[row];
-    }
-    for (uint32_t row = 0; has_good && row < j->table->n_rows; row++) {
-        grades[row] = loses_more[row] ? TRADEOFF_MORE_LOST_WORK : grades[row];
-    }
-}
-
-// The grades depend on the current row only through the limits. Returns the best row, if any.
-static uint32_t grade_rows(const struct judge *j, struct shares limits, enum tradeoff_grade *grades)
-{
-    bool *loses_more = util_calloc((size_t)j->table->n_rows + 1, sizeof(*loses_more));
-    for (uint32_t row = 0; row < j->table->n_rows; row++) {
-        grades[row] = grade_outcomes(j, limits, row);
-    }
-    grade_delay(j, grades);
-    uint32_t best = mark_losses(j, grades, SURVEY_NONE, loses_more);
-    grade_losses(j, loses_more, grades);
-    // A mean over conditions hides the small jobs, so rows that are good in each one are preferred.
-    for (uint32_t m = 0; best != SURVEY_NONE && m < point_of(j, best)->n_members; m++) {
-        (void)mark_losses(j, grades, m, loses_more);
-    }
-    grade_losses(j, loses_more, grades);
-    free(loses_more);
-    return best;
 }
 
 // --- the choice ----------------------------------------------------------------------------------
@@ -307,167 +293,77 @@ static bool has_clear_gain(const struct judge *j, const enum tradeoff_grade *gra
     return is_clear;
 }
 
-// The interval of the work that a row loses beyond the best one.
-static struct results_interval find_excess_ns(const struct judge *j, uint32_t row)
-{
-    return survey_compare_metric(point_of(j, j->best), point_of(j, row), SURVEY_LOST_WORK).interval;
-}
-
-// A current row that is clearly not good must not stay merely because the cheapest alternative is
-// close to it. One that may be good does not justify a costlier alternative.
-static bool must_prefer_clear_gain(const struct judge *j, const enum tradeoff_grade *grades)
+// Without `needs_clear_gain`, a lower mean is enough.
+static bool is_candidate(const struct judge *j, const enum tradeoff_grade *grades, uint32_t row,
+                         bool needs_clear_gain)
 {
     const uint32_t current = j->table->current;
-    return is_eligible(j, current) &&
-           (grades[current] == TRADEOFF_MORE_DELAY ||
-            find_excess_ns(j, current).low > margin_ns(point_of(j, j->best)));
+    if (grades[row] != TRADEOFF_EQUALLY_GOOD) {
+        return false;
+    }
+    return row == current || has_clear_gain(j, grades, row) ||
+           (!needs_clear_gain &&
+            CHANGE_FACTOR * j->scores[row].lost_ns < j->scores[current].lost_ns);
 }
 
-enum criterion {
-    UNCLEAR_GAIN,
-    EXCESS_BYTES,
-    CHANGES,
-    BYTES,
-    REQUESTS,
-    TIMEOUT_STEPS, // one type of failure shows only one side of a timeout, so it moves little
-    LOST_WORK,
-    STEPS, // separates only rows with the very same results
-    CRITERIA
-};
-
-// How far a row is from the current one, in settings or in places on their axes.
-static double measure_distance(const struct judge *j, enum criterion criterion, uint32_t row)
+// How far a row is from the current one, in places on the numeric axes.
+static double count_steps(const struct judge *j, uint32_t row)
 {
     const struct decision_table *table = j->table;
-    double distance = 0;
+    double steps = 0;
     for (uint32_t a = 0; table->current != SURVEY_NONE && a < table->n_axes; a++) {
-        double steps =
-            fabs((double)point_of(j, row)->values[a] - point_of(j, table->current)->values[a]);
-        if (criterion == CHANGES) {
-            distance += fmin(steps, 1);
-        } else if (table->axes[a].numeric && (criterion == STEPS || table->axes[a].is_timeout)) {
-            distance += steps;
+        if (table->axes[a].numeric) {
+            steps +=
+                fabs((double)point_of(j, row)->values[a] - point_of(j, table->current)->values[a]);
         }
     }
-    return distance;
+    return steps;
 }
 
-static double measure(const struct judge *j, const enum tradeoff_grade *grades,
-                      enum criterion criterion, uint32_t row)
+static uint32_t choose(const struct judge *j, const enum tradeoff_grade *grades,
+                       bool needs_clear_gain)
 {
-    switch (criterion) {
-    case UNCLEAR_GAIN:
-        return has_clear_gain(j, grades, row) ? 0 : 1;
-    case EXCESS_BYTES:
-    case BYTES:
-        return j->scores[row].bytes;
-    case REQUESTS:
-        return j->scores[row].requests;
-    case LOST_WORK:
-        return j->scores[row].lost_ns;
-    case CHANGES:
-    case TIMEOUT_STEPS:
-    case STEPS:
-    case CRITERIA:
-        break;
-    }
-    return measure_distance(j, criterion, row);
-}
-
-// Narrows the good rows down by each criterion in turn.
-static uint32_t find_cheapest(const struct judge *j, const enum tradeoff_grade *grades)
-{
-    uint32_t *rows = util_calloc(j->table->n_rows, sizeof(*rows));
-    double *values = util_calloc(j->table->n_rows, sizeof(*values));
-    uint32_t n = 0;
+    uint32_t cheapest = SURVEY_NONE;
     for (uint32_t i = 0; i < j->table->n_rows; i++) {
-        if (grades[j->order[i]] == TRADEOFF_EQUALLY_GOOD) {
-            rows[n++] = j->order[i];
+        const uint32_t row = j->order[i];
+        if ((cheapest == SURVEY_NONE || j->scores[row].cost < j->scores[cheapest].cost) &&
+            is_candidate(j, grades, row, needs_clear_gain)) {
+            cheapest = row;
         }
     }
-    const enum criterion first = must_prefer_clear_gain(j, grades) ? UNCLEAR_GAIN : EXCESS_BYTES;
-    for (enum criterion criterion = first; n > 1 && criterion < CRITERIA; criterion++) {
-        double limit = (double)INFINITY;
-        uint32_t left = 0;
-        for (uint32_t i = 0; i < n; i++) {
-            values[i] = measure(j, grades, criterion, rows[i]);
-            limit = fmin(limit, values[i]);
+    // Of equal rows, the nearest wins. One type of failure shows only one side of a timeout, so
+    // nearly equal is enough there.
+    uint32_t nearest = cheapest;
+    for (uint32_t i = 0; cheapest != SURVEY_NONE && i < j->table->n_rows; i++) {
+        const uint32_t row = j->order[i];
+        const double slack = differ_only_in_timeouts(j, row, cheapest) ? CHANGE_FACTOR : 1;
+        if (j->scores[row].cost <= slack * j->scores[cheapest].cost &&
+            count_steps(j, row) < count_steps(j, nearest) &&
+            is_candidate(j, grades, row, needs_clear_gain)) {
+            nearest = row;
         }
-        limit *= criterion == BYTES || criterion == REQUESTS ? IO_FACTOR : 1;
-        limit *= criterion == EXCESS_BYTES ? BYTES_FACTOR_MAX : 1;
-        for (uint32_t i = 0; i < n; i++) {
-            // A value that is not known rules nothing out.
-            if (!(values[i] > limit)) {
-                rows[left++] = rows[i];
-            }
-        }
-        n = left;
     }
-    uint32_t cheapest = rows[0];
-    free(rows);
-    free(values);
-    return cheapest;
+    return nearest;
 }
 
-// Whether a row needs no more I/O than another, and clearly loses less work.
-static bool dominates(const struct judge *j, uint32_t row, uint32_t other)
+// Says why each permitted row lost against the choice. These grades decide nothing.
+static void grade_losers(const struct judge *j, uint32_t chosen, enum tradeoff_grade *grades)
 {
-    return !(j->scores[row].bytes > IO_FACTOR * j->scores[other].bytes) &&
-           !(j->scores[row].requests > IO_FACTOR * j->scores[other].requests) &&
-           is_clearly_less(point_of(j, row), point_of(j, other), SURVEY_LOST_WORK);
-}
-
-// The good row with the least lost work among those that dominate a row, or else that row.
-static uint32_t find_dominating(const struct judge *j, const enum tradeoff_grade *grades,
-                                uint32_t row)
-{
-    uint32_t found = row;
-    for (uint32_t i = 0; i < j->table->n_rows; i++) {
-        const uint32_t other = j->order[i];
-        if (grades[other] == TRADEOFF_EQUALLY_GOOD &&
-            j->scores[other].lost_ns < j->scores[found].lost_ns && dominates(j, other, row)) {
-            found = other;
+    const struct score *own = &j->scores[chosen];
+    for (uint32_t row = 0; row < j->table->n_rows; row++) {
+        const struct score *other = &j->scores[row];
+        if (grades[row] != TRADEOFF_EQUALLY_GOOD || row == chosen) {
+            continue;
+        }
+        if (row == j->table->current || other->lost_ns > EQUAL_LOSS_FACTOR * own->lost_ns) {
+            grades[row] = TRADEOFF_MORE_LOST_WORK;
+        } else if (own->lost_ns > EQUAL_LOSS_FACTOR * other->lost_ns && other->cost > own->cost) {
+            grades[row] = TRADEOFF_MORE_IO;
         }
     }
-    return found;
-}
-
-static uint32_t choose_change(const struct judge *j, const enum tradeoff_grade *grades)
-{
-    uint32_t chosen = SURVEY_NONE;
-    uint32_t next = find_cheapest(j, grades);
-    while (next != chosen) {
-        chosen = next;
-        next = find_dominating(j, grades, chosen);
-    }
-    return chosen;
-}
-
-// Once a choice is applied, its own outcomes are the limits. If it would not stay then, it is made
-// again under them. They only ever tighten, so this ends.
-static uint32_t choose_lasting_change(struct judge *j, enum tradeoff_grade *grades)
-{
-    enum tradeoff_grade *later = util_calloc(j->table->n_rows, sizeof(*later));
-    uint32_t chosen = choose_change(j, grades);
-    for (;;) {
-        uint32_t best = grade_rows(j, j->scores[chosen].shares, later);
-        if (later[chosen] == TRADEOFF_EQUALLY_GOOD) {
-            break;
-        }
-        j->best = best;
-        memcpy(grades, later, j->table->n_rows * sizeof(*grades));
-        chosen = choose_change(j, grades);
-    }
-    free(later);
-    return chosen;
 }
 
 // --- the whole -----------------------------------------------------------------------------------
-
-static bool is_permitted(enum tradeoff_grade grade)
-{
-    return grade == TRADEOFF_EQUALLY_GOOD || grade == TRADEOFF_MORE_LOST_WORK;
-}
 
 static int rank(const struct judge *j, uint32_t a, uint32_t b)
 {
@@ -475,8 +371,7 @@ static int rank(const struct judge *j, uint32_t a, uint32_t b)
     const struct score *y = &j->scores[b];
     int order = results_rank(x->shares.bad, x->lost_ns, y->shares.bad, y->lost_ns);
     return order != 0 ? order
-                      : results_rank(x->bytes, measure_distance(j, CHANGES, a), y->bytes,
-                                     measure_distance(j, CHANGES, b));
+                      : results_rank(x->bytes, count_changes(j, a), y->bytes, count_changes(j, b));
 }
 
 static uint32_t find_least(const struct judge *j)
@@ -510,14 +405,20 @@ static void judge_table(struct judge *j, const struct decision_table *table, str
     util_sort(j->order, table->n_rows, sizeof(*j->order), is_ordered_before, j);
     find_unreliable(j);
     d->least = find_least(j);
-    j->best = grade_rows(j, find_limits(j), d->grades);
-    if (table->current != SURVEY_NONE && d->grades[table->current] == TRADEOFF_EQUALLY_GOOD) {
+    find_costs(j);
+    const struct shares limits = find_limits(j);
+    for (uint32_t row = 0; row < table->n_rows; row++) {
+        d->grades[row] = grade_outcomes(j, limits, row);
+    }
+    grade_delay(j, d->grades);
+    d->recommended = choose(j, d->grades, true);
+    // The faster timeouts can themselves have dropped out.
+    if (d->recommended == SURVEY_NONE && is_eligible(j, table->current)) {
         d->recommended = table->current;
-    } else if (j->best != SURVEY_NONE) {
-        uint32_t chosen = choose_lasting_change(j, d->grades);
-        bool is_clear = has_clear_gain(j, d->grades, chosen);
-        d->recommended = is_clear ? chosen : table->current;
-        d->best_guess = is_clear ? SURVEY_NONE : chosen;
+    }
+    if (d->recommended == table->current) {
+        const uint32_t guess = choose(j, d->grades, false);
+        d->best_guess = guess != table->current ? guess : SURVEY_NONE;
     }
 }
 
@@ -531,6 +432,11 @@ void decision_make(struct decision *decision, const struct decision_table *table
 {
     struct judge j;
     judge_table(&j, table, decision);
+    if (decision->recommended != SURVEY_NONE) {
+        const bool has_guess = decision->best_guess != SURVEY_NONE;
+        grade_losers(&j, has_guess ? decision->best_guess : decision->recommended,
+                     decision->grades);
+    }
     release_judge(&j);
 }
 
@@ -543,32 +449,18 @@ void decision_release(struct decision *decision)
 
 // --- what more runs could choose -----------------------------------------------------------------
 
-// A contender may be good, as far as the interval of its excess over the best row shows. It is out
-// of the question if a row that is certainly good is the current one or writes fewer bytes.
-static void mark_contenders(const struct judge *j, const struct decision *d, bool *is_contender)
+// Whether a row would win at the lower end of the interval of its lost work.
+static bool may_win(const struct judge *j, uint32_t row, uint32_t chosen)
 {
-    const struct survey_point *best = point_of(j, j->best);
+    const struct score *own = &j->scores[row];
+    const struct results_difference excess =
+        survey_compare_metric(point_of(j, chosen), point_of(j, row), SURVEY_LOST_WORK);
+    const double least_ns = j->scores[chosen].lost_ns + excess.interval.low;
     const uint32_t current = j->table->current;
-    double bytes_max = (double)INFINITY;
-    bool is_settled = false;
-    for (uint32_t row = 0; row < j->table->n_rows; row++) {
-        if (!is_permitted(d->grades[row])) {
-            continue;
-        }
-        const struct results_interval excess_ns = find_excess_ns(j, row);
-        is_contender[row] = !(excess_ns.low > margin_ns(best));
-        // The best row has no excess over itself, but it may be the best only by chance.
-        if (row != j->best && excess_ns.high <= margin_ns(best)) {
-            bytes_max = fmin(bytes_max, IO_FACTOR * j->scores[row].bytes);
-            is_settled |= row == current;
-        }
+    if (row != current && is_eligible(j, current) && least_ns >= j->scores[current].lost_ns) {
+        return false;
     }
-    for (uint32_t row = 0; row < j->table->n_rows; row++) {
-        if (is_contender[row] && row != current) {
-            is_contender[row] = !is_settled && !(j->scores[row].bytes > bytes_max) &&
-                                find_dominating(j, d->grades, row) == row;
-        }
-    }
+    return !(own->cost * least_ns >= j->scores[chosen].cost * own->lost_ns);
 }
 
 void decision_find_contenders(const struct decision_table *table, bool *is_contender)
@@ -576,13 +468,10 @@ void decision_find_contenders(const struct decision_table *table, bool *is_conte
     struct judge j;
     struct decision d;
     judge_table(&j, table, &d);
-    memset(is_contender, 0, table->n_rows * sizeof(*is_contender));
-    if (d.recommended != SURVEY_NONE) {
-        mark_contenders(&j, &d, is_contender);
-        is_contender[d.recommended] = true;
-    }
-    if (d.best_guess != SURVEY_NONE) {
-        is_contender[d.best_guess] = true;
+    for (uint32_t row = 0; row < table->n_rows; row++) {
+        is_contender[row] =
+            row == d.recommended || row == d.best_guess ||
+            (d.grades[row] == TRADEOFF_EQUALLY_GOOD && may_win(&j, row, d.recommended));
     }
     release_judge(&j);
     decision_release(&d);

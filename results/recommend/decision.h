@@ -7,12 +7,10 @@
 
 #include "results/recommend/tradeoff.h"
 
-#define DECISION_LOST_WORK_MARGIN 0.10
-#define DECISION_NEGLIGIBLE_S 10 // the work that the job does in this time is within any margin
 #define DECISION_UNSEEN_SHARE 0.001 // results are shown with three digits
 
 struct decision_row {
-    // Only its runs, its values, its busy slots and its members are read. It must have runs.
+    // Only its runs, its values, its settings and its members are read. It must have runs.
     const struct survey_point *point;
     bool has_issue; // it cannot be chosen, but its outcomes are compared with those of the others
     bool mostly_fails; // it is unreliable, whatever the others do
@@ -36,6 +34,8 @@ struct decision {
     bool *is_unreliable; // by row: it ends badly mostly, or clearly more often than another
 };
 
+// The cost by which rows are ranked, from their means.
+double decision_cost(double lost_ns, double bytes, double requests, uint32_t n_changes);
 // Decides on a table. The result is to be released.
 void decision_make(struct decision *decision, const struct decision_table *table);
 // Frees the arrays.

@@ -47,6 +47,7 @@ enum tradeoff_grade { // the verdict on one point
     TRADEOFF_BEST_GUESS,  // it would be recommended if its gain were clear
     TRADEOFF_BEST_AT_MOMENT,
     TRADEOFF_BEST, // it was chosen, but the answer is not to use its values
+    TRADEOFF_MORE_IO,
     TRADEOFF_GRADES
 };
 

@@ -16,13 +16,13 @@ static enum claim_state judge_cost(const struct results_difference *d)
     if (isnan(d->interval.low)) {
         return CLAIM_UNKNOWN;
     }
-    // Screens show the interval of the ratio, so a state must agree with that one too.
-    if (d->clear && d->mean < 0 && percent.high < 0) {
-        return CLAIM_BETTER;
-    }
-    // An increase from about zero has no such interval.
-    if (d->clear && d->mean > 0 && (percent.low > 0 || !isfinite(percent.high))) {
+    // The interval of the ratio decides, because screens show it. A baseline of about zero has
+    // none.
+    if (!isfinite(percent.high) && d->clear && d->mean > 0) {
         return CLAIM_WORSE;
+    }
+    if (fabs(d->percent.value) >= margin_percent && (percent.high < 0 || percent.low > 0)) {
+        return d->mean < 0 ? CLAIM_BETTER : CLAIM_WORSE;
     }
     return percent.low > -margin_percent && percent.high < margin_percent ? CLAIM_SAME
                                                                           : CLAIM_UNCLEAR;

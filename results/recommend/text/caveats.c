@@ -30,13 +30,17 @@ static void describe_differences(const struct survey *survey, uint32_t from, uin
 static void describe_forgone(const struct tradeoff *t, struct results_text *text)
 {
     const uint32_t point = (uint32_t)(t->forgone.candidate - t->survey->points);
+    const unsigned more_io = claims_with_state(&t->forgone, CLAIM_WORSE) & CLAIM_IO;
     results_text_add(text, "With ");
     describe_differences(t->survey, t->balanced, point, text);
     results_text_add(text, ", there is ");
     claims_describe_gains(&t->forgone, claims_select_gains(&t->forgone, point != t->least), text);
     results_text_add(text, ", but ");
     if (t->rows[point].grade == TRADEOFF_EQUALLY_GOOD) {
-        results_text_add(text, "that is too little to justify a change");
+        results_text_add(text, "that is too little for the change and its I/O");
+    } else if (t->rows[point].grade == TRADEOFF_MORE_IO && more_io != 0) {
+        results_text_add(text, "that is too little for ");
+        claims_list(&t->forgone, more_io, text);
     } else {
         tradeoff_describe_reason(t->survey, point, t->rows[point], text);
     }

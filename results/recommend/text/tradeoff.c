@@ -32,7 +32,8 @@ static const struct {
     [TRADEOFF_BEST_GUESS] = {"best-guess", "it seems better, but its gain is not clear"},
     [TRADEOFF_BEST_AT_MOMENT] = {"best-at-moment",
                                  "it is best only for the moment at which all runs fail"},
-    [TRADEOFF_BEST] = {"best", "it is the best row, but the answer is not to use its values"}};
+    [TRADEOFF_BEST] = {"best", "it is the best row, but the answer is not to use its values"},
+    [TRADEOFF_MORE_IO] = {"more-io", "it saves too little work for its I/O and its changes"}};
 
 const char *tradeoff_grade_name(enum tradeoff_grade grade)
 {

@@ -17,6 +17,7 @@ struct example {
     uint64_t seed, draws;
     struct survey_axis axes[AXES];
     uint32_t values[ROWS_MAX][AXES];
+    struct survey_setting settings[AXES];
     struct survey_run runs[ROWS_MAX][RUNS_MAX];
     struct survey_point points[ROWS_MAX];
     struct decision_row rows[ROWS_MAX];
@@ -77,7 +78,6 @@ static void generate(struct example *e, uint64_t seed)
     const uint32_t n_runs = run_counts[below(e, 7)];
     const uint32_t width = below(e, 2) == 0 ? ROWS_MAX : ROWS_MAX / 2;
     const double noise = noises[below(e, 4)];
-    const double busy_slots = below(e, 3) == 0 ? 8 : 0.1;
     const bool can_fail = below(e, 2) == 0;
     for (uint32_t a = 0; a < AXES; a++) {
         e->axes[a] = (struct survey_axis){.numeric = true, .is_timeout = below(e, 4) == 0};
@@ -88,7 +88,7 @@ static void generate(struct example *e, uint64_t seed)
         e->points[row] = (struct survey_point){.values = e->values[row],
                                                .runs = e->runs[row],
                                                .n_runs = n_runs,
-                                               .busy_slots = busy_slots,
+                                               .settings = e->settings,
                                                .method = RESULTS_SATTERTHWAITE};
         e->rows[row] =
             (struct decision_row){.point = &e->points[row], .has_issue = below(e, 6) == 0};
@@ -122,7 +122,7 @@ static bool is_clearly_less(const struct example *e, uint32_t row, uint32_t othe
 {
     const struct results_difference change =
         survey_compare_metric(&e->points[other], &e->points[row], metric);
-    return change.clear && change.percent.interval.high < 0;
+    return change.percent.value <= -5 && change.percent.interval.high < 0;
 }
 
 static bool may_be_recommended(const struct example *e, uint32_t row)
@@ -156,32 +156,57 @@ static void check_outcomes(const struct example *e, const struct decision *d)
     }
 }
 
+static bool has_timeout(const struct example *e)
+{
+    return e->axes[0].is_timeout || e->axes[1].is_timeout;
+}
+
+static bool is_permitted(enum tradeoff_grade grade)
+{
+    return grade == TRADEOFF_EQUALLY_GOOD || grade == TRADEOFF_MORE_LOST_WORK ||
+           grade == TRADEOFF_MORE_IO;
+}
+
+static bool is_candidate(const struct example *e, const struct decision *d, uint32_t row)
+{
+    return is_permitted(d->grades[row]) &&
+           (!may_be_recommended(e, e->table.current) ||
+            is_clearly_less(e, row, e->table.current, SURVEY_LOST_WORK));
+}
+
 static void check_change(const struct example *e, const struct decision *d)
 {
-    const uint32_t current = e->table.current;
-    const double *chosen = e->runs[d->recommended][0].values;
-    require(e,
-            !may_be_recommended(e, current) ||
-                is_clearly_less(e, d->recommended, current, SURVEY_LOST_WORK) ||
-                is_clearly_less(e, d->recommended, current, SURVEY_DELAY),
-            "a change has no clear gain");
-    for (uint32_t row = 0; row < e->table.n_rows; row++) {
-        const double *own = e->runs[row][0].values;
-        bool is_permitted =
-            d->grades[row] == TRADEOFF_EQUALLY_GOOD || d->grades[row] == TRADEOFF_MORE_LOST_WORK;
-        require(e,
-                !is_permitted || own[SURVEY_BYTES] > 1.05 * chosen[SURVEY_BYTES] ||
-                    own[SURVEY_REQUESTS] > 1.05 * chosen[SURVEY_REQUESTS] ||
-                    !is_clearly_less(e, row, d->recommended, SURVEY_LOST_WORK),
-                "another row has the same I/O and clearly less lost work");
-    }
+    require(
+        e,
+        is_candidate(e, d, d->recommended) ||
+            (has_timeout(e) && is_clearly_less(e, d->recommended, e->table.current, SURVEY_DELAY)),
+        "a change has no clear gain");
     struct decision_table applied = e->table;
     struct decision again;
     applied.current = d->recommended;
     decision_make(&again, &applied);
-    require(e, again.recommended == d->recommended && again.best_guess == SURVEY_NONE,
+    // Only a row whose gain was not clear before can follow.
+    require(e, again.recommended == d->recommended || !is_candidate(e, d, again.recommended),
             "the recommendation changes once it is applied");
     decision_release(&again);
+}
+
+// Timeouts, and the limits for bad outcomes without a current row, depend on the other rows.
+static void check_losers(struct example *e, const struct decision *d)
+{
+    if (has_timeout(e) || !may_be_recommended(e, e->table.current)) {
+        return;
+    }
+    for (uint32_t row = 0; row < e->table.n_rows; row++) {
+        if (row != d->recommended && row != e->table.current && !e->rows[row].has_issue) {
+            struct decision again;
+            e->rows[row].has_issue = true;
+            decision_make(&again, &e->table);
+            e->rows[row].has_issue = false;
+            require(e, again.recommended == d->recommended, "a row that loses changes the answer");
+            decision_release(&again);
+        }
+    }
 }
 
 // A rule that favoured the first rows, or looked only at the first runs, would decide differently.
@@ -235,6 +260,7 @@ static void generated_tables_have_all_properties(void **state)
             counts[CHANGED]++;
             check_change(&e, &d);
         }
+        check_losers(&e, &d);
         check_order(&e, &d);
         decision_release(&d);
     }
@@ -244,8 +270,45 @@ static void generated_tables_have_all_properties(void **state)
     }
 }
 
+// Whether a row with this share of the lost work and these bytes replaces the current one.
+static bool replaces_current(double current_bytes, double lost_share, double bytes)
+{
+    struct example e;
+    struct decision d;
+    generate(&e, 0);
+    e.axes[0].is_timeout = false;
+    e.table = (struct decision_table){e.axes, 1, e.rows, 2, 0};
+    for (uint32_t row = 0; row < 2; row++) {
+        e.rows[row].has_issue = false;
+        e.points[row].n_runs = RUNS_MAX;
+        for (uint32_t i = 0; i < RUNS_MAX; i++) {
+            struct survey_run *run = &e.runs[row][i];
+            *run = (struct survey_run){.seed = i, .replication = i};
+            run->values[SURVEY_LOST_WORK] = 1e12 * (1 + i) * (row == 0 ? 1 : lost_share);
+            run->values[SURVEY_BYTES] = row == 0 ? current_bytes : bytes;
+        }
+    }
+    decision_make(&d, &e.table);
+    const bool replaces = d.recommended == 1;
+    decision_release(&d);
+    return replaces;
+}
+
+static void bytes_must_pay_for_themselves(void **state)
+{
+    (void)state;
+    assert_true(replaces_current(1e6, 0.94, 1e6));
+    assert_true(replaces_current(1e6, 0.75, 2e6));
+    assert_false(replaces_current(1e6, 0.78, 2e6));
+    assert_false(replaces_current(1e6, 0.5, 18e6));
+    // A row without a log does not win by its bytes.
+    assert_true(replaces_current(0, 0.8, 1e6));
+    assert_false(replaces_current(1e6, 1.2, 0));
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(generated_tables_have_all_properties)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(generated_tables_have_all_properties),
+                                       cmocka_unit_test(bytes_must_pay_for_themselves)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
