@@ -16,7 +16,7 @@ static uint64_t find_differing_axes(const struct tradeoff *t)
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const bool is_current = survey->fixed != SURVEY_NONE
                                     ? point->values[a] == survey->points[survey->fixed].values[a]
-                                    : point->settings[a].is_current || survey->is_sensitivity;
+                                    : point->settings[a].is_current;
         if (!is_current && point->values[a] != SURVEY_NONE &&
             !tradeoff_is_given(&survey->axes[a])) {
             axes |= SURVEY_AXIS(a);
@@ -75,9 +75,10 @@ static void find_options(struct tradeoff *t, bool has_objective)
 {
     struct sweep_recommendation *r = &t->recommendation;
     const struct survey *survey = t->survey;
-    const uint64_t differing = find_differing_axes(t);
+    const uint64_t differing =
+        survey->is_sensitivity && !has_objective ? 0 : find_differing_axes(t);
     const bool is_general = r->best != SURVEY_NONE && !tradeoff_is_for_one_moment(t);
-    bool is_exact = is_general && (survey->is_sweep || has_objective);
+    bool is_exact = is_general;
     if (has_objective) {
         r->changed_axes = keep_sound_axes(t, differing);
     } else if (is_general && survey->fixed != SURVEY_NONE) {

@@ -123,7 +123,8 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     const struct sweep_recommendation *r = &tradeoff->recommendation;
-    const bool has_point = r->point != SURVEY_NONE && r->blocker == NULL && status == r->status;
+    const bool has_point =
+        r->point != SURVEY_NONE && r->blocker == NULL && status != RECOMMENDATION_NONE;
     results_json_put_string(json, "status", recommendation_status_name(status));
     results_json_put_string(json, "recommended",
                             has_point ? survey->points[r->point].stored_label : NULL);

@@ -25,6 +25,7 @@ recoup_sample(sweeps 6 15 60)
 recoup_test(sweep.conditions_property IN release MERGE COST 15 PYTHON conditions_property.py ${sweeps})
 recoup_test(sweep.decisions IN release MERGE COST 25 WORDING PYTHON test_decisions.py)
 
+recoup_test(sweep.choice IN release MERGE COST 5 PYTHON test_choice.py)
 recoup_test(sweep.one_rule IN release MERGE COST 5 PYTHON test_one_rule.py)
 recoup_test(sweep.harm IN release MERGE COST 10 PYTHON test_harm.py)
 recoup_test(sweep.answer IN release MERGE COST 10 PYTHON test_answer.py)

@@ -102,6 +102,18 @@ class Harm(Case):
         self.sweep_file({SESSION: '10 s, 20 s', 'min-pause': '10 s, 1 min'})
         self.assertEqual(pasted(self.result()), {PAUSE: '10 s'})
 
+    def test_the_figures_of_a_test_appear_only_under_its_condition(self):
+        screen = self.sweep_file({'workers': '1, 4', 'min-pause': '10 s, 2 min'})
+        result = self.result()
+        self.assertEqual([each['status'] for each in result['conditions']], ['change', 'untested'])
+        test, = result['harm_tests']
+        self.assertEqual(test['condition'], 'workers=1')
+        lost_ns = [each['balanced']['lost_work_ns'] for each in result['conditions']]
+        self.assertAlmostEqual(test['effects']['crash']['lost_work_ns']['after'] / lost_ns[0], 1,
+                               delta=0.3)
+        rows = [row.split() for row in re.findall(r'(?m)^Lost work \(\S+\)  (.*)', screen)]
+        self.assertEqual([len(row) > 1 for row in rows], [True, False])
+
     def run_printed_test(self, screen):
         self.assertIn('not tested for harm', unwrapped(screen))
         return self.user.run(*shlex.split(re.search(r'(?m)^  recoup (sweep .*)', screen)[1]))
@@ -157,9 +169,33 @@ class KnownIssues(Case):
             self.assertIn(REGISTRATION, opening.replace('\\', ''))
             self.assertIn('recoup advise job.yaml', opening)
 
+    def test_it_also_comes_first_in_a_tuning_file(self):
+        self.sweep_unfixed()
+        self.user.write('study.yaml', self.user.read('study.yaml') + 'tune: true\n')
+        self.sweep('study.yaml')
+        result = self.result()
+        self.assertEqual((result['status'], result['verdict'], result['blocker']),
+                         ('fix-first', 'known-issue', 'REG-TWICE'))
+        self.assertEqual(self.query('SELECT * FROM v_setting WHERE is_recommended'), [])
+
+    def test_job_recovery_is_an_issue_only_if_it_is_off_by_omission(self):
+        line = 'execution.batch.job-recovery.enabled: true\n'
+        for replacement, expected in (('', ('fix-first', 'RECOVERY-OFF')),
+                                      (line.replace('true', 'false'), ('keep', None))):
+            self.user.write('flink.yaml', FIXED.replace(line, replacement))
+            screen = self.sweep_file({'min-pause': '10 s, 3 min'}, runs=10)
+            result = self.result()
+            self.assertEqual((result['status'], result['blocker']), expected)
+            self.assertEqual(screen.startswith('Enable job recovery'), not replacement)
+
     def test_a_suppressed_one_does_not(self):
         self.sweep_unfixed('# recoup: allow REG-TWICE until 2999-01-01, accepted\n')
-        self.assertEqual(self.result()['known_issues'], [])
+        status = self.result()['status']
+        (self.user.folder / 'flink.yaml').unlink()
+        self.user.run('merge', 'copy.db', 'study.db')
+        result = self.user.json('recommend', 'copy.db')
+        self.assertEqual((result['known_issues'], result['status']), ([], status))
+        self.assertNotEqual(status, 'fix-first')
 
     def test_the_sweep_of_a_job_has_simulated_the_fix(self):
         self.sweep_unfixed()
