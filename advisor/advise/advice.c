@@ -43,7 +43,7 @@ void advice_explain_withheld(const struct advice_withheld *withheld, struct resu
     static const char *const clauses[] = {[ADVISE_HARM_WRONG_OUTPUT] = "it leads to wrong output",
                                           [ADVISE_HARM_SECOND_COMMIT] = "it can duplicate rows",
                                           [ADVISE_HARM_FAILURES] = "more runs then fail or hang",
-                                          [ADVISE_HARM_DELAY] = "it increases the delay",
+                                          [ADVISE_HARM_DELAY] = "it adds delay or lost work",
                                           [ADVISE_HARM_ANY_BAD_RUN] = "more runs then end badly"};
     if (withheld->harm != ADVISE_HARM_SLOWER) {
         results_text_format(text, "%s %s", clauses[withheld->harm],

@@ -120,3 +120,22 @@ enum scenario_failure_type advice_test(struct advice *advice, const struct advic
     hazard_report_release(&after);
     return harmed;
 }
+
+enum scenario_failure_type advice_test_change(struct advice *advice,
+                                              const struct advice_choice *baseline,
+                                              const struct advice_choice *choice,
+                                              struct advise_change change)
+{
+    struct hazard_report before = {0};
+    struct hazard_report after = {0};
+    struct survey_effect effects[SCENARIO_FAILURE_COUNT];
+    advice_build_plan(advice, baseline, &before);
+    advice_build_plan(advice, choice, &after);
+    change.before = &before;
+    change.after = &after;
+    (void)advise_compare_change(&advice->job, &change, effects);
+    hazard_report_release(&before);
+    hazard_report_release(&after);
+    const unsigned harmed = advise_harmed_types(effects);
+    return harmed != 0 ? (enum scenario_failure_type)__builtin_ctz(harmed) : SCENARIO_FAILURE_COUNT;
+}

@@ -5,6 +5,7 @@
 #define RECOUP_ADVISOR_ADVISE_CHOICE_H
 
 #include "advisor/advise/advice.h"
+#include "advisor/advise/experiments/change.h"
 
 // Whether a choice skips the fix of a hazard.
 bool advice_choice_skips(const struct advice_choice *choice, const struct hazard *hazard);
@@ -20,5 +21,10 @@ struct advise_trials advice_try(struct advice *advice, const struct advice_choic
 // Runs a test for the harm of a choice. Its baseline is another choice, unless that is NULL.
 enum scenario_failure_type advice_test(struct advice *advice, const struct advice_choice *baseline,
                                        const struct advice_choice *choice, struct advise_test test);
+// The same with the test of tuned values. Returns a harmed type, or SCENARIO_FAILURE_COUNT.
+enum scenario_failure_type advice_test_change(struct advice *advice,
+                                              const struct advice_choice *baseline,
+                                              const struct advice_choice *choice,
+                                              struct advise_change change);
 
 #endif

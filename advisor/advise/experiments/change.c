@@ -8,6 +8,9 @@
 
 // `check` tolerates this rise of a mean by default, so a smaller one needs no further runs.
 #define TOLERATED_SHARE 0.10
+// Above this length, each JobManager pause is a twentieth longer than the last one, and not 1 s.
+#define EVERY_SECOND_MAX_S 60
+#define PAUSED SCENARIO_FAILURE_PAUSED
 
 struct sample { // the runs of one side and one type, over the blocks so far
     struct results_observation *runs;
@@ -26,7 +29,8 @@ static void add_runs(struct sample *sample, const struct advise_trial *trial)
 
 // Every look at the runs is a chance of a false alarm. Before the last one, the whole interval must
 // therefore be above the share that counts as clear.
-static enum finding judge_cost(const struct results_difference *difference, bool is_last)
+static enum finding judge_cost(const struct results_difference *difference, double tolerated,
+                               bool is_last)
 {
     const double clear = RESULTS_CLEAR_SHARE * fabs(difference->baseline_mean);
     if (claim_of_cost(difference).state == CLAIM_WORSE &&
@@ -34,7 +38,7 @@ static enum finding judge_cost(const struct results_difference *difference, bool
         return HARM;
     }
     const bool is_tolerated =
-        !(difference->interval.high > TOLERATED_SHARE * fabs(difference->baseline_mean));
+        !(difference->interval.high > tolerated * fabs(difference->baseline_mean));
     return is_last || is_tolerated ? NO_HARM : OPEN;
 }
 
@@ -51,9 +55,11 @@ static enum finding judge(const struct results_comparison *comparison,
     }
     const bool has_more_bad = comparison->bad.added > comparison->bad.removed ||
                               comparison->hung.added > comparison->hung.removed;
+    // The harm of a timeout grows slowly with the pause, so small rises are common there.
+    const double tolerated = type == PAUSED ? RESULTS_CLEAR_SHARE : TOLERATED_SHARE;
     enum finding finding = has_more_bad && !is_last ? OPEN : NO_HARM;
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
-        const enum finding own = judge_cost(&comparison->costs[costs[i]], is_last);
+        const enum finding own = judge_cost(&comparison->costs[costs[i]], tolerated, is_last);
         finding = own > finding ? own : finding;
     }
     return finding;
@@ -84,6 +90,16 @@ static bool is_settled(const struct advise_change *change, const struct survey_e
            advise_types_with_outcomes(effects, CLAIM_BETTER) == 0;
 }
 
+// A change was chosen for its costs on the first blocks, which would flatter it. A test of outcomes
+// alone stays on them, because the reported figures need those runs anyway.
+static struct advise_trials simulate(struct advise_job *job, const struct advise_change *change,
+                                     const struct hazard_report *plan, uint32_t block,
+                                     unsigned types)
+{
+    const uint32_t first = change->cost_types != 0 ? ADVISE_BLOCKS_MAX : 0;
+    return advise_simulate_block(job, (struct advise_variant){.plan = plan}, first + block, types);
+}
+
 static void compare_types(struct advise_job *job, const struct advise_change *change,
                           struct survey_effect effects[SCENARIO_FAILURE_COUNT])
 {
@@ -91,11 +107,9 @@ static void compare_types(struct advise_job *job, const struct advise_change *ch
     unsigned open = change->types;
     memset(effects, 0, SCENARIO_FAILURE_COUNT * sizeof(*effects));
     for (uint32_t block = 0; open != 0 && !is_settled(change, effects); block++) {
-        const struct advise_trials after =
-            advise_simulate_block(job, (struct advise_variant){.plan = change->after}, block, open);
+        const struct advise_trials after = simulate(job, change, change->after, block, open);
         open &= change->cost_types | advise_find_suspects(job, &after, ADVISE_HARM_FAILURES);
-        const struct advise_trials before = advise_simulate_block(
-            job, (struct advise_variant){.plan = change->before}, block, open);
+        const struct advise_trials before = simulate(job, change, change->before, block, open);
         open = job->status == ADVISE_OK ? open : 0;
         for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
             if ((open & ADVISE_ONLY(type)) == 0) {
@@ -120,27 +134,57 @@ static void compare_types(struct advise_job *job, const struct advise_change *ch
     }
 }
 
-// The longest pause can expire both the current and the new timeout, and so hide the harm of the
-// pauses between them.
+// Halves a pause until no timeout expires with the change. None expires in a shorter one either.
+static int64_t find_tolerated_pause_s(struct advise_job *job, const struct advise_change *change,
+                                      int64_t pause_s)
+{
+    for (; pause_s > 0; pause_s /= 2) {
+        job->input.failure.pause_ns = pause_s * NS_PER_S;
+        const struct results_summary after = advise_summarize(
+            job, simulate(job, change, change->after, 0, ADVISE_ONLY(PAUSED)).of[PAUSED]);
+        if (after.outcomes.bad == 0 && !(after.costs[RESULTS_COST_LOST_WORK].mean > 0)) {
+            break;
+        }
+    }
+    return pause_s;
+}
+
+// Failures that are prevented at one length of the pause do not excuse a harm at another.
+static bool is_plain_harm(const struct survey_effect *effect)
+{
+    return effect->is_harm && effect->outcomes.state != CLAIM_BETTER;
+}
+
+// Returns the shortest harmful pause, with its effect, or else the longest pause. Bisection would
+// miss it: a heartbeat timeout of 30 s can add lost work from 22 to 26 s, and save some at 30 s.
+static int64_t find_harmful_pause_ns(struct advise_job *job, struct advise_change change,
+                                     int64_t longest_ns, struct survey_effect *effect)
+{
+    change.types = ADVISE_ONLY(PAUSED);
+    for (int64_t pause_s = find_tolerated_pause_s(job, &change, longest_ns / NS_PER_S) + 1;
+         pause_s <= (longest_ns - 1) / NS_PER_S;
+         pause_s += pause_s < EVERY_SECOND_MAX_S ? 1 : pause_s / 20) {
+        struct survey_effect effects[SCENARIO_FAILURE_COUNT];
+        job->input.failure.pause_ns = pause_s * NS_PER_S;
+        compare_types(job, &change, effects);
+        if (is_plain_harm(&effects[PAUSED])) {
+            *effect = effects[PAUSED];
+            return pause_s * NS_PER_S;
+        }
+    }
+    return longest_ns;
+}
+
 int64_t advise_compare_change(struct advise_job *job, const struct advise_change *change,
                               struct survey_effect effects[SCENARIO_FAILURE_COUNT])
 {
-    const enum scenario_failure_type type = SCENARIO_FAILURE_PAUSED;
-    const int64_t given_ns = job->input.failure.pause_ns;
-    int64_t shown_ns = scenario_failure_pause_ns(&job->input.failure);
-    struct advise_change paused = *change;
-    paused.types = paused.cost_types &= ADVISE_ONLY(type);
+    const struct scenario_failure given = job->input.failure;
+    int64_t pause_ns = scenario_failure_pause_ns(&given);
     compare_types(job, change, effects);
-    for (int64_t pause_s = shown_ns / NS_PER_S / 2;
-         change->has_timeout && pause_s > 0 && !effects[type].is_harm; pause_s /= 2) {
-        struct survey_effect shorter[SCENARIO_FAILURE_COUNT];
-        job->input.failure.pause_ns = pause_s * NS_PER_S;
-        compare_types(job, &paused, shorter);
-        if (shorter[type].is_harm) {
-            effects[type] = shorter[type];
-            shown_ns = pause_s * NS_PER_S;
-        }
+    if (change->has_timeout && (change->cost_types & ADVISE_ONLY(PAUSED)) != 0 &&
+        !is_plain_harm(&effects[PAUSED]) && !is_settled(change, effects)) {
+        pause_ns = find_harmful_pause_ns(job, *change, pause_ns, &effects[PAUSED]);
+        job->input.failure = given;
     }
-    job->input.failure.pause_ns = given_ns;
-    return shown_ns;
+    return pause_ns;
 }

@@ -18,7 +18,7 @@ struct advise_change {
 
 // Compares paired runs, and adds blocks of them until each harm is clear or ruled out, up to 320
 // runs. A harm is more bad outcomes, more delay, more lost work, or a slower fault-free run.
-// Returns the length of the JobManager pause that `effects` describes.
+// Returns the length of the JobManager pause that `effects` describes. Not for a fleet.
 int64_t advise_compare_change(struct advise_job *job, const struct advise_change *change,
                               struct survey_effect effects[SCENARIO_FAILURE_COUNT]);
 // The set of the types that are harmed.

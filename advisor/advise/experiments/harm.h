@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What counts as harm and as a gain when two trials are compared. Every choice of the advisor is
-// tested here.
+// What counts as harm and as a gain when two trials are compared. Fixes are tested here, and tuned
+// values in change.h.
 #ifndef RECOUP_ADVISOR_ADVISE_EXPERIMENTS_HARM_H
 #define RECOUP_ADVISOR_ADVISE_EXPERIMENTS_HARM_H
 
