@@ -83,6 +83,7 @@ struct advice_choice {
     bool raises_parallelism;                              // to what the job has in the simulation
     bool delays_restart;                                  // until a lost TaskManager is noticed
     bool disables_recovery;                               // although the user has enabled it
+    int64_t snapshot_pause_ns;                            // that job recovery needs; 0: any
     struct advice_tolerances timeouts;
 };
 

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "advisor/advise/recovery.h"
+#include "flink/hazards/check.h"
+#include "flink/hazards/heap.h"
 #include "sim/assert.h"
 
 bool advice_choice_skips(const struct advice_choice *choice, const struct hazard *hazard)
@@ -81,6 +83,27 @@ static void add_restart_delay(const struct hazard_context *context,
     }
 }
 
+// A value that a rule or a template sets stays.
+static void add_snapshot_pause(const struct hazard_context *context,
+                               const struct advice_choice *choice, struct hazard_report *plan)
+{
+    const int64_t pause_ns = choice->snapshot_pause_ns;
+    struct hazard_finding finding = {.hazard = hazard_find("SNAPSHOT-PAUSE"),
+                                     .severity = HAZARD_NOTE};
+    struct hazard_context fixed = *context;
+    struct hazard_check check = {.context = &fixed, .finding = &finding};
+    fixed.applied = plan;
+    if (pause_ns == 0 || !hazard_recovers(&check) || !hazard_heap_fits(&fixed, pause_ns) ||
+        hazard_plan_option(plan, KEY_MIN_PAUSE) != NULL ||
+        scenario_flink_is_later(context->config, KEY_MIN_PAUSE)) {
+        return;
+    }
+    hazard_set(&check, HAZARD_JOBMANAGER, KEY_MIN_PAUSE, hazard_duration(pause_ns).text);
+    hazard_cost(&finding.fix, "With the previous value, job recovery does not help this job.");
+    hazard_report_add(plan, &finding);
+    hazard_plan_extend(context, choice->skipped, plan); // a rule may need the previous value
+}
+
 void advice_build_plan(struct advice *advice, const struct advice_choice *choice,
                        struct hazard_report *plan)
 {
@@ -89,6 +112,7 @@ void advice_build_plan(struct advice *advice, const struct advice_choice *choice
     hazard_report_release(plan);
     build_fixes(&context, choice, plan);
     build_with_timeouts(&context, choice, plan);
+    add_snapshot_pause(&context, choice, plan);
     add_restart_delay(&context, choice, plan);
 }
 

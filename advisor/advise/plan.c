@@ -26,6 +26,7 @@
 // safe. After 320 runs the mean decides.
 //
 // Job recovery that is already enabled is tested too, and disabled if clearly worse (recovery.c).
+// If the snapshot pause hides its gain, a better one joins the fixes before either test.
 //
 // A second commit differs from the other harms in two ways. Almost any fix can cause it, by letting
 // a run continue that would have failed. So the entries that name it go first, and all others if
@@ -311,7 +312,9 @@ void advice_choose_plan(struct advice *advice)
     }
     job->is_choosing = true;
     propose(&c);
-    for (unsigned harm = HAZARD_HARM_SLOWER; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
+    veto_fixes(&c, HAZARD_HARM_SLOWER, false);
+    advice_choose_snapshot_pause(advice, &c.choice);
+    for (unsigned harm = HAZARD_HARM_DELAY; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
         veto_fixes(&c, (enum hazard_harm)harm, false);
     }
     advice_review_recovery(advice, &c.choice);

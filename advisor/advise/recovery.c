@@ -43,21 +43,61 @@ static struct recovery_trials simulate(struct advice *advice, const struct hazar
     return trials;
 }
 
-void advice_review_recovery(struct advice *advice, struct advice_choice *choice)
+// A shorter snapshot pause writes more, so it must be clearly better than the longer ones.
+static struct advice_choice find_best_pause(struct advice *advice, struct advice_choice best)
 {
-    struct advise_job *job = &advice->job;
-    struct hazard_report plan = {0};
-    // Whoever varies settings asks about those, and most have no effect without job recovery.
-    if (!recovers(advice, NULL) || job->input.n_vary > 0) {
-        return;
+    static const int64_t pauses_s[] = {600, 180, 60, 30, 10, 2};
+    for (size_t i = 0; i < sizeof(pauses_s) / sizeof(pauses_s[0]); i++) {
+        struct advice_choice candidate = best;
+        candidate.snapshot_pause_ns = pauses_s[i] * NS_PER_S;
+        const struct advise_trials before = advice_try(advice, &best, ADVISE_ONLY(CRASH));
+        const struct advise_trials after = advice_try(advice, &candidate, ADVISE_ONLY(CRASH));
+        const struct results_comparison change =
+            advise_compare(&advice->job, before.of[CRASH], after.of[CRASH]);
+        best = advise_is_worthwhile(&change) ? candidate : best;
     }
+    return best;
+}
+
+// Job recovery needs a gain to be enabled, but it must do harm to be disabled.
+static bool loses(struct advice *advice, const struct advice_choice *choice)
+{
+    struct hazard_report plan = {0};
     advice_build_plan(advice, choice, &plan);
     const struct recovery_trials trials = simulate(advice, &plan);
-    if (advise_does_harm(job, ADVISE_HARM_DELAY, trials.without, trials.with)) {
+    hazard_report_release(&plan);
+    if (recovers(advice, NULL)) {
+        return advise_does_harm(&advice->job, ADVISE_HARM_DELAY, trials.without, trials.with);
+    }
+    const struct results_comparison change =
+        advise_compare(&advice->job, trials.without, trials.with);
+    return trials.with != NULL && !advise_is_worthwhile(&change);
+}
+
+// The sweep cannot do this. It rejects a value that costs more than the current one after any type
+// of failure, although the alternative here is no job recovery at all.
+void advice_choose_snapshot_pause(struct advice *advice, struct advice_choice *choice)
+{
+    const struct advise_job *job = &advice->job;
+    if (!job->input.tunes || job->input.n_vary > 0 || !loses(advice, choice)) {
+        return;
+    }
+    const struct advice_choice best = find_best_pause(advice, *choice);
+    const struct advise_change change = {.types = advise_usual_types(job),
+                                         .cost_types = ADVISE_ONLY(SCENARIO_FAILURE_NONE)};
+    if (best.snapshot_pause_ns > 0 &&
+        advice_test_change(advice, choice, &best, change) == SCENARIO_FAILURE_COUNT) {
+        *choice = best;
+    }
+}
+
+void advice_review_recovery(struct advice *advice, struct advice_choice *choice)
+{
+    // Whoever varies settings asks about those, and most have no effect without job recovery.
+    if (recovers(advice, NULL) && advice->job.input.n_vary == 0 && loses(advice, choice)) {
         *choice = advice_choice_without(*choice, hazard_find("RECOVERY-OFF"));
         choice->disables_recovery = true;
     }
-    hazard_report_release(&plan);
 }
 
 // The same choice, but with job recovery unless a known issue rules that out.

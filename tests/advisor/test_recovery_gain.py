@@ -7,6 +7,7 @@ import formats
 from support import SAFE, Case, unwrapped
 
 RECOVERY = 'execution.batch.job-recovery.enabled'
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 HEAD = """version: 1
 name: job
 profile: flink-1.20
@@ -30,13 +31,20 @@ SINK = PLAIN.replace('slots: 2', 'slots: 4').replace('to: 4 min', 'to: 9 min') +
     - {name: commit, parallelism: 8, duration: 1 s, commits: true,
        inputs: [{from: write, exchange: pointwise}]}
 """
+# With a short snapshot pause, the snapshots queue up for the storage.
+BACKLOG = HEAD.replace('workers: 2', 'workers: 4') + """\
+    - {name: read, parallelism: 48, duration: {uniform: {from: 10 s, to: 20 s}},
+       source: {connector: filesystem, splits: 240, split-state: 3 kb, assignment: pull}}
+    - {name: write, parallelism: 32, duration: 1 min, inputs: [{from: read}]}
+storage: {profile: hdfs, bandwidth: 16 KiB/s}
+"""
 
 
 class RecoveryGain(Case):
-    def advice_for(self, job, options):
+    def advice_for(self, job, options, words=('--no-tune',)):
         self.user.write('job.yaml', job)
         self.user.write('config.yaml', formats.flat(options))
-        result = self.user.json('advise', 'job.yaml', '--no-tune')
+        result = self.user.json('advise', 'job.yaml', *words)
         return result, {line['key']: line['value'] for line in result['lines']}
 
     def crash_means(self, *words):
@@ -69,6 +77,20 @@ class RecoveryGain(Case):
         again = self.user.json('advise', 'job.yaml')
         self.assertEqual(again['lines'], [])
         self.assertIn('allow RECOVERY-OFF', self.user.read('config.yaml'))
+
+    def test_a_bad_snapshot_pause_does_not_rule_out_recovery(self):
+        for enabled in 'true', 'false':
+            options = SAFE | {RECOVERY: enabled, PAUSE: '1 s'}
+            _, untuned = self.advice_for(BACKLOG, options)
+            self.assertEqual((options | untuned)[RECOVERY], 'false')
+            result, lines = self.advice_for(BACKLOG, options, words=())
+            self.assertEqual((options | lines)[RECOVERY], 'true')
+            sides = result['job_recovery']
+            self.assertLess(sides['with']['effective_delay_ns'],
+                            sides['without']['effective_delay_ns'])
+            self.user.run('sweep', 'job.yaml', f'--db={enabled}.db')
+            swept = self.user.json('recommend', f'{enabled}.db')
+            self.assertEqual({line['key']: line['value'] for line in swept['lines']}, lines)
 
     def test_no_gain_is_shown_where_recovery_loses_rows(self):
         result, lines = self.advice_for(PLAIN.replace('job:', 'job:\n  overwrite: true'), SAFE)

@@ -296,7 +296,8 @@ static void print_tuning(const struct advice *advice, struct results_page *page)
 {
     const enum scenario_failure_type swept = advice->job.input.failure.type;
     struct results_text text = {0};
-    if (advice->good_pauses[0] != '\0' && (advice->n_remedies == 0 || page->style.verbose)) {
+    if (advice->good_pauses[0] != '\0' && advice->choice.snapshot_pause_ns == 0 &&
+        (advice->n_remedies == 0 || page->style.verbose)) {
         results_text_format(&text, "The snapshot pause stays: %s lose about the same work",
                             advice->good_pauses);
         // Readers assume a crash, which the headline is about.
