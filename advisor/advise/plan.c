@@ -297,6 +297,18 @@ static void complete_timeouts(struct chooser *c)
 
 // --- the whole -----------------------------------------------------------------------------------
 
+// Whether a drain gives wrong output with -Xrs depends on the snapshot pause. An object store keeps
+// only the snapshots of finished stages, whatever the pause.
+static void note_limit_of_veto(const struct hazard_context *context, struct hazard_report *plan)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        if (plan->findings[i].hazard == hazard_find("STOP") &&
+            !hazard_is_object_store(&(struct hazard_check){.context = context})) {
+            hazard_cost(&plan->findings[i].fix, HAZARD_STOP_LIMIT);
+        }
+    }
+}
+
 void advice_choose_plan(struct advice *advice)
 {
     struct advise_job *job = &advice->job;
@@ -327,5 +339,6 @@ void advice_choose_plan(struct advice *advice)
     if (job->status == ADVISE_OK) {
         advice->choice = c.choice;
         advice_build_plan(advice, &c.choice, &advice->plan);
+        note_limit_of_veto(&job->context, &advice->plan);
     }
 }

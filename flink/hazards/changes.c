@@ -263,6 +263,9 @@ void hazard_print_purpose(const struct hazard_finding *finding, struct results_t
     if (rest != NULL && strstr(rest, HAZARD_SHORT_FLUSH_COST) != NULL) {
         results_text_add(text, " " HAZARD_SHORT_FLUSH_COST);
     }
+    if (strstr(cost, HAZARD_STOP_LIMIT) != NULL) {
+        results_text_add(text, " " HAZARD_STOP_LIMIT);
+    }
     results_text_format(text, "%s(%s)", text->size > 0 ? " " : "", hazard->name);
     for (const char *at = strstr(cost, HAZARD_CHECK_LEAD); at != NULL;
          at = strstr(at + 1, HAZARD_CHECK_LEAD)) {

@@ -92,6 +92,18 @@ class RecoveryGain(Case):
             swept = self.user.json('recommend', f'{enabled}.db')
             self.assertEqual({line['key']: line['value'] for line in swept['lines']}, lines)
 
+    def test_the_gain_of_xrs_is_named_with_the_limit_of_its_test(self):
+        options = SAFE | {'restart-strategy.type': 'exponential-delay'}
+        result, _ = self.advice_for(PLAIN, options)
+        limit = "-Xrs was tested only with this configuration's snapshot pause."
+        self.assertEqual({line['rule'] for line in result['lines']}, {'STOP'})
+        self.assertIn(limit, result['lines'][0]['cost'])
+        advised = self.user.run('advise', 'job.yaml', '--no-tune').stdout
+        swept = self.user.run('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=2').stdout
+        self.assertIn('the delay after a graceful shutdown from', unwrapped(advised))
+        for screen in advised, swept:
+            self.assertIn(limit, unwrapped(screen.replace('#', '')))
+
     def test_no_gain_is_shown_where_recovery_loses_rows(self):
         result, lines = self.advice_for(PLAIN.replace('job:', 'job:\n  overwrite: true'), SAFE)
         self.assertEqual(lines[RECOVERY], 'false')

@@ -161,13 +161,30 @@ static bool saves_bytes(const struct advice_effect *usual)
            usual->claims[RESULTS_COST_BYTES].state == CLAIM_BETTER;
 }
 
+static enum results_cost telling_cost(const struct advice_effect *effect)
+{
+    return claim_is_clear(&effect->claims[DELAY]) ? DELAY : RESULTS_COST_LOST_WORK;
+}
+
+// The first type of failure that clearly costs less, or NONE. A crash is the first of all.
+static enum scenario_failure_type find_cheaper_type(const struct advice *advice)
+{
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct advice_effect *effect = &advice->effects[type];
+        if (advice_has_type(advice, type) &&
+            effect->claims[telling_cost(effect)].state == CLAIM_BETTER &&
+            (!effect->has_cost || advice->choice.disables_recovery)) {
+            return type;
+        }
+    }
+    return NONE;
+}
+
 static void describe_gain(struct headline *h, uint32_t n)
 {
     const struct advice *advice = h->advice;
-    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
-    enum results_cost cost = claim_is_clear(&crash->claims[DELAY]) ? DELAY : RESULTS_COST_LOST_WORK;
-    bool is_cheaper = crash->claims[cost].state == CLAIM_BETTER &&
-                      (!crash->has_cost || advice->choice.disables_recovery);
+    const enum scenario_failure_type cheaper = find_cheaper_type(advice);
+    const bool is_crash = cheaper == SCENARIO_FAILURE_KILLED;
     int i = find_total(advice, true);
     results_text_format(&h->text, n == 1 ? "the change below " : "the %" PRIu32 " changes below ",
                         n);
@@ -192,11 +209,14 @@ static void describe_gain(struct headline *h, uint32_t n)
         return;
     }
     bool is_safer = describe_fewer_failures(h, "");
-    if (is_cheaper) {
-        results_text_format(&h->text, "%sthe %s of a crash from %s to %s", is_safer ? ", and " : "",
+    if (is_crash || (cheaper != NONE && !is_safer)) {
+        const struct advice_effect *effect = &advice->effects[cheaper];
+        const enum results_cost cost = telling_cost(effect);
+        results_text_format(&h->text, "%sthe %s %s from %s to %s", is_safer ? ", and " : "",
                             cost == DELAY ? "delay" : "lost work",
-                            mean_of(h, &crash->current, cost).text,
-                            mean_of(h, &crash->recommended, cost).text);
+                            is_crash ? "of a crash" : scenario_failure_occasion(cheaper).text,
+                            mean_of(h, &effect->current, cost).text,
+                            mean_of(h, &effect->recommended, cost).text);
     } else if (!is_safer && saves_bytes(&advice->effects[NONE])) {
         results_text_add(&h->text, "the bytes that every run writes");
     } else if (!is_safer && is_only_tuning(&advice->plan)) {
