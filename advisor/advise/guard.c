@@ -126,6 +126,7 @@ static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advi
             (survey->axes[a].is_timeout || survey->points[0].settings[a].n_with > 0);
     }
     *test = begin_test(g, undone);
+    change.gain_types = g->tradeoff->survey->fixed == SURVEY_NONE ? ADVISE_ONLY(test->swept) : 0;
     test->pause_ns = advise_compare_change(&g->advice->job, &change, test->effects);
     hazard_report_release(&before);
     hazard_report_release(&after);

@@ -132,8 +132,11 @@ static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct 
 {
     struct survey_issues issues = {0};
     int code = store_issues(steps, steps->advice, survey, study);
-    const struct tradeoff *shown = &study->tradeoffs[study->shown];
-    code = code == SQLITE_OK ? tradeoff_read_issues(shown->survey, shown->balanced, &issues) : code;
+    for (uint32_t c = 0; code == SQLITE_OK && issues.count == 0 && c < survey->n_conditions; c++) {
+        const struct tradeoff *t = &study->tradeoffs[c];
+        code =
+            study_has_runs(study, c) ? tradeoff_read_issues(t->survey, t->balanced, &issues) : code;
+    }
     if (issues.count == 0 || steps->advice != NULL || !study->has_choice ||
         survey->is_interrupted) {
         return code;

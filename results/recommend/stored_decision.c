@@ -65,9 +65,7 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
     results_text_release(&reason);
 }
 
-// Without a study, all rows get `status`.
-static int store_rows(const struct survey *survey, const struct study *study,
-                      enum recommendation_status status)
+static int store_rows(const struct survey *survey, const struct study *study)
 {
     struct results_statement s;
     results_statement_init(
@@ -76,15 +74,14 @@ static int store_rows(const struct survey *survey, const struct study *study,
         " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?, ?, ?, ?)");
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        const struct survey *part =
-            study != NULL ? study_compared_in(study, point->condition) : survey;
-        store_row(&s, part, survey_point_index(part, point->id),
-                  study != NULL ? study_row(study, i)
-                  : survey->is_sensitivity && status != RECOMMENDATION_FIX_FIRST
-                      ? tradeoff_sensitivity_row(survey, i)
-                      : (struct tradeoff_row){0},
-                  study != NULL ? study->tradeoffs[point->condition].recommendation.status
-                                : status);
+        if (study != NULL && survey == study->survey) {
+            const struct survey *part = study_compared_in(study, point->condition);
+            store_row(&s, part, survey_point_index(part, point->id), study_row(study, i),
+                      study->tradeoffs[point->condition].recommendation.status);
+        } else {
+            store_row(&s, survey, i, study_sensitivity_row(study, survey, i),
+                      study != NULL ? study_status(study) : RECOMMENDATION_NONE);
+        }
     }
     return results_statement_release(&s);
 }
@@ -131,13 +128,11 @@ static int store_tradeoff(const struct tradeoff *t)
 
 int study_store(const struct survey *survey, const struct study *study)
 {
-    const enum recommendation_status status =
-        study != NULL ? study_status(study) : RECOMMENDATION_NONE;
     int code = execute(survey, "DELETE FROM decision WHERE" OF_SWEEP_SQL, survey->key, NULL, 0);
     code = code == SQLITE_OK
                ? execute(survey, "DELETE FROM step WHERE" OF_SWEEP_SQL, survey->key, NULL, 0)
                : code;
-    code = code == SQLITE_OK ? store_rows(survey, study, status) : code;
+    code = code == SQLITE_OK ? store_rows(survey, study) : code;
     for (uint32_t c = 0; code == SQLITE_OK && study != NULL && c < survey->n_conditions; c++) {
         code = study->has_choice && study_has_runs(study, c) ? store_tradeoff(&study->tradeoffs[c])
                                                              : code;
@@ -150,10 +145,10 @@ int study_store(const struct survey *survey, const struct study *study)
                        &common->members[m]->id, 1);
     }
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
-        code = store_rows(&survey->sensitivities[i], NULL, status);
+        code = store_rows(&survey->sensitivities[i], study);
     }
     return code == SQLITE_OK && survey->confirmation != NULL
-               ? store_rows(survey->confirmation, NULL, status)
+               ? store_rows(survey->confirmation, study)
                : code;
 }
 

@@ -257,3 +257,12 @@ const char *study_sensitivity_label(const struct study *study)
     return study->tradeoffs[study->shown].recommendation.blocker == NULL ? "recommended"
                                                                          : "baseline";
 }
+
+struct tradeoff_row study_sensitivity_row(const struct study *study, const struct survey *survey,
+                                          uint32_t point)
+{
+    const bool is_spoiled = study != NULL && !survey_predates_status(survey) &&
+                            study->tradeoffs[study->shown].recommendation.blocker != NULL;
+    return survey->is_sensitivity && !is_spoiled ? tradeoff_sensitivity_row(survey, point)
+                                                 : (struct tradeoff_row){0};
+}

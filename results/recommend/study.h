@@ -61,6 +61,9 @@ bool study_has_options(const struct study *study);
 enum recommendation_status study_status(const struct study *study);
 // The label of the value from which a sensitivity sweep starts.
 const char *study_sensitivity_label(const struct study *study);
+// The row of a point of such a sweep. `study` is NULL if the main sweep has no runs.
+struct tradeoff_row study_sensitivity_row(const struct study *study, const struct survey *survey,
+                                          uint32_t point);
 // Finds the options to paste. `known` is the context of the job that was swept, or NULL to look for
 // its files. `today` is as in that struct. Returns a SQLite code. To be released in all cases.
 int study_changes_init(struct tradeoff_changes *changes, const struct study *study,

@@ -216,10 +216,7 @@ static void put_rows(struct results_json *json, const struct study *study)
             results_json_put_string(json, "sweep", survey->name);
             results_json_put_string(json, "point", survey->points[i].stored_label);
             study_row_json(survey, i,
-                           k == 0 ? study_row(study, i)
-                           : study_status(study) != RECOMMENDATION_FIX_FIRST
-                               ? tradeoff_sensitivity_row(survey, i)
-                               : (struct tradeoff_row){0},
+                           k == 0 ? study_row(study, i) : study_sensitivity_row(study, survey, i),
                            json);
             if (k == 0) {
                 put_standing(json, study, &survey->points[i]);

@@ -259,7 +259,7 @@ class SweepFile(unittest.TestCase):
         self.sweep(axes % '')
         self.assertEqual(self.column('SELECT role FROM axis ORDER BY n'),
                          ['setting', 'condition', 'setting'])
-        self.assertEqual(self.column('SELECT selection FROM sweep'), [6])
+        self.assertEqual(self.column('SELECT selection FROM sweep'), [7])
         self.assertEqual(self.labels('is_current'),
                          [f'min-pause=3min, parallelism={n}, fixes=none' for n in (8, 40)])
         self.assertEqual(self.labels('is_fixed AND is_own_condition'),
@@ -279,9 +279,11 @@ class SweepFile(unittest.TestCase):
                 'DROP TRIGGER run_deleted; DROP VIEW v_fault; DROP TABLE fault;'
                 'DROP VIEW v_pareto; DROP TABLE point_origin; DROP TABLE axis_with;'
                 'DROP VIEW v_setting; DROP TABLE decision; DROP TABLE step;'
+                'DROP TABLE harm_test; DROP TABLE known_issue;'
                 + ''.join(f'ALTER TABLE point_role DROP COLUMN {column};' for column in (
                     'lost_change_low_percent', 'lost_change_high_percent', 'verdict', 'rule',
-                    'reason', 'is_common', 'judged_runs', 'lost_change_state', 'is_on_front'))
+                    'reason', 'is_common', 'judged_runs', 'lost_change_state', 'is_on_front',
+                    'status'))
                 + ''.join(f'ALTER TABLE {table} DROP COLUMN source_digest;'
                           for table in ('sweep', 'run', 'build')) +
                 'ALTER TABLE axis DROP COLUMN role; ALTER TABLE sweep DROP COLUMN selection;'
@@ -313,7 +315,7 @@ class SweepFile(unittest.TestCase):
                                      ' WHERE run_key IN (SELECT run_key FROM shard.run))')
         for merged, parts in ('a.db', ('1.db', '2.db')), ('b.db', ('2.db', '1.db')):
             self.recoup('merge', merged, *parts)
-            self.assertEqual(self.column('SELECT selection FROM sweep', merged), [6])
+            self.assertEqual(self.column('SELECT selection FROM sweep', merged), [7])
             self.assertEqual(self.column('SELECT role FROM axis', merged), ['setting'])
             self.assertEqual(self.labels('is_current', merged), ['workers=2'])
             self.assertEqual(*(self.recoup('sweep', '--hash', name).stdout

@@ -470,7 +470,7 @@ class Report(unittest.TestCase):
         rows = re.findall(r'<tr.*?</tr>', source[body:], re.S)
         self.assertNotIn('class="tag', rows[0])
         self.assertIn('>front<', rows[1])
-        self.assertIn('Recommended', rows[1])
+        self.assertIn('Best, untested', rows[1])
         self.assertIn('config.yaml', page.text())
 
     def test_the_query_of_the_front_agrees_if_runs_fail(self):

@@ -109,7 +109,8 @@ def check_sweep(user, seed):
             has_guess = any(row['verdict'] == 'best-guess' for row in selected['rows'])
             assert has_guess or part['balanced']['values'][name] in good, (seed, values, part)
             n_ranges += 1
-        recommends = part['verdict'] in ('keep', 'confirmed', 'unconfirmed', 'unclear')
+        recommends = part['verdict'] in ('keep', 'confirmed', 'unconfirmed', 'unclear',
+                                         'known-issue')
         assert set(part['equally_good']) == (set(settings) if recommends else set()), (seed, part)
     return n_ranges
 

@@ -90,8 +90,10 @@ class Conditions(Case):
         self.assertEqual([(each['values'], each['is_own'], each['verdict'])
                           for each in result['conditions']],
                          [({'task': '1 min'}, True, 'unconfirmed'),
-                          ({'task': '4 h'}, False, 'keep')])
-        self.assertEqual(self.recommended('task_s, min_pause_s'), [(60, 10), (14400, 180)])
+                          ({'task': '4 h'}, False, 'known-issue')])
+        # The long job outlasts the registration timeout of one day.
+        self.assertEqual(result['conditions'][1]['blocker'], 'WORKER-TIMER')
+        self.assertEqual(self.recommended('task_s, min_pause_s'), [(60, 10)])
         screen = self.sweep(DURATIONS % '4 h, 1 min', PAUSES,
                             '{path: recovery-timeout, values: [30 s, 2 min]}')
         wording.check('The common setting keeps the recovery timeout of 30 s',
@@ -184,7 +186,7 @@ class Conditions(Case):
         self.assertEqual(options(self.user.json('recommend', 's.db')),
                          {PAUSE: '10 s', 'job-event.store.write-buffer.flush-interval': '200 ms'})
 
-    def test_a_second_change_is_preferred_to_many_times_the_bytes(self):
+    def test_a_small_gain_does_not_justify_many_times_the_bytes(self):
         # A snapshot pause of 0 s would not be a candidate.
         folder = ROOT / 'scenarios/sweeps'
         self.user.write('s.yaml', (folder / 'min-pause-flush-storage-q72.yaml').read_text().replace(
@@ -192,12 +194,7 @@ class Conditions(Case):
         self.user.run('sweep', 's.yaml', '--db',
                       's.db', '--where', 'store == hdfs and min-pause != 5 s and min-pause != 30 s'
                       ' and flush-interval <= 1 s')
-        # No gain of this short job reaches the work of 10 s.
-        self.assertEqual(self.recommended('min_pause_s, flush_interval_s'), [(180, 1)])
-        self.user.sql('s.db', 'UPDATE run SET job_lost_work_ns = 100 * job_lost_work_ns')
-        self.user.sql('s.db', 'DELETE FROM decision')
-        values = self.user.json('recommend', 's.db')['balanced']['values']
-        self.assertEqual((values['min-pause'], values['flush-interval']), ('1 s', '100 ms'))
+        self.assertEqual(self.recommended('min_pause_s, flush_interval_s'), [(1, 1)])
 
     def test_a_sweep_without_the_current_values_gives_a_reason(self):
         screen = self.sweep('{path: min-pause, values: [10 s, 10 min]}')
@@ -257,9 +254,9 @@ class Studies(Case):
         screen = self.user.run('sweep', 'size.yaml').stdout
         wording.check("A known issue of the scenario's size comes first",
                       wording.headline(screen))
-        self.assertEqual(self.user.sql('size.db', 'SELECT size FROM v_setting JOIN decision'
-                                       ' USING (point_id) WHERE min_pause_s < 180 ORDER BY 1'),
-                         [(60,), (240,), (960,)])
+        self.assertEqual(self.user.sql('size.db', 'SELECT size, min_pause_s < 180 FROM v_setting'
+                                       ' JOIN decision USING (point_id) ORDER BY 1'),
+                         [(60, 1), (240, 1), (960, 0)])
         self.assertEqual(self.user.sql('size.db', 'SELECT count(DISTINCT size) FROM v_pareto'
                                        ' JOIN v_point USING (point_id)'), [(3,)])
         # These issues changed no outcome and no cost.
@@ -297,7 +294,7 @@ class Studies(Case):
         flags = '--config', 'sink-config.yaml', '--runs', '10'
         screen = self.user.run('sweep', 'sink.yaml', *flags).stdout
         self.assertNotRegex(screen, 'recommended, avoid')
-        self.assertRegex(screen, r'\n1 min +\d')
+        self.assertRegex(screen, r'\n30 s +\d')
         again = self.user.run('recommend', 'sink.db').stdout
         self.assertEqual(wording.headline(again), wording.headline(screen))
         wording.check("Some fixes await the user's decision", wording.headline(screen))

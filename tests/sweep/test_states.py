@@ -53,9 +53,11 @@ class Comparison:
             return 'unknown', None
         low, high = change_interval(sample)
         sign = clear_sign(sample, sample.freedom)
-        if sign < 0 and high < 0:
+        before = statistics.mean(sample.before)
+        is_large = abs(statistics.mean(sample.after) - before) >= 0.05 * before
+        if is_large and high < 0:
             state = 'better'
-        elif sign > 0 and (low > 0 or math.isinf(high)):
+        elif (is_large and low > 0) or (sign > 0 and math.isinf(high)):
             state = 'worse'
         elif -5 < low <= high < 5 or (self.common and not sample.differs()):
             state = 'same'

@@ -125,7 +125,11 @@ static void compare_types(struct advise_job *job, const struct advise_change *ch
                 judge(&comparison, type, (change->cost_types & ADVISE_ONLY(type)) != 0,
                       block + 1 == ADVISE_BLOCKS_MAX);
             effects[type] = survey_effect_of(&comparison, finding == HARM);
-            open &= finding == OPEN ? ~0u : ~ADVISE_ONLY(type);
+            const struct claim *lost = &effects[type].claims[SURVEY_LOST_WORK];
+            const bool may_gain = (change->gain_types & ADVISE_ONLY(type)) != 0 &&
+                                  lost->state == CLAIM_UNCLEAR && block + 1 < ADVISE_BLOCKS_MAX &&
+                                  lost->change.interval.low < -100 * TOLERATED_SHARE;
+            open &= finding == OPEN || (finding == NO_HARM && may_gain) ? ~0u : ~ADVISE_ONLY(type);
         }
     }
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {

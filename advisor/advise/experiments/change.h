@@ -12,6 +12,8 @@ struct advise_change {
     unsigned types;
     // The other types are compared only if runs end badly with the change, and only in that.
     unsigned cost_types;
+    unsigned
+        gain_types; // these also get more runs while a gain in lost work is possible, but unclear
     bool needs_all_costs; // a harm does not end the comparison
     bool has_timeout;     // JobManager pauses below the longest one are compared too
 };

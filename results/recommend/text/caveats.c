@@ -261,6 +261,21 @@ static void describe_slowdown(const struct tradeoff *t, struct results_text *tex
     }
 }
 
+// The table would otherwise suggest that such fixes are useless.
+static void describe_idle_fixes(const struct tradeoff *t, const struct hazard_report *plan,
+                                struct results_text *text)
+{
+    for (uint32_t i = 0; !tradeoff_fixes_matter(t->survey) && i < plan->n_findings; i++) {
+        const struct hazard *rule = plan->findings[i].hazard;
+        if (t->overall.baseline != NULL && plan->findings[i].fix.n_options > 0 &&
+            rule->failure != t->setup.failure && rule->failure != SCENARIO_FAILURE_KILLED) {
+            results_text_format(text, "The fix of %s helps %s, which `recoup advise` simulates.\n",
+                                rule->name, scenario_failure_occasion(rule->failure).text);
+            return;
+        }
+    }
+}
+
 // Wrong output and known issues come first, because no tuning makes up for them.
 static void describe_risks(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text)
@@ -317,6 +332,7 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
         describe_alternative(shown, text);
         tradeoff_describe_tests(shown->survey, text);
         describe_certainty(shown, text);
+        describe_idle_fixes(shown, &changes->plan, text);
     }
 }
 

@@ -185,8 +185,11 @@ static void check_change(const struct example *e, const struct decision *d)
     struct decision again;
     applied.current = d->recommended;
     decision_make(&again, &applied);
-    // Only a row whose gain was not clear before can follow.
-    require(e, again.recommended == d->recommended || !is_candidate(e, d, again.recommended),
+    // Only a row whose gain was not clear before can follow, or one that a timeout stopped short
+    // of.
+    require(e,
+            again.recommended == d->recommended || !is_candidate(e, d, again.recommended) ||
+                has_timeout(e),
             "the recommendation changes once it is applied");
     decision_release(&again);
 }
