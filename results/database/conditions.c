@@ -6,7 +6,9 @@
 #include "results/database/parts.h"
 #include "results/database/plan.h"
 #include "results/database/query.h"
+#include "scenarios/loader/loader.h"
 #include "util/label.h"
+#include "util/shell.h"
 
 static const char *role_name(bool is_condition)
 {
@@ -23,12 +25,39 @@ static void write_roles(const struct results_plan *plan, struct results_database
     }
 }
 
+// The arguments that give another command the job of a point's condition, without the fixes.
+static void describe_job(const struct scenario_sweep *sweep, const struct scenario_point *point,
+                         struct results_text *text)
+{
+    const struct scenario_condition *condition = &sweep->conditions[point->condition];
+
+    results_shell_file(text, point->scenario);
+    for (uint32_t i = 0; i < condition->n_sets; i++) {
+        bool is_fix = false;
+
+        for (uint32_t k = 0; k < sweep->n_fixes; k++) {
+            is_fix |= condition->sets[i] == sweep->fixes[k];
+        }
+        if (!is_fix) {
+            results_text_add(text, " --set ");
+            results_shell_word(text, condition->sets[i]);
+        }
+    }
+    if (sweep->pause_ns > 0) {
+        char pause[SCENARIO_UNITS_TEXT];
+
+        scenario_units_duration_text(sweep->pause_ns, pause);
+        results_text_add(text, " --longest-pause ");
+        results_shell_word(text, pause);
+    }
+}
+
 static void write_origins(const struct results_plan *plan, struct results_database *database)
 {
     const struct scenario_sweep *sweep = plan->sweep;
 
     struct results_statement s = RESULTS_PREPARE(
-        database, "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL, ?)");
+        database, "INSERT OR REPLACE INTO point_origin VALUES(?, ?, ?, ?, NULL, ?, ?)");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         uint32_t condition = sweep->points[p].condition;
         uint64_t current_axes = 0;
@@ -39,9 +68,14 @@ static void write_origins(const struct results_plan *plan, struct results_databa
         }
 
         if (plan->point_ids[p] != 0) {
+            struct results_text job = {0};
+
+            describe_job(sweep, &sweep->points[p], &job);
             RESULTS_EXECUTE(&s, plan->point_ids[p], p == sweep->conditions[condition].current_point,
                             p == sweep->conditions[condition].fixed_point,
-                            condition == sweep->own_condition, current_axes);
+                            condition == sweep->own_condition, current_axes,
+                            results_text_string(&job));
+            results_text_release(&job);
         }
     }
     results_statement_release(&s);

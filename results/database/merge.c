@@ -40,7 +40,7 @@ static const char *const copy_conditions[] = {
     "UPDATE main.axis SET role = o.role FROM newer JOIN source.axis AS o ON o.sweep_id = there"
     " WHERE axis.sweep_id = here AND axis.n = o.n",
     "INSERT INTO point_origin SELECT m.here, o.is_current, o.is_fixed, o.is_own_condition,"
-    " o.condition_label, o.current_axes FROM source.point_origin AS o"
+    " o.condition_label, o.current_axes, o.job_arguments FROM source.point_origin AS o"
     " JOIN point_map AS m ON m.there = o.point_id WHERE true"
     " ON CONFLICT DO UPDATE SET is_current = excluded.is_current, is_fixed = excluded.is_fixed,"
     " is_own_condition = excluded.is_own_condition, condition_label = excluded.condition_label"

@@ -270,6 +270,7 @@ void results_schema_recommendations(struct results_text *sql)
                           "  is_withheld INTEGER NOT NULL, PRIMARY KEY(point_id, rule))"
                           "  STRICT, WITHOUT ROWID;\n"
                           "ALTER TABLE point_origin ADD COLUMN current_axes INTEGER;"
+                          "ALTER TABLE point_origin ADD COLUMN job_arguments TEXT;"
                           "ALTER TABLE point_role ADD COLUMN status TEXT;"
                           "ALTER TABLE decision ADD COLUMN status TEXT;"
                           "ALTER TABLE decision ADD COLUMN recommended_point_id INTEGER;"

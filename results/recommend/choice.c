@@ -226,7 +226,8 @@ static uint32_t check_path_end(const struct choice *grid, struct tradeoff *t)
 static enum tradeoff_verdict find_verdict(const struct tradeoff *t)
 {
     if (t->balanced == SURVEY_NONE) {
-        return t->least == SURVEY_NONE ? TRADEOFF_ALL_FLAGGED : TRADEOFF_HARMFUL;
+        const bool has_harm = survey_find_test(t->survey, NULL, SURVEY_TEST_HARMFUL) != NULL;
+        return t->least == SURVEY_NONE && !has_harm ? TRADEOFF_ALL_FLAGGED : TRADEOFF_HARMFUL;
     }
     if (t->balanced != t->survey->fixed) {
         return TRADEOFF_UNCONFIRMED;
@@ -259,8 +260,9 @@ static int choose(struct tradeoff *t)
     t->verdict = find_verdict(t);
     release(&grid);
     // Without a recommendation, the tables still need a point to be built around.
+    t->least = t->least != SURVEY_NONE ? t->least : survey->best;
     if (t->verdict == TRADEOFF_ALL_FLAGGED) {
-        t->least = t->balanced = survey->best;
+        t->balanced = t->least;
     } else if (t->verdict == TRADEOFF_HARMFUL) {
         t->balanced = survey->fixed != SURVEY_NONE ? survey->fixed : t->least;
     }

@@ -119,6 +119,12 @@ int original_load(const struct survey *survey, struct scenario *scenario)
 
 void original_command(const struct survey *survey, const char *name, struct results_text *text)
 {
+    const char *arguments = survey->points[0].job_arguments;
+    if (arguments != NULL && arguments[0] != '\0') {
+        results_text_format(text, "recoup %s ", name);
+        results_shown(text, arguments);
+        return;
+    }
     struct hazard_overrides path = {0};
     struct hazard_overrides sets = {0};
     int code = recommend_read_origin(survey, "$.origin.scenario", &path);

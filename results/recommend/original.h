@@ -12,7 +12,7 @@ int original_load(const struct survey *survey, struct scenario *scenario);
 // Appends a warning if the files now describe another job or configuration. Files that are missing
 // or invalid give none, because a database is often read elsewhere.
 void original_describe_change(const struct survey *survey, struct results_text *text);
-// Appends the command `recoup NAME` for the scenario of a sweep, with its overrides.
+// Appends the command `recoup NAME` for the job of one condition, with its overrides.
 void original_command(const struct survey *survey, const char *name, struct results_text *text);
 
 #endif

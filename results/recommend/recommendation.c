@@ -146,7 +146,8 @@ static void grade_best(struct tradeoff *t, bool has_objective)
         *grade = TRADEOFF_RECOMMENDED;
     } else {
         *grade = TRADEOFF_BEST;
-        t->verdict = r->blocker != NULL                 ? TRADEOFF_KNOWN_ISSUE
+        t->verdict = has_objective                      ? t->verdict
+                     : r->blocker != NULL               ? TRADEOFF_KNOWN_ISSUE
                      : r->status == RECOMMENDATION_KEEP ? TRADEOFF_KEEP
                                                         : t->verdict;
     }
@@ -156,11 +157,14 @@ static int decide(struct tradeoff *t, bool has_objective)
 {
     struct sweep_recommendation *r = &t->recommendation;
     find_options(t, has_objective);
-    int code = has_objective || t->verdict == TRADEOFF_INCOMPLETE ? SQLITE_OK : find_blocker(t);
+    int code = t->verdict == TRADEOFF_INCOMPLETE ? SQLITE_OK : find_blocker(t);
     // Tuning that was chosen for a job with a known issue need not suit the job with its fix.
-    // Sweeps up to 0.10.0 keep their marked row, and those up to 0.9.0 also their options.
+    // Sweeps up to 0.10.0 keep their marked row, and those up to 0.9.0 also their options. So does
+    // the user's own objective.
     if (r->blocker == NULL) {
         r->status = find_status(t, has_objective);
+    } else if (has_objective) {
+        r->point = SURVEY_NONE;
     } else if (!survey_predates_status(t->survey)) {
         r->changed_axes = 0;
         r->point = SURVEY_NONE;

@@ -238,7 +238,7 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
     results_json_put_string(&json, "sweep", survey->name);
     put_tradeoff(&json, &study->tradeoffs[study->shown], study_status(study));
     put_lines(&json, changes);
-    tradeoff_issues_json(changes, survey, &json);
+    tradeoff_issues_json(changes, study->tradeoffs[study->shown].survey, &json);
     results_json_put_bool(&json, "is_tested_for_harm",
                           study->tradeoffs[study->shown].recommendation.test != NULL);
     results_json_key(&json, "harm_tests");

@@ -157,7 +157,11 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, uint64_t axes,
 static int find_context(struct tradeoff_changes *changes, const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    int code = original_load(survey, &changes->original);
+    bool has_other_config = false;
+    for (uint32_t a = 0; !survey->points[0].has_own_condition && a < survey->n_axes; a++) {
+        has_other_config |= strcmp(survey->axes[a].path, SCENARIO_SWEEP_CONFIG_AXIS) == 0;
+    }
+    int code = has_other_config ? SQLITE_OK : original_load(survey, &changes->original);
     if (changes->original.canonical != NULL) {
         changes->context = hazard_context_of_scenario(&changes->original);
     } else if (code == SQLITE_OK && survey->current != SURVEY_NONE) {

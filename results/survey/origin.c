@@ -16,7 +16,8 @@ static int load_marks(struct survey *survey)
                      " ->> '$.origin.rejected_after' AS failure, " RESULTS_SWEEP_DEFINITION_SQL
                      " ->> '$.origin.replaced_faults' AS replaced FROM sweep)"
                      " SELECT point.id, is_current, is_fixed, coalesce(is_own_condition, 1),"
-                     " iif(label = rejected, failure, ''), replaced, condition_label, current_axes"
+                     " iif(label = rejected, failure, ''), replaced, condition_label, current_axes,"
+                     " job_arguments"
                      " FROM point JOIN noted ON noted.id = sweep_id"
                      " LEFT JOIN point_origin ON point_id = point.id WHERE %s");
     while (results_statement_row(&s)) {
@@ -30,6 +31,7 @@ static int load_marks(struct survey *survey)
         survey->points[index].is_fixed = sqlite3_column_int(s.statement, 2) != 0;
         survey->points[index].has_own_condition = sqlite3_column_int(s.statement, 3) != 0;
         survey->points[index].condition_label = survey_column(survey, &s, 6);
+        survey->points[index].job_arguments = survey_column(survey, &s, 8);
         for (uint32_t a = 0; a < survey->n_axes; a++) {
             survey->points[index].settings[a].is_current =
                 ((uint64_t)sqlite3_column_int64(s.statement, 7) >> a & 1) != 0;

@@ -120,6 +120,7 @@ struct survey_point {
     struct survey_setting *settings; // per axis
     uint32_t condition;              // index in the whole survey's `conditions`
     const char *condition_label;     // as in table `point_origin`; NULL for a pooled point
+    const char *job_arguments;       // likewise; "" up to 0.10.0
     // It has the values that the scenario has under this condition, without and with the fixes.
     bool is_current, is_fixed;
     bool has_own_condition;

@@ -95,8 +95,10 @@ class Choice(unittest.TestCase):
             database = f'{number}.db'
             screens += self.user.run('sweep', archive, '--runs', '20', '--db', database).stdout
             result = self.user.json('recommend', database)
-            self.assertIn(result['balanced']['values']['min-pause'],
-                          result['equally_good']['min-pause'], archive)
+            # A current value that stays for lack of evidence is not among the good ones.
+            if all(row['verdict'] != 'best-guess' for row in result['rows']):
+                self.assertIn(result['balanced']['values']['min-pause'],
+                              result['equally_good']['min-pause'], archive)
             if 'fixed' not in result:
                 shares = [result[role]['outcomes']['wrong-output'] / result[role]['runs']
                           for role in ('balanced', 'current')]

@@ -88,7 +88,7 @@ class Statements(unittest.TestCase):
 
     def test_a_pause_that_stays_names_the_faults_that_were_swept(self):
         self.write(TWO_FAILOVERS.replace('60%', ANY_TIME),
-                   job=JOB.replace('config:', f'config:\n  {PAUSE}: 2 s'))
+                   job=JOB.replace('config:', f'config:\n  {PAUSE}: 10 s'))
         self.assertIn("lose about the same work after the scenario's faults.",
                       self.screen('advise', 'job.yaml'))
 

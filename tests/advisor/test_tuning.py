@@ -234,9 +234,10 @@ class Tuning(unittest.TestCase):
                   for name in ('whole', 'merged', 'file', 'resumed')}
         self.assertEqual(len(hashes), 1)
         # A merge runs no test for harm.
-        untested = r', but test that for harm first|These values were not tested(.+\n)+\n'
-        self.assertEqual(re.sub(untested, '', user.run('recommend', 'merged.db').stdout),
-                         user.run('recommend', 'whole.db').stdout)
+        merged, whole = (user.json('recommend', f'{name}.db') for name in ('merged', 'whole'))
+        self.assertEqual((merged['status'], whole['status']), ('untested', 'change'))
+        for field in 'lines', 'rows', 'comparisons':
+            self.assertEqual(merged[field], whole[field])
 
     def test_shards_of_the_default_sweep_merge_into_the_whole(self):
         user = self.user
@@ -298,14 +299,13 @@ expect: {lost-work: {at-most: 1 s}}
             self.assertEqual((result['verdict'], PAUSE in options(result)), (verdict, is_printed))
 
     def test_vary_chooses_by_all_its_runs(self):
-        self.user.write('wave.yaml', ONE_WAVE)
-        self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=1ms')
+        self.user.run('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--db', 'wave.db')
         result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('unconfirmed', '1 ms'))
+        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('unconfirmed', '10 s'))
         self.user.sql('wave.db', 'DELETE FROM decision')
         self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 3 * job_lost_work_ns WHERE'
                       ' replication >= 40 AND point_id IN'
-                      ' (SELECT point_id FROM v_setting WHERE min_pause_s < 1)')
+                      ' (SELECT point_id FROM v_setting WHERE min_pause_s = 10)')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], PAUSE in options(result)), ('keep', False))
 
@@ -360,7 +360,7 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertEqual(options(result), {PAUSE: '20 s'})
         least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
         self.assertIn(f'{PAUSE}: 0 s', least)
-        self.assertRegex(least, r'\n0 s +30 s +recommended')
+        self.assertRegex(least, r'\n0 s +30 s +best, untested')
         fewest = user.run('recommend', 'sweep.db', '--minimize', 'io-event-store-bytes').stdout
         # A pause of 20 s writes slightly less here, which is no reason for a change.
         self.assertRegex(fewest, r'Recommended\s+min-pause=3min')

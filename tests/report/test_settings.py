@@ -221,7 +221,7 @@ class Settings(unittest.TestCase):
         # The runs differ a lot, but each pair by the same amount.
         path = self.grown('job_delay_ns = 0,'
                           ' job_lost_work_ns = 1000000000 * (seed * seed + 30 * n)')
-        sql(path, "INSERT INTO point_origin SELECT id, n = 3, n = 3, 1, '', 0 FROM point")
+        sql(path, "INSERT INTO point_origin SELECT id, n = 3, n = 3, 1, '', 0, '' FROM point")
         self.assertEqual(elements(self.chart(path), 'error'), [])
         sql(path, 'UPDATE run SET job_lost_work_ns = 1000000000 * seed * seed * 3'
                   ' WHERE point_id = 1')

@@ -138,6 +138,17 @@ class Harm(Case):
             self.user.run('merge', *files)
             self.assertEqual(self.user.json('recommend', files[0]), whole, files)
 
+    def test_the_printed_test_has_the_condition_and_the_pause(self):
+        self.sweep_file({'workers': '2, 3', SESSION: '20 s, 60 s'}, '--longest-pause=3s', runs=20)
+        self.run_printed_test(self.screen('--where=workers == 3'))
+        self.assertEqual(pasted(self.user.json('recommend', 'job.db'))[SESSION], '20 s')
+        for (scenario,) in self.user.sql('job.db', 'SELECT scenario FROM point'):
+            self.assertIn('cluster.workers = 3', scenario)
+
+    def test_a_selection_of_harmful_values_has_no_known_issue(self):
+        self.sweep_file({SESSION: '20 s, 60 s'}, runs=20)
+        self.assertEqual(self.result('--where=session-timeout < 30 s')['verdict'], 'harmful')
+
     def test_an_objective_says_how_to_test(self):
         self.sweep_file({SESSION: '20 s, 60 s', 'min-pause': '10 s, 3 min'})
         self.assertIn('Not recommended: session-timeout 20 s',
@@ -186,6 +197,7 @@ class KnownIssues(Case):
             screen = self.sweep_file({'min-pause': '10 s, 3 min'}, runs=10)
             result = self.result()
             self.assertEqual((result['status'], result['blocker']), expected)
+            self.assertEqual(self.result('--minimize=lost-work')['status'], expected[0])
             self.assertEqual(screen.startswith('Enable job recovery'), not replacement)
 
     def test_a_suppressed_one_does_not(self):

@@ -769,7 +769,7 @@ static void tell_lead(struct teller *t)
     const struct tradeoff *tradeoff = &t->r->study.tradeoffs[t->r->study.shown];
     struct results_text text = {0};
 
-    tradeoff_describe_issues(&t->r->changes, t->r->survey, &text);
+    tradeoff_describe_issues(&t->r->changes, tradeoff->survey, &text);
     table_print_lines("", results_text_string(&text), &t->page);
     results_text_release(&text);
     if (t->r->selects_condition) {

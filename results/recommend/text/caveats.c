@@ -290,7 +290,7 @@ static void describe_risks(const struct study *study, const struct tradeoff_chan
         tradeoff_describe_failures(shown, text);
     }
     table_end_note(text);
-    tradeoff_describe_issues(changes, study->survey, text);
+    tradeoff_describe_issues(changes, shown->survey, text);
     if (study->survey->has_held_fixes) {
         results_text_add(
             text, "Some fixes await your decision, and no row has those: a run that continues "

@@ -120,10 +120,17 @@ void study_describe_conditions(const struct study *study, struct results_text *t
 {
     const struct tradeoff *shown = &study->tradeoffs[study->shown];
     uint32_t n_without = 0;
+    bool has_untested = false;
     describe_other_failures(study, text);
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
         const struct sweep_recommendation *r = &study->tradeoffs[c].recommendation;
         n_without += study_has_runs(study, c) && recommendation_label(r, r->best) == NULL;
+        has_untested |= r->status == RECOMMENDATION_UNTESTED;
+    }
+    if (has_untested && shown->recommendation.test != NULL) {
+        results_text_add(text, "The test for harm ran only with ");
+        results_shown(text, study->survey->conditions[study->shown].label);
+        results_text_add(text, ".\n");
     }
     if (n_without > 0 && n_without < study->n_with_runs) {
         results_text_format(text,
