@@ -6,6 +6,7 @@
 #include "flink/hazards/print.h"
 #include "results/recommend/earlier_rules.h"
 #include "results/recommend/text/answer.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
 #include "results/run/cut_off.h"
 #include "scenarios/loader/flink_keys.h"
@@ -313,6 +314,8 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     table_end_note(text);
     // A missed bound decides the exit code, so it must be among the few notes that are shown.
     study_describe_bounds(study, text);
+    table_end_note(text);
+    losses_describe_flat(shown, text);
     table_end_note(text);
     describe_risks(study, changes, text);
     study_describe_unused_options(study->survey, text);

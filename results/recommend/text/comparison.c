@@ -2,14 +2,17 @@
 //
 // The table of a sweep's answer: a row for each cost, with its current and its recommended mean.
 #include <inttypes.h>
+#include <string.h>
 
 #include "results/recommend/text/answer.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/allocate.h"
 #include "util/shown.h"
 
 struct column {
     const char *heading;
+    const struct survey_point *point; // NULL for the runs of a test, which have no causes
     uint32_t runs, bad;
     bool is_lower_bound;          // the delay, because runs were cut off
     double means[SURVEY_METRICS]; // NAN: not computed
@@ -25,6 +28,7 @@ static void add_point(struct comparison *c, const char *heading, const struct su
 {
     struct column *column = &c->columns[c->n_columns++];
     *column = (struct column){.heading = heading,
+                              .point = point,
                               .runs = point->outcomes.runs,
                               .bad = point->outcomes.bad,
                               .is_lower_bound = table_has_lower_bound(&point->outcomes)};
@@ -37,10 +41,11 @@ static void add_point(struct comparison *c, const char *heading, const struct su
 static struct comparison compare_by_test(const struct survey_test *test)
 {
     const struct survey_effect *swept = &test->effects[test->swept];
-    struct comparison c = {.columns = {{"Current", swept->runs, swept->bad_before, false, {0}},
-                                       {"Recommended", swept->runs, swept->bad_after, false, {0}}},
-                           .n_columns = 2,
-                           .claims = claims_of_test(test)};
+    struct comparison c = {
+        .columns = {{"Current", NULL, swept->runs, swept->bad_before, false, {0}},
+                    {"Recommended", NULL, swept->runs, swept->bad_after, false, {0}}},
+        .n_columns = 2,
+        .claims = claims_of_test(test)};
     for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
         const struct survey_effect *effect =
             metric >= SURVEY_BYTES ? &test->effects[SCENARIO_FAILURE_NONE] : swept;
@@ -112,6 +117,35 @@ static void add_outcomes(const struct tradeoff *t, const struct comparison *c,
     util_table_end_row(cells);
 }
 
+// A group has the decimals of its total, and is empty if it rounds to zero.
+static void add_loss_groups(const struct comparison *c, struct util_unit unit,
+                            struct util_table *cells)
+{
+    for (enum loss_group group = 0; c->columns[0].point != NULL && group < LOSS_GROUPS; group++) {
+        double values[2];
+        int decimals[2];
+        bool is_empty = true;
+        for (uint32_t i = 0; i < c->n_columns; i++) {
+            const struct util_estimate total =
+                util_estimate(NULL, unit, c->columns[i].means[SURVEY_LOST_WORK], (double)NAN);
+            const char *point = strchr(total.text, '.');
+            values[i] = loss_group_ns(c->columns[i].point, group) / unit.size;
+            decimals[i] = point != NULL ? (int)strlen(point + 1) : 0;
+            const bool is_zero = values[i] * pow(10, decimals[i]) < 0.5;
+            decimals[i] = is_zero ? 0 : decimals[i];
+            is_empty &= is_zero;
+        }
+        if (is_empty) {
+            continue;
+        }
+        util_table_format(cells, "  %s", loss_group_name(group));
+        for (uint32_t i = 0; i < c->n_columns; i++) {
+            util_table_format(cells, "%.*f", decimals[i], values[i]);
+        }
+        util_table_end_row(cells);
+    }
+}
+
 static void add_costs(const struct survey *whole, const struct comparison *c,
                       struct util_table *cells)
 {
@@ -144,6 +178,9 @@ static void add_costs(const struct survey *whole, const struct comparison *c,
         }
         if (c->n_columns == 2) {
             table_add_change(cells, &c->claims.of[rows[r].claim]);
+        }
+        if (metric == SURVEY_LOST_WORK) {
+            add_loss_groups(c, unit, cells);
         }
     }
 }

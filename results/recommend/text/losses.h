@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Where the lost work of a sweep comes from, and why a setting may save none of it.
+#ifndef RECOUP_RESULTS_RECOMMEND_TEXT_LOSSES_H
+#define RECOUP_RESULTS_RECOMMEND_TEXT_LOSSES_H
+
+#include "results/recommend/study.h"
+
+enum loss_group { LOSS_RUNNING, LOSS_AFTER_SNAPSHOT, LOSS_NOT_STORED, LOSS_RESTARTS, LOSS_GROUPS };
+
+// The name of a group in tables, such as "still running".
+const char *loss_group_name(enum loss_group group);
+// The mean lost work of a point in one group. The groups add up to all its lost work.
+double loss_group_ns(const struct survey_point *point, enum loss_group group);
+// Whether the snapshot pause, or else every swept setting, leaves the lost work within 5%.
+bool losses_are_flat(const struct tradeoff *t);
+// If so, appends sentences with the reason and the way out.
+void losses_describe_flat(const struct tradeoff *t, struct results_text *text);
+
+#endif
