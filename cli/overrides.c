@@ -180,7 +180,7 @@ void cli_command_repeat(struct results_text *text, const struct cli_program *pro
 void cli_command_resume(struct results_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments, bool has_shard)
 {
-    static const char *const options[] = {"vary", "runs", "where", "shard"};
+    static const char *const options[] = {"vary", "fixes", "runs", "where", "shard"};
     const size_t n_options = sizeof(options) / sizeof(options[0]) - (has_shard ? 0 : 1);
 
     cli_command_repeat(text, program, arguments);

@@ -27,10 +27,12 @@ static const struct cli_option sweep_options[] = {
     {"vary", "KEY=V1,V2,...", CLI_TEXT, true,
      "sweep this option, policy or path, including its current value"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
+    {"fixes", "advised", CLI_CHOICE("advised"), false,
+     "run a sweep file with the fixes of recoup advise"},
     CLI_FAILURE_OPTION,
     CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "runs per row (40); twice as many with --vary"},
+     "runs per row (40); twice as many with --vary or tune"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
@@ -53,7 +55,7 @@ static const struct cli_option sweep_options[] = {
 struct sweep_command {
     const struct cli_arguments *arguments;
     struct cli_advisor advisor;
-    struct advice advice; // of a job; zeroed for a sweep file
+    struct advice_sweep_job advised; // zeroed for a sweep file that runs as written
     struct scenario_sweep sweep;
     struct scenario_where where;
     struct cli_sweeper sweeper;
@@ -182,8 +184,8 @@ static int look(struct sweep_command *c)
 static int judge(const struct sweep_command *c)
 {
     const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
-    bool is_unmet = (outcome->states[RESULTS_PLAN_FINDING] > 0 || c->misses_bound) &&
-                    c->sweep.replications.tuning == 0;
+    bool is_unmet =
+        (outcome->states[RESULTS_PLAN_FINDING] > 0 || c->misses_bound) && !c->sweep.adds_current;
     int code = outcome->states[RESULTS_PLAN_DIFFERS] > 0 ? CLI_NOT_DETERMINISTIC : CLI_DONE;
 
     if (cli_arguments_value(c->arguments, "exit-zero") == NULL) {
@@ -201,9 +203,9 @@ static void describe_limits(const struct sweep_command *c, const struct scenario
 {
     struct results_text assumed = {0};
 
-    if (c->advice.ruled_out[0] != '\0') {
+    if (c->advised.advice.ruled_out[0] != '\0') {
         results_page_line(page);
-        results_page_wrap(page, "", 0, RESULTS_PLAIN, c->advice.ruled_out);
+        results_page_wrap(page, "", 0, RESULTS_PLAIN, c->advised.advice.ruled_out);
     }
     if (scenario != NULL) {
         results_describe_assumed_assignment(scenario, &assumed);
@@ -237,11 +239,11 @@ static int conclude(struct sweep_command *c, struct survey *survey, struct study
     // The command stays in the database, which may be read on another machine.
     cli_command_resume(&command, &(struct cli_program){.name = "recoup"}, c->arguments, false);
     struct advice_sweep steps = {.sweep = &c->sweep,
-                                 .advice = has_advised_fixes(c) ? &c->advice : NULL,
+                                 .advice = has_advised_fixes(c) ? &c->advised.advice : NULL,
                                  .input = cli_advisor_input(&c->advisor),
                                  .command = results_text_string(&command)};
     int code = advice_conclude_sweep(&steps, survey, study);
-    c->advice.job.status = steps.status;
+    c->advised.advice.job.status = steps.status;
     results_text_release(&command);
     return code;
 }
@@ -348,12 +350,12 @@ static int run(struct sweep_command *c)
     cli_signals_watch(&c->advisor.shared.signals);
     c->sweeper.finished = describe_results;
     c->sweeper.finished_context = c;
-    c->sweeper.job = c->advice.job.input.path != NULL ? &c->advice.job : NULL;
+    c->sweeper.job = c->advised.advice.job.input.path != NULL ? &c->advised.advice.job : NULL;
     if (!(c->sweeper.options.database != NULL ? run_into_database(c)
                                               : run_with_default_database(c))) {
         return cli_sweeper_fail(&c->sweeper);
     }
-    int code = cli_worse(judge(c), cli_advisor_check(&c->advisor, &c->advice.job));
+    int code = cli_worse(judge(c), cli_advisor_check(&c->advisor, &c->advised.advice.job));
 
     describe_next_steps(c, code);
     code = cli_worse(code, cli_output_page(&c->screen));
@@ -374,7 +376,7 @@ static int sweep_all(struct sweep_command *c)
     int code = parse_options(c);
 
     if (code == CLI_DONE) {
-        code = cli_sweep_load(&c->advisor, &c->advice, &c->sweep);
+        code = cli_sweep_load(&c->advisor, &c->advised, &c->sweep);
     }
     if (code != CLI_DONE || cli_arguments_value(c->arguments, "print-sweep") != NULL) {
         return code;
@@ -414,7 +416,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     results_text_release(&c.kept);
     results_text_release(&c.resume_command);
     results_text_release(&c.screen);
-    advice_release(&c.advice);
+    advice_sweep_job_release(&c.advised);
     cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);
     scenario_sweep_release(&c.sweep);
@@ -434,8 +436,8 @@ const struct cli_command cli_sweep = {
         "to paste. Tuned values must first pass a test for harm under the other failure types, "
         "including a JobManager pause of --longest-pause.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
-        "--failure and --longest-pause override its keys. --vary, --set, --runs, --seed and "
-        "--print-sweep apply only to a JOB.\n\n"
+        "--set, --fixes, --runs, --seed, --failure and --longest-pause override its keys. --vary "
+        "and --print-sweep apply only to a JOB.\n\n"
         "Repeat the command to resume a sweep. The first SIGINT stops it after the current runs, "
         "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5. "
         "Only a build with the same source digest (`recoup --version`) can resume or extend a "

@@ -70,10 +70,28 @@ static int print_vary_messages(const struct scenario_sweep *sweep, int status, c
     return code;
 }
 
-static int load_file(const struct cli_arguments *arguments, const struct cli_overrides *overrides,
+static int add_advised_fixes(struct cli_advisor *advisor, struct advice_sweep_job *advised,
+                             const struct scenario_sweep_flags *flags, struct scenario_sweep *sweep)
+{
+    struct results_text plan = {0};
+
+    advice_plan_sweep(advised, sweep, cli_advisor_input(advisor));
+    int code = cli_advisor_check(advisor, &advised->advice.job);
+    if (code == CLI_DONE) {
+        advice_write_fixes(&advised->advice, &plan);
+        code = print_messages(sweep,
+                              scenario_sweep_add_plan(sweep, flags, results_text_string(&plan)));
+    }
+    results_text_release(&plan);
+    return code;
+}
+
+static int load_file(struct cli_advisor *advisor, struct advice_sweep_job *advised,
                      struct scenario_sweep *sweep)
 {
-    static const char *const options[] = {"vary", "set", "runs", "seed", "print-sweep"};
+    static const char *const options[] = {"vary", "print-sweep"};
+    const struct cli_arguments *arguments = advisor->shared.arguments;
+    const struct cli_overrides *overrides = &advisor->shared.overrides;
     const struct cli_job *job = &overrides->job;
     struct scenario_failure failure = overrides->failure;
     const char *path = arguments->words[0];
@@ -95,10 +113,22 @@ static int load_file(const struct cli_arguments *arguments, const struct cli_ove
     for (uint32_t i = 0; i < n_paths; i++) {
         paths[i] = i == 0 ? job->config_path : job->config->overlays[i - 1];
     }
-    const struct scenario_sweep_flags flags = {&failure, paths, n_paths, &arguments->held};
+    const struct scenario_sweep_flags flags = {
+        .failure = &failure,
+        .config_paths = paths,
+        .n_config_paths = n_paths,
+        .held = &arguments->held,
+        .sets = overrides->scenario.sets,
+        .n_sets = overrides->scenario.n_sets,
+        .replications = (uint32_t)cli_arguments_number(arguments, "runs", 0),
+        .seed = overrides->scenario.seed_given ? &overrides->scenario.seed : NULL,
+        .is_advised = cli_arguments_value(arguments, "fixes") != NULL};
     int status = scenario_sweep_import_with(sweep, path, results_import_scenario, &flags);
+    int code = status == SCENARIO_OK && sweep->is_advised
+                   ? add_advised_fixes(advisor, advised, &flags, sweep)
+                   : print_messages(sweep, status);
     free((void *)paths);
-    return print_messages(sweep, status);
+    return code;
 }
 
 // Appends "1000 is 1 s" if the text is a whole number other than 0. The loader rejects fractions.
@@ -293,15 +323,17 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     return code;
 }
 
-int cli_sweep_load(struct cli_advisor *advisor, struct advice *advice, struct scenario_sweep *sweep)
+int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised,
+                   struct scenario_sweep *sweep)
 {
+    struct advice *advice = &advised->advice;
     const struct cli_arguments *arguments = advisor->shared.arguments;
     const struct cli_job *job = &advisor->shared.overrides.job;
     bool is_printed = cli_arguments_value(arguments, "print-sweep") != NULL;
     struct results_text text = {0};
     if (job->imported.size == 0 &&
         (cli_pipes_is(job->path) || campaign_kind_of(job->path) != CAMPAIGN_KIND_SCENARIO)) {
-        return load_file(arguments, &advisor->shared.overrides, sweep);
+        return load_file(advisor, advised, sweep);
     }
     int code = write_default_sweep(advisor, advice, is_printed, &text);
     if (code == CLI_DONE) {

@@ -4,12 +4,13 @@
 #ifndef RECOUP_CLI_SWEEP_INPUT_H
 #define RECOUP_CLI_SWEEP_INPUT_H
 
+#include "advisor/advise/sweep_steps.h"
 #include "cli/advisor.h"
 
 // Loads the sweep, and prints its file for --print-sweep. Returns an exit code, after a message if
 // that is not CLI_DONE. `sweep` must be zeroed, and released afterwards.
-// For a job, `advice` receives the plan; otherwise it stays zeroed.
-int cli_sweep_load(struct cli_advisor *advisor, struct advice *advice,
+// For a job, or a file with advised fixes, `advised` receives the plan; otherwise it stays zeroed.
+int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised,
                    struct scenario_sweep *sweep);
 
 #endif

@@ -160,6 +160,8 @@ void advice_review_runs(struct advice *advice);
 void advice_weigh_duplicates(struct advice *advice);
 // Simulates the alternatives to the plan.
 void advice_find_alternatives(struct advice *advice);
+// Simulates only the move of the event log from an object store to HDFS.
+void advice_try_hdfs(struct advice *advice);
 // Simulates the remedies, if lost TaskManagers cost the most in the month.
 void advice_find_remedies(struct advice *advice);
 // Simulates the month of a variant. It has no runs if the input has no rates.

@@ -81,7 +81,7 @@ static void offer_withheld(struct advice *advice, const struct advice_withheld *
 }
 
 // HDFS keeps the subtasks of a running stage only up to the last snapshot, so the pause matters.
-static void try_hdfs(struct advice *advice)
+void advice_try_hdfs(struct advice *advice)
 {
     const struct hazard *store_hang = hazard_find("STORE-HANG");
     const struct hazard_context context = advice_context_with_plan(advice);
@@ -212,7 +212,7 @@ void advice_find_alternatives(struct advice *advice)
 {
     try_frequent_snapshots(advice);
     try_heartbeat(advice);
-    try_hdfs(advice);
+    advice_try_hdfs(advice);
     try_standby(advice);
     try_tolerating_pause(advice);
     try_shorter_stall(advice);

@@ -425,3 +425,18 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     results_text_release(&about);
     results_text_release(&axes);
 }
+
+void advice_write_fixes(const struct advice *advice, struct results_text *text)
+{
+    results_text_add(text, "version: 1\n");
+    write_map("set", &advice->job.base, text);
+    write_plan(advice, text);
+}
+
+void advice_write_fixed_job(struct advice *advice, struct results_text *text)
+{
+    results_text_add(text, "version: 1\nname: fixes\ntune: true\n");
+    write_member("scenario: ", advice->job.input.path, text);
+    write_settings(&advice->job, text);
+    write_plan(advice, text);
+}

@@ -13,5 +13,9 @@
 // each timeout. Errors go to the status of the advice's job.
 void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
                         struct results_text *text);
+// Appends the plan, as scenario_sweep_add_plan takes it.
+void advice_write_fixes(const struct advice *advice, struct results_text *text);
+// Appends a sweep file with the job and the plan, but without axes.
+void advice_write_fixed_job(struct advice *advice, struct results_text *text);
 
 #endif

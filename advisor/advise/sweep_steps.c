@@ -2,20 +2,20 @@
 #include "advisor/advise/sweep_steps.h"
 
 #include <sqlite3.h>
+#include <stdlib.h>
 
 #include "advisor/advise/guard.h"
 #include "advisor/advise/plan.h"
+#include "advisor/advise/sweep_file.h"
+#include "flink/hazards/check.h"
 #include "importers/import.h"
+#include "results/database/definition.h"
 #include "results/database/query.h"
+#include "results/recommend/text/losses.h"
+#include "results/recommend/text/tables.h"
+#include "util/allocate.h"
 
 // --- the job of a condition ----------------------------------------------------------------------
-
-struct condition_job { // must not be moved
-    struct hazard_overrides sets, axes;
-    struct results_text imported;
-    struct scenario_overrides overrides;
-    struct advice advice;
-};
 
 static const struct scenario_point *find_point(const struct scenario_sweep *sweep,
                                                struct survey *survey,
@@ -27,32 +27,22 @@ static const struct scenario_point *find_point(const struct scenario_sweep *swee
     return &sweep->points[n];
 }
 
-// Opens the job with the current settings, under the condition that the answer is about.
-static bool open_job(struct condition_job *job, const struct advice_sweep *steps,
-                     struct survey *survey, const struct study *study)
+// Opens a scenario with the job's `sets`.
+static bool open_scenario(struct advice_sweep_job *job, const struct scenario_sweep *sweep,
+                          const char *path, struct advise_input input)
 {
-    const struct scenario_sweep *sweep = steps->sweep;
-    const struct tradeoff *shown = &study->tradeoffs[study->shown];
-    const struct survey_point *center = &shown->survey->points[shown->balanced];
-    const struct scenario_point *point = find_point(sweep, survey, center);
-    struct advise_input input = steps->input;
     struct results_text errors = {0};
-    // A scenario without a profile would otherwise be simulated as Flink.
-    hazard_overrides_add(&job->sets, "profile=%s", center->profile);
-    for (uint32_t i = 0; i < sweep->conditions[point->condition].n_sets; i++) {
-        hazard_overrides_add(&job->sets, "%s", sweep->conditions[point->condition].sets[i]);
-    }
     for (uint32_t a = 0; a < sweep->n_axes; a++) {
         hazard_overrides_add(&job->axes, "%s=", sweep->axes[a].path);
     }
-    results_import_scenario(point->scenario, &job->imported, &errors);
+    results_import_scenario(path, &job->imported, &errors);
     results_text_release(&errors);
     job->overrides =
         (struct scenario_overrides){.sets = job->sets.sets,
                                     .n_sets = job->sets.n_sets,
                                     .text = job->imported.size > 0 ? &job->imported : NULL,
                                     .held = input.overrides->held};
-    input.path = point->scenario;
+    input.path = job->path = util_strdup(path);
     input.overrides = &job->overrides;
     input.config = NULL;
     input.vary = job->axes.sets;
@@ -63,16 +53,49 @@ static bool open_job(struct condition_job *job, const struct advice_sweep *steps
     return advise_job_open(&job->advice.job, &input) == ADVISE_OK;
 }
 
-static void close_job(struct condition_job *job, struct advice_sweep *steps)
+void advice_plan_sweep(struct advice_sweep_job *job, const struct scenario_sweep *sweep,
+                       struct advise_input input)
+{
+    for (uint32_t i = 0; i < sweep->n_own_sets; i++) {
+        hazard_overrides_add(&job->sets, "%s", sweep->sets[i]);
+    }
+    if (open_scenario(job, sweep, sweep->scenario, input)) {
+        advice_choose_plan(&job->advice);
+    }
+}
+
+void advice_sweep_job_release(struct advice_sweep_job *job)
+{
+    advice_release(&job->advice);
+    hazard_overrides_release(&job->sets);
+    hazard_overrides_release(&job->axes);
+    results_text_release(&job->imported);
+    free(job->path);
+}
+
+// Opens the job with the current settings, under the condition that the answer is about.
+static bool open_job(struct advice_sweep_job *job, const struct advice_sweep *steps,
+                     struct survey *survey, const struct study *study)
+{
+    const struct tradeoff *shown = &study->tradeoffs[study->shown];
+    const struct survey_point *center = &shown->survey->points[shown->balanced];
+    const struct scenario_point *point = find_point(steps->sweep, survey, center);
+    const struct scenario_condition *condition = &steps->sweep->conditions[point->condition];
+    // A scenario without a profile would otherwise be simulated as Flink.
+    hazard_overrides_add(&job->sets, "profile=%s", center->profile);
+    for (uint32_t i = 0; i < condition->n_sets; i++) {
+        hazard_overrides_add(&job->sets, "%s", condition->sets[i]);
+    }
+    return open_scenario(job, steps->sweep, point->scenario, steps->input);
+}
+
+static void close_job(struct advice_sweep_job *job, struct advice_sweep *steps)
 {
     // The sweep's own points are valid, so that is no error. The screen says that no test ran.
     if (job->advice.job.status != ADVISE_INVALID) {
         steps->status = job->advice.job.status;
     }
-    advice_release(&job->advice);
-    hazard_overrides_release(&job->sets);
-    hazard_overrides_release(&job->axes);
-    results_text_release(&job->imported);
+    advice_sweep_job_release(job);
 }
 
 // --- known issues --------------------------------------------------------------------------------
@@ -126,6 +149,34 @@ static int store_issues(const struct advice_sweep *steps, const struct advice *a
                                                           : survey->database.code;
 }
 
+// Stores a text for the shown condition, and releases it.
+static void store_advice(struct survey *survey, const struct study *study, const char *kind,
+                         struct results_text *content)
+{
+    RESULTS_QUERY(&survey->database, "INSERT INTO sweep_advice VALUES(?, ?, ?, ?)", survey->key,
+                  study->tradeoffs[study->shown].survey->points[0].condition_label, kind,
+                  results_text_string(content));
+    results_text_release(content);
+}
+
+// The plan passes through a sweep file, as it does when it is applied. That removes its secrets.
+static void store_plan(struct advice *advice, struct survey *survey, const struct study *study)
+{
+    struct results_text text = {0};
+    struct scenario_sweep fixed = {0};
+    advice_write_fixed_job(advice, &text);
+    const int status = scenario_or_exit(scenario_sweep_import(&fixed, ADVICE_SWEEP_NAME, &text,
+                                                              results_import_scenario,
+                                                              advice->job.input.overrides->held));
+    results_text_release(&text);
+    // Otherwise the answer names each issue with its own fix.
+    if (status == SCENARIO_OK) {
+        results_sweep_definition(&fixed, &text);
+        store_advice(survey, study, "fixes", &text);
+    }
+    scenario_sweep_release(&fixed);
+}
+
 // A sweep must not ask for a fix that the advice withholds. A shard has no answer yet, but the
 // merge cannot make these runs.
 static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct study *study)
@@ -141,11 +192,12 @@ static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct 
         survey->is_interrupted) {
         return code;
     }
-    struct condition_job job = {0};
+    struct advice_sweep_job job = {0};
     if (open_job(&job, steps, survey, study)) {
         advice_choose_plan(&job.advice);
     }
     if (code == SQLITE_OK && job.advice.job.status == ADVISE_OK) {
+        store_plan(&job.advice, survey, study);
         code = store_issues(steps, &job.advice, survey, study);
     }
     close_job(&job, steps);
@@ -162,7 +214,7 @@ static int test_for_harm(struct advice_sweep *steps, struct survey *survey, stru
         steps->status = steps->advice->job.status;
         return code;
     }
-    struct condition_job job = {0};
+    struct advice_sweep_job job = {0};
     int code = open_job(&job, steps, survey, study)
                    ? advice_guard_choice(&job.advice, survey, study)
                    : SQLITE_OK;
@@ -170,10 +222,37 @@ static int test_for_harm(struct advice_sweep *steps, struct survey *survey, stru
     return code;
 }
 
+// On an object store, no setting of the event log saves work, but another storage can.
+static void find_alternative(struct advice *advice, struct survey *survey,
+                             const struct study *study)
+{
+    struct results_text text = {0};
+    const struct advice_alternative *hdfs = &advice->alternatives[0];
+    const struct results_difference *lost = &hdfs->change.costs[RESULTS_COST_LOST_WORK];
+    const struct util_unit unit = sweep_find_unit(survey, SURVEY_LOST_WORK);
+    advice_try_hdfs(advice);
+    if (advice->n_alternatives == 0 || claim_of_cost(lost).state != CLAIM_BETTER) {
+        return;
+    }
+    results_text_add(&text, "With the event log on HDFS");
+    for (uint32_t i = 0; i < hdfs->fix.n_options; i++) {
+        if (hazard_option_is(&hdfs->fix.options[i], KEY_MIN_PAUSE)) {
+            results_text_format(&text, " and min-pause %s", hdfs->fix.options[i].value);
+            break;
+        }
+    }
+    results_text_format(
+        &text, ", a crash loses %s instead of %s.",
+        util_estimate_in(NULL, unit, lost->baseline_mean + lost->mean, RESULTS_UNKNOWN).text,
+        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text);
+    store_advice(survey, study, "alternative", &text);
+}
+
 // Every invocation tests again, because it can have other runs or another JobManager pause.
 int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, struct study *study)
 {
     const bool had_tests = survey->tests->count > 0;
+    RESULTS_QUERY(&survey->database, "DELETE FROM sweep_advice WHERE sweep_key = ?", survey->key);
     int code = survey_begin_tests(survey, steps->command);
     code = code == SQLITE_OK && had_tests ? study_decide_again(study) : code;
     code = code == SQLITE_OK ? find_fixes(steps, survey, study) : code;
@@ -182,6 +261,13 @@ int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, str
     }
     if (code == SQLITE_OK && steps->status == ADVISE_OK && advice_must_guard(study)) {
         code = test_for_harm(steps, survey, study);
+    }
+    if (code == SQLITE_OK && steps->status == ADVISE_OK && steps->advice != NULL &&
+        survey->conditions[study->shown].is_own &&
+        losses_are_flat(&study->tradeoffs[study->shown])) {
+        find_alternative(steps->advice, survey, study);
+        steps->status = steps->advice->job.status;
+        code = survey->database.code;
     }
     // Options whose test was cut short must not be printed.
     if (code == SQLITE_OK &&

@@ -1,12 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What every sweep does after its runs: find the known issues and their fixes, choose, and test the
-// choice for harm.
+// choice for harm. A file with `fixes: advised` finds its fixes before the runs.
 #ifndef RECOUP_ADVISOR_ADVISE_SWEEP_STEPS_H
 #define RECOUP_ADVISOR_ADVISE_SWEEP_STEPS_H
 
 #include "advisor/advise/advice.h"
 #include "results/recommend/study.h"
+
+struct advice_sweep_job { // the job of a sweep file; must not be moved
+    struct hazard_overrides sets, axes;
+    struct results_text imported;
+    struct scenario_overrides overrides;
+    char *path;
+    struct advice advice;
+};
+
+// Chooses the fixes for a sweep file as for --vary with its axes. `job` must be zeroed, and is to
+// be released. `input` supplies the means to make runs. Errors go to the status of the advice's
+// job.
+void advice_plan_sweep(struct advice_sweep_job *job, const struct scenario_sweep *sweep,
+                       struct advise_input input);
+// Frees such a job. Accepts a zeroed one.
+void advice_sweep_job_release(struct advice_sweep_job *job);
 
 struct advice_sweep {
     const struct scenario_sweep *sweep;

@@ -118,7 +118,7 @@ void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool la
                         campaign->total, states[RESULTS_PLAN_RUNNING]);
     say_eta(campaign, now_ns - campaign->started_ns, &text);
     // A tuning sweep replaces the scenario's faults, so its expectations do not apply.
-    if (states[RESULTS_PLAN_FINDING] > 0 && campaign->options->sweep->replications.tuning == 0) {
+    if (states[RESULTS_PLAN_FINDING] > 0 && !campaign->options->sweep->adds_current) {
         results_text_format(&text, ", %" PRIu64 " with unexpected results",
                             states[RESULTS_PLAN_FINDING]);
     }

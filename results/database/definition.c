@@ -90,6 +90,9 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
     if (sweep->n_reasons > 0) {
         define_reasons(sweep, json);
     }
+    if (sweep->is_advised) {
+        results_json_put_bool(json, "advised", true);
+    }
     if (sweep->changes_faults) {
         results_json_put_u64(json, "replaced_faults", sweep->n_replaced_faults);
     }

@@ -59,6 +59,8 @@ static const char *const copy_conditions[] = {
 static const char *const copy_findings[] = {
     "INSERT INTO main.harm_test SELECT * FROM source.harm_test WHERE true"
     " ON CONFLICT DO UPDATE SET n = min(n, excluded.n)",
+    "INSERT INTO main.sweep_advice SELECT * FROM source.sweep_advice WHERE true"
+    " ON CONFLICT DO UPDATE SET content = max(content, excluded.content)",
     "INSERT INTO main.known_issue SELECT here, rule, is_withheld FROM source.known_issue"
     " JOIN point_map ON there = point_id WHERE true"
     " ON CONFLICT DO UPDATE SET is_withheld = max(is_withheld, excluded.is_withheld)"};

@@ -60,7 +60,7 @@ static void choose(struct crash_curve *c)
 
     c->n_series = 1;
     c->series[0] =
-        survey->tuning > 0 || !c->focus->has_alternatives ? c->focus->center : SURVEY_NONE;
+        survey->adds_current || !c->focus->has_alternatives ? c->focus->center : SURVEY_NONE;
     if (c->focus->center != c->focus->contrast &&
         crashes_of(survey, c->focus->center) >= SERIES_CRASHES &&
         crashes_of(survey, c->focus->contrast) >= SERIES_CRASHES) {

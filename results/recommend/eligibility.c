@@ -97,7 +97,7 @@ static bool shares_issue(const struct survey *survey, const struct survey_settin
     }
     // A sweep of a job begins by fixing what it can. A file that has the fixing value must not
     // come to another answer for lack of that step.
-    return survey->tuning > 0 || rule->is_manual || !has_sound_value(survey, axis);
+    return survey->adds_current || rule->is_manual || !has_sound_value(survey, axis);
 }
 
 static const struct hazard *rule_against_value(const struct survey *survey,

@@ -69,7 +69,8 @@ int tradeoff_find_issues(struct tradeoff_changes *changes, const struct tradeoff
             hazard_remedy(&changes->context, hit->rule, &issue->finding);
             issue->point = &survey->points[is_current ? current : pasted];
             issue->runs = hit->runs;
-            issue->is_fixed = left == NULL && survey_find_issue(&unfixed, hit->rule) == NULL;
+            issue->is_fixed = left == NULL && !changes->has_advised &&
+                              survey_find_issue(&unfixed, hit->rule) == NULL;
             issue->is_open = left != NULL && !left->is_withheld;
         }
     }

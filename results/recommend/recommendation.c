@@ -157,7 +157,9 @@ static int decide(struct tradeoff *t, bool has_objective)
 {
     struct sweep_recommendation *r = &t->recommendation;
     find_options(t, has_objective);
-    int code = t->verdict == TRADEOFF_INCOMPLETE ? SQLITE_OK : find_blocker(t);
+    // Whoever compares configurations with --vary wants to see what their issues cost.
+    const bool only_compares = t->verdict == TRADEOFF_NO_CHOICE && t->survey->adds_current;
+    int code = t->verdict == TRADEOFF_INCOMPLETE || only_compares ? SQLITE_OK : find_blocker(t);
     // Tuning that was chosen for a job with a known issue need not suit the job with its fix.
     // Sweeps up to 0.10.0 keep their marked row, and those up to 0.9.0 also their options. So does
     // the user's own objective.

@@ -26,5 +26,8 @@ int recommend_read_origin(const struct survey *survey, const char *path,
 // placed in the files of `context`, unless that is NULL. Returns a SQLite code.
 int recommend_read_plan(const struct survey *survey, const struct hazard_context *context,
                         struct sim_arena *arena, struct hazard_report *plan);
+// The same for the fixes that were advised after the runs of a sweep without them.
+int recommend_read_advised(const struct survey *survey, const struct hazard_context *context,
+                           struct sim_arena *arena, struct hazard_report *plan);
 
 #endif

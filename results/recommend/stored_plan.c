@@ -150,16 +150,15 @@ static int read_reason(struct reader *r, sqlite3_stmt *row)
     return SQLITE_OK;
 }
 
-static int read_reasons(struct reader *r, const struct survey *survey)
+static int read_reasons(struct reader *r, const struct survey *survey, const char *definition)
 {
     struct results_statement s;
-    results_statement_init(
-        &s, survey->database.connection,
-        "SELECT value ->> 'fix', value ->> 'rule', value ->> 'cost',"
-        " value ->> 'warning', value ->> 'key', value ->> 'value',"
-        " value ->> 'readers' FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL
-        ", '$.origin.reasons') WHERE sweep_key = ? AND type = 'object'");
-    results_statement_text(&s, survey->key);
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT value ->> 'fix', value ->> 'rule', value ->> 'cost',"
+                           " value ->> 'warning', value ->> 'key', value ->> 'value',"
+                           " value ->> 'readers' FROM json_each(nullif(?, ''), '$.origin.reasons')"
+                           " WHERE type = 'object'");
+    results_statement_text(&s, definition);
     while (results_statement_row(&s)) {
         s.code = read_reason(r, s.statement);
     }
@@ -192,17 +191,9 @@ static int read_unexplained(struct reader *r, const char *set)
     return SQLITE_OK;
 }
 
-int recommend_read_plan(const struct survey *survey, const struct hazard_context *context,
-                        struct sim_arena *arena, struct hazard_report *plan)
+// Removes the fixes whose options the files already have.
+static void drop_applied(struct hazard_report *plan)
 {
-    struct reader r = {.context = context, .arena = arena, .plan = plan};
-    struct hazard_overrides fixes = {0};
-    int code = read_reasons(&r, survey);
-    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.fixes", &fixes) : code;
-    for (uint32_t i = 0; code == SQLITE_OK && i < fixes.n_sets; i++) {
-        code = read_unexplained(&r, fixes.sets[i]);
-    }
-    hazard_overrides_release(&fixes);
     uint32_t n = 0;
     for (uint32_t i = 0; i < plan->n_findings; i++) {
         if (plan->findings[i].fix.n_options > 0) {
@@ -210,5 +201,31 @@ int recommend_read_plan(const struct survey *survey, const struct hazard_context
         }
     }
     plan->n_findings = n;
+}
+
+int recommend_read_plan(const struct survey *survey, const struct hazard_context *context,
+                        struct sim_arena *arena, struct hazard_report *plan)
+{
+    struct reader r = {.context = context, .arena = arena, .plan = plan};
+    struct hazard_overrides fixes = {0};
+    int code = read_reasons(&r, survey, survey->is_sweep ? survey->definition : "");
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.fixes", &fixes) : code;
+    for (uint32_t i = 0; code == SQLITE_OK && i < fixes.n_sets; i++) {
+        code = read_unexplained(&r, fixes.sets[i]);
+    }
+    hazard_overrides_release(&fixes);
+    drop_applied(plan);
+    return code;
+}
+
+int recommend_read_advised(const struct survey *survey, const struct hazard_context *context,
+                           struct sim_arena *arena, struct hazard_report *plan)
+{
+    struct reader r = {.context = context, .arena = arena, .plan = plan, .fix = -1};
+    struct results_text advised = {0};
+    int code = survey_read_advice(survey, "fixes", &advised);
+    code = code == SQLITE_OK ? read_reasons(&r, survey, results_text_string(&advised)) : code;
+    drop_applied(plan);
+    results_text_release(&advised);
     return code;
 }

@@ -188,6 +188,7 @@ struct tradeoff_changes {        // must not be moved
     struct hazard_report plan; // the sweep's fixes, the tuned options, then exempt errors
     struct tradeoff_issue *issues; // those of the current point first
     uint32_t n_issues;
+    bool has_advised; // the plan has fixes that no point has
 };
 
 // Frees the changes. Accepts zeroed ones.

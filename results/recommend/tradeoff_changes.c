@@ -186,10 +186,16 @@ int study_changes_init(struct tradeoff_changes *changes, const struct study *stu
     if (code == SQLITE_OK && has_fixes) {
         code = recommend_read_plan(t->survey, files, &changes->arena, &changes->plan);
     }
+    if (code == SQLITE_OK && study_status(study) == RECOMMENDATION_FIX_FIRST &&
+        study->objective == NULL) {
+        const uint32_t n_simulated = changes->plan.n_findings;
+        code = recommend_read_advised(t->survey, files, &changes->arena, &changes->plan);
+        changes->has_advised = changes->plan.n_findings > n_simulated;
+    }
     if (code == SQLITE_OK && study_has_options(study)) {
         code = tradeoff_add_options(t, TRADEOFF_ALL_AXES, files, &changes->plan);
     }
-    if (code == SQLITE_OK && has_fixes && files != NULL && t->survey->tuning > 0) {
+    if (code == SQLITE_OK && has_fixes && files != NULL && t->survey->adds_current) {
         hazard_plan_add_exempt(files, &changes->plan);
     }
     return code == SQLITE_OK ? tradeoff_find_issues(changes, t) : code;

@@ -203,7 +203,7 @@ static void plot_data(struct html *page, const struct request *request)
     }
     if (request->figure == OVERVIEW_PARETO) {
         overview_plot_pareto(&page->overview->focus, request->metric, page->text);
-    } else if (request->figure == OVERVIEW_CURVE && page->survey->tuning == 0) {
+    } else if (request->figure == OVERVIEW_CURVE && !page->survey->adds_current) {
         overview_plot_curve(&page->overview->focus, request->metric, page->text);
     }
 }

@@ -144,3 +144,16 @@ int survey_note_held_fixes(struct survey *survey)
     }
     return note(survey, "$.origin.held", "SINK-TWICE");
 }
+
+int survey_read_advice(const struct survey *survey, const char *kind, struct results_text *text)
+{
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT content FROM sweep_advice"
+                           " WHERE sweep_key = ? AND condition_label = ? AND kind = ?");
+    RESULTS_BIND(&s, survey->key, survey->points[0].condition_label, kind);
+    if (results_statement_row(&s)) {
+        results_text_add(text, results_column_text(s.statement, 0));
+    }
+    return results_statement_release(&s);
+}

@@ -249,6 +249,7 @@ struct survey {
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
     bool has_fixes;             // under its key `fixes` or `reasons`
+    bool adds_current;          // as in struct scenario_sweep
     bool has_held_fixes;        // that the user must decide on, and that no point has
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
@@ -375,6 +376,9 @@ bool survey_measures(const struct survey_point *point, const struct model_metric
 void survey_set_interrupted(struct survey *survey, bool is_interrupted);
 // Records in the survey and its database that fixes await a decision. Returns a SQLite code.
 int survey_note_held_fixes(struct survey *survey);
+// Appends what the advice has found for the condition of a survey's first point: its "fixes" as
+// JSON, or an "alternative" as a sentence. Returns a SQLite code.
+int survey_read_advice(const struct survey *survey, const char *kind, struct results_text *text);
 void survey_release(struct survey *survey); // accepts a zeroed one
 
 // A value of an axis in words: as it is written, or in three digits where a sample has so many that

@@ -500,11 +500,10 @@ static void check_profile(struct scenario_loader *loader, const struct scenario_
     }
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
         if (!util_starts_with(node->key, POLICY_PREFIX)) {
-            scenario_error(
-                loader, node->key_place,
-                "config has the Flink option '%s', but 'profile' is missing; add 'profile: "
-                "flink-1.20' to simulate Flink, or 'profile: hardened'",
-                scenario_quote(loader, node->key));
+            scenario_error(loader, node->key_place,
+                           "config has the Flink option '%s', but " SCENARIO_PROFILE_MISSING
+                           "; add 'profile: flink-1.20' to simulate Flink, or 'profile: hardened'",
+                           scenario_quote(loader, node->key));
             return;
         }
     }

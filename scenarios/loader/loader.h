@@ -318,6 +318,10 @@ struct scenario_source {
     bool seed_given;
     uint64_t seed;
 };
+// Parses the argument of --set into a node whose key is the path. Returns NULL after an error.
+const struct scenario_node *scenario_set_parse(struct scenario_loader *loader, const char *folder,
+                                               const char *text);
+#define SCENARIO_PROFILE_MISSING "'profile' is missing" // in the message of that error
 // As scenario_load. `source` and what it points to must outlive `scenario`.
 int scenario_load_source(struct scenario *scenario, const struct scenario_source *source);
 

@@ -347,27 +347,48 @@ static void warn_of_bare_number(const struct path *path, const struct scenario_n
     }
 }
 
-static void set_apply(struct scenario_loader *loader, const char *folder, const char *text)
+// Returns the value of "PATH=VALUE", or NULL after an error.
+static struct scenario_node *set_parse(struct scenario_loader *loader, const char *folder,
+                                       const char *text, struct path *path)
 {
     const struct scenario_file *file = argument_file(loader, "--set", folder, text);
-    struct path path = {.loader = loader, .place = {file, 1, 1}};
-    path.expected = "PATH=VALUE with a path";
+    *path = (struct path){.loader = loader, .place = {file, 1, 1}};
+    path->expected = "PATH=VALUE with a path";
     const char *equals = strchr(file->text, '=');
     if (equals == NULL) {
-        scenario_error(loader, path.place, "expected PATH=VALUE, as in cluster.workers=50");
-        return;
+        scenario_error(loader, path->place, "expected PATH=VALUE, as in cluster.workers=50");
+        return NULL;
     }
     size_t size = (size_t)(equals - file->text);
-    if (!path_check(&path, file->text, size, "config.KEY=VALUE")) {
-        return;
+    if (!path_check(path, file->text, size, "config.KEY=VALUE")) {
+        return NULL;
     }
     struct scenario_node *value = value_parse(loader, "--set", file, folder, size + 1);
-    if (value != NULL && path.short_name != NULL) {
-        warn_of_bare_number(&path, value);
+    if (value != NULL && path->short_name != NULL) {
+        warn_of_bare_number(path, value);
     }
+    return value;
+}
+
+static void set_apply(struct scenario_loader *loader, const char *folder, const char *text)
+{
+    struct path path;
+    struct scenario_node *value = set_parse(loader, folder, text, &path);
     if (value != NULL) {
         path_apply(&path, value);
     }
+}
+
+const struct scenario_node *scenario_set_parse(struct scenario_loader *loader, const char *folder,
+                                               const char *text)
+{
+    struct path path;
+    struct scenario_node *value = set_parse(loader, folder, text, &path);
+    if (value != NULL) {
+        value->key = scenario_copy(&loader->memory, text, strcspn(text, "="));
+        value->key_place = path.place;
+    }
+    return value;
 }
 
 static bool change_path(struct scenario_loader *loader, const struct scenario_change *change,

@@ -172,7 +172,8 @@ class KnownIssues(Case):
         issue, = result['known_issues']
         self.assertEqual((issue['rule'], issue['fix'][0]['key'], issue['is_fix_simulated']),
                          ('REG-TWICE', REGISTRATION, False))
-        self.assertEqual((issue['command'], result['lines']), ('recoup advise job.yaml', []))
+        self.assertEqual(issue['command'], 'recoup advise job.yaml')
+        self.assertEqual((REGISTRATION in pasted(result), PAUSE in pasted(result)), (True, False))
         self.assertIn('REG-TWICE', screen.splitlines()[0])
         for form in 'html', 'md':
             self.user.run('report', 'study.db', '--format', form, '-o', form)

@@ -20,7 +20,7 @@ void tradeoff_describe_issues(const struct tradeoff_changes *changes, const stru
     bool has_command = false;
     for (uint32_t i = 0; i < changes->n_issues; i++) {
         const struct tradeoff_issue *issue = &changes->issues[i];
-        if (survey->tuning > 0 && !issue->is_open) {
+        if (survey->adds_current && !issue->is_open) {
             continue;
         }
         results_text_format(text, "%s hits %" PRIu32 " of %" PRIu32 " runs with the %s values: %s.",

@@ -2,11 +2,13 @@
 #include "results/recommend/text/losses.h"
 
 #include <math.h>
+#include <sqlite3.h>
 #include <string.h>
 
 #include "flink/hazards/check.h"
 #include "results/recommend/text/parts.h"
 #include "results/run/loss_causes.h"
+#include "util/allocate.h"
 #include "util/shown.h"
 
 static enum loss_group group_of(enum model_cause cause)
@@ -82,6 +84,19 @@ static enum model_cause find_main_cause(const struct survey_point *point)
     return main;
 }
 
+static void describe_alternative(const struct survey *survey, struct results_text *text)
+{
+    struct results_text stored = {0};
+    const int code = survey_read_advice(survey, "alternative", &stored);
+    if (code != SQLITE_OK) {
+        util_fatal(sqlite3_errstr(code));
+    }
+    results_shown(text, stored.size > 0
+                            ? results_text_string(&stored)
+                            : "To try the event log on HDFS, sweep with --set storage=hdfs.");
+    results_text_release(&stored);
+}
+
 void losses_describe_flat(const struct tradeoff *t, struct results_text *text)
 {
     static const char *const ways_out[MODEL_CAUSE_COUNT] = {
@@ -108,7 +123,7 @@ void losses_describe_flat(const struct tradeoff *t, struct results_text *text)
         results_text_format(
             text, ", where only a stage's end is durable: %.0f%% of it was not yet stored. ",
             percent);
-        results_text_add(text, "`recoup advise` simulates the event log on HDFS.");
+        describe_alternative(t->survey, text);
     } else {
         results_text_format(text, ": %.0f%% of it was %s. %s", percent, results_loss_phrase(cause),
                             ways_out[cause] != NULL ? ways_out[cause]

@@ -117,7 +117,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
         results_text_char(text, '.');
     }
     if (!survey->has_held_fixes) {
-        results_text_add(text, survey->tuning > 0 || balanced->flagged != NULL
+        results_text_add(text, survey->adds_current || balanced->flagged != NULL
                                    ? " `recoup advise` lists the remaining risks."
                                    : " Run `recoup advise` first.");
     }

@@ -50,6 +50,8 @@ static const char *value_text(struct scenario_loader *loader, const struct sweep
         return "list of metrics";
     case SWEEP_SETTINGS:
         return "map, path to value";
+    case SWEEP_FIXES:
+        return "advised, or a map, path to value";
     }
     return "";
 }
@@ -181,6 +183,9 @@ static void type_schema(FILE *out, const struct sweep_key *row)
         break;
     case SWEEP_SETTINGS:
         fputs("\"type\": \"object\"", out);
+        break;
+    case SWEEP_FIXES:
+        fputs("\"anyOf\": [{\"const\": \"advised\"}, {\"type\": \"object\"}]", out);
         break;
     case SWEEP_ANY:
         break;

@@ -69,15 +69,15 @@ void sweep_add_given_config(struct sweep_reader *reader)
     struct sweep_settings *settings = &reader->settings;
     const struct sweep_settings written = *settings;
     struct scenario_place place = scenario_file_place(reader->file);
-    if (reader->n_config_paths == 0) {
+    if (reader->flags.n_config_paths == 0) {
         return;
     }
     struct scenario_node *list =
         scenario_node_new(loader, SCENARIO_NODE_LIST, SCENARIO_OVERRIDE, place);
-    for (uint32_t i = 0; i < reader->n_config_paths; i++) {
+    for (uint32_t i = 0; i < reader->flags.n_config_paths; i++) {
         struct scenario_node *item =
             scenario_node_new(loader, SCENARIO_NODE_SCALAR, SCENARIO_OVERRIDE, place);
-        item->text = scenario_copy_text(&loader->memory, reader->config_paths[i]);
+        item->text = scenario_copy_text(&loader->memory, reader->flags.config_paths[i]);
         item->key_place = list->key_place = place;
         scenario_node_append(list, item);
     }

@@ -1,91 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The settings that all points of a sweep share, and the points that have the scenario's own
-// values.
+// The points of a sweep that have the scenario's own values.
 #include <string.h>
 
 #include "scenarios/loader/flink_keys.h"
-#include "scenarios/loader/redact.h"
 #include "scenarios/loader/sweep/parts.h"
 #include "scenarios/loader/vocabulary.h"
 #include "util/names.h"
 
 enum { FIXES_APPLIED, FIXES_NONE }; // the values of their axis
-
-// --- `set` and `fixes` ---------------------------------------------------------------------------
-
-static void release_text(void *text)
-{
-    results_text_release(text);
-}
-
-const char *sweep_redact(struct scenario_memory *memory, const char *set)
-{
-    struct results_text text = {0};
-    scenario_set_redact(&text, set);
-    memory->cleanup = release_text;
-    memory->cleanup_context = &text;
-    const char *copy = scenario_copy(memory, text.data, text.size);
-    memory->cleanup = NULL;
-    memory->cleanup_context = NULL;
-    results_text_release(&text);
-    return copy;
-}
-
-void sweep_settings_add(struct sweep_reader *reader, struct sweep_settings *settings,
-                        const char *path, const struct scenario_node *node)
-{
-    struct scenario_memory *memory = &reader->loader.memory;
-    struct scenario_change *change = scenario_allocate(memory, sizeof(*change));
-    *change = (struct scenario_change){path, node->key_place, node};
-    if (scenario_change_check(&reader->loader, change)) {
-        settings->changes[settings->count] = change;
-        settings->sets[settings->count++] =
-            sweep_redact(memory, scenario_print(memory, "%s=%s", path,
-                                                scenario_node_text(&reader->loader, node)));
-    }
-}
-
-const char *const *sweep_sets_with(struct sweep_reader *reader, const char *const *sets,
-                                   uint32_t count, const char *last)
-{
-    const char **all = scenario_allocate_array(&reader->loader.memory, count + 1, sizeof(*all));
-    for (uint32_t i = 0; i < count; i++) {
-        all[i] = sets[i];
-    }
-    all[count] = last;
-    return all;
-}
-
-static void read_map(struct sweep_reader *reader, const char *key, struct sweep_settings *settings)
-{
-    const struct scenario_node *map = scenario_node_find(reader->root, key);
-    if (map == NULL) {
-        return;
-    }
-    if (map->kind != SCENARIO_NODE_MAP || map->count > SCENARIO_SWEEP_SETTINGS_MAX) {
-        scenario_error(&reader->loader, map->place,
-                       "%s must be a map of at most %u paths and values, such as "
-                       "{cluster.workers: 50}",
-                       key, SCENARIO_SWEEP_SETTINGS_MAX);
-        return;
-    }
-    for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
-        sweep_settings_add(reader, settings, scenario_full_name(SCENARIO_NAMES_PATH, node->key),
-                           node);
-    }
-}
-
-void sweep_read_settings(struct sweep_reader *reader)
-{
-    const struct scenario_node *fixes = scenario_node_find(reader->root, "fixes");
-    read_map(reader, "set", &reader->settings);
-    read_map(reader, "fixes", &reader->fixes);
-    if (fixes != NULL && reader->sweep->replications.tuning == 0) {
-        scenario_error(&reader->loader, fixes->key_place,
-                       "'fixes' needs 'tune: true'; without it, use 'set'");
-    }
-}
 
 // --- the current values --------------------------------------------------------------------------
 
@@ -368,7 +291,7 @@ static void add_fixes_value(struct sweep_reader *reader, struct sweep_axis *axis
 
 static void add_fixes_axis(struct sweep_reader *reader)
 {
-    const struct scenario_node *map = scenario_node_find(reader->root, "fixes");
+    const struct scenario_node *map = scenario_node_find(reader->plan, "fixes");
     struct sweep_axis *axis = sweep_axis_append(reader, map->key_place);
     if (axis != NULL) {
         *axis = (struct sweep_axis){.map = map,

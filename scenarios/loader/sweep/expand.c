@@ -591,7 +591,7 @@ void sweep_expand(struct sweep_reader *reader)
     if (loader->errors_total == 0) {
         find_equal(&c);
     }
-    if (loader->errors_total == 0 && reader->sweep->replications.tuning > 0) {
+    if (loader->errors_total == 0 && reader->sweep->adds_current) {
         add_starts(&c);
     }
     reader->sweep->points = c.points;

@@ -46,9 +46,10 @@ static const struct sweep_key rows[] = {
         "and keeps the value that it chose. Other combinations do not run."),
     SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Has no effect, because every point runs in full."),
-    OTHER(SWEEP_ROOT, "fixes", SWEEP_SETTINGS, NONE, false,
-          "With `tune`: further changes at every point. In each condition, one extra point runs "
-          "without them."),
+    OTHER(SWEEP_ROOT, "fixes", SWEEP_FIXES, NONE, false,
+          "`advised` applies the fixes of `recoup advise` at every point, and adds the current "
+          "value to each axis. A map lists your own fixes, and needs `tune`. In each condition, "
+          "one extra point runs without the fixes."),
     OTHER(SWEEP_ROOT, "reasons", SWEEP_LIST, SWEEP_REASON, false,
           "The rules and costs that are printed with the fixes. They change no run."),
     OTHER(SWEEP_ROOT, "sensitivity", SWEEP_LIST, SWEEP_SENSITIVITY, false,

@@ -48,6 +48,7 @@ enum sweep_key_kind {
     SWEEP_VALUES,     // a list of any values, or of maps of section SWEEP_VALUE
     SWEEP_POINTS,     // a list of maps, axis to value
     SWEEP_SETTINGS,   // a map, path to value
+    SWEEP_FIXES,      // such a map, or "advised"
     SWEEP_ANY,        // any value
     SWEEP_QUANTITY,   // a number with its unit
     SWEEP_CONDITION,  // `where`
@@ -209,8 +210,9 @@ struct sweep_reader {
     bool has_contradiction;          // between it and a path; reported once
     const struct scenario_change *replaced_set; // that the failure of some point replaces; or NULL
     bool keeps_faults;                          // some point has the scenario's own
-    const char *const *config_paths; // of the flags; valid only while the sweep is loaded
-    uint32_t n_config_paths;
+    struct scenario_sweep_flags flags;          // valid only while the sweep is being loaded
+    const struct scenario_node *plan; // has `fixes` and `reasons`: the root, or the advised plan
+    bool assumes_flink;               // because the scenario has no profile
     scenario_importer *importer;
     uint32_t n_sensitivities;   // items of `sensitivity`
     uint32_t sensitivity_index; // of the item that is read, from 1; 0: the file's own sweep

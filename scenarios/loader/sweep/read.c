@@ -287,6 +287,10 @@ static void read_replications(struct sweep_reader *reader)
     int64_t tunes = 0;
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "tune", &tunes);
     int64_t count = tunes != 0 ? TUNING_DEFAULT : REPLICATIONS_DEFAULT;
+    if (reader->flags.replications > 0) {
+        count = reader->flags.replications;
+        node = NULL;
+    }
     const char *canonical;
     r->confidence_nano = CONFIDENCE_DEFAULT;
     if (tunes != 0 &&
@@ -366,7 +370,7 @@ static void read_random(struct sweep_reader *reader)
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "seed", &seed);
     reader->sweep->common = kind != INDEPENDENT;
     reader->sweep->stratified = kind == STRATIFIED;
-    reader->sweep->seed = (uint64_t)seed;
+    reader->sweep->seed = reader->flags.seed != NULL ? *reader->flags.seed : (uint64_t)seed;
 }
 
 static void read_where(struct sweep_reader *reader)
@@ -523,14 +527,14 @@ void sweep_read(struct sweep_reader *reader)
     if (reader->loader.errors_total != 0) {
         return;
     }
-    if (sweep->replications.tuning > 0) {
+    if (sweep->adds_current) {
         sweep_add_current(reader);
     }
     if (points != NULL) {
         sweep_read_points(reader, points);
     }
     sweep_type_axes(reader);
-    if (reader->loader.errors_total == 0 && sweep->replications.tuning > 0) {
+    if (reader->loader.errors_total == 0 && sweep->adds_current) {
         sweep_add_current_of_points(reader);
     }
     if (reader->loader.errors_total == 0) {

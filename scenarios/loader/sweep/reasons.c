@@ -88,7 +88,7 @@ static bool read_option(struct sweep_reader *reader, const struct scenario_node 
 
 void sweep_read_reasons(struct sweep_reader *reader)
 {
-    const struct scenario_node *list = sweep_list(reader, reader->root, "reasons");
+    const struct scenario_node *list = sweep_list(reader, reader->plan, "reasons");
     struct scenario_sweep *sweep = reader->sweep;
     uint32_t capacity = 1;
     uint32_t fix = 0;

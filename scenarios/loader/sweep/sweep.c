@@ -14,11 +14,14 @@ struct sweep_source {
     const struct util_held *held;
     uint64_t fail_at;
     const struct scenario_sweep_flags *flags; // may be NULL
+    const char *plan;                         // as for scenario_sweep_add_plan; or NULL
+    bool assumes_flink;
 };
 
 // --- loading -------------------------------------------------------------------------------------
 
-static void load(struct sweep_reader *reader, const char *path, const char *text, size_t size)
+static void load(struct sweep_reader *reader, const char *path, const char *text, size_t size,
+                 const char *plan)
 {
     struct scenario_loader *loader = &reader->loader;
     if (text == NULL) {
@@ -37,7 +40,13 @@ static void load(struct sweep_reader *reader, const char *path, const char *text
     }
     reader->root =
         scenario_tree_parse(loader, reader->file, SCENARIO_OVERRIDE, SCENARIO_TREE_SWEEP);
-    if (reader->root == NULL) {
+    reader->plan = reader->root;
+    if (plan != NULL) {
+        const struct scenario_file *file =
+            scenario_file_text(loader, "<advised fixes>", reader->file->folder, plan, strlen(plan));
+        reader->plan = scenario_tree_parse(loader, file, SCENARIO_OVERRIDE, SCENARIO_TREE_SWEEP);
+    }
+    if (reader->root == NULL || reader->plan == NULL) {
         return;
     }
     sweep_read(reader);
@@ -80,9 +89,9 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     reader->given.type = SCENARIO_FAILURE_COUNT;
     if (source->flags != NULL) {
         reader->given = *source->flags->failure;
-        reader->config_paths = source->flags->config_paths;
-        reader->n_config_paths = source->flags->n_config_paths;
+        reader->flags = *source->flags;
     }
+    reader->assumes_flink = source->assumes_flink;
     reader->sensitivity_index = sensitivity_index;
     sweep->memory = reader;
     if (setjmp(reader->loader.memory.out) != 0) {
@@ -90,7 +99,7 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     }
     sweep->path = scenario_copy_text(&reader->loader.memory, source->path);
     reader->self.path = sweep->path;
-    load(reader, sweep->path, source->text, source->size);
+    load(reader, sweep->path, source->text, source->size, source->plan);
     publish_messages(sweep, reader);
     if (allocations != NULL) {
         *allocations = reader->loader.memory.allocations;
@@ -98,11 +107,35 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     return reader->loader.errors_total == 0 ? SCENARIO_OK : SCENARIO_INVALID;
 }
 
+// The assumed profile is set at every point, so it must not replace that of any scenario.
+static bool lacks_profile(const struct scenario_sweep *sweep)
+{
+    const struct sweep_reader *reader = sweep->memory;
+    bool is_missing = false;
+    for (uint32_t i = 0; i < sweep->n_errors; i++) {
+        is_missing |= strstr(sweep->errors[i].text, SCENARIO_PROFILE_MISSING) != NULL;
+    }
+    for (uint32_t i = 0; is_missing && i < reader->n_trees; i++) {
+        is_missing = scenario_node_find(reader->trees[i].root, "profile") == NULL &&
+                     scenario_node_find(reader->trees[i].root, "config-file") == NULL;
+    }
+    return is_missing;
+}
+
 static int load_sweep(struct scenario_sweep *sweep, struct sweep_source source,
                       uint64_t *allocations)
 {
     int status = load_one(sweep, &source, 0, allocations);
     const struct sweep_reader *reader = sweep->memory;
+    if (status == SCENARIO_INVALID && lacks_profile(sweep)) {
+        struct scenario_sweep first = *sweep;
+        source.text = reader->file->text;
+        source.size = reader->file->size;
+        source.assumes_flink = true;
+        status = load_one(sweep, &source, 0, allocations);
+        reader = sweep->memory;
+        scenario_sweep_release(&first);
+    }
     if (status != SCENARIO_OK || reader->n_sensitivities == 0) {
         return status;
     }
@@ -124,8 +157,9 @@ static int load_sweep(struct scenario_sweep *sweep, struct sweep_source source,
 int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
                        size_t size, uint64_t fail_at, uint64_t *allocations)
 {
-    return load_sweep(sweep, (struct sweep_source){path, text, size, NULL, NULL, fail_at, NULL},
-                      allocations);
+    return load_sweep(
+        sweep, (struct sweep_source){.path = path, .text = text, .size = size, .fail_at = fail_at},
+        allocations);
 }
 
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
@@ -147,6 +181,24 @@ int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
     const struct sweep_source source = {
         .path = file, .importer = importer, .held = flags->held, .flags = flags};
     return load_sweep(sweep, source, NULL);
+}
+
+int scenario_sweep_add_plan(struct scenario_sweep *sweep, const struct scenario_sweep_flags *flags,
+                            const char *plan)
+{
+    struct scenario_sweep first = *sweep;
+    const struct sweep_reader *reader = first.memory;
+    const struct sweep_source source = {.path = first.path,
+                                        .text = reader->file->text,
+                                        .size = reader->file->size,
+                                        .importer = reader->importer,
+                                        .held = flags->held,
+                                        .flags = flags,
+                                        .plan = plan,
+                                        .assumes_flink = reader->assumes_flink};
+    int status = load_sweep(sweep, source, NULL);
+    scenario_sweep_release(&first);
+    return status;
 }
 
 int scenario_sweep_load(struct scenario_sweep *sweep, const char *path)

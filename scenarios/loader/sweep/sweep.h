@@ -141,6 +141,8 @@ struct scenario_sweep {
     uint32_t n_sets;
     uint32_t n_own_sets;      // the first ones, without that of `failure`
     int64_t pause_ns;         // of `longest-pause`; 0: not given
+    bool is_advised;          // by `fixes: advised`; it has no fixes before scenario_sweep_add_plan
+    bool adds_current; // by that key or by `tune`: the scenario's own values are among the points
     const char *const *fixes; // of `fixes`, likewise
     uint32_t n_fixes;
     const struct scenario_reason *reasons;
@@ -197,11 +199,20 @@ struct scenario_sweep_flags {
     const char *const *config_paths;
     uint32_t n_config_paths;
     const struct util_held *held; // as above; may be NULL
+    const char *const *sets;      // follow those of `set`
+    uint32_t n_sets;
+    uint32_t replications; // unless that is 0
+    const uint64_t *seed;  // may be NULL
+    bool is_advised;
 };
 // Loads such a sweep from its file.
 int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
                                scenario_importer *importer,
                                const struct scenario_sweep_flags *flags);
+// Loads an advised sweep again, from the text that it has read. `plan` is a YAML map that can have
+// the keys `set`, `fixes` and `reasons`. `flags` are those of the first load.
+int scenario_sweep_add_plan(struct scenario_sweep *sweep, const struct scenario_sweep_flags *flags,
+                            const char *plan);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
 
 // --- roles ---------------------------------------------------------------------------------------
