@@ -131,6 +131,8 @@ static int print_study(const struct cli_arguments *arguments, struct recommendat
         study_json(&study, &changes, &screen.text);
     } else {
         study_print(&study, &changes, &screen.page);
+        results_page_line(&screen.page);
+        study_print_closing(&study, &changes, &screen.page);
     }
     int code = error == 0 ? cli_screen_print(&screen) : CLI_OUTSIDE;
     code = error == 0 && study_is_incomplete(&study) ? cli_worse(code, CLI_INCOMPLETE) : code;

@@ -14,12 +14,10 @@
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
 #include "results/recommend/study.h"
-#include "results/run/assumptions.h"
 #include "util/names.h"
 #include "util/shell.h"
 
 #define DEFAULT_DATABASES_MAX 1000u
-#define ASSUMED_INDENT 9u
 
 static const struct cli_option sweep_options[] = {
     CLI_CONFIG_OPTION,
@@ -46,7 +44,7 @@ static const struct cli_option sweep_options[] = {
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
     {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
     {"verbose", NULL, CLI_FLAG, false,
-     "also show all tables, the reasons for the options, and known issues"},
+     "also show all tables, reasons, assumptions, known issues and counts of runs"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
      "use colours (auto, which respects NO_COLOR)"},
     {"hash", "DB", CLI_TEXT, false, "print the hash of a database's content; run nothing"},
@@ -62,7 +60,7 @@ struct sweep_command {
     struct results_text default_database;
     struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
-    struct results_text screen;
+    struct results_text screen, closing;
     bool misses_bound; // some point
 };
 
@@ -198,29 +196,6 @@ static int judge(const struct sweep_command *c)
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
-static void describe_limits(const struct sweep_command *c, const struct scenario *scenario,
-                            struct results_page *page)
-{
-    struct results_text assumed = {0};
-
-    if (c->advised.advice.ruled_out[0] != '\0') {
-        results_page_line(page);
-        results_page_wrap(page, "", 0, RESULTS_PLAIN, c->advised.advice.ruled_out);
-    }
-    if (scenario != NULL) {
-        results_describe_assumed_assignment(scenario, &assumed);
-    }
-    if (assumed.size > 0) {
-        results_page_line(page);
-        results_page_paragraph(page, "Assumed", ASSUMED_INDENT, RESULTS_PLAIN, &assumed);
-        page->text->data[--page->text->size] = '\0'; // the following lines begin with a line feed
-    }
-    results_text_release(&assumed);
-    if (scenario != NULL) {
-        results_print_assumed_splits(scenario, page->text);
-    }
-}
-
 // Varied configurations run as written.
 static bool has_advised_fixes(const struct sweep_command *c)
 {
@@ -267,7 +242,12 @@ static int describe_results(void *context, struct survey *survey, struct study *
                      : code;
     if (code == 0) {
         study_print(study, &changes, &page);
-        describe_limits(c, changes.context.scenario, &page);
+        if (c->advised.advice.ruled_out[0] != '\0') {
+            results_page_line(&page);
+            results_page_wrap(&page, "", 0, RESULTS_PLAIN, c->advised.advice.ruled_out);
+        }
+        results_page_init(&page, &c->closing, &style);
+        study_print_closing(study, &changes, &page);
     }
     tradeoff_changes_release(&changes);
     return code;
@@ -276,14 +256,16 @@ static int describe_results(void *context, struct survey *survey, struct study *
 static void describe_next_steps(struct sweep_command *c, int code)
 {
     const char *database = c->sweeper.options.database;
-    bool tunes = c->sweep.replications.tuning > 0;
+    const bool is_verbose = cli_arguments_value(c->arguments, "verbose") != NULL;
 
-    if (!tunes || code != CLI_DONE) {
-        campaign_sweep_print_states(&c->sweeper.outcome, &c->screen);
+    // The counts explain an exit code, and a bug in Recoup is never left out.
+    if (code != CLI_DONE || c->sweeper.outcome.bugs > 0 || c->closing.size == 0 || is_verbose) {
+        campaign_sweep_print_states(&c->sweeper.outcome, is_verbose, &c->screen);
     }
     results_text_add(&c->screen, "\nFor charts, run: recoup report ");
     results_shell_file(&c->screen, database);
     results_text_char(&c->screen, '\n');
+    results_text_add(&c->screen, results_text_string(&c->closing));
 }
 
 // "job.db" for "jobs/job.yaml", then "job-2.db" and so on.
@@ -416,6 +398,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     results_text_release(&c.kept);
     results_text_release(&c.resume_command);
     results_text_release(&c.screen);
+    results_text_release(&c.closing);
     advice_sweep_job_release(&c.advised);
     cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);

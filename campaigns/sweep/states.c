@@ -5,7 +5,7 @@
 
 #include "campaigns/sweep/sweep.h"
 
-void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome,
+void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome, bool is_verbose,
                                  struct results_text *text)
 {
     static const struct {
@@ -33,11 +33,12 @@ void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome,
             separator = ", ";
         }
     }
-    results_text_format(text,
-                        "%s.\n"
-                        "This invocation: %" PRIu64 " new, %" PRIu64 " repeated to check "
-                        "determinism.\n",
-                        separator[0] == '\0' ? "none" : "", outcome->ran, outcome->repeated);
+    results_text_add(text, separator[0] == '\0' ? "none.\n" : ".\n");
+    if (is_verbose) {
+        results_text_format(
+            text, "This invocation: %" PRIu64 " new, %" PRIu64 " repeated to check determinism.\n",
+            outcome->ran, outcome->repeated);
+    }
     if (outcome->bugs > 0) {
         results_text_format(text,
                             "Runs that violated an invariant for no known reason, which is a bug "

@@ -60,8 +60,8 @@ void campaign_sweep_outcome_release(struct campaign_sweep_outcome *outcome);
 bool campaign_sweep_look(const struct campaign_sweep_options *options,
                          struct campaign_sweep_outcome *outcome, struct results_text *text);
 
-// Appends the number of runs in each state.
-void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome,
+// Appends the number of runs in each state, and if verbose, of those that were made now.
+void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome, bool is_verbose,
                                  struct results_text *text);
 
 #endif

@@ -91,6 +91,8 @@ void study_describe_point_bounds(const struct survey_point *point, const char *s
                                  struct results_text *text);
 // Appends sentences on the faults that were not injected in every run, or met no operation.
 void study_describe_idle_faults(const struct survey *survey, struct results_text *text);
+// Whether that happened in a quarter of the runs of some point, so that it limits the answer.
+bool study_has_often_idle_fault(const struct survey *survey);
 // Appends a sentence for each varied option that the cluster does not use.
 void study_describe_unused_options(const struct survey *survey, struct results_text *text);
 // Writes all of this as the members "unused_options" and "point_checks".
@@ -106,11 +108,17 @@ void study_describe_conditions(const struct study *study, struct results_text *t
 void study_describe_notes(const struct study *study, struct results_text *text);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
 void study_describe_staleness(const struct survey *survey, struct results_text *text);
-// Appends a sentence and a command if the tuned options have passed no test for harm.
-void study_describe_missing_test(const struct study *study, struct results_text *text);
+// Appends a sentence and a command if the tuned options have passed no test for harm, or if the
+// rows lack the fixes.
+void study_describe_missing_test(const struct study *study, const struct tradeoff_changes *changes,
+                                 struct results_text *text);
 // Prints the same as a paragraph.
-void study_print_missing_test(const struct study *study, struct results_page *page);
-// Appends the whole screen.
+void study_print_missing_test(const struct study *study, const struct tradeoff_changes *changes,
+                              struct results_page *page);
+// Appends the last lines of the screen, which repeat the action.
+void study_print_closing(const struct study *study, const struct tradeoff_changes *changes,
+                         struct results_page *page);
+// Appends the screen up to those lines.
 void study_print(const struct study *study, const struct tradeoff_changes *changes,
                  struct results_page *page);
 // Writes the verdict on a point, and its I/O without a failure, as members of an object.

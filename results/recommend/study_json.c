@@ -4,6 +4,7 @@
 #include "flink/hazards/print.h"
 #include "flink/hazards/verdict.h"
 #include "results/recommend/study.h"
+#include "results/recommend/text/losses.h"
 
 static void put_setting(struct results_json *json, const struct survey *survey,
                         const struct tradeoff_column *column)
@@ -12,6 +13,8 @@ static void put_setting(struct results_json *json, const struct survey *survey,
                                                       [SURVEY_DELAY] = "effective_delay_ns",
                                                       [SURVEY_BYTES] = "io_event_store_bytes",
                                                       [SURVEY_REQUESTS] = "io_server_requests"};
+    static const char *const groups[LOSS_GROUPS] = {"running", "after_snapshot", "not_stored",
+                                                    "restarts"};
     const struct survey_point *point = column->point;
     results_json_key(json, column->name);
     results_json_object(json);
@@ -31,6 +34,11 @@ static void put_setting(struct results_json *json, const struct survey *survey,
             results_json_put_rounded(json, names[m], e.n > 0 ? e.mean : RESULTS_UNKNOWN);
         }
     }
+    results_json_put_object(json, "lost_work_by_group_ns");
+    for (enum loss_group group = 0; group < LOSS_GROUPS; group++) {
+        results_json_put_rounded(json, groups[group], loss_group_ns(point, group));
+    }
+    results_json_end_object(json);
     results_json_put_rounded(json, "faultless_bytes", point->faultless_bytes);
     results_json_put_rounded(json, "faultless_requests", point->faultless_requests);
     results_json_put_rounded(json, "heap_needed_bytes",

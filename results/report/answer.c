@@ -157,7 +157,7 @@ void overview_changes(const struct overview *overview, enum overview_markup mark
                             &writer);
     results_text_add(text, writer.has_reasons ? "</details>\n\n" : "");
     struct results_text note = {0};
-    study_describe_missing_test(&overview->study, &note);
+    study_describe_missing_test(&overview->study, &overview->changes, &note);
     overview_lines(markup, markup == OVERVIEW_HTML ? "<p>" : "",
                    markup == OVERVIEW_HTML ? "</p>\n" : "\n\n", &note, text);
 }

@@ -95,12 +95,12 @@ void results_print_assumed_splits(const struct scenario *scenario, struct result
     if (assumes_number && assumes_size) {
         results_text_add(
             text,
-            "\nBytes are estimates: set splits and split-state (import --splits, --split-path).");
+            "Bytes are estimates: set splits and split-state (import --splits, --split-path).");
     } else if (assumes_number) {
         results_text_add(
-            text, "\nBytes rest on one split per subtask: set source.splits (import --splits).");
+            text, "Bytes rest on one split per subtask: set source.splits (import --splits).");
     } else if (assumes_size) {
         results_text_add(
-            text, "\nBytes rest on an assumed split size: set split-state (import --split-path).");
+            text, "Bytes rest on an assumed split size: set split-state (import --split-path).");
     }
 }

@@ -11,7 +11,7 @@
 void results_describe_assumed_reading(const struct scenario *scenario, struct results_text *text);
 // Appends sentences if the job writes an event log, and only the preset names its storage.
 void results_describe_assumed_storage(const struct scenario *scenario, struct results_text *text);
-// Appends a line feed and one sentence if event log bytes rest on an assumed number or size of
+// Appends one sentence if event log bytes rest on an assumed number or size of
 // splits.
 void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text);
 

@@ -41,3 +41,7 @@ recoup_sample(rounds 1 1 10)
 recoup_test(sweep.states IN release MERGE COST 5 PYTHON test_states.py ${rounds})
 
 recoup_test(sweep.one_answer IN release MERGE COST 30 PYTHON test_one_answer.py ${rounds})
+
+recoup_test(sweep.first_sweep IN release MERGE COST 15 PYTHON test_first_sweep.py)
+recoup_sample(jobs 1 3 20)
+recoup_test(sweep.first_grids IN release COST 20 PYTHON first_grids.py ${jobs})

@@ -179,7 +179,7 @@ class KnownIssues(Case):
             self.user.run('report', 'study.db', '--format', form, '-o', form)
             opening = self.user.read(form).partition('<details')[0]
             self.assertIn(REGISTRATION, opening.replace('\\', ''))
-            self.assertIn('recoup advise job.yaml', opening)
+            self.assertIn('--fixes advised', self.user.read(form).replace('\\', ''))
 
     def test_it_also_comes_first_in_a_tuning_file(self):
         self.sweep_unfixed()

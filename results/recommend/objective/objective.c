@@ -719,7 +719,7 @@ static void tell_options(struct teller *t)
     }
     if (r->changes.plan.n_findings > 0) {
         hazard_print_changes(&r->changes.context, &r->changes.plan, &t->page);
-        study_print_missing_test(&r->study, &t->page);
+        study_print_missing_test(&r->study, &r->changes, &t->page);
     } else {
         heading(t, "No configuration to paste");
     }

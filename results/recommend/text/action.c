@@ -103,19 +103,78 @@ static void describe_no_advice(const struct study *study, struct results_text *t
     }
 }
 
+// No change of options matters as much as an issue that still fails most runs.
+static void describe_fatal_issue(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey_point *point = &t->survey->points[tradeoff_pasted_point(t)];
+    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
+        const uint64_t runs = point->outcomes.causes.runs[root];
+        const struct hazard *rule = runs > point->outcomes.runs / 2 ? hazard_of_root(root) : NULL;
+        if (rule == NULL) {
+            continue;
+        }
+        results_text_format(
+            text, "%s runs %s (%s). ", runs == point->outcomes.runs ? "All" : "Most",
+            point->outcomes.counts[MODEL_OUTCOME_FAILED] == point->outcomes.bad ? "fail"
+                                                                                : "end badly",
+            rule->name);
+        // The remedy of any other rule can be an option that the advice withholds.
+        if (rule->fix == NULL) {
+            const char *end = strstr(rule->remedy, ". ");
+            results_text_bytes(text, rule->remedy,
+                               end != NULL ? (size_t)(end + 1 - rule->remedy)
+                                           : strlen(rule->remedy));
+            results_text_char(text, ' ');
+        }
+        return;
+    }
+}
+
+// Two conditions without a setting are a question of their own.
+static void compare_conditions(const struct study *study, struct results_text *text)
+{
+    const struct tradeoff *own = &study->tradeoffs[study->shown];
+    const struct tradeoff *other = &study->tradeoffs[1 - study->shown];
+    const struct claims claims = claims_compare(&own->survey->points[own->balanced],
+                                                &other->survey->points[other->balanced], NULL);
+    const unsigned clear =
+        (claims_with_state(&claims, CLAIM_BETTER) | claims_with_state(&claims, CLAIM_WORSE)) &
+        ~CLAIM_IO;
+    results_text_add(text, "Compared with ");
+    results_shown(text, study->survey->conditions[study->shown].label);
+    results_text_add(text, ", ");
+    results_shown(text, study->survey->conditions[1 - study->shown].label);
+    results_text_add(text, clear != 0 ? " has " : " has no clear difference in lost work or delay");
+    claims_list(&claims, clear, text);
+}
+
+static bool has_only_two_conditions(const struct study *study)
+{
+    return study->survey->n_conditions == 2 && !study_varies_a_setting(study->survey) &&
+           study->tradeoffs[0].verdict == TRADEOFF_NO_CHOICE &&
+           study->tradeoffs[1].verdict == TRADEOFF_NO_CHOICE;
+}
+
 void sweep_describe_action(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     const struct hazard *blocker = t->recommendation.blocker;
     const enum recommendation_status status = study_status(study);
-    if (status == RECOMMENDATION_NONE) {
+    if (t->verdict == TRADEOFF_HARMFUL && blocker == NULL && study_has_options(study)) {
+        describe_fatal_issue(t, text);
+    }
+    if (status == RECOMMENDATION_NONE && has_only_two_conditions(study)) {
+        compare_conditions(study, text);
+    } else if (status == RECOMMENDATION_NONE) {
         describe_no_advice(study, text);
     } else if (blocker == hazard_find("RECOVERY-OFF")) {
         results_text_add(text, "Enable job recovery before you tune");
     } else if (blocker != NULL) {
         results_text_format(text, "Fix %s%s before you tune", blocker->name,
-                            changes->n_issues > 1 ? " and the other known issues" : "");
+                            changes->n_issues > 1 || count_fixes(&changes->plan, true) > 1
+                                ? " and the other known issues"
+                                : "");
     } else if (status == RECOMMENDATION_KEEP) {
         results_text_format(text, "Keep the current values%s",
                             t->verdict == TRADEOFF_UNCLEAR ? " for now" : "");
@@ -126,4 +185,15 @@ void sweep_describe_action(const struct study *study, const struct tradeoff_chan
     }
     results_text_add(text,
                      status == RECOMMENDATION_UNTESTED ? ", but test that for harm first." : ".");
+}
+
+void sweep_describe_closing(const struct study *study, const struct tradeoff_changes *changes,
+                            struct results_text *text)
+{
+    if (changes->has_advised) {
+        describe_change(&study->tradeoffs[study->shown], &changes->plan, text);
+        results_text_add(text, " before you tune.");
+    } else {
+        sweep_describe_action(study, changes, text);
+    }
 }

@@ -24,7 +24,7 @@ void sweep_answer_init(struct sweep_answer *answer, const struct study *study,
         line += size;
     }
     results_text_release(&caveats);
-    sweep_describe_details(study, &answer->further_notes);
+    sweep_describe_details(study, changes, &answer->further_notes);
 }
 
 void sweep_answer_release(struct sweep_answer *answer)

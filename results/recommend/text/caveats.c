@@ -8,6 +8,7 @@
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
+#include "results/run/assumptions.h"
 #include "results/run/cut_off.h"
 #include "scenarios/loader/flink_keys.h"
 #include "util/shown.h"
@@ -140,9 +141,8 @@ void tradeoff_describe_guesses(const struct tradeoff *t, struct results_text *te
     // Four times the runs halve the intervals.
     uint64_t more = 4 * (uint64_t)runs > MORE_RUNS_MIN ? 4 * (uint64_t)runs : MORE_RUNS_MIN;
     if (runs > 0) {
-        results_text_format(
-            text, " For a clearer answer, %s %" PRIu64 ".",
-            survey->tuning > 0 ? "sweep the job with --runs" : "raise `replications` to", more);
+        results_text_format(text, " For a clearer answer, sweep%s with --runs %" PRIu64 ".",
+                            survey->tuning > 0 ? " the job" : "", more);
     }
 }
 
@@ -171,11 +171,12 @@ static void describe_certainty(const struct tradeoff *t, struct results_text *te
     const size_t start = text->size;
     tradeoff_describe_guesses(t, text);
     // A best guess has already asked for more runs.
-    if (survey->tuning > 0 && survey->tuning < RESULTS_CHOICE_RUNS && text->size == start) {
+    const uint32_t runs = survey->points[t->balanced].n_runs;
+    if (survey->adds_current && runs < RESULTS_CHOICE_RUNS && text->size == start) {
         results_text_format(text,
                             "These are too few runs to choose reliably; use --runs %u or more.",
                             RESULTS_CHOICE_RUNS);
-    } else if (survey->is_sweep && survey->points[t->balanced].n_runs == 1 && text->size == start) {
+    } else if (survey->is_sweep && runs == 1 && text->size == start) {
         results_text_add(text, "One run is too few to choose; raise `replications`.");
     }
     table_end_note(text);
@@ -277,6 +278,65 @@ static void describe_idle_fixes(const struct tradeoff *t, const struct hazard_re
     }
 }
 
+// Whether the table and the comments on the fixes say all about the failed runs.
+static bool fixes_explain_failures(const struct tradeoff *t, const struct tradeoff_changes *changes)
+{
+    const struct survey *survey = t->survey;
+    const struct results_outcomes *own =
+        &survey->points[survey->current != SURVEY_NONE ? survey->current : t->balanced].outcomes;
+    uint64_t explained = 0;
+    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
+        if (own->causes.runs[root] > 0 &&
+            hazard_report_find(&changes->plan, hazard_of_root(root)) != NULL) {
+            explained += own->causes.runs[root];
+        }
+    }
+    return explained >= own->bad && own->counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0 &&
+           (changes->has_advised || survey->points[t->balanced].outcomes.bad == 0);
+}
+
+// Adds the outcomes of the value from which a sensitivity sweep starts, by failure type.
+static void add_outcomes(const struct survey *side, struct survey_effect *effects)
+{
+    for (uint32_t i = 0; side->n_axes == 2 && i < side->n_points; i++) {
+        const struct survey_point *point = &side->points[i];
+        const enum scenario_failure_type type =
+            point->values[1] != SURVEY_NONE
+                ? scenario_failure_find(side->axes[1].texts[point->values[1]])
+                : SCENARIO_FAILURE_COUNT;
+        if (type != SCENARIO_FAILURE_COUNT &&
+            tradeoff_sensitivity_row(side, i).grade == TRADEOFF_RECOMMENDED) {
+            effects[type].bad_after = point->outcomes.bad;
+            effects[type].runs = point->outcomes.runs;
+        }
+    }
+}
+
+// The table has one type of failure. The test for harm has run the others with exactly the advised
+// options. Without tuning, the sweeps of the timeouts have.
+static void describe_remaining_failures(const struct study *study, struct results_text *text)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct survey *whole = study->survey;
+    struct survey_effect untuned[SCENARIO_FAILURE_COUNT] = {{0}};
+    const struct survey_effect *effects =
+        t->recommendation.test != NULL ? t->recommendation.test->effects : untuned;
+    const size_t start = text->size;
+    for (uint32_t k = 0; !whole->hides_sensitivities && k < whole->n_sensitivities; k++) {
+        add_outcomes(&whole->sensitivities[k], untuned);
+    }
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (effects[type].bad_after > 0 && type != t->setup.failure &&
+            recommendation_is_final(&t->recommendation)) {
+            results_text_format(text, "%s%" PRIu32 " of %" PRIu32 " %s",
+                                text->size == start ? "Runs still end badly: " : ", ",
+                                effects[type].bad_after, effects[type].runs,
+                                scenario_failure_occasion(type).text);
+        }
+    }
+    results_text_add(text, text->size > start ? ". `recoup advise` has the causes.\n" : "");
+}
+
 // Wrong output and known issues come first, because no tuning makes up for them.
 static void describe_risks(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text)
@@ -287,10 +347,12 @@ static void describe_risks(const struct study *study, const struct tradeoff_chan
         table_end_note(text);
     }
     // The table of a sweep without settings has one row for each condition, with its failures.
-    if (study->has_choice || shown->survey->fixed != shown->survey->current) {
+    if ((study->has_choice || shown->survey->fixed != shown->survey->current) &&
+        !fixes_explain_failures(shown, changes)) {
         tradeoff_describe_failures(shown, text);
     }
     table_end_note(text);
+    describe_remaining_failures(study, text);
     tradeoff_describe_issues(changes, shown->survey, text);
     if (study->survey->has_held_fixes) {
         results_text_add(
@@ -339,7 +401,8 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     }
 }
 
-void sweep_describe_details(const struct study *study, struct results_text *text)
+void sweep_describe_details(const struct study *study, const struct tradeoff_changes *changes,
+                            struct results_text *text)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     if (t->verdict == TRADEOFF_CONFIRMED && t->n_new_seeds > 0) {
@@ -347,4 +410,17 @@ void sweep_describe_details(const struct study *study, struct results_text *text
                             t->n_new_seeds);
     }
     describe_possible_choices(t, text);
+    if (fixes_explain_failures(t, changes)) {
+        tradeoff_describe_failures(t, text);
+        table_end_note(text);
+    }
+    // The stored scenario does not tell an assumed value from a stated one.
+    if (changes->context.scenario != NULL && !changes->stored.restored) {
+        struct results_text assumed = {0};
+        results_print_assumed_splits(changes->context.scenario, &assumed);
+        results_describe_assumed_assignment(changes->context.scenario, &assumed);
+        results_text_add(text, results_text_string(&assumed));
+        results_text_release(&assumed);
+        table_end_note(text);
+    }
 }

@@ -70,7 +70,10 @@ static struct comparison compare(const struct tradeoff *t)
         add_point(&c, "Current", &survey->points[survey->current]);
     }
     if (has_change) {
-        add_point(&c, status == RECOMMENDATION_CHANGE ? "Recommended" : "Untested",
+        add_point(&c,
+                  status == RECOMMENDATION_UNTESTED ? "Untested"
+                  : t->verdict == TRADEOFF_HARMFUL  ? "With fixes"
+                                                    : "Recommended",
                   &survey->points[pasted]);
     }
     if (c.n_columns == 2) {

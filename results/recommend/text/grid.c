@@ -151,9 +151,10 @@ static bool needs_delay(const struct grid *g, uint32_t axis)
 
 static void place_figures(struct grid *g)
 {
-    g->places[BAD_RUNS] = have_uniform_outcomes(g->columns, g->n_columns) ? BELOW_COLUMNS
-                          : have_uniform_outcomes(g->rows, g->n_rows)     ? BESIDE_ROWS
-                                                                          : IN_CELLS;
+    g->places[BAD_RUNS] = g->builder->is_brief && g->builder->survey->outcomes.bad == 0 ? OMITTED
+                          : have_uniform_outcomes(g->columns, g->n_columns) ? BELOW_COLUMNS
+                          : have_uniform_outcomes(g->rows, g->n_rows)       ? BESIDE_ROWS
+                                                                            : IN_CELLS;
     for (enum figure figure = BYTES; figure <= REQUESTS; figure++) {
         const bool follows_rows = measure_spread(g->rows, g->n_rows, figure) <
                                   measure_spread(g->columns, g->n_columns, figure);

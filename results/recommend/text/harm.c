@@ -20,7 +20,9 @@ void tradeoff_describe_issues(const struct tradeoff_changes *changes, const stru
     bool has_command = false;
     for (uint32_t i = 0; i < changes->n_issues; i++) {
         const struct tradeoff_issue *issue = &changes->issues[i];
-        if (survey->adds_current && !issue->is_open) {
+        // The comment on its fix names it.
+        if (hazard_report_find(&changes->plan, issue->finding.hazard) != NULL ||
+            (survey->adds_current && !issue->is_open)) {
             continue;
         }
         results_text_format(text, "%s hits %" PRIu32 " of %" PRIu32 " runs with the %s values: %s.",
@@ -210,10 +212,31 @@ static void describe_test_command(const struct tradeoff *t, struct results_text 
     }
 }
 
-void study_describe_missing_test(const struct study *study, struct results_text *text)
+// A file with fixes of its own, or with several jobs or configurations, cannot take advised ones.
+static void describe_sweep_with_fixes(const struct survey *survey, struct results_text *text)
+{
+    bool takes_fixes = !survey->has_fixes;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        takes_fixes &= strcmp(survey->axes[a].path, "scenario") != 0 &&
+                       strcmp(survey->axes[a].path, SCENARIO_SWEEP_CONFIG_AXIS) != 0;
+    }
+    results_text_add(text, "The rows lack these fixes. To sweep with them, run: ");
+    if (takes_fixes) {
+        results_shown(text, survey->tests->command);
+        results_text_add(text, " --fixes advised");
+    } else {
+        original_command(survey, "sweep", text);
+    }
+}
+
+void study_describe_missing_test(const struct study *study, const struct tradeoff_changes *changes,
+                                 struct results_text *text)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     const struct sweep_recommendation *r = &t->recommendation;
+    if (changes->has_advised) {
+        describe_sweep_with_fixes(t->survey, text);
+    }
     if (r->changed_axes == 0 || r->test != NULL || !study_has_options(study)) {
         return;
     }
@@ -227,10 +250,11 @@ void study_describe_missing_test(const struct study *study, struct results_text 
     describe_test_command(t, text);
 }
 
-void study_print_missing_test(const struct study *study, struct results_page *page)
+void study_print_missing_test(const struct study *study, const struct tradeoff_changes *changes,
+                              struct results_page *page)
 {
     struct results_text text = {0};
-    study_describe_missing_test(study, &text);
+    study_describe_missing_test(study, changes, &text);
     table_end_note(&text);
     table_print_lines("", results_text_string(&text), page);
     results_text_release(&text);

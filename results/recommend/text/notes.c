@@ -214,7 +214,7 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
         table_begin_sentence(text);
         results_text_add(text, "These cells have the fixes.");
     }
-    if (kind == SWEEP_TABLE_CHANGES) {
+    if (kind == SWEEP_TABLE_CHANGES && (!b->is_brief || survey->fixed != survey->current)) {
         table_begin_sentence(text);
         results_text_add(text,
                          survey->fixed != survey->current ? "These rows have the fixes. " : "");

@@ -32,6 +32,7 @@ struct table_builder {
     bool is_omitted[SURVEY_AXES_MAX];     // the axis has a line instead of rows
     const char *last_reason;              // of table_explain_flat
     const struct results_style *style;
+    bool is_brief; // general notes are left to --verbose and the report
     bool omits_margins[SWEEP_TABLE_KINDS];
     struct util_unit delay_unit, work_unit; // of all tables
     struct sweep_tables *out;

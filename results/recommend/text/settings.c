@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "flink/hazards/heap.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
 #include "util/sort.h"
@@ -123,7 +124,8 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
         results_outcomes_bad_share(&shown) > results_outcomes_bad_share(&b->center->outcomes) ||
         b->tradeoff->recommendation.best != SURVEY_NONE;
     if (shown.bad > 0 && fails_more(b, row) && is_worse && text->size < WARNINGS_MAX &&
-        !survey->is_stepwise && is_named && !is_told) {
+        !survey->is_stepwise && is_named && !is_told &&
+        b->tradeoff->recommendation.blocker == NULL) {
         table_begin_sentence(text);
         results_text_add(text, "With ");
         results_shown(text, survey_axis_title(&survey->axes[axis]));
@@ -263,10 +265,16 @@ static void add_axis(struct table_builder *b, uint32_t a, struct sweep_table *ta
     if (b->is_omitted[a]) {
         note_rejected_values(b, a, notes);
     }
-    if (b->effects[a] <= EFFECT_IO) {
+    // The answer explains a flat result, and a grid has no room for general notes.
+    const bool has_room = !b->is_brief || table != NULL || b->is_omitted[a];
+    const bool is_explained = b->is_brief && axis->is_log_setting && b->condition == SURVEY_NONE &&
+                              losses_are_flat(b->tradeoff);
+    if (b->effects[a] <= EFFECT_IO && has_room && !is_explained) {
         table_explain_flat(b, axis, &losses, notes);
     }
-    table_note_other_side(b, axis, notes);
+    if (has_room) {
+        table_note_other_side(b, axis, notes);
+    }
     // The first table has the further paths once for all conditions.
     if (b->condition == b->out->tables[0].condition) {
         table_note_with(b, b->survey, a, table_own_point(b->survey), notes);

@@ -3,6 +3,7 @@
 // The screen of `recoup sweep`, and of `recoup recommend` without an objective.
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "flink/hazards/print.h"
 #include "models/version.h"
@@ -32,10 +33,9 @@ void study_describe_staleness(const struct survey *survey, struct results_text *
     }
 }
 
-void study_describe_notes(const struct study *study, struct results_text *text)
+static void describe_options(const struct study *study, struct results_text *text)
 {
     const struct survey *survey = study->survey;
-    study_describe_idle_faults(survey, text);
     if (!study->has_choice) {
         table_begin_sentence(text);
         results_text_add(text,
@@ -52,14 +52,25 @@ void study_describe_notes(const struct study *study, struct results_text *text)
     }
 }
 
+void study_describe_notes(const struct study *study, struct results_text *text)
+{
+    study_describe_idle_faults(study->survey, text);
+    describe_options(study, text);
+}
+
 // --- known issues --------------------------------------------------------------------------------
 
 // Leftover files cost only disk space, and a late flush only the work that it failed to record.
+// An issue is named once, unless `screen`, the text so far, is NULL.
 static bool needs_mention(const struct survey_point *point,
-                          const struct results_violation *violation)
+                          const struct results_violation *violation, const char *screen)
 {
-    if (violation->root == MODEL_ROOT_UNKNOWN) {
+    if (screen == NULL || violation->root == MODEL_ROOT_UNKNOWN) {
         return true;
+    }
+    const struct hazard *rule = hazard_of_root(violation->root);
+    if (rule != NULL && strstr(screen, rule->name) != NULL) {
+        return false;
     }
     // The tables have weighed an issue of a swept value, and its general remedy could contradict
     // them. The plain fix for a current value is still needed.
@@ -76,26 +87,26 @@ static bool needs_mention(const struct survey_point *point,
 }
 
 // Copies a point with only the violations to show, which are stored in `kept`.
-static struct survey_point filter_violations(const struct survey_point *point, bool keeps_all,
+static struct survey_point filter_violations(const struct survey_point *point, const char *screen,
                                              struct results_violation *kept)
 {
     struct survey_point copy = *point;
     copy.violations = kept;
     copy.n_violations = 0;
     for (uint32_t i = 0; i < point->n_violations; i++) {
-        if (keeps_all || needs_mention(point, &point->violations[i])) {
+        if (needs_mention(point, &point->violations[i], screen)) {
             kept[copy.n_violations++] = point->violations[i];
         }
     }
     return copy;
 }
 
-static double count_affected(const struct survey_point *point, bool counts_all)
+static double count_affected(const struct survey_point *point, const char *screen)
 {
     uint32_t most = 0;
     for (uint32_t i = 0; !point->is_stopped && i < point->n_violations; i++) {
         if (point->violations[i].runs > most &&
-            (counts_all || needs_mention(point, &point->violations[i]))) {
+            needs_mention(point, &point->violations[i], screen)) {
             most = point->violations[i].runs;
         }
     }
@@ -103,38 +114,39 @@ static double count_affected(const struct survey_point *point, bool counts_all)
 }
 
 static bool affects_all_alike(const struct survey *survey, const struct survey_point *most,
-                              bool counts_all)
+                              const char *screen)
 {
     bool is_alike = true;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        is_alike &= point->n_runs == 0 ||
-                    (point->outcomes.bad == most->outcomes.bad &&
-                     count_affected(point, counts_all) >= count_affected(most, counts_all));
+        is_alike &=
+            point->n_runs == 0 || (point->outcomes.bad == most->outcomes.bad &&
+                                   count_affected(point, screen) >= count_affected(most, screen));
     }
     return is_alike;
 }
 
 static void print_violations(const struct survey *survey, struct results_page *page)
 {
-    bool shows_all = page->style.verbose;
+    char *screen = page->style.verbose ? NULL : util_strdup(results_text_string(page->text));
     const struct survey_point *most = NULL;
     struct results_text lines = {0};
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        double n = count_affected(point, shows_all);
+        double n = count_affected(point, screen);
         if (n > 0 && (most == NULL || results_rank(results_outcomes_bad_share(&point->outcomes), n,
                                                    results_outcomes_bad_share(&most->outcomes),
-                                                   count_affected(most, shows_all)) > 0)) {
+                                                   count_affected(most, screen)) > 0)) {
             most = point;
         }
     }
     if (most == NULL) {
+        free(screen);
         return;
     }
     struct results_violation *kept = util_calloc(most->n_violations, sizeof(*kept));
-    const struct survey_point shown = filter_violations(most, shows_all, kept);
-    if (affects_all_alike(survey, most, shows_all)) {
+    const struct survey_point shown = filter_violations(most, screen, kept);
+    if (affects_all_alike(survey, most, screen)) {
         results_text_add(&lines, "Known issues, at every point:");
     } else {
         results_text_add(&lines, "Known issues, at the point that they affect most (");
@@ -146,6 +158,7 @@ static void print_violations(const struct survey *survey, struct results_page *p
     survey_describe_violations(survey, &shown, &lines);
     results_violations_print(page, "", 2, &lines);
     free(kept);
+    free(screen);
 }
 
 // --- the screen ----------------------------------------------------------------------------------
@@ -157,27 +170,39 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     struct results_text text = {0};
     struct sweep_answer answer;
     struct sweep_tables tables;
-    if (!sweep_tables_init(&tables, study, &page->style)) {
+    if (!sweep_tables_init_screen(&tables, study, &page->style)) {
         util_out_of_memory();
     }
     sweep_answer_init(&answer, study, changes, &tables);
     sweep_answer_print(&answer, survey, page);
     sweep_answer_release(&answer);
+    sweep_tables_print(&tables, page);
+    sweep_tables_release(&tables);
     for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
         if (changes->plan.findings[i].warning != NULL) {
+            results_page_line(page);
             results_page_wrap(page, "", 0, RESULTS_YELLOW, changes->plan.findings[i].warning);
         }
     }
     hazard_print_changes(&changes->context, &changes->plan, page);
-    study_print_missing_test(study, page);
-    study_describe_notes(study, &text);
+    study_print_missing_test(study, changes, page);
+    if (page->style.verbose || study_has_often_idle_fault(survey)) {
+        study_describe_idle_faults(survey, &text);
+    }
+    describe_options(study, &text);
     table_end_note(&text);
     table_print_lines("", results_text_string(&text), page);
     results_text_release(&text);
-    sweep_tables_print(&tables, page);
-    sweep_tables_release(&tables);
     // A tuning sweep has fixed the known issues, and a violation can harm the output unnoticed.
-    if (page->style.verbose || survey->tuning == 0) {
+    if (page->style.verbose || !survey->adds_current) {
         print_violations(survey_unpooled(survey), page);
     }
+}
+
+void study_print_closing(const struct study *study, const struct tradeoff_changes *changes,
+                         struct results_page *page)
+{
+    struct results_text text = {0};
+    sweep_describe_closing(study, changes, &text);
+    results_page_paragraph(page, "Result:", sizeof("Result:"), RESULTS_BOLD, &text);
 }

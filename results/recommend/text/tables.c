@@ -51,6 +51,19 @@ static bool shows_all_conditions(const struct table_builder *b)
            survey->n_points + TABLE_EXTRA_LINES * b->study->n_with_runs <= CONDITION_LINES_MAX;
 }
 
+// The table of the answer names the failure. It does not show that the sweep of a job has chosen
+// among the scenario's faults, nor what limits the figures.
+static bool must_describe_runs(const struct table_builder *b)
+{
+    const struct survey *survey = b->survey;
+    const bool has_chosen_faults =
+        survey->tuning > 0 &&
+        (survey->n_replaced_faults > 0 || b->setup.failure == SCENARIO_FAILURE_SCENARIO);
+    return !b->is_brief || has_chosen_faults || survey->current == SURVEY_NONE ||
+           survey->source != NULL || !survey->has_usual_io || b->setup.has_lower_bounds ||
+           study_is_incomplete(b->study);
+}
+
 static void add_condition(struct table_builder *b, uint32_t condition)
 {
     const struct survey_condition *named = &b->study->survey->conditions[condition];
@@ -59,7 +72,7 @@ static void add_condition(struct table_builder *b, uint32_t condition)
     table_add_settings(b);
     struct sweep_table *table = &b->out->tables[first];
     // Otherwise the table of all conditions has explained the runs.
-    if (first == 0) {
+    if (first == 0 && must_describe_runs(b)) {
         table_describe_conditions(b, table->kind, &table->caption);
     }
     table_describe_columns(b, first == 0 ? table->kind : SWEEP_TABLE_COSTS, &table->caption);
@@ -137,8 +150,8 @@ static bool build(struct table_builder *b)
     return b->code == SQLITE_OK;
 }
 
-bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
-                       const struct results_style *style)
+static bool init(struct sweep_tables *tables, const struct study *study,
+                 const struct results_style *style, bool is_brief)
 {
     const struct survey *survey = study->survey;
     size_t points = (size_t)survey->n_points + 1;
@@ -148,6 +161,7 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
     struct table_builder b = {
         .study = study,
         .style = style,
+        .is_brief = is_brief,
         .delay_unit = sweep_find_unit(survey, SURVEY_DELAY),
         .work_unit = sweep_find_unit(survey, SURVEY_LOST_WORK),
         // The change is more precise than the means that it compares.
@@ -163,6 +177,18 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
     free(b.selected);
     free(b.is_accounted);
     return ok;
+}
+
+bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
+                       const struct results_style *style)
+{
+    return init(tables, study, style, false);
+}
+
+bool sweep_tables_init_screen(struct sweep_tables *tables, const struct study *study,
+                              const struct results_style *style)
+{
+    return init(tables, study, style, !style->verbose);
 }
 
 void table_discard(struct sweep_tables *tables)

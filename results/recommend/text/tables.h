@@ -56,6 +56,9 @@ struct util_unit sweep_find_unit(const struct survey *survey, enum survey_metric
 // Returns false when out of memory. To be released in both cases.
 bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
                        const struct results_style *style);
+// The same for the screen of an answer, which has the general notes only if it is verbose.
+bool sweep_tables_init_screen(struct sweep_tables *tables, const struct study *study,
+                              const struct results_style *style);
 // Frees the tables. Accepts zeroed ones.
 void sweep_tables_release(struct sweep_tables *tables);
 // Appends an empty line and the tables.

@@ -171,6 +171,22 @@ void study_describe_idle_faults(const struct survey *survey, struct results_text
     results_text_add(text, n > FAULTS_NAMED_MAX ? " The view v_fault has the other faults." : "");
 }
 
+bool study_has_often_idle_fault(const struct survey *survey)
+{
+    survey = survey_unpooled(survey);
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct results_fault_counts *faults = &survey->points[i].faults;
+        for (uint32_t k = 0; k < faults->n; k++) {
+            for (enum results_idleness how = 0; how < RESULTS_IDLENESS_COUNT; how++) {
+                if (idle_share(&faults->list[k], how) >= SAME_SHARE) {
+                    return true;
+                }
+            }
+        }
+    }
+    return false;
+}
+
 void study_describe_unused_options(const struct survey *survey, struct results_text *text)
 {
     for (uint32_t a = 0; a < survey->n_axes; a++) {
