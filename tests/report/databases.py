@@ -75,7 +75,7 @@ def set_origin(path, current, own):
         axis = own.partition('=')[0] + '='
         for point, label in connection.execute('SELECT id, label FROM point').fetchall():
             condition = next(part for part in label.split(', ') if part.startswith(axis))
-            connection.execute('INSERT INTO point_origin VALUES(?, ?, ?, ?, ?)', (
+            connection.execute("INSERT INTO point_origin VALUES(?, ?, ?, ?, ?, 0, '')", (
                 point, current in label, current in label, condition == own, condition))
 
 
