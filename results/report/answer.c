@@ -52,6 +52,18 @@ void overview_lines(enum overview_markup markup, const char *before, const char 
     results_text_init(lines);
 }
 
+static void add_code_line(const char *line, size_t size, struct results_text *text)
+{
+    size_t indent = 0;
+    while (indent < size && line[indent] == ' ') {
+        indent++;
+    }
+    const bool is_comment = indent < size && line[indent] == '#';
+    results_text_add(text, is_comment ? "<span class=\"comment\">" : "");
+    add_escaped(OVERVIEW_HTML, line, size, text);
+    results_text_add(text, is_comment ? "</span>" : "");
+}
+
 void overview_code(enum overview_markup markup, const char *code, size_t size,
                    struct results_text *text)
 {
@@ -67,7 +79,7 @@ void overview_code(enum overview_markup markup, const char *code, size_t size,
         const char *stop = memchr(code, '\n', (size_t)(end - code));
         size_t length = (size_t)((stop != NULL ? stop : end) - code);
         if (markup == OVERVIEW_HTML) {
-            add_escaped(markup, code, length, text);
+            add_code_line(code, length, text);
         } else {
             results_text_bytes(text, code, length);
         }

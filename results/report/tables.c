@@ -20,6 +20,12 @@ static bool has_sides(const struct sweep_table *table)
     return table->sides[0][0] != '\0' || table->sides[1][0] != '\0';
 }
 
+// An indented label is a part of the row above. HTML and Markdown both drop leading spaces.
+static size_t count_indent(const char *cell, size_t column)
+{
+    return column == 0 ? strspn(cell, " ") : 0;
+}
+
 static void add_html(const struct sweep_table *table, struct results_text *text)
 {
     const struct results_text *cells = &table->cells.cells;
@@ -33,13 +39,16 @@ static void add_html(const struct sweep_table *table, struct results_text *text)
     }
     for (size_t at = 0, i = 0; at < cells->size; at += strlen(cells->data + at) + 1, i++) {
         bool is_label = table->alignment[i % n] == 'l';
-        results_text_add(text, i % n == 0 ? "<tr>" : "");
+        const size_t indent = count_indent(cells->data + at, i % n);
+        if (i % n == 0) {
+            results_text_add(text, indent > 0 ? "<tr class=\"part\">" : "<tr>");
+        }
         results_text_format(text, "<%s%s>",
                             i < n      ? "th scope=\"col\""
                             : is_label ? "th scope=\"row\""
                                        : "td",
                             is_label ? " class=\"label\"" : "");
-        results_markup(text, cells->data + at);
+        results_markup(text, cells->data + at + indent);
         if (i < n && table->units[i] != NULL) {
             results_text_format(text, "<br>(%s)", table->units[i]);
         }
@@ -60,7 +69,9 @@ static void add_markdown(const struct sweep_table *table, struct results_text *t
             results_markup_markdown(text, table->sides[i / SWEEP_TABLE_SIDE_COLUMNS]);
             results_text_add(text, ": ");
         }
-        results_markup_markdown(text, cells->data + at);
+        const size_t indent = count_indent(cells->data + at, i % n);
+        results_text_add(text, indent > 0 ? "&emsp;" : "");
+        results_markup_markdown(text, cells->data + at + indent);
         if (i < n && table->units[i] != NULL) {
             results_text_format(text, " (%s)", table->units[i]);
         }

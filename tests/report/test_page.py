@@ -48,6 +48,11 @@ window.addEventListener("load", function () {
     range.selectNodeContents(cell);
     return range.getClientRects().length > 1;
   }).length;
+  var options = $("#changes pre")[0];
+  seen.wrapping = getComputedStyle(options).whiteSpace;
+  seen.colours = [options, options.querySelector(".comment")].map(function (element) {
+    return getComputedStyle(element).color;
+  });
   $("#changes .copy")[0].click();
   seen.copied = [getSelection().toString().trim(), $("#changes pre")[0].textContent.trim()];
   $("details.fold").forEach(function (fold) { fold.open = true; });
@@ -292,6 +297,8 @@ class Page(unittest.TestCase):
                           % os.path.basename(path))
 
     def check(self, seen):
+        self.assertEqual(seen['wrapping'], 'pre', 'options do not wrap')
+        self.assertNotEqual(*seen['colours'], 'comments differ from options')
         self.assertEqual(seen['errors'], [])
         self.assertEqual(seen['requests'], 0, 'the page asks nobody for anything')
         self.assertEqual((seen['unnamed'], seen['open']), (0, 0))
