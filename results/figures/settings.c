@@ -13,15 +13,18 @@
 #define VALUE_WIDTH 28.0      // that a value wants
 #define VALUE_WIDTH_MAX 120.0 // to which spare room stretches it
 #define PANEL_HEIGHT 78.0
-#define TALL_PANEL_HEIGHT 104.0 // for several lines
+#define TALL_PANEL_HEIGHT 104.0 // for several lines, and for lost work with its dashed line
 #define ROW_GAP 10.0
 #define BAND_GAP 14.0
+#define BAR_HEIGHT 11.0
+#define BAR_LABEL_WIDTH 110.0 // right of the longest bar
 
 struct layout {
     struct drawing *drawing;
     const struct settings_chart *chart;
     struct settings_row rows[SETTINGS_COSTS];
-    double panel_height;
+    bool has_several_lines;
+    double panel_height; // of the current row
     double left; // of the panels
     double y;    // the end of what is drawn
     bool has_interval, has_extreme;
@@ -121,6 +124,8 @@ static void draw_band(struct layout *layout, const struct settings_column *colum
         if (!row->is_shown) {
             continue;
         }
+        const bool is_tall = layout->has_several_lines || row->cost == SETTINGS_LOST_WORK;
+        layout->panel_height = is_tall ? TALL_PANEL_HEIGHT : PANEL_HEIGHT;
         draw_row_title(layout, row);
         draw_ticks(layout, row, area_of(layout, columns, n, 0));
         for (uint32_t i = 0; i < n; i++) {
@@ -159,9 +164,9 @@ static void draw_group(struct layout *layout, const struct settings_column *colu
     for (enum settings_cost cost = 0; n > 0 && cost < SETTINGS_COSTS; cost++) {
         layout->rows[cost] = settings_row_of(layout->chart, columns, n, cost);
     }
-    layout->panel_height = PANEL_HEIGHT;
+    layout->has_several_lines = false;
     for (uint32_t i = 0; i < n; i++) {
-        layout->panel_height = columns[i].n_lines > 1 ? TALL_PANEL_HEIGHT : layout->panel_height;
+        layout->has_several_lines |= columns[i].n_lines > 1;
     }
     while (n > 0) {
         const uint32_t most = count_fitting(layout, columns, n);
@@ -175,12 +180,41 @@ static void draw_group(struct layout *layout, const struct settings_column *colu
 
 // --- the chart -----------------------------------------------------------------------------------
 
+// The bars have their own scale, because the loss without the fixes would flatten every curve.
+static void draw_bars(struct layout *layout)
+{
+    const struct settings_chart *chart = layout->chart;
+    const double left = TICKS_WIDTH + TITLES_WIDTH;
+    const double room = layout->drawing->width - left - BAR_LABEL_WIDTH;
+    double most_ns = 1;
+    for (uint32_t i = 0; i < chart->n_bars; i++) {
+        most_ns = fmax(most_ns, chart->bars[i].point->all[SURVEY_LOST_WORK].mean);
+    }
+    for (uint32_t i = 0; i < chart->n_bars; i++) {
+        const double lost_ns = chart->bars[i].point->all[SURVEY_LOST_WORK].mean;
+        const double width = room * lost_ns / most_ns;
+        const double baseline = layout->y + BAR_HEIGHT - 1;
+        struct results_text label = {0};
+        results_text_format(&label, "%s %s lost",
+                            util_estimate(NULL, chart->work_unit, lost_ns, (double)NAN).text,
+                            chart->work_unit.name);
+        drawing_text(layout->drawing, "", 0, baseline, DRAWING_START, chart->bars[i].name);
+        drawing_box(layout->drawing, i == 0 ? "before bar" : "s0 bar", left, layout->y, width,
+                    BAR_HEIGHT, NULL);
+        drawing_text(layout->drawing, "tick total", left + width + 5, baseline, DRAWING_START,
+                     results_text_string(&label));
+        results_text_release(&label);
+        layout->y += SETTINGS_TEXT_ROW + 2;
+    }
+    layout->y += chart->n_bars > 0 ? ROW_GAP : 0;
+}
+
 // All columns of the sweep itself have the same conditions.
 static void draw_legend(struct layout *layout)
 {
     const struct settings_column *column = layout->chart->columns;
     struct drawing_legend legend;
-    drawing_legend_begin(&legend, 0, 12);
+    drawing_legend_begin(&legend, 0, layout->y + 12);
     for (uint32_t i = 0; !column->has_legend && i < column->n_lines; i++) {
         if (column->lines[i].name != NULL) {
             drawing_legend_add(layout->drawing, &legend, column->lines[i].series, NULL,
@@ -204,8 +238,14 @@ bool figure_settings(struct drawing *drawing, const struct settings_chart *chart
         n_own++;
     }
     layout.left = TICKS_WIDTH + (is_narrow(&layout) ? 0 : TITLES_WIDTH);
+    layout.y = settings_draw_title(&inner, chart) + ROW_GAP;
+    draw_bars(&layout);
     draw_legend(&layout);
     draw_group(&layout, chart->columns, n_own);
+    if (chart->idle != NULL) {
+        layout.y = settings_draw_sentences(&inner, "idle", layout.y - ROW_GAP, chart->idle);
+        layout.y += BAND_GAP;
+    }
     draw_group(&layout, chart->columns + n_own, chart->n_columns - n_own);
 
     struct results_text note = {0};
@@ -213,7 +253,8 @@ bool figure_settings(struct drawing *drawing, const struct settings_chart *chart
     results_text_bytes(&note, chart->caption.data, chart->caption.size);
     results_text_format(
         &note, "Grey lines change by at most 5%%.%s%s",
-        layout.has_interval ? " Bars: 95% CI of the paired difference from the current value." : "",
+        layout.has_interval ? " Whiskers: 95% CI of the paired difference from the current value."
+                             : "",
         layout.has_extreme ? " A triangle at the top is beyond the scale." : "");
     noted.note = results_text_string(&note);
     drawing_begin(&noted, layout.y - BAND_GAP / 2,

@@ -327,6 +327,73 @@ static void draw_labels(struct plot *plot)
     }
 }
 
+// --- the work that was still running -------------------------------------------------------------
+
+static double running_y(const struct plot *plot, uint32_t line, uint32_t place)
+{
+    const double running_ns = plot->column->lines[line].cells[place].running_ns;
+    return plot->row->cost == SETTINGS_LOST_WORK && running_ns > 0
+               ? settings_place_y(plot->row, plot->area, running_ns)
+               : (double)NAN;
+}
+
+// It reaches the edges, so that it stays visible where all lost work was still running.
+static void draw_running(const struct plot *plot, uint32_t line)
+{
+    const struct settings_line *own = &plot->column->lines[line];
+    double x[SETTINGS_VALUES_MAX + 2] = {plot->area.x};
+    double y[SETTINGS_VALUES_MAX + 2];
+    uint32_t n = 1;
+    for (uint32_t place = 0; place < plot->column->n_values; place++) {
+        x[n] = plot->x[place];
+        y[n] = running_y(plot, line, place);
+        n += isnan(y[n]) ? 0 : 1;
+    }
+    if (n == 1) {
+        return;
+    }
+    y[0] = y[1];
+    x[n] = plot->area.x + plot->area.width;
+    y[n] = y[n - 1];
+    const char *class = "plain line dashed running";
+    char buffer[DRAWING_CLASS_SIZE];
+    if (own->name != NULL) {
+        class = drawing_class(buffer, own->series, "line dashed running");
+    }
+    drawing_path(plot->drawing, class, x, y, n + 1);
+}
+
+// One label serves for all lines. It prefers the room below the lowest, which no curve can enter.
+static void label_running(const struct plot *plot)
+{
+    static const char label[] = "still running";
+    const struct label_box area = plot->area;
+    const double width = drawing_text_width(label);
+    const uint32_t n = plot->column->n_values;
+    for (uint32_t i = 0; i < 2 * n; i++) {
+        const uint32_t place = n - 1 - i % n;
+        double y = (double)NAN;
+        for (uint32_t line = 0; line < plot->column->n_lines; line++) {
+            y = fmax(y, running_y(plot, line, place));
+        }
+        const double x =
+            fmax(area.x + 2, fmin(plot->x[place] - width / 2, area.x + area.width - width));
+        // The larger gap clears the markers of a curve that lies on the dashed line. Above such a
+        // curve, the label would seem to name the curve.
+        const uint32_t n_steps = i < n ? 2 : 1;
+        for (uint32_t step = 0; !isnan(y) && step < n_steps; step++) {
+            const double gap = 1 + step * LARGE_MARKER_SIZE / 2;
+            const struct label_box box = {x, i < n ? y + gap : y - gap - LABEL_HEIGHT, width,
+                                          LABEL_HEIGHT};
+            if (is_free(plot, box) && !is_crossed(plot, box)) {
+                drawing_text(plot->drawing, "tick", x + width / 2, box.y + LABEL_HEIGHT - 2.5,
+                             DRAWING_MIDDLE, label);
+                return;
+            }
+        }
+    }
+}
+
 // --- the panel -----------------------------------------------------------------------------------
 
 bool settings_draw_panel(struct drawing *drawing, const struct settings_panel *panel)
@@ -345,6 +412,7 @@ bool settings_draw_panel(struct drawing *drawing, const struct settings_panel *p
     }
     draw_frame(&plot);
     for (uint32_t line = 0; line < column->n_lines; line++) {
+        draw_running(&plot, line);
         draw_line(&plot, line);
         has_interval = draw_interval(&plot, line) || has_interval;
     }
@@ -357,5 +425,6 @@ bool settings_draw_panel(struct drawing *drawing, const struct settings_panel *p
         }
     }
     draw_labels(&plot);
+    label_running(&plot);
     return has_interval;
 }

@@ -62,6 +62,11 @@ bool settings_draw_panel(struct drawing *drawing, const struct settings_panel *p
 
 // --- the words around a column (settings_words.c) ------------------------------------------------
 
+// Draws the chart's title and subtitle at the top. Returns their end.
+double settings_draw_title(struct drawing *drawing, const struct settings_chart *chart);
+// Draws lines of sentences across the chart, from `y`. Returns their end.
+double settings_draw_sentences(struct drawing *drawing, const char *class, double y,
+                               const char *lines);
 // Draws the name of a column, and its failure types, from the top of `area`. Returns their end.
 double settings_draw_heading(struct drawing *drawing, const struct settings_column *column,
                              struct label_box area);

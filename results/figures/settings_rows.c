@@ -126,6 +126,16 @@ static bool are_all_flat(const struct settings_column *columns, uint32_t n, enum
     return true;
 }
 
+bool settings_has_effect(const struct settings_column *column)
+{
+    for (enum settings_cost cost = 0; cost < SETTINGS_COSTS; cost++) {
+        if (!are_all_flat(column, 1, cost)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct settings_row settings_row_of(const struct settings_chart *chart,
                                     const struct settings_column *columns, uint32_t n,
                                     enum settings_cost cost)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The words above and below a column of the settings chart. They stay within its width, so that
+// The words of the settings chart. Those above and below a column stay within its width, so that
 // they cannot meet those of another column.
 #include <math.h>
 #include <string.h>
@@ -10,7 +10,11 @@
 #define HEADING_FACTOR 1.25 // bold 12 px against plain 11 px
 #define HEADING_ROWS_MAX 3u
 #define VALUE_ROWS_MAX 4u
-#define OBJECTION_ROWS_MAX 8u
+#define OBJECTION_ROWS_MAX 11u
+#define SENTENCE_ROWS_MAX 16u
+#define SENTENCE_FACTOR 1.05 // plain 12 px, in rows so long that wide letters average out
+#define TITLE_FACTOR 1.4     // bold 14 px
+#define TITLE_LEADING 4.0
 #define LEGEND_MARK 13.0
 
 struct paragraph {
@@ -19,6 +23,7 @@ struct paragraph {
     double x, y; // the anchor and the top of the next row
     double room; // as drawing_text_width measures it
     uint32_t n_rows_max;
+    double leading; // between rows, for larger letters
 };
 
 // The number of bytes of the whole characters that fit the room; at least one character.
@@ -61,12 +66,51 @@ static void draw_paragraph(struct drawing *drawing, struct paragraph *paragraph,
         results_text_clear(&row);
         results_text_bytes(&row, string, size);
         results_text_add(&row, is_cut ? ellipsis : "");
-        paragraph->y += SETTINGS_TEXT_ROW;
+        paragraph->y += SETTINGS_TEXT_ROW + paragraph->leading;
         drawing_text(drawing, paragraph->class, paragraph->x, paragraph->y - 3, paragraph->anchor,
                      results_text_string(&row));
         string += size + strspn(string + size, " ");
     }
     results_text_release(&row);
+}
+
+// Each line that is not empty becomes a paragraph. `lines` may be NULL.
+static void draw_paragraphs(struct drawing *drawing, struct paragraph *paragraph, const char *lines)
+{
+    struct results_text line = {0};
+    while (lines != NULL && *lines != '\0') {
+        const size_t size = strcspn(lines, "\n");
+        if (size > 0) {
+            results_text_clear(&line);
+            results_text_bytes(&line, lines, size);
+            paragraph->y += 3;
+            draw_paragraph(drawing, paragraph, results_text_string(&line));
+        }
+        lines += size + strspn(lines + size, "\n");
+    }
+    results_text_release(&line);
+}
+
+double settings_draw_sentences(struct drawing *drawing, const char *class, double y,
+                               const char *lines)
+{
+    struct paragraph paragraph = {.class = class,
+                                  .y = y,
+                                  .room = drawing->width / SENTENCE_FACTOR,
+                                  .n_rows_max = SENTENCE_ROWS_MAX,
+                                  .leading = 1};
+    draw_paragraphs(drawing, &paragraph, lines);
+    return paragraph.y;
+}
+
+double settings_draw_title(struct drawing *drawing, const struct settings_chart *chart)
+{
+    struct paragraph title = {.class = "strong result",
+                              .room = drawing->width / TITLE_FACTOR,
+                              .n_rows_max = SENTENCE_ROWS_MAX,
+                              .leading = TITLE_LEADING};
+    draw_paragraph(drawing, &title, chart->title);
+    return settings_draw_sentences(drawing, "subtitle", title.y + 1, chart->subtitle);
 }
 
 double settings_draw_heading(struct drawing *drawing, const struct settings_column *column,
@@ -120,7 +164,12 @@ static struct label_box draw_below(struct drawing *drawing, struct label_box are
             i++;
         }
         if (i == n) {
-            struct paragraph words = {"tick", DRAWING_MIDDLE, box.x + width / 2, box.y, width, 1};
+            struct paragraph words = {.class = "tick",
+                                      .anchor = DRAWING_MIDDLE,
+                                      .x = box.x + width / 2,
+                                      .y = box.y,
+                                      .room = width,
+                                      .n_rows_max = 1};
             draw_paragraph(drawing, &words, text);
             return box;
         }
@@ -196,12 +245,11 @@ static void name_range(const struct settings_column *column, uint32_t first, uin
     }
 }
 
-// Neighbours with the same objection share its paragraph.
-static void draw_objections(struct drawing *drawing, const struct settings_column *column,
-                            struct paragraph *paragraph)
+// Neighbours with the same objection share its sentence.
+void settings_list_objections(const struct settings_column *column, const char *separator,
+                              struct results_text *text)
 {
     struct results_text texts[SETTINGS_VALUES_MAX + 1] = {0};
-    struct results_text sentence = {0};
     for (uint32_t place = 0; place < column->n_values; place++) {
         describe_objection(column, place, &texts[place]);
     }
@@ -211,18 +259,15 @@ static void draw_objections(struct drawing *drawing, const struct settings_colum
             continue;
         }
         if (objection[0] != '\0') {
-            results_text_clear(&sentence);
-            name_range(column, first, place, &sentence);
-            results_text_format(&sentence, ": %s.", objection);
-            paragraph->y += 3;
-            draw_paragraph(drawing, paragraph, results_text_string(&sentence));
+            results_text_add(text, separator);
+            name_range(column, first, place, text);
+            results_text_format(text, ": %s.", objection);
         }
         first = place + 1;
     }
     for (uint32_t place = 0; place <= column->n_values; place++) {
         results_text_release(&texts[place]);
     }
-    results_text_release(&sentence);
 }
 
 double settings_draw_footing(struct drawing *drawing, const struct settings_column *column,
@@ -235,8 +280,12 @@ double settings_draw_footing(struct drawing *drawing, const struct settings_colu
                                   .y = top,
                                   .room = area.width - 8,
                                   .n_rows_max = OBJECTION_ROWS_MAX};
+    struct results_text objections = {0};
+    settings_list_objections(column, "\n", &objections);
     // The shade lies behind the words, whose height is known only once they are drawn.
-    draw_objections(&(struct drawing){.text = &words}, column, &paragraph);
+    draw_paragraphs(&(struct drawing){.text = &words}, &paragraph,
+                    results_text_string(&objections));
+    results_text_release(&objections);
     if (words.size > 0) {
         paragraph.y += 4;
         drawing_box(drawing, "shade", area.x, top, area.width, paragraph.y - top, NULL);

@@ -201,8 +201,11 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
     if (!sweep_tables_init(&overview->tables, study, &style)) {
         return SQLITE_NOMEM;
     }
-    code = settings_chart_init(&overview->chart, study);
-    return code == SQLITE_OK ? study_changes_init(&overview->changes, study, NULL, today) : code;
+    code = study_changes_init(&overview->changes, study, NULL, today);
+    if (code != SQLITE_OK) {
+        return code;
+    }
+    return settings_chart_init(&overview->chart, study, &overview->changes);
 }
 
 void overview_release(struct overview *overview)

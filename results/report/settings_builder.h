@@ -30,6 +30,16 @@ const struct survey_point *settings_center(const struct study *study, uint32_t c
 
 // Adds to the column of a timeout a line for each failure type under which a test found harm.
 void settings_add_harm(struct settings_builder *builder, struct settings_column *column);
+// Makes each objection of a complete column say so if it names a failure type without a line.
+void settings_qualify_objections(struct settings_builder *builder, struct settings_column *column);
+
+// --- settings_result.c ---------------------------------------------------------------------------
+
+// Writes the title and the subtitle, and chooses the bars.
+void settings_state_result(struct settings_builder *builder,
+                           const struct tradeoff_changes *changes);
+// Replaces the columns without any effect by sentences. If all are so, the first one stays.
+void settings_replace_idle_columns(struct settings_builder *builder);
 
 // --- settings_caption.c --------------------------------------------------------------------------
 

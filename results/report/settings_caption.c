@@ -201,6 +201,17 @@ static void describe_start(const struct settings_builder *b, struct results_text
     results_text_release(&values);
 }
 
+// A crowded panel has no room for the label of this line.
+static void describe_running(const struct settings_column *column, struct results_text *text)
+{
+    for (uint32_t i = 0; i < column->n_lines * column->n_values; i++) {
+        if (column->lines[i / column->n_values].cells[i % column->n_values].running_ns > 0) {
+            results_text_add(text, "Lost work below the dashed line was still running. ");
+            return;
+        }
+    }
+}
+
 void settings_write_caption(const struct settings_builder *builder)
 {
     struct results_text *text = &builder->chart->caption;
@@ -208,5 +219,6 @@ void settings_write_caption(const struct settings_builder *builder)
     describe_centers(builder, text);
     describe_exceptions(builder, text);
     describe_start(builder, text);
+    describe_running(builder->chart->columns, text);
     results_text_bytes(text, builder->omissions.data, builder->omissions.size);
 }

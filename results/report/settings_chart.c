@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/tables.h"
 #include "results/report/settings_builder.h"
 #include "util/allocate.h"
@@ -129,7 +130,10 @@ static void fill_line(struct settings_builder *b, const struct source *source, u
         } else if (point->reason != NULL) {
             results_text_add(&objection, point->reason);
         }
-        line->cells[place] = (struct settings_cell){point, settings_keep(b, &objection)};
+        // The failure types of a timeout cross each other, and leave no room for more lines.
+        const double running_ns = column->is_sensitivity ? 0 : loss_group_ns(point, LOSS_RUNNING);
+        line->cells[place] =
+            (struct settings_cell){point, settings_keep(b, &objection), running_ns};
     }
 }
 
@@ -216,6 +220,7 @@ static bool add_column(struct settings_builder *b, const struct source *source)
     } else {
         settings_add_harm(b, column);
     }
+    settings_qualify_objections(b, column);
     b->chart->n_columns++;
     return true;
 }
@@ -384,7 +389,8 @@ static void add_sensitivity(struct settings_builder *b, const struct survey *sur
 
 // --- the chart -----------------------------------------------------------------------------------
 
-int settings_chart_init(struct settings_chart *chart, const struct study *study)
+int settings_chart_init(struct settings_chart *chart, const struct study *study,
+                        const struct tradeoff_changes *changes)
 {
     const struct survey *survey = study->survey;
     struct settings_builder b = {.chart = chart, .study = study};
@@ -403,7 +409,12 @@ int settings_chart_init(struct settings_chart *chart, const struct study *study)
             add_sensitivity(&b, &survey->sensitivities[i]);
         }
     }
+    // A user who has chosen the settings gets a column for each.
+    if (survey->is_stepwise) {
+        settings_replace_idle_columns(&b);
+    }
     if (chart->n_columns > 0) {
+        settings_state_result(&b, changes);
         settings_write_caption(&b);
     }
     results_text_release(&b.omissions);

@@ -72,7 +72,7 @@ static struct settings_cell make_cell(struct settings_builder *b, struct setting
         point->all[metrics[i]] =
             (struct survey_estimate){.n = outcomes.runs, .mean = means[metrics[i]]};
     }
-    return (struct settings_cell){point, like.objection};
+    return (struct settings_cell){.point = point, .objection = like.objection};
 }
 
 static void add_test(struct settings_builder *b, struct settings_column *column,
@@ -110,6 +110,57 @@ void settings_add_harm(struct settings_builder *builder, struct settings_column 
         const uint32_t place = find_tested(survey, column, test);
         if (place != SURVEY_NONE && place != first->current) {
             add_test(builder, column, test, place);
+        }
+    }
+}
+
+// --- failures without a line ---------------------------------------------------------------------
+
+// The scenario's own faults may be of any type.
+static bool may_show(const struct settings_builder *b, const struct settings_column *column,
+                     enum scenario_failure_type type)
+{
+    const char *label = scenario_failure_info(type)->label;
+    for (uint32_t i = 0; i < column->n_lines; i++) {
+        const char *name = column->lines[i].name;
+        if (column->has_legend && name != NULL) {
+            if (strncmp(name, label, strlen(label)) == 0) {
+                return true;
+            }
+            continue;
+        }
+        const uint32_t condition = column->has_legend ? b->study->shown : b->conditions[i];
+        const enum scenario_failure_type own = b->study->tradeoffs[condition].setup.failure;
+        if (own == type || own >= SCENARIO_FAILURE_SCENARIO) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The database has the reason against a value only as text.
+static bool names_other_failure(const struct settings_builder *b,
+                                const struct settings_column *column, const char *objection)
+{
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_SCENARIO; type++) {
+        if (type != SCENARIO_FAILURE_NONE && !may_show(b, column, type) &&
+            strstr(objection, scenario_failure_info(type)->phrase) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void settings_qualify_objections(struct settings_builder *builder, struct settings_column *column)
+{
+    for (uint32_t i = 0; i < column->n_lines * column->n_values; i++) {
+        struct settings_cell *cell =
+            &column->lines[i / column->n_values].cells[i % column->n_values];
+        if (cell->objection != NULL && names_other_failure(builder, column, cell->objection)) {
+            struct results_text text = {0};
+            results_text_format(&text, "%s. These runs do not include that failure",
+                                cell->objection);
+            cell->objection = settings_keep(builder, &text);
         }
     }
 }

@@ -10,6 +10,7 @@ import lzma
 import pathlib
 import random
 import re
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -77,6 +78,10 @@ class Settings(unittest.TestCase):
         cls.grid = cls.sweep('grid', {'min-pause': ['0 s', '10 s', '3 min'],
                                       'flush-interval': ['100 ms', '1 s'],
                                       'recovery-timeout': ['1 s', '30 s']}, 20)
+        unfixed = JOB.replace('  taskmanager.registration.timeout: 1 d\n', '')
+        (cls.folder / 's3.yaml').write_text(unfixed.replace('hdfs:///ha', 's3://bucket/ha'))
+        cls.call('sweep', 's3.yaml', '--runs', '6', '--db', 's3.db', '--exit-zero')
+        cls.s3 = cls.folder / 's3.db'
 
     @classmethod
     def call(cls, *arguments):
@@ -147,11 +152,64 @@ class Settings(unittest.TestCase):
         self.call('sweep', 'job.yaml', '--runs', '4', '--db', 'default.db')
         path = self.folder / 'default.db'
         points = self.assert_points_are_in_sql(path)
-        timeouts = sql(path, 'SELECT point.id FROM point JOIN sweep ON sweep.id = sweep_id'
-                             " WHERE point.label LIKE '%failure=%'")
+        timeouts = sql(path, "SELECT id, label FROM point WHERE label LIKE '%failure=%'")
         self.assertGreater(len(timeouts), 8)
-        self.assertLessEqual({row[0] for row in timeouts}, points)
+        idle = ' '.join(words(self.chart(path), 'idle'))
+        for point, label in timeouts:
+            self.assertNotEqual(point in points, label.partition('=')[0] in idle, label)
         self.assertIn('JobManager crash', words(self.chart(path), 'key'))
+
+    def test_the_title_is_the_answer_with_its_gain(self):
+        svg = self.chart(self.grid)
+        self.assertEqual(words(svg, 'result'), self.call('recommend', self.grid).splitlines()[:1])
+        self.assertRegex(' '.join(words(svg, 'subtitle')), r'\d+% less lost work')
+        self.assertEqual(elements(svg, 'bar'), [], 'there are no fixes')
+
+    def test_bars_show_the_gain_of_the_fixes(self):
+        row = re.search(r'Lost work \(\S+\) +(\S+) +(\S+)', self.call('recommend', self.s3))
+        totals = [label.split()[0] for label in words(self.chart(self.s3), 'total')]
+        self.assertEqual((totals[0], totals[-1]), row.groups())
+
+    def test_a_flat_result_has_its_reason_and_a_way_out(self):
+        self.assertRegex(' '.join(words(self.chart(self.s3), 'subtitle')), 'on S3.*HDFS')
+
+    def test_a_dashed_line_shows_the_running_work(self):
+        svg = self.chart(self.grid)
+        self.assertIn('still running', words(svg, 'tick'))
+        running = re.search(r'still running +(\S+)', self.call('recommend', self.grid))[1]
+        zero = min(float(tick.get('y')) - 4 for tick in elements(svg, 'scale') if tick.text == '0')
+        marker = next(m for m in markers(svg) if m.row == 'Lost work')
+        expected = zero - (zero - marker.y) * float(running) / float(marker.value)
+        lines = elements(svg, 'running', 'dashed')
+        self.assertEqual(len(lines), 3)
+        for line in lines:
+            y = re.findall(r'[\d.]+', line.get('d') or line.get('points'))[-1]
+            self.assertAlmostEqual(float(y), expected, delta=1)
+
+    def test_a_setting_without_an_effect_takes_a_sentence(self):
+        svg = self.chart(self.s3)
+        self.assertNotIn('flush-interval', words(svg, 'heading'))
+        self.assertRegex(' '.join(words(svg, 'idle')), 'flush-interval changes no cost.* Not ')
+        self.assertIn('flush-interval', words(self.chart(self.grid), 'heading'))
+
+    def test_one_column_stays_if_no_setting_has_an_effect(self):
+        path = shutil.copy(self.s3, self.folder / 'idle.db')
+        sql(path, "UPDATE run SET state = 'FINISHED', job_lost_work_ns = 1000000000,"
+                  ' job_delay_ns = 0, io_faultless_event_store_bytes = 1,'
+                  ' io_faultless_server_requests = 1')
+        self.assertEqual(len(words(self.chart(path), 'heading')), 1)
+
+    def test_an_objection_says_if_its_failure_is_not_drawn(self):
+        path = self.sweep('unseen', {
+            'high-availability.zookeeper.client.session-timeout': ['20 s', '1 min'],
+            'cluster.workers': ['2', '3']}, 20, 'standby.yaml')
+        self.assertRegex(' '.join(words(self.chart(path), 'objection')),
+                         'JobManager pause.*These runs do not include that failure')
+
+    def test_the_causes_of_lost_work_are_indented(self):
+        self.assertRegex(self.call('report', self.grid, '-o', '-'),
+                         '<tr class="part"><th[^>]*>still running<')
+        self.assertIn('| &emsp;still running |', self.call('report', self.grid, '--format', 'md'))
 
     def test_the_sweeps_of_earlier_releases_are_drawn(self):
         path = self.folder / 'stored.db'

@@ -83,9 +83,12 @@ class OneAnswer(Case):
         self.assertEqual(bool(re.search(r'  Recommended  ', screen)), 'change' in statuses, screen)
         for figure in 'settings', 'pareto', 'requests', 'axis', 'heat':
             chart = self.user.run('report', database, '--figure', figure, codes=(0, 2)).stdout
-            words = ' '.join(re.findall(r'<text[^>]*>(.*?)</text>', chart)).lower()
+            texts = re.findall(r'<text([^>]*)>(.*?)</text>', chart)
+            title = ''.join(text for tag, text in texts if 'result' in tag)
+            words = ' '.join(text for tag, text in texts if 'result' not in tag).lower()
             advises = bool(re.search(r'recommended|\bkeep\b(?! the)', words))
             if figure == 'settings':
+                self.assertEqual(title.replace(' ', ''), headline(screen).replace(' ', ''))
                 self.assertEqual(advises, is_advised or 'change' in statuses, words)
                 self.assertEqual('untested' in words, 'untested' in statuses, words)
             elif figure == 'pareto' and chart and len(result['conditions']) == 1:
