@@ -109,7 +109,7 @@ class Conditions(unittest.TestCase):
         self.assertRegex(notes(svg), r'^Condition: size=240\.')
         self.assertIn('The rings are those of size=240.', notes(self.figure(path, 'pareto')))
         svg = self.call('report', path, '--figure', 'curve')
-        self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Recommended'))
+        self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Best, untested'))
         self.assertIn('<figcaption><strong>Condition: size=240.</strong> Each', self.page(path))
         heat = self.call('report', path, '--figure', 'heat')
         self.assertEqual(heat.count('class="best"'), 3 + 1, 'one for each size, and the legend')
@@ -120,7 +120,7 @@ class Conditions(unittest.TestCase):
         markdown = re.findall(r'(?m)^\| \d \| min-pause.*',
                               self.call('report', path, '--format', 'md'))
         for table in rows, markdown:
-            self.assertEqual(['Recommended' in row for row in table], [True, False, False] * 3)
+            self.assertEqual(['Best, untested' in row for row in table], [True, False, False] * 3)
             self.assertEqual(['Current' in row for row in table], [False, False, True] * 3)
             self.assertTrue(all('front' in row for row in table))
         self.assertEqual(len(self.query(path, 'pareto')), 9)
