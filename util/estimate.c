@@ -29,7 +29,7 @@ struct util_unit util_slot_time_unit(double largest_ns)
 static int decimals_for(double value, double least)
 {
     int decimals = 0;
-    while (decimals < DECIMALS_MAX && value + 0.5 * (least < 10 ? 0.1 : 1) < least) {
+    while (decimals < DECIMALS_MAX && value + 0.5 * (least < 100 ? 0.1 : 1) < least) {
         value *= 10;
         decimals++;
     }
@@ -53,6 +53,9 @@ struct util_estimate util_estimate(const struct results_style *style, struct uti
     int decimals = decimals_for(fabs(mean) / unit.size, 100);
     if (isfinite(margin) && margin > 0) {
         int supported = decimals_for(margin / unit.size, 1);
+        // A wide margin must not round different means to the same digit, or to 0.
+        int two_digits = fabs(mean) > 0 ? decimals_for(fabs(mean) / unit.size, 10) : 0;
+        supported = supported < two_digits ? two_digits : supported;
         decimals = supported < decimals ? supported : decimals;
         (void)snprintf(error, sizeof(error), "%.*f", decimals, margin / unit.size);
     }

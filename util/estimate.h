@@ -23,9 +23,9 @@ struct util_estimate {
 };
 
 // Formats a mean and half the width of its confidence interval, both divided by unit.size. The
-// margin has one significant digit, and the mean ends at the same place or after three digits. A
-// margin that is smaller than that, or NAN, is omitted. A mean of NAN gives "-". `style` is
-// used only for a margin.
+// mean ends at the margin's first significant digit, but has two or three such digits, and at most
+// three decimals. The margin ends at the same place; a smaller one, or NAN, is omitted. A mean of
+// NAN gives "-". `style` is used only for a margin.
 struct util_estimate util_estimate(const struct results_style *style, struct util_unit unit,
                                    double mean, double margin);
 // The same, followed by the name of the unit: "17 ± 5 min".

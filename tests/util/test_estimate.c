@@ -7,7 +7,7 @@
 
 static const struct results_style ascii = {.utf8 = false};
 
-static void prints_only_the_digits_that_the_margin_supports(void **state)
+static void prints_two_digits_or_those_that_the_margin_supports(void **state)
 {
     static const struct {
         double mean, margin;
@@ -16,10 +16,16 @@ static void prints_only_the_digits_that_the_margin_supports(void **state)
                  {17.07, 0.46, "17.1 +/- 0.5"},
                  {17.07, 0.96, "17 +/- 1"},
                  {17.07, 0.004, "17.1"},
-                 {0.0804, 0.012, "0.08 +/- 0.01"},
+                 {0.0804, 0.012, "0.080 +/- 0.012"},
                  {-3.21, 0.5, "-3.2 +/- 0.5"},
                  {1234.5, 56.7, "1234 +/- 57"},
-                 {-0.2, 3, "0 +/- 3"},
+                 {-0.2, 3, "-0.20 +/- 3.00"},
+                 {0.353, 4.2, "0.35 +/- 4.20"},
+                 {0.377, 4.2, "0.38 +/- 4.20"},
+                 {4.4, 1.2, "4.4 +/- 1.2"},
+                 {9.7, 2, "9.7 +/- 2.0"},
+                 {9.97, 2, "10 +/- 2"},
+                 {0, 3, "0 +/- 3"},
                  {0, 0, "0"},
                  {4.567, (double)NAN, "4.57"},
                  {99.97, 0, "100"},
@@ -45,7 +51,7 @@ static void names_the_unit(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(prints_only_the_digits_that_the_margin_supports),
+    cmocka_unit_test(prints_two_digits_or_those_that_the_margin_supports),
     cmocka_unit_test(names_the_unit),
 };
 
