@@ -193,7 +193,9 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
                       struct results_page *page)
 {
     const struct hazard_option *previous = NULL;
-    for (uint32_t i = 0; i < finding->fix.n_options; i++) {
+    // The options of a manual fix break another rule, so lint names the remedy in their place.
+    const uint32_t n_options = finding->hazard->is_manual ? 0 : finding->fix.n_options;
+    for (uint32_t i = 0; i < n_options; i++) {
         const struct hazard_option *option = &finding->fix.options[i];
         char line[HAZARD_TEXT_SIZE];
         uint32_t replaces = hazard_option_text(option, line);
@@ -220,7 +222,7 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
         results_text_format(page->text, "    %s\n", line);
         previous = replaces == 0 ? option : NULL;
     }
-    if (finding->fix.n_options == 0) {
+    if (n_options == 0) {
         results_page_wrap(page, "", 2, RESULTS_PLAIN,
                           finding->remedy != NULL ? finding->remedy : finding->hazard->remedy);
     } else if (finding->fix.cost[0] != '\0') {
