@@ -139,15 +139,57 @@ static int lint_file(const struct cli_arguments *arguments, struct cli_lint_file
     return code;
 }
 
-static int lint_sweep(struct cli_lint_files *files, const char *path)
+// Prints the findings of the scenario in the condition of `point`, and returns whether they fail
+// --strict. The values of settings are not applied, because a sweep tries bad ones on purpose.
+static bool lint_condition(struct cli_lint_files *files, const struct scenario_sweep *sweep,
+                           const struct scenario_point *point)
 {
+    const struct scenario_condition *condition = &sweep->conditions[point->condition];
+    const struct scenario_overrides overrides = {.sets = condition->sets,
+                                                 .n_sets = condition->n_sets};
+    struct scenario scenario;
+    uint32_t n_issues = 0;
+    bool fails_strict = false;
+
+    // The sweep is valid even if its scenario is so only with the values of a point.
+    if (scenario_or_exit(scenario_load(&scenario, point->scenario, &overrides)) == SCENARIO_OK) {
+        print_hazards(files, &scenario, &n_issues, &fails_strict);
+    }
+    scenario_release(&scenario);
+    return fails_strict;
+}
+
+// Returns whether any condition fails --strict.
+static bool lint_conditions(struct cli_lint_files *files, const struct scenario_sweep *sweep)
+{
+    uint32_t next = 0; // conditions are numbered in the order of their first points
+    bool fails_strict = false;
+
+    for (uint32_t i = 0; i < sweep->n_points && next < sweep->n_conditions; i++) {
+        if (sweep->points[i].condition == next) {
+            fails_strict = lint_condition(files, sweep, &sweep->points[i]) || fails_strict;
+            next++;
+        }
+    }
+    return fails_strict;
+}
+
+static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_files *files,
+                      const char *path)
+{
+    bool is_strict = cli_arguments_value(arguments, "strict") != NULL;
     struct scenario_sweep sweep;
     int error = scenario_or_exit(scenario_sweep_load(&sweep, path));
 
     print_errors(files, sweep.errors, sweep.n_errors, sweep.errors_cut);
     cli_lint_complain(files, sweep.warnings, sweep.n_warnings, "warning");
+    int code = error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+
+    if (code == CLI_DONE && lint_conditions(files, &sweep) && is_strict) {
+        code = CLI_FAILED;
+    }
     scenario_sweep_release(&sweep);
-    return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+    return code;
 }
 
 // A base may be incomplete, so an invalid one is checked through a scenario that extends it.
@@ -182,7 +224,7 @@ static int lint_others(const struct cli_arguments *arguments, struct cli_lint_fi
             continue;
         }
         if (file->type == CLI_LINT_SWEEP) {
-            code = cli_worse(code, lint_sweep(files, file->path));
+            code = cli_worse(code, lint_sweep(arguments, files, file->path));
         } else if (!quiet && file->is_named) {
             bool is_alone = count == 1 && !files->has_folder;
 
