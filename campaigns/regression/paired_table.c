@@ -11,9 +11,14 @@
 #include "util/table.h"
 
 #define CELL_SIZE 96u
+#define WIDTH_MAX 74u // 80 columns, less the indentation of a scenario's details
+
+// The columns of a table of failure types, as a bit set.
+enum columns { COLUMNS_OUTCOMES = 1, COLUMNS_MEANS = 2, COLUMNS_ALL = 3 };
 
 struct table {
     bool is_markdown;
+    bool has_short_labels;
     const char *alignment;
     uint32_t n_cells;
     struct util_table plain;
@@ -55,6 +60,13 @@ static void add_label(struct table *table, const char *label)
     add_cell(table, label, CAMPAIGN_RATING_TOLERATED);
 }
 
+static void add_rating(struct table *table, enum campaign_rating rating)
+{
+    bool is_shortened = table->has_short_labels && rating == CAMPAIGN_RATING_PRICE;
+
+    add_cell(table, is_shortened ? "offset" : campaign_rating_label(rating), rating);
+}
+
 static void end_table(struct table *table)
 {
     if (table->is_markdown) {
@@ -62,6 +74,21 @@ static void end_table(struct table *table)
     } else {
         util_table_finish(&table->plain, 0, table->text);
     }
+}
+
+// Removes the table that begins at `start` if a terminal would wrap it. Its cells are ASCII.
+static bool discard_if_wide(struct table *table, size_t start)
+{
+    size_t width = 0;
+
+    for (size_t i = start; !table->is_markdown && i < table->text->size; i++) {
+        width = table->text->data[i] == '\n' ? 0 : width + 1;
+        if (width > WIDTH_MAX) {
+            table->text->size = start;
+            return true;
+        }
+    }
+    return false;
 }
 
 // --- one row per failure type --------------------------------------------------------------------
@@ -116,12 +143,9 @@ static bool has_column(const struct campaign_paired *paired, enum model_outcome 
     return runs > 0 || outcome == MODEL_OUTCOME_FAILED;
 }
 
-static void add_type(struct table *table, const struct campaign_paired *paired,
-                     const struct campaign_paired_type *type)
+static void add_outcomes(struct table *table, const struct campaign_paired *paired,
+                         const struct campaign_paired_type *type)
 {
-    enum campaign_rating rating = CAMPAIGN_RATING_TOLERATED;
-
-    add_label(table, scenario_failure_info(type->type)->label);
     for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
         uint32_t before = campaign_paired_count(type, k, false);
         uint32_t after = campaign_paired_count(type, k, true);
@@ -132,12 +156,19 @@ static void add_type(struct table *table, const struct campaign_paired *paired,
                                       : CAMPAIGN_RATING_TOLERATED);
         }
     }
+}
+
+static void add_means_and_rating(struct table *table, const struct campaign_paired *paired,
+                                 const struct campaign_paired_type *type)
+{
+    enum campaign_rating rating = CAMPAIGN_RATING_TOLERATED;
+
     add_mean(table, paired, type, SCENARIO_MEASURE_DELAY, 60 * NS_PER_S);
     add_mean(table, paired, type, SCENARIO_MEASURE_LOST_WORK, NS_PER_HOUR);
     for (uint32_t k = 0; k <= SCENARIO_MEASURE_LOST_WORK; k++) {
         rating = type->ratings[k] > rating ? type->ratings[k] : rating;
     }
-    add_cell(table, campaign_rating_label(rating), rating);
+    add_rating(table, rating);
 }
 
 // Without a failure, only the scenario's other faults can fail or delay a job.
@@ -150,30 +181,60 @@ static bool has_row(const struct campaign_paired_type *type)
            lost->baseline_mean > 0 || type->comparison.bad.before + type->comparison.bad.after > 0;
 }
 
-static void put_failures(struct table *table, const struct campaign_paired *paired)
+static void add_type(struct table *table, const struct campaign_paired *paired,
+                     const struct campaign_paired_type *type, enum columns columns)
+{
+    add_label(table, scenario_failure_info(type->type)->label);
+    if (columns & COLUMNS_OUTCOMES) {
+        add_outcomes(table, paired, type);
+    }
+    if (columns & COLUMNS_MEANS) {
+        add_means_and_rating(table, paired, type);
+    }
+}
+
+static bool has_bad_runs(const struct campaign_paired *paired)
+{
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        const struct results_shift *bad = &paired->types[i].comparison.bad;
+
+        if (bad->before + bad->after > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void put_failures(struct table *table, const struct campaign_paired *paired,
+                         enum columns columns)
 {
     static const char *const labels[MODEL_OUTCOME_COUNT] = {[MODEL_OUTCOME_FAILED] = "Failed",
                                                             [MODEL_OUTCOME_HUNG] = "Hung",
                                                             [MODEL_OUTCOME_WRONG_OUTPUT] =
                                                                 "Wrong output"};
-    static const char *const alignments[] = {"lrrrl", "lrrrrl", "lrrrrrl"};
+    static const char *const alignments[][3] = {[COLUMNS_OUTCOMES] = {"lr", "lrr", "lrrr"},
+                                                [COLUMNS_MEANS] = {"lrrl", "lrrl", "lrrl"},
+                                                [COLUMNS_ALL] = {"lrrrl", "lrrrrl", "lrrrrrl"}};
     char title[CELL_SIZE];
 
-    begin_table(table, alignments[has_column(paired, MODEL_OUTCOME_HUNG) +
-                                  has_column(paired, MODEL_OUTCOME_WRONG_OUTPUT)]);
-    (void)snprintf(title, sizeof(title), "%" PRIu32 " runs each", paired->n_pairs);
+    begin_table(table, alignments[columns][has_column(paired, MODEL_OUTCOME_HUNG) +
+                                           has_column(paired, MODEL_OUTCOME_WRONG_OUTPUT)]);
+    (void)snprintf(title, sizeof(title), "%" PRIu32 " runs each%s", paired->n_pairs,
+                   table->has_short_labels ? ", means" : "");
     add_label(table, title);
     for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
-        if (has_column(paired, k)) {
+        if ((columns & COLUMNS_OUTCOMES) && has_column(paired, k)) {
             add_label(table, labels[k]);
         }
     }
-    add_label(table, "Mean delay (min)");
-    add_label(table, "Mean lost slot-h");
-    add_label(table, "Rating");
+    if (columns & COLUMNS_MEANS) {
+        add_label(table, table->has_short_labels ? "Delay (min)" : "Mean delay (min)");
+        add_label(table, table->has_short_labels ? "Lost slot-h" : "Mean lost slot-h");
+        add_label(table, "Rating");
+    }
     for (uint32_t i = 0; i < paired->n_types; i++) {
         if (has_row(&paired->types[i])) {
-            add_type(table, paired, &paired->types[i]);
+            add_type(table, paired, &paired->types[i], columns);
         }
     }
     end_table(table);
@@ -195,15 +256,16 @@ static void add_cost(struct table *table, const struct campaign_paired_type *typ
     add_label(table, results_cost_format(
                          value, cost, campaign_paired_round(change->baseline_mean + change->mean)));
     add_label(table, has_change ? results_change_range(change->percent).text : "");
-    add_cell(table, campaign_rating_label(type->ratings[measure]), type->ratings[measure]);
+    add_rating(table, type->ratings[measure]);
 }
 
 static void put_costs(struct table *table, const struct campaign_paired_type *type)
 {
     bool has_failure = type->type != SCENARIO_FAILURE_NONE;
+    const char *faultless = table->has_short_labels ? "Mean, no failure" : "Mean without a failure";
 
     begin_table(table, "lrrrl");
-    add_label(table, has_failure ? "Mean with a crash" : "Mean without a failure");
+    add_label(table, has_failure ? "Mean with a crash" : faultless);
     add_label(table, "Baseline");
     add_label(table, "Now");
     add_label(table, "Change (95% CI)");
@@ -221,12 +283,30 @@ void campaign_paired_tables(const struct campaign_paired *paired, bool is_markdo
 {
     const struct campaign_paired_type *usual = &paired->types[paired->io_type];
     struct table table = {.is_markdown = is_markdown, .text = text};
+    size_t start = text->size;
 
     if (paired->n_changed == 0) {
         return;
     }
-    put_failures(&table, paired);
+    put_failures(&table, paired, COLUMNS_ALL);
+    // Short labels come first, because a second table can push the verdict off the screen.
+    if (discard_if_wide(&table, start)) {
+        table.has_short_labels = true;
+        put_failures(&table, paired, COLUMNS_ALL);
+        table.has_short_labels = false;
+    }
+    if (discard_if_wide(&table, start)) {
+        if (has_bad_runs(paired)) {
+            put_failures(&table, paired, COLUMNS_OUTCOMES);
+        }
+        put_failures(&table, paired, COLUMNS_MEANS);
+    }
+    start = text->size;
     if (is_markdown || usual->n_changed > 0) {
+        put_costs(&table, usual);
+    }
+    if (discard_if_wide(&table, start)) {
+        table.has_short_labels = true;
         put_costs(&table, usual);
     }
 }

@@ -142,7 +142,7 @@ class Statistical(unittest.TestCase):
         self.assertEqual(self.check(DEFAULTS, 0, '--strict'), '1 passed, 0 failed\n')
         said = self.check({**FIXED, PAUSE: '0 s'}, 0)
         self.assertRegex(said, r'failed runs fell from \d+ to 0 of 40')
-        self.assertRegex(said, r'Event log written .* offset by gains')
+        self.assertRegex(said, r'Event log written .* offset')
         self.assertNotIn('price', said + self.recoup('check', 'ci', '--format', 'md'))
         self.assertEqual(self.compare({**FIXED, PAUSE: '0 s'}, 0)['io_event_store_bytes']['rating'],
                          'price')
@@ -158,7 +158,7 @@ class Statistical(unittest.TestCase):
 
     def test_tuning_and_enabling_recovery_pass(self):
         self.bless({**FIXED, ENABLED: 'false'})
-        self.assertRegex(self.check(FIXED, 0), r'Event log written .* offset by gains')
+        self.assertRegex(self.check(FIXED, 0), r'Event log written .* offset')
         self.bless(FIXED, 80)
         self.assertRegex(self.check({**FIXED, PAUSE: '30 s'}, 0), r'JobManager crash .* better')
 
