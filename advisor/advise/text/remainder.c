@@ -7,9 +7,11 @@
 
 #include "advisor/advise/text/text.h"
 #include "advisor/advise/timeouts.h"
+#include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
 #include "flink/hazards/verdict.h"
 #include "results/run/assumptions.h"
+#include "results/statistics/claim.h"
 #include "util/names.h"
 #include "util/shown.h"
 #include "util/units.h"
@@ -236,6 +238,42 @@ static void print_best_alternative(const struct advice *advice, struct results_p
     }
 }
 
+static const char *value_in(const struct hazard_fix *fix, const char *key)
+{
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        if (strcmp(fix->options[i].key, key) == 0) {
+            return fix->options[i].value;
+        }
+    }
+    return NULL;
+}
+
+// On an object store, no setting saves the finished work of a running stage. HDFS is therefore
+// named even if another alternative ranks higher.
+static void print_hdfs(const struct advice *advice, struct results_page *page)
+{
+    const enum results_cost lost = RESULTS_COST_LOST_WORK;
+    const struct advice_alternative *shown =
+        advice->n_remedies == 0 ? shown_alternative(advice, page) : NULL;
+    for (uint32_t i = 0; i < advice->n_alternatives && !page->style.verbose; i++) {
+        const struct advice_alternative *one = &advice->alternatives[i];
+        if (one == shown || value_in(&one->fix, KEY_STORAGE_DIR) == NULL ||
+            claim_of_cost(&one->change.costs[lost]).state != CLAIM_BETTER) {
+            continue;
+        }
+        const char *pause = value_in(&one->fix, KEY_MIN_PAUSE);
+        struct results_text text = {0};
+        results_text_add(&text, "With the event log on HDFS");
+        if (pause != NULL) {
+            results_text_format(&text, " and a snapshot pause of %s", pause);
+        }
+        results_text_format(&text, ", a crash loses %s instead of %s.",
+                            results_mean(&page->style, lost, &one->summary.costs[lost]).text,
+                            results_mean(&page->style, lost, &one->before.costs[lost]).text);
+        print_line(page, "Storage", RESULTS_PLAIN, &text);
+    }
+}
+
 static void describe_kept_faults(const struct scenario *scenario, struct results_text *text)
 {
     uint32_t n_kept = scenario_count_kept_faults(scenario);
@@ -346,6 +384,7 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
             print_largest_delay(advice, is_brief, page);
             print_best_alternative(advice, page);
         }
+        print_hdfs(advice, page);
         print_tuning(advice, page);
         print_assumptions(advice, page);
     }
