@@ -44,6 +44,7 @@ recoup_test(cli.lint_files IN quick sanitized
 # Statistical baselines, from the import of a job to a failed check.
 recoup_test(cli.statistical IN release MERGE COST 30
     PYTHON test_statistical.py ${recoup} ${PROJECT_SOURCE_DIR})
+recoup_test(cli.findings IN release COST 10 PYTHON test_findings.py ${recoup})
 recoup_test(cli.omissions IN quick sanitized PYTHON test_omissions.py ${recoup})
 recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
 recoup_test(cli.own_faults IN release COST 40 PYTHON test_own_faults.py ${recoup})
