@@ -4,12 +4,15 @@ name: orders
 profile: flink-1.20
 job:
   stages:
-    - {name: read, parallelism: 160, duration: {lognormal: {median: 20 s, sigma: 0.3}},
+    # The files of both sources differ in size, so their readers finish at different times.
+    - {name: customers, parallelism: 32, duration: {lognormal: {median: 30 s, sigma: 1}},
+       source: {connector: filesystem, splits: 500, split-state: 300 b, assignment: pull}}
+    - {name: orders, parallelism: 32, duration: {lognormal: {median: 2 min, sigma: 1}},
        source: {connector: filesystem, splits: 2000, split-state: 300 b, assignment: pull}}
-    - {name: join, parallelism: 160, duration: {lognormal: {median: 20 s, sigma: 0.3}},
-       inputs: [{from: read}]}
+    - {name: join, parallelism: 160, duration: {lognormal: {median: 1 min, sigma: 0.3}},
+       inputs: [{from: orders}, {from: customers}]}
 master: {standby: true}                                                       # two JobManagers
-cluster: {workers: 8, slots: 2, reconnect: {uniform: {from: 1 s, to: 8 s}}}   # TaskManagers
+cluster: {workers: 8, slots: 4, reconnect: {uniform: {from: 1 s, to: 8 s}}}   # TaskManagers
 storage: {profile: hdfs, flush: {lognormal: {median: 20 ms, sigma: 0.5}}}     # of the event log
 faults:
   - {name: hdfs-error, every: {exponential: {mean: 1 min}}, fail: ETIMEDOUT, for: 2 s}

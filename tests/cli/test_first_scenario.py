@@ -154,6 +154,7 @@ class FirstScenario(unittest.TestCase):
 
         self.assertEqual((mean('is_current'), mean('failed')), (1, 0))
         self.assertLess(mean('lost_slot_hours', pause=10), mean('lost_slot_hours') * 0.75)
+        self.assertGreater(mean('faultless_bytes', pause=10), mean('faultless_bytes') * 1.3)
         self.assertGreater(mean('faultless_requests', flush=0.1), mean('faultless_requests') * 1.2)
         self.assertGreater(mean('lost_slot_hours', timeout=5), mean('lost_slot_hours') * 1.5)
 
@@ -171,19 +172,19 @@ class FirstScenario(unittest.TestCase):
                       self.prose(f"run orders.yaml --set '{faults}'"))
 
     def test_lint_notes_a_file_source_with_fixed_shares(self):
-        lint = 'lint orders.yaml --strict --set job.stages.read.source.assignment=fixed'
+        lint = 'lint orders.yaml --strict --set job.stages.orders.source.assignment=fixed'
         self.assertIn('FIXED-SHARES', self.prose(lint))
         # Earlier releases passed such a file.
         subprocess.run([RECOUP, *lint.split()], cwd=self.folder, capture_output=True, check=True)
-        for change in ("'job.stages.read.duration={values: [[80, 10 s], [80, 20 s]]}'",
-                       'job.stages.read.source.connector=kafka'):
+        for change in ("'job.stages.orders.duration={values: [[16, 10 s], [16, 20 s]]}'",
+                       'job.stages.orders.source.connector=kafka'):
             text = self.prose(f'{lint} --set {change}')
             self.assertIn('orders.yaml is valid', text)
             self.assertNotIn('FIXED-SHARES', text)
 
     def test_fixed_shares_are_reported_at_their_line(self):
         path = self.folder / 'orders.yaml'
-        before, after = path.read_text().split('assignment: pull}')
+        before, after = path.read_text().split('assignment: pull}', 1)
         path.write_text(before + 'assignment: fixed}' + after)
         line = before.count('\n') + 1
         self.assertIn(f'orders.yaml:{line}: note FIXED-SHARES', self.prose('lint orders.yaml'))

@@ -6,7 +6,7 @@ import unittest
 
 from small_jobs import FIXED, Case, pasted
 
-ORDERS = pathlib.Path(__file__).resolve().parents[2] / 'docs/examples/orders.yaml'
+ORDERS = pathlib.Path(__file__).resolve().parent / 'jobs/orders.yaml'
 HEARTBEAT = 'heartbeat.timeout'
 SHORT_JOB = '''version: 1
 name: job
