@@ -83,9 +83,10 @@ class Expectations(unittest.TestCase):
             '     values: [filesystem, input-format]}\n')
         self.job.write_text(WRONG)
         self.assertIn('Runs: 2 with wrong output, 2 as expected.',
-                      self.recoup('sweep', path='sweep.yaml'))
+                      self.recoup('sweep', '--verbose', path='sweep.yaml'))
         self.assertIn('Runs: 2 as expected.',
-                      self.recoup('sweep', '--where', 'source == filesystem', path='sweep.yaml'))
+                      self.recoup('sweep', '--where', 'source == filesystem', '--verbose',
+                                  path='sweep.yaml'))
         self.job.write_text(WRONG + FINISHED)
         self.assertIn('Runs: 2 as expected, 2 with unexpected results.',
                       self.recoup('sweep', '--db', 'b.db', path='sweep.yaml', code=1))

@@ -118,6 +118,8 @@ class SweepCase(unittest.TestCase):
         return done
 
     def sweep(self, *more, code=0, name='small.yaml', db='a.db', words=()):
+        if any('as expected' in word or 'invocation' in word for word in words):
+            more += ('--verbose',)
         return self.expect(code, 'sweep', name, '--db', db, *more, words=words)
 
     def hash(self, db='a.db'):
