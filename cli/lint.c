@@ -159,7 +159,7 @@ static bool lint_condition(struct cli_lint_files *files, const struct scenario_s
     return fails_strict;
 }
 
-// Returns whether any condition fails --strict.
+// Returns whether the scenario's own condition fails --strict. Another one can be bad on purpose.
 static bool lint_conditions(struct cli_lint_files *files, const struct scenario_sweep *sweep)
 {
     uint32_t next = 0; // conditions are numbered in the order of their first points
@@ -167,7 +167,8 @@ static bool lint_conditions(struct cli_lint_files *files, const struct scenario_
 
     for (uint32_t i = 0; i < sweep->n_points && next < sweep->n_conditions; i++) {
         if (sweep->points[i].condition == next) {
-            fails_strict = lint_condition(files, sweep, &sweep->points[i]) || fails_strict;
+            fails_strict |=
+                lint_condition(files, sweep, &sweep->points[i]) && next == sweep->own_condition;
             next++;
         }
     }

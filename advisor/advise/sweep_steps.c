@@ -242,9 +242,9 @@ static void find_alternative(struct advice *advice, struct survey *survey,
         }
     }
     results_text_format(
-        &text, ", a crash loses %s instead of %s.",
+        &text, ", a crash loses %s instead of %s (%zu runs).",
         util_estimate_in(NULL, unit, lost->baseline_mean + lost->mean, RESULTS_UNKNOWN).text,
-        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text);
+        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text, lost->n);
     store_advice(survey, study, "alternative", &text);
 }
 

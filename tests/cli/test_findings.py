@@ -50,7 +50,7 @@ class Findings(Workspace):
         self.configure({**OPTIONS, TIMER: None}, 'other.yaml')
         self.write('grid.yaml',
                    SWEEP + '  - {path: config-file, values: [flink.yaml, other.yaml]}\n')
-        self.output('lint', 'grid.yaml', '--strict', codes=(1,))
+        self.output('lint', 'grid.yaml', '--strict')
         self.assertRegex(self.errors, r'other.yaml:\d+: error WORKER-TIMER')
 
     def test_lint_fixes_duplicate_rows_with_compaction(self):

@@ -137,9 +137,9 @@ class ManyRuns(Case):
         run = ('run', 'job.yaml', '--failure', 'crash', '--runs', 40)
         screen, summary = self.text(*run), self.json(*run)['summary']
         self.assertLessEqual(len(screen.splitlines()), 40)
-        mean, margin = map(int, re.search(r'delay (\d+) ± (\d) min', prose(screen)).groups())
+        mean, margin = map(float, re.search(r'delay (\S+) ± (\S+) min', prose(screen)).groups())
         delay = summary['metrics']['effective_delay_ns']
-        self.assertEqual(mean, round(delay['mean'] / 60e9))
+        self.assertEqual(mean, round(delay['mean'] / 60e9, 1))
         # Evenly spread crashes give a narrower interval than independent ones would.
         self.assertTrue(0 < margin <= math.ceil(2.03 * delay['sd'] / 40 ** 0.5 / 60e9))
         self.assertGreater(len(summary['findings']), 1)

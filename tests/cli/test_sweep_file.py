@@ -446,7 +446,7 @@ class SweepFile(unittest.TestCase):
         self.assertNotIn('a crash loses', ' '.join(done.stdout.split()))
         done = self.recoup('sweep', str(FIRST_USE / 'grid.yaml'), '--failure', 'crash',
                            '--exit-zero')
-        self.assertIn('Simulated: a JobManager crash', done.stdout)
+        self.assertIn('JobManager crash, 40 runs', done.stdout)
 
     def test_a_late_flush_is_not_called_a_loss(self):
         sets = {'storage': 'hdfs', 'job.stages.scan.source.splits': '4000',

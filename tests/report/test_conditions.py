@@ -112,7 +112,7 @@ class Conditions(unittest.TestCase):
         self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Best, untested'))
         self.assertIn('<figcaption><strong>Condition: size=240.</strong> Each', self.page(path))
         heat = self.call('report', path, '--figure', 'heat')
-        self.assertEqual(heat.count('class="best"'), 3 + 1, 'one for each size, and the legend')
+        self.assertEqual(heat.count('class="best"'), 0, 'only a recommended cell has an outline')
 
     def test_each_condition_has_its_own_marks_and_front(self):
         path = self.sizes()

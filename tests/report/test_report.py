@@ -453,7 +453,7 @@ class Report(unittest.TestCase):
         rows = [line for line in lines if not re.search('Failed +Lost  |^ {20}', line)]
         for report, expected in (self.page(path)[0].text(), lines), (html.unescape(markdown), rows):
             for line in expected:
-                self.assertIn(re.sub(r'^Why|\W', '', line), re.sub(r'\W', '', report))
+                self.assertIn(re.sub(r'^Why|^Result:|\W', '', line), re.sub(r'\W', '', report))
 
     def test_little_io_of_jobs_that_never_end_is_no_bargain(self):
         path = self.grown('unfinished.db', 2, 12, ('min-pause',))

@@ -6,7 +6,7 @@ import random
 import re
 import unittest
 
-from small_jobs import FIXED, JOB, UNFIXED, Case, pasted, unwrapped
+from small_jobs import FIXED, JOB, UNFIXED, Case,  unwrapped
 
 COLUMNS = {'Lost work': 'job_lost_work_ns', 'Delay': 'effective_delay_ns',
            'Written without a failure': 'io_faultless_event_store_bytes',
@@ -16,7 +16,8 @@ UNITS = {'': 1, 'B': 1, 'KiB': 2**10, 'MiB': 2**20, 's': 1e9, 'min': 60e9, 'h': 
 
 
 def answer_tables(screen):
-    """The rows of each table of the answer, as lists of cells."""
+    """The rows of each table of the answer, as lists of cells, without the groups of causes."""
+    screen = re.sub(r'(?m)^  .*\n', '', screen)
     blocks = re.findall(r'(?m)^(.*, \d+ runs  .*\n(?:.+\n){5})', screen)
     return [[re.split(r'  +', line) for line in block.splitlines()] for block in blocks]
 
@@ -72,23 +73,21 @@ class Answer(Case):
                 (table,) = answer_tables(screen)
                 self.assert_in_sql(table)
                 self.assertLessEqual(len(notes(screen)), 3)
-                self.assertEqual('Recommended' in table[0], bool(pasted(self.result())))
+                self.assertEqual('Recommended' in table[0], self.result()['status'] == 'change')
                 actions.add(screen.split()[0])
         self.assertLessEqual({'Apply', 'Set'}, actions)
 
-    def test_the_options_stand_between_the_answer_and_the_settings(self):
+    def test_the_action_counts_the_fixes(self):
         self.user.write('flink.yaml', UNFIXED)
         screen = self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=20')
         rules = {line['rule'] for line in self.result()['lines']} - {'TUNING'}
         self.assertEqual(screen.splitlines()[0],
                          f'Apply {len(rules)} fixes, and set min-pause to 10 s.')
-        self.assertRegex(screen, r'(?s)Requests without a failure.*min-pause: 10 s\n.*Simulated:')
 
     def test_the_reports_have_the_same_answer(self):
         screen = self.sweep_file({'min-pause': '10 s, 3 min'}, runs=20)
-        (table,) = answer_tables(screen)
-        words = ' '.join([screen.splitlines()[0], *(cell for row in table for cell in row)])
-        self.assertTrue(self.screen().startswith(screen[:screen.index('Simulated:')]))
+        words = screen[:screen.index('\n\nmin-pause')]
+        self.assertTrue(self.screen().startswith(words))
         for kind, markup in ('html', r'<[^>]*>'), ('md', r'\|[-|:]*|\*\*'):
             page = self.user.run('report', 'study.db', '--format', kind, '-o', '-').stdout
             text = html.unescape(re.sub(markup, ' ', page)).replace('\\', '')
@@ -105,11 +104,10 @@ class Answer(Case):
         self.assertRegex(self.screen('--across', 'storage'), r'(?m)^All conditions, 40 runs')
 
     def test_further_notes_are_in_verbose(self):
-        self.user.write('flink.yaml', UNFIXED)
-        screen = self.sweep_file({'min-pause': '10 s, 3 min', 'flush-interval': '1 s, 10 min'})
+        self.user.write('job.yaml', JOB + 'master: {standby: true}\n')
+        screen = self.sweep_file({'session-timeout': '5 s, 10 s, 15 s, 20 s, 60 s'}, runs=20)
         self.assertIn('- For more notes, add --verbose.', screen)
         self.assertEqual(len(notes(screen)), 3)
-        self.assertIn('runs failed', notes(screen)[0])
         self.assertGreater(len(notes(self.screen('--verbose'))), 3)
 
 

@@ -226,9 +226,11 @@ replications: 40
         self.assertEqual(self.recommend('--where', 'scenario == short', *question)['best']['axes'][
             'min-pause'], '30 s')
         wording.check('The I/O of a sweep file is without a failure',
-                      wording.sentence(self.printed, 'Means'))
+                      wording.sentence(self.user.run('recommend', 'jobs.db', '--verbose').stdout,
+                                       'Means'))
         wording.check('The I/O of --vary is without a failure',
-                      wording.sentence(self.user.run('recommend', 'short.db').stdout, 'Means'))
+                      wording.sentence(self.user.run('recommend', 'short.db', '--verbose').stdout,
+                                       'Means'))
 
     def test_a_tail_is_minimized_and_shown(self):
         question = ('--where', 'scenario == short', '--minimize', 'lost-work p95')

@@ -45,6 +45,18 @@ class Fixes(Case):
                            for name in ('study.db', 'merged.db')))
         self.assertEqual(pasted(self.user.json('recommend', 'merged.db')), pasted(self.result()))
 
+    def test_the_fixed_job_is_not_called_current(self):
+        self.user.write('study.yaml', 'version: 1\nname: study\nscenario: job.yaml\n'
+                        'failure: crash\nfixes: advised\nwhere: min-pause < 3 min\n'
+                        'axes: [{path: min-pause, values: [10 s]}]\n')
+        self.assertRegex(self.sweep('study.yaml'), 'runs +Fixes alone +Recommended')
+
+    def test_another_condition_says_whose_fixes_it_has(self):
+        self.sweep_file({'storage': 's3', 'min-pause': '10 s'}, '--fixes=advised', runs=10)
+        screen = self.screen('--where=storage == s3', '--verbose')
+        self.assertIn('recoup advise job.yaml --set storage=s3', screen)
+        self.assertNotIn('--set storage=hdfs', unwrapped(screen))
+
     def test_wrong_uses_are_rejected(self):
         for text, words, expected in (
                 ('fixes: advise', (), "4:8: .*'advised'"),

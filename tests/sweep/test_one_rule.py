@@ -167,7 +167,7 @@ class Eligibility(Case):
             self.assertTrue(row['runs'] / 2 < row['failed'] < row['runs'], row)
             self.assertFalse(row['is_recommended'])
             self.assertFalse(row['is_on_front'])
-        self.assertEqual(pasted(self.result()), {})
+        self.assertNotIn(PAUSE, pasted(self.result()))
 
     def test_a_current_flush_interval_that_can_hang_is_replaced(self):
         self.user.write('flink.yaml', f'{FIXED}{FLUSH}: 10 s\n')

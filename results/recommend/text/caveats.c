@@ -5,6 +5,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/earlier_rules.h"
+#include "results/recommend/original.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
@@ -225,6 +226,12 @@ static void describe_limits(const struct tradeoff *t, struct results_text *text)
          results_cut_off_count(&survey->points[t->balanced].outcomes) > 0)) {
         results_text_add(text, "Runs that were cut off count as hung here, so the answer can "
                                "change with a higher limit.\n");
+    }
+    if (survey->has_fixes && t->recommendation.has_fixes && !survey->points[0].has_own_condition) {
+        results_text_add(text, "The fixes were chosen for the scenario as written. For those of "
+                               "this condition, run: ");
+        original_command(survey, "advise", text);
+        table_end_note(text);
     }
     if (recommends_policy(t)) {
         results_text_add(text, "This needs a policy that Flink lacks.\n");

@@ -37,12 +37,13 @@ static void add_point(struct comparison *c, const char *heading, const struct su
     }
 }
 
-// If the sweep lacks the current values, only its test for harm has compared them.
-static struct comparison compare_by_test(const struct survey_test *test)
+// If the sweep lacks the current values, only its test for harm has compared them, and with the
+// fixes.
+static struct comparison compare_by_test(const struct survey_test *test, const char *baseline)
 {
     const struct survey_effect *swept = &test->effects[test->swept];
     struct comparison c = {
-        .columns = {{"Current", NULL, swept->runs, swept->bad_before, false, {0}},
+        .columns = {{baseline, NULL, swept->runs, swept->bad_before, false, {0}},
                     {"Recommended", NULL, swept->runs, swept->bad_after, false, {0}}},
         .n_columns = 2,
         .claims = claims_of_test(test)};
@@ -64,7 +65,8 @@ static struct comparison compare(const struct tradeoff *t)
                             (status == RECOMMENDATION_CHANGE || status == RECOMMENDATION_UNTESTED);
     struct comparison c = {0};
     if (has_change && survey->current == SURVEY_NONE && t->recommendation.test != NULL) {
-        return compare_by_test(t->recommendation.test);
+        return compare_by_test(t->recommendation.test,
+                               survey->has_fixes ? "Fixes alone" : "Current");
     }
     if (survey->current != SURVEY_NONE && survey->points[survey->current].n_runs > 0) {
         add_point(&c, "Current", &survey->points[survey->current]);

@@ -9,6 +9,7 @@
 #include "results/recommend/text/parts.h"
 #include "results/run/loss_causes.h"
 #include "util/allocate.h"
+#include "util/names.h"
 #include "util/shown.h"
 
 static enum loss_group group_of(enum model_cause cause)
@@ -86,14 +87,19 @@ static enum model_cause find_main_cause(const struct survey_point *point)
 
 static void describe_alternative(const struct survey *survey, struct results_text *text)
 {
+    const char *hint = "To try the event log on HDFS, sweep with --set storage=hdfs.";
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        // The axis would override that.
+        hint = util_starts_with(survey->axes[a].path, "storage")
+                   ? "On HDFS, every flush is durable."
+                   : hint;
+    }
     struct results_text stored = {0};
     const int code = survey_read_advice(survey, "alternative", &stored);
     if (code != SQLITE_OK) {
         util_fatal(sqlite3_errstr(code));
     }
-    results_shown(text, stored.size > 0
-                            ? results_text_string(&stored)
-                            : "To try the event log on HDFS, sweep with --set storage=hdfs.");
+    results_shown(text, stored.size > 0 ? results_text_string(&stored) : hint);
     results_text_release(&stored);
 }
 

@@ -43,7 +43,8 @@ static void describe_options(const struct study *study, struct results_text *tex
                          "add --minimize to `recoup recommend`.");
     } else if (study_has_options(study)) {
         tradeoff_describe_notes(&study->tradeoffs[study->shown], text);
-    } else if (!study_is_incomplete(study)) {
+    } else if (!study_is_incomplete(study) && study_status(study) == RECOMMENDATION_NONE &&
+               survey->n_conditions > 1) {
         table_begin_sentence(text);
         results_text_add(text, "No options are printed, because the sweep lacks the scenario's own "
                                "value of ");
