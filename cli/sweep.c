@@ -44,7 +44,7 @@ static const struct cli_option sweep_options[] = {
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
     {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
     {"verbose", NULL, CLI_FLAG, false,
-     "also show all tables, reasons, assumptions, known issues and counts of runs"},
+     "also show all tables, reasons, assumptions and counts of runs"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
      "use colours (auto, which respects NO_COLOR)"},
     {"hash", "DB", CLI_TEXT, false, "print the hash of a database's content; run nothing"},

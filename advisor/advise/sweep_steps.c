@@ -11,7 +11,7 @@
 #include "importers/import.h"
 #include "results/database/definition.h"
 #include "results/database/query.h"
-#include "results/recommend/text/losses.h"
+#include "results/recommend/losses.h"
 #include "results/recommend/text/tables.h"
 #include "util/allocate.h"
 

@@ -3,8 +3,8 @@
 // The result of a sweep as JSON. docs/results.md describes the fields.
 #include "flink/hazards/print.h"
 #include "flink/hazards/verdict.h"
+#include "results/recommend/losses.h"
 #include "results/recommend/study.h"
-#include "results/recommend/text/losses.h"
 
 static void put_setting(struct results_json *json, const struct survey *survey,
                         const struct tradeoff_column *column)

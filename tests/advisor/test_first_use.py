@@ -166,7 +166,7 @@ class Nightly(unittest.TestCase):
         headline = wording.headline(self.varied)
         wording.check('No value is better, and a long heartbeat timeout fails', headline)
         wording.check('On S3, only the end of a stage is durable',
-                      wording.sentence(self.varied, 'Simulated:', 'durable'))
+                      wording.sentence(self.varied, 'durable'))
 
         fastest = self.user.run('recommend', 'varied.db', '--minimize', 'delay').stdout
         self.assertEqual(plan_of(fastest), [])

@@ -67,7 +67,7 @@ class Statements(unittest.TestCase):
 
     def test_failovers_per_run_cover_all_rows(self):
         self.write('{every: 5 min, kill: jobmanager}')
-        screen = self.screen('sweep', 'study.yaml')
+        screen = self.screen('sweep', 'study.yaml', '--verbose')
         means = self.user.sql('study.db', 'SELECT round(10 * avg(job_failovers)) / 10 FROM run'
                               ' GROUP BY point_id ORDER BY 1')
         self.assertIn(f'({means[0][0]} to {means[-1][0]} failovers per run)', screen)
@@ -109,7 +109,7 @@ class Statements(unittest.TestCase):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}', seeds='independent')
         self.screen('sweep', 'study.yaml')
         screen = self.screen('recommend', 'study.db', '--where', 'failure == node-loss')
-        self.assertRegex(screen, r'Lost work \S+ \S+ \S+ -\d+ to \+\d+% Delay')
+        self.assertRegex(screen, r'Lost work \S+ \S+ \S+ -\d+ to \+\d+% still running')
         self.assertNotIn('less lost work', screen)
 
     def test_the_answer_has_the_lost_work_that_fixes_add(self):

@@ -99,7 +99,7 @@ class StoredSweep:
     def same_current(self, point):
         """The first column of the answer. Only that has the point without the fixes."""
         cells = re.search(r'Failed or wrong runs +(\d+).*\nLost work \S+ +(\S+).*\n'
-                          r'Delay \S+ +(\S+)', self.screen).groups()
+                          r'(?:  .*\n)*Delay \S+ +(\S+)', self.screen).groups()
         self.same_losses([f'{cells[0]}/{point["runs"]}', *cells[1:]], point)
 
     def same_change(self, cell, point):
@@ -201,7 +201,7 @@ class Tables(Case):
         self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--write')
         screen = self.user.run('sweep', 'job.yaml', '--config', 'config.yaml', '--runs', 4).stdout
         wording.check('The tables have no fixes to include',
-                      wording.sentence(screen, 'Change compares', 'runs start from'))
+                      wording.sentence(screen, 'runs start from'))
         self.assertNotIn('fixes', screen)
 
     def test_a_short_timeout_turns_a_pause_into_lost_work(self):
@@ -213,7 +213,8 @@ class Tables(Case):
     def test_rows_ascend_and_equal_the_view(self):
         screen = self.sweep(SAFE, '--vary', 'min-pause=10min,10s,1min', '--runs', 20)
         wording.check('The failure type and the storage are named',
-                      wording.sentence(screen, 'Simulated:'))
+                      wording.sentence(self.user.run('recommend', 'a.db', '--verbose').stdout,
+                                       'Simulated:'))
         rows = table(screen, 'min-pause')
         points = self.user.sql('a.db', 'SELECT min_pause_s, failed, runs, requests, is_recommended'
                                " FROM v_setting WHERE fixes = 'applied' ORDER BY min_pause_s")
@@ -286,7 +287,7 @@ class Tables(Case):
             '       source: {splits: 100, batch-snapshot: false}}\n'))
         screen = self.sweep(SAFE, '--vary', 'min-pause=1s,3min', '--runs', 10)
         wording.check('The pause has no effect because a source has no snapshots',
-                      wording.sentence(screen, 'effect in these runs', 'no snapshots'))
+                      wording.sentence(screen, 'hardly changes', 'SOURCE-RESTART'))
         # The pause is why work is lost here, but both values exceed the job's duration.
         self.user.write('job.yaml', JOB)
         screen = self.sweep({**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': '1 h'},
@@ -336,7 +337,8 @@ class Tables(Case):
             self.user.run('merge', f'copy-{database}', database)
             self.user.run('recommend', f'copy-{database}', codes=(4,))
             self.user.run(*shlex.split(re.search('(recoup sweep .*)', screen)[1])[1:])
-            self.assertTrue(whole.startswith(self.user.run('recommend', database).stdout))
+            self.assertEqual(re.sub('For charts.*\n', '', whole),
+                             self.user.run('recommend', database).stdout)
 
     def test_a_sweep_that_lacks_a_step_or_its_confirmation_is_incomplete(self):
         for lost in ("name = 'job/confirmation'", "name = 'job' AND label LIKE 'min-pause=0s%'"):

@@ -153,7 +153,8 @@ class Tuning(unittest.TestCase):
         wording.check('The current settings fail because of K8S-RACE', wording.headline(screen))
         wording.check('The notes say why the buffer size has no effect',
                       wording.sentence(screen, 'buffer-size:', 'in the buffer'))
-        self.assertTrue(screen.startswith(user.run('recommend', 'job.db').stdout))
+        self.assertEqual(re.sub('For charts.*\n', '', screen),
+                         user.run('recommend', 'job.db').stdout)
         result = user.json('recommend', 'job.db')
         self.assertEqual(result['verdict'], 'confirmed')
         self.assertEqual(options(result), options(user.json('advise', 'job.yaml')))
@@ -313,7 +314,7 @@ expect: {lost-work: {at-most: 1 s}}
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
                              '--config', EXAMPLES / 'hdfs.yaml', '--runs', 10,
                              '--vary', 'min-pause=2h')
-        self.assertIn('WORKER-TIMER', wording.headline(done.stdout))
+        self.assertIn('(WORKER-TIMER)', done.stdout)
         self.assertNotIn(PAUSE, options(self.user.json('recommend', 'nightly-etl.db')))
         self.assertIn('nightly-etl.json: warning: the given configuration replaces', done.stderr)
         self.assertNotIn('<default sweep>', done.stderr)
@@ -369,7 +370,7 @@ expect: {lost-work: {at-most: 1 s}}
         user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))
         for objective, codes in (((), (0,)), (('--minimize', 'lost-work'), (1,))):
             screen = user.run('recommend', 'failing.db', *objective, codes=codes).stdout
-            self.assertRegex(prose(wording.headline(screen)), 'K8S-RACE.*recoup advise')
+            self.assertRegex(prose(screen), '^Fix K8S-RACE.*--fixes advised')
 
     def test_a_recorded_job_and_a_configuration_in_every_command(self):
         user = self.user

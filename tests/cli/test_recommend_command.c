@@ -36,7 +36,7 @@ static void an_answer(void **state)
                                   "--at-most=lost-work p95 2 h", "--minimize", "lost-work"));
     assert_code(&p, 0);
     assert_text(p.err, "");
-    assert_has(p.out, "Recommended\n");
+    assert_has(p.out, "Best, but not tested for harm\n");
     assert_has(p.out, "min-pause=0s, flush-interval=1s");
     assert_has(p.out, "Confidence");
     assert_has(p.out, "bootstrap resamples");

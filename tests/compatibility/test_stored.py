@@ -196,7 +196,7 @@ class Stored(unittest.TestCase):
                         ['sweep', '--hash', 'killed.db'], ['merge', 'finished.db', 'killed.db']):
             self.expect(2, *command, words=['killed.db-wal', 'copy that file too'])
         # Nothing of the sweep is there, so it begins anew, whatever the model.
-        self.expect(0, 'sweep', 'slow-sweep.yaml', '--db', 'killed.db',
+        self.expect(0, 'sweep', 'slow-sweep.yaml', '--db', 'killed.db', '--verbose',
                     words=['invocation: 40 new'])
 
     def test_what_cannot_be_written_is_read(self):
@@ -366,7 +366,8 @@ class Stored(unittest.TestCase):
 
     def test_scenario_and_sweep_files_run(self):
         self.expect(0, 'run', 'tiny.yaml')
-        self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', words=['invocation: 12 new'])
+        self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', '--verbose',
+                    words=['invocation: 12 new'])
 
     def test_fleet_tables_survive_and_accept_new_results(self):
         queries = ['SELECT %s FROM %s' % (', '.join(

@@ -249,13 +249,16 @@ static const char *value_in(const struct hazard_fix *fix, const char *key)
 }
 
 // On an object store, no setting saves the finished work of a running stage. HDFS is therefore
-// named even if another alternative ranks higher.
+// named even if another alternative ranks higher. Where lost TaskManagers cost most, their remedies
+// need the room.
 static void print_hdfs(const struct advice *advice, struct results_page *page)
 {
     const enum results_cost lost = RESULTS_COST_LOST_WORK;
-    const struct advice_alternative *shown =
-        advice->n_remedies == 0 ? shown_alternative(advice, page) : NULL;
-    for (uint32_t i = 0; i < advice->n_alternatives && !page->style.verbose; i++) {
+    const struct advice_alternative *shown = shown_alternative(advice, page);
+    if (page->style.verbose || advice->n_remedies > 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < advice->n_alternatives; i++) {
         const struct advice_alternative *one = &advice->alternatives[i];
         if (one == shown || value_in(&one->fix, KEY_STORAGE_DIR) == NULL ||
             claim_of_cost(&one->change.costs[lost]).state != CLAIM_BETTER) {

@@ -5,9 +5,9 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/earlier_rules.h"
+#include "results/recommend/losses.h"
 #include "results/recommend/original.h"
 #include "results/recommend/text/answer.h"
-#include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
 #include "results/run/assumptions.h"
 #include "results/run/cut_off.h"

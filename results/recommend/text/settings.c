@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "flink/hazards/heap.h"
-#include "results/recommend/text/losses.h"
+#include "results/recommend/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
 #include "util/sort.h"

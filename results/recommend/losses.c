@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "results/recommend/text/losses.h"
+#include "results/recommend/losses.h"
 
 #include <math.h>
 #include <sqlite3.h>
 #include <string.h>
 
 #include "flink/hazards/check.h"
-#include "results/recommend/text/parts.h"
 #include "results/run/loss_causes.h"
 #include "util/allocate.h"
 #include "util/names.h"
@@ -71,6 +70,21 @@ bool losses_are_flat(const struct tradeoff *t)
            (t->recommendation.changed_axes & axes) == 0;
 }
 
+// A longer pause hides other causes, because the same work then counts as not snapshotted.
+static const struct survey_point *find_shortest_pause(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const uint32_t pause = find_pause_axis(survey);
+    const struct survey_point *found = &survey->points[t->balanced];
+    for (uint32_t i = 0; pause != SURVEY_NONE && i < survey->n_points; i++) {
+        if (tradeoff_is_in_table(t, pause, i) &&
+            survey->points[i].values[pause] < found->values[pause]) {
+            found = &survey->points[i];
+        }
+    }
+    return found;
+}
+
 // The largest cause of lost work that had finished, unless nearly all was still running.
 static enum model_cause find_main_cause(const struct survey_point *point)
 {
@@ -114,7 +128,7 @@ void losses_describe_flat(const struct tradeoff *t, struct results_text *text)
     if (!losses_are_flat(t)) {
         return;
     }
-    const struct survey_point *point = &t->survey->points[t->balanced];
+    const struct survey_point *point = find_shortest_pause(t);
     const enum model_cause cause = find_main_cause(point);
     const double percent = 100 * point->causes[cause] / point->all[SURVEY_LOST_WORK].mean;
     // The hardened profile closes its files more often.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Where the lost work of a sweep comes from, and why a setting may save none of it.
-#ifndef RECOUP_RESULTS_RECOMMEND_TEXT_LOSSES_H
-#define RECOUP_RESULTS_RECOMMEND_TEXT_LOSSES_H
+#ifndef RECOUP_RESULTS_RECOMMEND_LOSSES_H
+#define RECOUP_RESULTS_RECOMMEND_LOSSES_H
 
 #include "results/recommend/study.h"
 
