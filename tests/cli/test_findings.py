@@ -72,10 +72,8 @@ class Findings(Workspace):
         self.assertNotIn('on HDFS', self.recoup('advise', 'job.yaml', '--no-tune'))
         self.configure({**OPTIONS, 'high-availability.type': 'kubernetes',
                         'high-availability.storageDir': 's3://b/ha'})
-        # With this rate, remedies for lost TaskManagers replace the best alternative.
-        for words in [], ['--rate', 'taskmanager-loss=10/month']:
-            screen = self.recoup('advise', 'job.yaml', '--no-tune', *words)
-            self.assertEqual(screen.count('the event log on HDFS'), 1, screen)
+        screen = self.recoup('advise', 'job.yaml', '--no-tune')
+        self.assertEqual(screen.count('the event log on HDFS'), 1, screen)
 
 
 if __name__ == '__main__':

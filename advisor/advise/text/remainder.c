@@ -396,8 +396,8 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
                         : advice->n_remedies > remedies_max
                             ? "--verbose has reasons and more remedies."
                             : "--verbose has reasons and alternatives.");
-    // The job of a fleet's advice has no baseline.
-    if (has_cost(advice) && advice->job.fleet.simulate == NULL) {
+    // The job of a fleet's advice has no baseline. A failed check names bless itself.
+    if (page->style.verbose && has_cost(advice) && advice->job.fleet.simulate == NULL) {
         results_text_add(&next, " If these costs make recoup check fail, run recoup bless.");
     }
     print_line(page, "Next", RESULTS_DIM, &next);
