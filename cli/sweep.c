@@ -256,7 +256,9 @@ static int describe_results(void *context, struct survey *survey, struct study *
 static void describe_next_steps(struct sweep_command *c, int code)
 {
     const char *database = c->sweeper.options.database;
-    const bool is_verbose = cli_arguments_value(c->arguments, "verbose") != NULL;
+    // The log of a shard must show how much of its work was new.
+    const bool is_verbose =
+        cli_arguments_value(c->arguments, "verbose") != NULL || c->sweeper.options.shards > 1;
 
     // The counts explain an exit code, and a bug in Recoup is never left out.
     if (code != CLI_DONE || c->sweeper.outcome.bugs > 0 || c->closing.size == 0 || is_verbose) {

@@ -150,7 +150,7 @@ class Stored(unittest.TestCase):
         """Goes on with a sweep: to the same end with the same sources, else not at all."""
         before = self.expect(0, 'sweep', '--hash', name)
         if self.can_resume():
-            self.expect(0, 'sweep', sweep, '--db', name, words=words)
+            self.expect(0, 'sweep', sweep, '--db', name, '--verbose', words=words)
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
         commit = {2: ' (commit 89d3346)', 3: ' (commit 93cd809)'}.get(self.facts['model'], '')
