@@ -370,7 +370,7 @@ expect: {lost-work: {at-most: 1 s}}
         user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))
         for objective, codes in (((), (0,)), (('--minimize', 'lost-work'), (1,))):
             screen = user.run('recommend', 'failing.db', *objective, codes=codes).stdout
-            self.assertRegex(prose(screen), '^Fix K8S-RACE.*--fixes advised')
+            self.assertRegex(prose(screen), 'K8S-RACE.*(recoup advise|--fixes advised)')
 
     def test_a_recorded_job_and_a_configuration_in_every_command(self):
         user = self.user

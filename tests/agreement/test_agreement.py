@@ -206,7 +206,8 @@ class Agreement(unittest.TestCase):
         # On S3, the lease that `lint` accepts runs into two other known issues.
         self.assertNotIn(f'{LEASE}: 2 min', self.table)
         answer = self.json('recommend', 'sweep.db')
-        self.assertEqual((answer['verdict'], answer['lines']), ('harmful', []))
+        self.assertEqual((answer['verdict'], answer['status']), ('harmful', 'fix-first'))
+        self.assertNotIn('TUNING', [line['hazard'] for line in answer['lines']])
         self.assertEqual(self.sql('sweep.db', 'SELECT storage FROM v_setting WHERE is_recommended'),
                          [('hdfs',)])
 

@@ -41,15 +41,16 @@ class Answers(Workspace):
         self.assertIn('0 s avoid', screen)
 
     def test_an_unclear_gain_is_only_a_best_guess(self):
-        self.describe(WAVE)
+        # With small snapshots, even an uncertain gain would be worth its bytes.
+        self.describe(WAVE.replace('0.1', '0.07').replace('600', '600, split-state: 3 b'))
         screen = self.recoup('sweep', 'job.yaml')
         answer = self.json('recommend', 'job.db')
         self.assertEqual((answer['verdict'], answer['lines']), ('unclear', []))
         self.assertEqual(list(self.verdicts().values()).count('best-guess'), 1)
-        self.assertLessEqual({'20 s', '3 min'}, set(answer['possible_choices']['min-pause']))
+        self.assertLessEqual({'5 s', '3 min'}, set(answer['possible_choices']['min-pause']))
         before = (self.folder / 'daily-config.yaml').read_text()
         for text in (screen, self.recoup('advise', 'job.yaml', '--write')):
-            self.assertRegex(text, r'best guess is min-pause 20 s.* --runs 160')
+            self.assertRegex(text, r'best guess is min-pause 5 s.* --runs 160')
         self.assertEqual((self.folder / 'daily-config.yaml').read_text(), before)
 
     def test_tables_name_their_units_and_the_other_settings(self):

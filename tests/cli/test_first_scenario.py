@@ -142,7 +142,9 @@ class FirstScenario(unittest.TestCase):
 
     def test_all_three_settings_of_the_first_example_matter(self):
         self.assertIn('passes all lint rules', self.prose('lint orders.yaml'))
-        self.screen('sweep orders-grid.yaml')
+        lines = self.screen('sweep orders-grid.yaml').splitlines()
+        self.assertLessEqual(len(lines), 40)
+        self.assertEqual(lines[-1].lower(), f'result: {lines[0].lower()}')
         connection = sqlite3.connect(self.folder / 'orders-grid.db')
         self.addCleanup(connection.close)
 

@@ -142,7 +142,8 @@ class Conditions(unittest.TestCase):
         self.assertGreater(len(lines), 20)
         for report in Page(self.page(path)).text(), self.call('report', path, '--format', 'md'):
             for line in lines:
-                self.assertIn(re.sub(r'\W', '', line), re.sub(r'\W', '', html.unescape(report)))
+                self.assertIn(re.sub(r'^Result:|\W', '', line),
+                              re.sub(r'\W', '', html.unescape(report)))
 
     def test_many_conditions(self):
         path = self.grow(150, 3, 'min-pause', 'workers')

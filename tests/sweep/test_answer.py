@@ -86,7 +86,7 @@ class Answer(Case):
 
     def test_the_reports_have_the_same_answer(self):
         screen = self.sweep_file({'min-pause': '10 s, 3 min'}, runs=20)
-        words = screen[:screen.index('\n\nmin-pause')]
+        words = '\n\n'.join(screen.split('\n\n')[:2])
         self.assertTrue(self.screen().startswith(words))
         for kind, markup in ('html', r'<[^>]*>'), ('md', r'\|[-|:]*|\*\*'):
             page = self.user.run('report', 'study.db', '--format', kind, '-o', '-').stdout
