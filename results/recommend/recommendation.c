@@ -75,8 +75,10 @@ static void find_options(struct tradeoff *t, bool has_objective)
 {
     struct sweep_recommendation *r = &t->recommendation;
     const struct survey *survey = t->survey;
-    const uint64_t differing =
-        survey->is_sensitivity && !has_objective ? 0 : find_differing_axes(t);
+    // A sensitivity sweep has nothing to paste, unless it has the current values to compare with.
+    const bool only_describes =
+        survey->is_sensitivity && survey->fixed == SURVEY_NONE && !has_objective;
+    const uint64_t differing = only_describes ? 0 : find_differing_axes(t);
     const bool is_general = r->best != SURVEY_NONE && !tradeoff_is_for_one_moment(t);
     bool is_exact = is_general;
     if (has_objective) {
