@@ -371,7 +371,7 @@ static void label_running(const struct plot *plot)
     const double width = drawing_text_width(label);
     const uint32_t n = plot->column->n_values;
     for (uint32_t i = 0; i < 2 * n; i++) {
-        const uint32_t place = n - 1 - i % n;
+        const uint32_t place = n - 1 - (i < n ? i : i - n);
         double y = (double)NAN;
         for (uint32_t line = 0; line < plot->column->n_lines; line++) {
             y = fmax(y, running_y(plot, line, place));
