@@ -41,7 +41,7 @@ static void an_answer(void **state)
     assert_has(p.out, "Confidence");
     assert_has(p.out, "bootstrap resamples");
     assert_has(p.out, "Simulated: a JobManager crash");
-    assert_has(p.out, " recommended  ");
+    assert_has(p.out, " best, untested");
     assert_has(p.out, "execution.batch.job-recovery.snapshot.min-pause: 0 s\n");
     assert_has(p.out, "At least 72 runs");
     // The draws have a fixed seed: the same question has the same answer.
