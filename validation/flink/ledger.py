@@ -14,7 +14,8 @@ def entries(home: pathlib.Path) -> list[str]:
     files = {path: json.loads(path.read_text(encoding='utf-8'))['runs']
              for pattern in ('observations/*/*.json', 'large/*.json', 'hdfs-closes.json')
              for path in home.glob(pattern)}
-    files |= {path: read_records(path) for folder in ('blind/*', 'controls/*', 'races', 'remote')
+    files |= {path: read_records(path)
+              for folder in ('blind/*', 'controls/*', 'example', 'races', 'remote')
               for path in home.glob(f'{folder}/*.jsonl')}
     found = []
     for path, records in sorted(files.items()):
