@@ -156,6 +156,7 @@ struct focus {
     bool has_late_workers; // they report after the new master has stopped waiting
     bool is_busy;          // subtasks keep finishing for minutes, with large and late snapshots
     bool has_broken_stage; // the coordinator of its first stage fails, and its others do not
+    bool has_slow_storage; // one operation always takes longer than the flush interval
     uint32_t n_planned;    // the first faults
     struct planned_fault planned[FUZZ_FAULTS_MAX];
 };
@@ -201,6 +202,8 @@ static const struct focus focuses[] = {
                  {WORKER_LOSS, 25, 70, NULL},
                  {WORKER_LOSS, 0, 20, NULL},
                  {CRASH, 20, 150, NULL}}},
+    // Events arrive faster than the storage can commit them one by one.
+    {.percent = 8, .is_busy = true, .has_slow_storage = true},
 };
 
 struct generator {
@@ -501,6 +504,11 @@ static void add_storage(struct generator *g)
     g->has_namenode = model_has_metadata_server(client);
     add(g, client->block_bytes > 0 ? "<|, block-size: 100 b|, block-size: 8 kb>" : "");
     add(g, client->stall_timeout_ns > 0 ? "<|, client-timeout: 3 s|, client-timeout: 40 s>" : "");
+    if (g->focus->has_slow_storage) {
+        add(g, ", <create|append|flush|flush|sync|close|close>: "
+               "<1500 ms|4 s|8 s|{uniform: {from: 1 s, to: 12 s}}><|||, bandwidth: 3 kb/s>}\n");
+        return;
+    }
     const char *latency = chance(g, 20) ? latencies[below(g, COUNT(latencies))] : NULL;
     for (uint32_t i = 0; latency != NULL && i < COUNT(operations); i++) {
         results_text_format(g->text, ", %s: %s", operations[i], latency);
@@ -643,8 +651,9 @@ void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct
         g.n_stages = CHAIN_STAGES_MIN;
     }
     g.duration_ms = (g.shape == SHAPE_WIDE ? UINT64_C(10000) : UINT64_C(40000)) * g.n_stages;
-    // The storage of a wide job can be too slow to load a jar within the time limit.
-    add(&g, g.is_hardened && g.shape == SHAPE_WIDE ? "job:\n" : "job:\n<|||  jar: 200 mb\n>");
+    // These storages can be too slow to load a jar within the time limit.
+    bool is_slow = g.focus->has_slow_storage || (g.is_hardened && g.shape == SHAPE_WIDE);
+    add(&g, is_slow ? "job:\n" : "job:\n<|||  jar: 200 mb\n>");
     add(&g, "  stages:\n");
     for (uint32_t i = 0; i < g.n_stages; i++) {
         if (g.focus->is_chain) {

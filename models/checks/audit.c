@@ -282,6 +282,7 @@ void watch_audit_step(struct model_world *w, const struct recoup_event *event,
     if (!w->ended) {
         watch_coverage_step(w, update, &stats);
         watch_log_budget_step(w, event, update, &stats);
+        watch_latency_step(w, event, &stats);
     }
     // A checkpoint replaces the older files only when they are gone.
     if (!audit->is_due || event->type != RECOUP_EVENT_IO || is_removing || !stats.protected_now ||

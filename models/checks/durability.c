@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // When events become durable. The storage's completed operations say what is durable (S1), and the
-// policies say by when it must be (S17). A slow storage is no violation, so a deadline counts only
-// while the master leaves the storage idle.
+// policies say by when it must be (S17). These deadlines count only while the master leaves the
+// storage idle. latency.c has the bound for a busy one.
 #include "models/checks/internal.h"
 #include "recovery/imitation.h"
 #include "sim/time_units.h"

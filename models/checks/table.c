@@ -35,6 +35,8 @@ static const struct model_invariant_info invariants[] = {
     {"S18", "a successor recovers what protected_now and the result of STOP promise", "", true},
     {"S19", "bytes written and the log's size stay within their bounds, however long a fault lasts",
      "", true},
+    {"S20", "an event waits for few commits of earlier events, however slow the storage is", "",
+     true},
     {"N1", "two snapshots of one component are a min-pause apart, except the forced ones", "",
      true},
     {"N2", "a snapshot becomes usable only with the event that refers to it", "", true},

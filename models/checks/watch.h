@@ -186,6 +186,19 @@ struct watch_log_budget {
     bool is_in_checkpoint;
 };
 
+struct watch_latency {
+    struct watch_event event; // that the check follows
+    bool is_ready;            // no snapshot holds it up any longer
+    int64_t ready_ns;
+    int64_t commits_ns;                           // spent on commits since then
+    int64_t longest_ns[RECOUP_ACTION_REMOVE + 1]; // of their operations, by type
+    bool has_violation;
+    // After the previous step:
+    bool is_busy;
+    enum recoup_action_type operation;
+    int64_t issued_ns;
+};
+
 struct watch_audit {
     bool is_on;
     struct audit_subtask *subtasks; // by gid
@@ -194,6 +207,7 @@ struct watch_audit {
     // Of this master:
     struct watch_coverage coverage;
     struct watch_log_budget budget;
+    struct watch_latency latency;
     uint64_t durable;
     uint64_t acknowledgements, releases, late_points; // occasions for a probe
     uint32_t checkpoint_point; // the last point requested before a checkpoint ended
@@ -294,7 +308,7 @@ bool watch_snapshot_fits(const struct model_world *w, uint64_t bytes);
 // Whether a checkpoint is being written that no longer waits for missed snapshots.
 bool watch_fills_checkpoint(const struct model_world *w);
 
-// --- coverage.c, log_budget.c --------------------------------------------------------------------
+// --- coverage.c, log_budget.c, latency.c ---------------------------------------------------------
 
 // The longest time until a finish is covered, if snapshots and the storage answer at once.
 int64_t watch_coverage_delay_ns(const struct model_world *w);
@@ -304,6 +318,9 @@ void watch_coverage_step(struct model_world *w, const struct recoup_update *upda
 // S19, likewise.
 void watch_log_budget_step(struct model_world *w, const struct recoup_event *event,
                            const struct recoup_update *update, const struct recoup_stats *stats);
+// S20, likewise.
+void watch_latency_step(struct model_world *w, const struct recoup_event *event,
+                        const struct recoup_stats *stats);
 
 // --- durability.c --------------------------------------------------------------------------------
 
