@@ -136,6 +136,22 @@ enum recoup__checkpoint_phase {
     RECOUP__CHECKPOINT_ENDING,  // END waits to become durable
 };
 
+// Each includes the ones before it.
+enum recoup__commit {
+    RECOUP__COMMIT_NONE,
+    RECOUP__COMMIT_FLUSH,
+    RECOUP__COMMIT_DURABLE,
+    RECOUP__COMMIT_CLOSE,
+};
+
+// Records that share one commit; see writer/commit.c.
+struct recoup__group {
+    bool is_enabled;
+    enum recoup__commit commit; // NONE: no group is open
+    uint64_t last;              // record of the group
+    int64_t opened_ns;
+};
+
 struct recoup__writer {
     struct recoup__buffer buffer;
     struct recoup__format format;
@@ -176,6 +192,10 @@ struct recoup__writer {
     bool hole;          // records before are not durable and never will be
     uint64_t sequence;  // last one given
     uint64_t counted;   // records up to this one are counted as durable or dropped
+
+    struct recoup__group group;
+    int64_t issued_ns;                            // of the operation under way
+    int64_t duration_ns[RECOUP_ACTION_CLOSE + 1]; // of the last operation of each type
 
     bool linger;  // a stage end waits for what belongs to it
     bool linger_close;
@@ -381,7 +401,7 @@ static inline bool recoup__writer_rests(const struct recoup__store *store)
 
     RECOUP_ASSERT(RECOUP_ERGO(writer->pending == 0 && writer->buffer.used > 0, writer->file_open));
     return store->io.busy
-           || (writer->pending == 0 && writer->queue.n == 0 && !writer->tail_tick
+           || (writer->pending == 0 && writer->queue.n == 0 && !writer->tail_tick && writer->group.commit == RECOUP__COMMIT_NONE
                && writer->checkpoint != RECOUP__CHECKPOINT_STREAM && writer->remove_end == 0);
 }
 void recoup__writer_throttle(struct recoup__store *store);

@@ -74,6 +74,10 @@ class PlantedBugs(unittest.TestCase):
     def test_checkpoint_omits_marks(self):
         self.check('checkpoint-omits-marks', 'busy-checkpoint', 3, 'S18')
 
+    def test_commit_without_group(self):
+        self.violates('commit-without-group', 'S20', 'storage={profile: hdfs, flush: 8 s}',
+                      'engine.snapshot-time=0 s')
+
     def test_flush_tick_lost_when_busy(self):
         self.check('flush-tick-lost-when-busy', 'slow-flushes', 3, 'S17')
 

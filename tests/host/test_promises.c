@@ -314,6 +314,40 @@ static void without_fencing_the_old_master_can_destroy_the_log(void **state)
     job_release(&job);
 }
 
+// The flush timer ticks 400 times while one fdatasync() does not return.
+static void finishes_behind_a_delayed_sync_share_the_next_one(void **state)
+{
+    enum { FINISHES = 400 };
+    struct job job;
+    struct master master;
+    uint64_t last = 0;
+
+    (void)state;
+    job_init(&job, 1, FINISHES + 2);
+    job.options.snapshot_min_pause_ns = 3600 * SECOND_NS;
+    job.options.flush_interval_ns = SECOND_NS / 100;
+    master_open(&master, &job, 1);
+    master_run(&master, SECOND_NS);
+
+    uint64_t flushes = master_stats(&master).flushes;
+    calls_hold(1, "fdatasync");
+    uint64_t first = master_finish(&master, 0, 0, 0);
+    while (!calls_met()) {
+        assert_int_not_equal(uv_run(&master.loop, UV_RUN_NOWAIT), 0);
+    }
+    for (uint32_t i = 1; i <= FINISHES; i++) {
+        master_stall(job.options.flush_interval_ns);
+        last = master_finish(&master, 0, i, 0);
+    }
+    assert_true(master.durable < first);
+    calls_let_go();
+    master_run(&master, 0);
+    assert_int_equal(master.durable, last);
+    assert_int_equal(master_stats(&master).flushes, flushes + 2);
+    master_crash(&master);
+    assert_recovers(&job, 2, FINISHES + 1, 0);
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
@@ -323,6 +357,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_snapshot_above_the_limit_is_reported),
         cmocka_unit_test(a_checkpoint_ends_despite_a_large_uncovered_finish),
         cmocka_unit_test(unanswered_snapshots_free_their_memory),
+        cmocka_unit_test(finishes_behind_a_delayed_sync_share_the_next_one),
         cmocka_unit_test(a_rejected_master_leaves_no_file),
         cmocka_unit_test(a_master_that_stops_during_its_replay_leaves_no_file),
         cmocka_unit_test(stop_reports_events_that_were_not_logged),

@@ -135,6 +135,7 @@ static void names_are_used_again(void **state)
         host_open(host);
         host_incarnation(host);
         host_finish(host, 9, RECOUP__WRITE_CUT);
+        host_advance(host, host->now_ns); // closes the file
         host->fault = (struct host_fault){true, RECOUP_ACTION_CREATE, 1, RECOUP_EIO, false};
         host_finish(host, 10, 0);
         host_advance(host, 5 * SECOND);
@@ -173,6 +174,7 @@ static void a_removed_file_is_a_gap(void **state)
 
     (void)state;
     host_finish(host, 9, RECOUP__WRITE_CUT);
+    host_advance(host, host->now_ns); // closes the file
     assert_true(go_on(host, &c));
     host_crash(host);
     assert_non_null(host_file(host, "events.0000000000000001.000002"));

@@ -131,6 +131,26 @@ static void obey(struct engine *engine, const struct recoup_action *action)
     }
 }
 
+static bool stage_complete(const struct engine *engine, uint32_t stage)
+{
+    struct recoup_stage state;
+
+    recoup_stage(engine->job, stage, &state);
+    return state.initialized && state.finished == state.parallelism;
+}
+
+static bool restarts(const struct engine *engine, uint32_t stage)
+{
+    for (uint32_t i = 0; i < engine->graph.n_coordinators; i++) {
+        const struct recoup_coordinator_spec *coordinator = &engine->graph.coordinators[i];
+
+        if (coordinator->stage == stage && !coordinator->batch_snapshot) {
+            return !stage_complete(engine, stage);
+        }
+    }
+    return false;
+}
+
 static void step(struct engine *engine, const struct recoup_event *event)
 {
     struct recoup_update update;
@@ -153,6 +173,9 @@ static void step(struct engine *engine, const struct recoup_event *event)
             memcpy(engine->history.hash[k], engine->history.hash[engine->history.n], 16);
         }
         engine->history.n = update.event;
+        engine->history.is_discarded[update.event] =
+            event->type == RECOUP_EVENT_SUBTASK_FINISHED &&
+            restarts(engine, event->subtask_finished.stage);
         recoup_state_hash(engine->job, engine->history.hash[update.event]);
     }
 }
@@ -386,14 +409,6 @@ static void fail_one(struct engine *engine)
     event.subtasks_failed.n_ranges = 1;
     engine->failed = true;
     engine_event(engine, &event);
-}
-
-static bool stage_complete(const struct engine *engine, uint32_t stage)
-{
-    struct recoup_stage state;
-
-    recoup_stage(engine->job, stage, &state);
-    return state.initialized && state.finished == state.parallelism;
 }
 
 bool engine_complete(const struct engine *engine)

@@ -23,6 +23,8 @@ struct cluster { // copied freely
 
 struct history { // of one master: the state after each recorded event; [0]: when it took over
     uint8_t hash[ENGINE_EVENTS_MAX][16];
+    // A finish in an incomplete stage whose coordinator has no snapshots. No successor keeps it.
+    bool is_discarded[ENGINE_EVENTS_MAX];
     uint64_t n;       // events accepted
     uint64_t durable; // acknowledged
 };

@@ -47,6 +47,9 @@ static void engine_of(const struct campaign *c, struct engine *engine,
 // True if `hash` is the state after some event from `from` on.
 static bool is_prefix(const struct history *history, uint64_t from, const uint8_t hash[16])
 {
+    while (history->is_discarded[from]) {
+        from--;
+    }
     for (uint64_t k = from; k <= history->n; k++) {
         if (memcmp(history->hash[k], hash, 16) == 0) {
             return true;

@@ -173,7 +173,8 @@ static void succeeded(struct recoup__store *store, int64_t now_ns)
 {
     struct recoup__writer *writer = &store->writer;
 
-    RECOUP_ASSERT(store->io.type >= RECOUP_ACTION_CREATE);
+    RECOUP_ASSERT(store->io.type >= RECOUP_ACTION_CREATE && store->io.type <= RECOUP_ACTION_CLOSE);
+    writer->duration_ns[store->io.type] = now_ns - writer->issued_ns;
     if (store->io.type == RECOUP_ACTION_CREATE) {
         recoup__writer_created(store, now_ns);
     } else if (store->io.type == RECOUP_ACTION_APPEND) {

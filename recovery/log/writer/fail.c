@@ -9,6 +9,7 @@ void recoup__writer_drop_all(struct recoup__store *store)
 
     writer->accepting = false;
     writer->checkpoint = RECOUP__CHECKPOINT_NONE;
+    writer->group.commit = RECOUP__COMMIT_NONE;
     writer->drop_later =
         store->io.busy && store->io.type == RECOUP_ACTION_APPEND && store->io.direct;
     if (writer->drop_later) {

@@ -5,6 +5,22 @@
 
 enum { FLINK_TYPE_END = 4, FLINK_LENGTH_END = 8 };  // where Flink's first two of three writes end
 
+static bool stops_logging(const struct recoup__store *store, const struct recoup__wait *wait)
+{
+    return wait->state == RECOUP__WAIT_FAILED &&
+           recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0;
+}
+
+bool recoup__front_is_ready(struct recoup__store *store)
+{
+    const struct recoup__task *task = recoup__queue_front(&store->writer.queue);
+
+    RECOUP_ASSERT(task != NULL);
+    const struct recoup__wait *wait =
+        (task->flags & RECOUP__TASK_WAITING) != 0 ? recoup__waits_of(store, task->sequence) : NULL;
+    return wait == NULL || (wait->state != RECOUP__WAIT_PENDING && !stops_logging(store, wait));
+}
+
 // The wait of the front record, NULL if it waits for nothing. *blocked: it must go on waiting, or
 // recording has stopped because of it.
 struct recoup__wait *recoup__front_wait(struct recoup__store *store, int64_t now_ns, bool *blocked)
@@ -23,8 +39,7 @@ struct recoup__wait *recoup__front_wait(struct recoup__store *store, int64_t now
     RECOUP_ASSERT(wait->task == task);
     if (wait->state == RECOUP__WAIT_PENDING) {
         *blocked = true;
-    } else if (wait->state == RECOUP__WAIT_FAILED
-               && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0) {
+    } else if (stops_logging(store, wait)) {
         // Flink cannot serialize the event then, and takes that for a storage error; what the
         // buffer holds is still flushed when the stream is closed.
         recoup__writer_fail(store, now_ns, RECOUP_EIO, true);
@@ -57,7 +72,7 @@ static void after_record(struct recoup__store *store, uint32_t flags, int64_t ac
 
     RECOUP_ASSERT(writer->file_open);
     if ((flags & (RECOUP__WRITE_DURABLE | RECOUP__TASK_END)) != 0) {
-        recoup__request_durable(store);
+        recoup__commit_request(store, RECOUP__COMMIT_DURABLE);
     }
     if ((flags & RECOUP__WRITE_CUT) != 0 && !unit) {
         recoup__request_close(store, false);
@@ -69,10 +84,10 @@ static void after_record(struct recoup__store *store, uint32_t flags, int64_t ac
         writer->linger = true;
         writer->linger_ns = accepted_ns;
     } else if ((flags & RECOUP__TASK_POINT) != 0 && roll) {
-        recoup__request_close(store, true);
+        recoup__commit_request(store, RECOUP__COMMIT_CLOSE);
     } else if ((flags & RECOUP__TASK_POINT) != 0 && sync
                && store->storage.durable_at != RECOUP_DURABLE_AT_CLOSE) {
-        recoup__request_durable(store);
+        recoup__commit_request(store, RECOUP__COMMIT_DURABLE);
     }
     RECOUP_ASSERT(RECOUP_ERGO(writer->linger_close, writer->linger));
 }
@@ -221,7 +236,7 @@ void recoup__front_write(struct recoup__store *store, struct recoup__wait *wait)
         return;
     }
     if (next == RECOUP__BUFFER_FLUSH) {
-        recoup__request_flush(writer);
+        recoup__commit_full_buffer(store);
     }
     if (writer->head_offset == front.whole) {
         recoup__front_finish(store, wait);

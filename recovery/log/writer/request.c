@@ -41,13 +41,14 @@ void recoup__request_close(struct recoup__store *store, bool durably)
     RECOUP_ASSERT(writer->file_open);
     // Nothing of a checkpoint may be closed before it is durable: its end stands for all of it.
     durably = durably || writer->linger || writer->checkpoint != RECOUP__CHECKPOINT_NONE
-              || recoup__store_policy(store, RECOUP_POLICY_SYNC) != 0;
+              || recoup__store_policy(store, RECOUP_POLICY_SYNC) != 0 || writer->group.commit >= RECOUP__COMMIT_DURABLE;
     if (durably && store->storage.durable_at == RECOUP_DURABLE_AT_SYNC) {
         request_sync(writer);
     } else {
         recoup__request_flush(writer);
     }
     writer->pending |= RECOUP__PENDING_CLOSE;
+    writer->group.commit = RECOUP__COMMIT_NONE;
     writer->linger = false;
     writer->linger_close = false;
 }
@@ -97,11 +98,7 @@ void recoup__writer_end_linger(struct recoup__store *store)
     if (!writer->file_open) {
         return;
     }
-    if (close) {
-        recoup__request_close(store, true);
-    } else {
-        recoup__request_durable(store);
-    }
+    recoup__commit_request(store, close ? RECOUP__COMMIT_CLOSE : RECOUP__COMMIT_DURABLE);
     RECOUP_ASSERT(!writer->linger);
 }
 
@@ -206,6 +203,7 @@ void recoup__writer_issue_pending(struct recoup__store *store)
     RECOUP_ASSERT(writer->pending != 0);
     RECOUP_ASSERT(!store->io.busy);
     writer->since_removal++;
+    writer->issued_ns = store->now_ns;
     if ((writer->pending & RECOUP__PENDING_CREATE) != 0) {
         writer->pending &= ~RECOUP__PENDING_CREATE;
         recoup__writer_create(store);

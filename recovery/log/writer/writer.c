@@ -7,9 +7,10 @@
 //
 //   1. an operation is under way: nothing
 //   2. operations are pending (append the buffer or a large piece, flush, sync, close): the first
-//   3. a stage end lingers and what comes next does not belong to it: ask for its close or flush
-//   4. the front record: its tick, its file, its bytes into the buffer
-//   5. the queue is empty: the tick behind it
+//   3. a group of records is complete: ask for its commit
+//   4. a stage end lingers and what comes next does not belong to it: ask for its close or flush
+//   5. the front record: its tick, its file, its bytes into the buffer
+//   6. the queue is empty: the tick behind it
 //
 // writer.h says what its other files do.
 #include "recovery/log/writer/writer.h"
@@ -34,6 +35,7 @@ int recoup__writer_init(struct recoup__store *store)
     recoup__queue_init(&writer->queue, store->memory);
     recoup__format_init(&writer->format, store->options);
     note_format(writer);
+    writer->group.is_enabled = writer->format.contiguous;
     writer->waits_deadline_ns = RECOUP_NEVER;
     writer->waits_expiry_ns = RECOUP_NEVER;
     writer->retry_ns = RECOUP_NEVER;
@@ -162,7 +164,9 @@ static bool turn_front(struct recoup__store *store, int64_t now_ns)
     RECOUP_ASSERT(task != NULL);
     if ((task->flags & RECOUP__TASK_TICK) != 0) {
         task->flags &= ~RECOUP__TASK_TICK;
-        recoup__request_flush(writer);
+        if (writer->buffer.used > 0 || writer->unflushed) {
+            recoup__commit_request(store, RECOUP__COMMIT_FLUSH);
+        }
         return true;
     }
     if (writer->linger && (task->flags & RECOUP__WRITE_BOUNDARY) == 0) {
@@ -235,6 +239,8 @@ void recoup__writer_pump(struct recoup__store *store, int64_t now_ns)
     while (again && !store->io.busy && store->memory->broken == 0) {
         if (writer->pending != 0) {
             recoup__writer_issue_pending(store);
+        } else if (writer->group.commit != RECOUP__COMMIT_NONE && recoup__commit_is_due(store)) {
+            recoup__commit_now(store);
         } else if (!filled && recoup__checkpoint_may_fill(store, now_ns)) {
             filled = true;  // once in a step
             recoup__checkpoint_fill(store, now_ns);

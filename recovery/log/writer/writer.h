@@ -5,6 +5,7 @@
 //   writer.c      its life, and the pump that does the work in order
 //   accept.c      records are accepted
 //   front.c       the front record, into the buffer
+//   commit.c      one flush, sync or close for a group of records
 //   request.c     operations are asked for and issued
 //   ended.c       operations have ended
 //   timer.c       the flush timer, and the writer's deadline
@@ -30,6 +31,16 @@ void recoup__writer_note_ticks(struct recoup__store *store, int64_t now_ns, bool
 // Something was just put into the queue or the buffer: from now on the next tick matters.
 void recoup__writer_want_tick(struct recoup__store *store, int64_t now_ns);
 
+// commit.c
+// Asks for a commit of everything written so far. Without group commit, it is pending at once.
+void recoup__commit_request(struct recoup__store *store, enum recoup__commit commit);
+// Empties the buffer, which has no room for the rest of the front record.
+void recoup__commit_full_buffer(struct recoup__store *store);
+// Whether the open group ends here.
+bool recoup__commit_is_due(struct recoup__store *store);
+// Ends the open group, and makes its operations pending.
+void recoup__commit_now(struct recoup__store *store);
+
 // request.c
 void recoup__request_flush(struct recoup__writer *writer);
 void recoup__request_close(struct recoup__store *store, bool durably);
@@ -45,6 +56,8 @@ void recoup__writer_issue_remove(struct recoup__store *store);   // the next one
 // The wait of the front record, NULL if it waits for nothing. *blocked: it must go on waiting, or
 // recording has stopped because of it.
 struct recoup__wait *recoup__front_wait(struct recoup__store *store, int64_t now_ns, bool *blocked);
+// False if the front record waits for snapshots, or is about to stop logging.
+bool recoup__front_is_ready(struct recoup__store *store);
 // The bytes to be written for the front record.
 struct recoup__front {
     const uint8_t *bytes;
