@@ -206,8 +206,9 @@ int recoup__job_continue(struct recoup_job *job);
 // The store has opened, or failed to.
 void recoup__job_opened(struct recoup_job *job);
 
-// checkpoint.c: see the callback of store.h.
+// checkpoint.c: see the callbacks of store.h.
 int recoup__job_checkpoint(void *context, bool first, bool *done);
+uint64_t recoup__job_state_bytes(void *context);
 // True while a finish that is recorded now stands behind the boundary of a checkpoint under way.
 bool recoup__job_behind_boundary(const struct recoup_job *job);
 

@@ -60,6 +60,7 @@ int recoup__payloads_add(struct recoup__payloads *payloads, const void *data, ui
     RECOUP_ASSERT(slot > 0 && slot < payloads->capacity);
     payloads->items[slot] = (struct recoup__payload){.data = copy, .size = size};
     payloads->live++;
+    payloads->bytes += size;
     *handle = slot;
     return 0;
 }
@@ -73,6 +74,7 @@ void recoup__payloads_remove(struct recoup__payloads *payloads, uint32_t handle)
     struct recoup__payload *item = &payloads->items[handle];
     RECOUP_ASSERT(item->data != NULL);
     RECOUP_ASSERT(payloads->live > 0);
+    payloads->bytes -= item->size;
     recoup__release(payloads->memory, item->data, item->size);
     *item = (struct recoup__payload){.data = NULL, .size = payloads->free};
     payloads->free = handle;

@@ -19,6 +19,7 @@ struct recoup__payloads {
     uint32_t used; // items ever used, item 0 included
     uint32_t free; // first free handle, 0: none
     uint32_t live; // payloads held
+    uint64_t bytes; // of those
 };
 
 void recoup__payloads_init(struct recoup__payloads *payloads, struct recoup__memory *memory);

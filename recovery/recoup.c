@@ -100,6 +100,7 @@ static int create_parts(struct recoup_job *job, const struct recoup_config *conf
     store.callbacks.context = job;
     store.callbacks.on_record = on_record;
     store.callbacks.on_checkpoint = recoup__job_checkpoint;
+    store.callbacks.state_bytes = recoup__job_state_bytes;
     store.callbacks.on_settled = on_settled;
     store.callbacks.on_complete = on_complete;
     store.callbacks.awaits_snapshots = awaits_snapshots;

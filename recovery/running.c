@@ -81,6 +81,9 @@ static int write_finished(struct recoup_job *job, const struct recoup_event *eve
     record.finished.n_snapshots = 0;
     record.finished.snapshots = NULL;
     unsigned flags = stage_done ? RECOUP__WRITE_CUT : 0u;
+    if (job->store != NULL && recoup__store_wants_compaction(job->store)) {
+        flags |= RECOUP__WRITE_COMPACT;
+    }
     if (n == 0 || !recoup__job_records(job)) {
         return recoup__job_write(job, &record, flags, sequence);
     }

@@ -11,6 +11,7 @@
 #define COMPACTION_FACTOR 3u
 #define STATES_PER_FAULT 2u // the first checkpoint may fail too
 #define FILE_BYTES 512u
+#define FILES_PER_RECORD 1024u // each file pays for 64 KiB of a compaction
 #define FILE_BYTES_PER_EARLIER_FILE 60u
 
 // Upper bounds of the records of the disk format.
@@ -150,8 +151,8 @@ static void add_operation(struct model_world *w, const struct recoup_event *even
 static void check_written(struct model_world *w, const struct recoup_stats *stats)
 {
     struct watch_log_budget *budget = budget_of(w);
-    uint64_t file_bytes =
-        FILE_BYTES + (uint64_t)FILE_BYTES_PER_EARLIER_FILE * budget->earlier_files;
+    uint64_t file_bytes = FILE_BYTES + model_record_bytes_max(w->config) / FILES_PER_RECORD +
+                          (uint64_t)FILE_BYTES_PER_EARLIER_FILE * budget->earlier_files;
     uint64_t limit_bytes = COMPACTION_FACTOR * budget->record_bytes + budget->files * file_bytes +
                            (STATES_PER_FAULT + budget->states) * state_bytes(w);
 

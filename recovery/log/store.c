@@ -123,6 +123,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->replays_version_5 = recording_version <= 5;
     store->replays_version_6 = recording_version <= 6;
     store->replays_version_7 = recording_version <= 7;
+    store->replays_version_8 = recording_version <= 8;
     store->drops_late_waits = store->drops_late_waits && recording_version > 6;
     store->writer.group.is_enabled = store->writer.group.is_enabled && recording_version > 8;
     store->minds_every_gap = recording_version <= 3;
@@ -478,7 +479,7 @@ int recoup__store_write(struct recoup__store *store, struct recoup__actions *act
     int error;
 
     *sequence = 0;
-    RECOUP_ASSERT(flags < 2 * RECOUP__WRITE_STATE);
+    RECOUP_ASSERT(flags < 2 * RECOUP__WRITE_COMPACT);
     if (refused(store)) {
         return 0;
     }
@@ -491,8 +492,8 @@ int recoup__store_write(struct recoup__store *store, struct recoup__actions *act
     if (error != 0) {
         return reject(store, before, error);
     }
-    if ((flags & RECOUP__WRITE_CUT) != 0) {
-        recoup__checkpoint_consider(store, now_ns);
+    if ((flags & (RECOUP__WRITE_CUT | RECOUP__WRITE_COMPACT)) != 0) {
+        recoup__checkpoint_consider(store, now_ns, flags);
     }
     leave(store, now_ns);
     return 0;
@@ -596,8 +597,8 @@ int recoup__store_write_waiting(struct recoup__store *store, struct recoup__acti
         store->writer.checkpoint == RECOUP__CHECKPOINT_STREAM && !store->writer.checkpoint_bounded
             ? 1
             : 0;
-    if ((flags & RECOUP__WRITE_CUT) != 0) {
-        recoup__checkpoint_consider(store, now_ns);
+    if ((flags & (RECOUP__WRITE_CUT | RECOUP__WRITE_COMPACT)) != 0) {
+        recoup__checkpoint_consider(store, now_ns, flags);
     }
     leave(store, now_ns);
     return 0;

@@ -112,6 +112,8 @@ struct recoup__store_callbacks {
     void (*on_complete)(void *context, uint32_t snapshot);
     // Whether the job still lacks snapshots for which no record waits. Only with drops_late_waits.
     bool (*awaits_snapshots)(void *context);
+    // Roughly the size that a checkpoint would have now. May be NULL.
+    uint64_t (*state_bytes)(void *context);
 
     // May be NULL. A FINISHED record of this subtask is probably delivered soon: time to have what
     // it changes brought from memory. A guess: stage and subtask may be any numbers.
@@ -191,6 +193,7 @@ int64_t recoup__store_deadline(const struct recoup__store *store);  // RECOUP_NE
 // Repeats what the job keeps anyway, as a checkpoint's state does. It does not count against
 // limits.waiting_bytes, so events cannot crowd it out, nor can it displace them.
 #define RECOUP__WRITE_STATE (1u << 3)
+#define RECOUP__WRITE_COMPACT (1u << 4) // a compaction begins after this record
 // (A record that carries the shuffle master's snapshot is a recovery point by itself, without a
 // flag.)
 
@@ -284,6 +287,8 @@ static inline int64_t recoup__later(int64_t t, int64_t d)
 uint64_t recoup__store_accepted(const struct recoup__store *store);
 // Whether logging has ended permanently, although no other master is known to lead.
 bool recoup__store_has_given_up(const struct recoup__store *store);
+// Whether the log is so long that the next finish should have RECOUP__WRITE_COMPACT.
+bool recoup__store_wants_compaction(const struct recoup__store *store);
 // Whether snapshots of `bytes` are within limits.waiting_bytes by themselves.
 bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes);
 // Whether a record of RECOUP__WRITE_STATE can be accepted now. It must not come between the

@@ -20,6 +20,7 @@
 #define RECOUP__CHECKPOINT_SHARE 4u  // of what waits otherwise, at least a part, may be its state
 #define RECOUP__CHECKPOINT_POINTS 4u  // recovery points begun before its boundary; then they wait
 #define RECOUP__REMOVE_EVERY 16u  // operations after which a removal comes before other work
+#define RECOUP__REMOVALS_PER_FILE 2u // so that a busy writer removes more files than it creates
 #define RECOUP__CONTROL_BYTES 512u          // reserved for the store's own records
 #define RECOUP__PREFACE_DUE SIZE_MAX  // the file's head is still to be put together
 
@@ -242,6 +243,8 @@ struct recoup__writer {
     bool remove_looked;   // and the directory was listed for it: nobody else leads
     bool rearm_look;      // the look under way comes before recording is taken up again
     uint32_t since_removal;  // operations since the last of a removal
+    uint32_t removals_due;   // before any other work
+    bool is_log_long;        // after the last operation; see recoup__checkpoint_is_log_long()
 
     bool throttled;
     int64_t oldest_ns;
@@ -286,6 +289,7 @@ struct recoup__store {
     bool replays_version_5;  // likewise, or an earlier one
     bool replays_version_6;  // likewise
     bool replays_version_7;  // likewise
+    bool replays_version_8;  // likewise
     bool drops_late_waits;   // see struct recoup__store_config
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call
@@ -400,9 +404,10 @@ static inline bool recoup__writer_rests(const struct recoup__store *store)
     const struct recoup__writer *writer = &store->writer;
 
     RECOUP_ASSERT(RECOUP_ERGO(writer->pending == 0 && writer->buffer.used > 0, writer->file_open));
-    return store->io.busy
-           || (writer->pending == 0 && writer->queue.n == 0 && !writer->tail_tick && writer->group.commit == RECOUP__COMMIT_NONE
-               && writer->checkpoint != RECOUP__CHECKPOINT_STREAM && writer->remove_end == 0);
+    return store->io.busy ||
+           (writer->pending == 0 && writer->queue.n == 0 && !writer->tail_tick &&
+            writer->group.commit == RECOUP__COMMIT_NONE &&
+            writer->checkpoint != RECOUP__CHECKPOINT_STREAM && writer->remove_end == 0);
 }
 void recoup__writer_throttle(struct recoup__store *store);
 void recoup__writer_fail(struct recoup__store *store, int64_t now_ns, int error,
@@ -456,7 +461,10 @@ void recoup__checkpoint_fill(struct recoup__store *store, int64_t now_ns);
 void recoup__checkpoint_taken(struct recoup__store *store, uint64_t bytes);
 int64_t recoup__checkpoint_deadline(const struct recoup__store *store);
 void recoup__checkpoint_durable(struct recoup__store *store, int64_t now_ns);
-void recoup__checkpoint_consider(struct recoup__store *store, int64_t now_ns);  // at a stage end
+// Whether the log has so many bytes or files that a compaction should not wait for a stage end.
+bool recoup__checkpoint_is_log_long(const struct recoup__store *store);
+// Begins a compaction if one is due after a record with these flags.
+void recoup__checkpoint_consider(struct recoup__store *store, int64_t now_ns, uint32_t flags);
 size_t recoup__checkpoint_reserve(const struct recoup__store *store);  // bytes of control records
 void recoup__incarnation_record(const struct recoup__store *store, struct recoup__record *record);
 

@@ -24,6 +24,7 @@ config:
 job: {stages: [{name: a, parallelism: 10, duration: 10 s}]}
 """
 CRASH = 'faults=[{at: 55 s, kill: master}]'
+LONG_STAGE = ('job.stages.a.parallelism=15000', 'job.stages.a.duration=1 s')
 
 
 def run(*settings, output='json'):
@@ -63,6 +64,21 @@ class Engine(unittest.TestCase):
                          ['io']['event_store']['bytes'] for timeout in ('3 s', '1 min'))
         self.assertGreater(in_time, 3 << 20)
         self.assertAlmostEqual(late, in_time, delta=2000)
+
+    def test_flushes_that_outlast_their_interval_lose_only_seconds(self):
+        settings = (*LONG_STAGE, 'storage={profile: hdfs, flush: 1.5 s}',
+                    'faults=[{at: 30 min, kill: master}]')
+        self.assertLessEqual(self.lost_s(*settings, 'engine.audit=true'), 4)
+        self.assertGreater(self.lost_s(*settings, 'profile=flink-1.20'), 590)
+
+    def test_the_replay_of_a_long_stage_on_an_object_store_stays_short(self):
+        for minutes in (50, 130, 240):
+            result = self.result(*LONG_STAGE, 'storage=gcs',
+                                 'config.execution.batch.job-recovery.snapshot.min-pause=3 s',
+                                 f'faults=[{{at: {minutes} min, kill: master}}]')
+            failover, = result['failovers']
+            self.assertLess(failover['phases']['replay'], 40 * SECOND)
+            self.assertGreater(failover['finished_recovered'], minutes * 60 - 10)
 
     def test_a_global_failure_restarts_everything(self):
         fault = 'faults=[{at: 55 s, restart: job}]'

@@ -2,7 +2,7 @@
 //
 // A checkpoint writes the whole state of the job into a new file, part by part, between the records
 // of the day. Its end stands for everything before it. It is taken after an error, to protect the
-// job again, and at stage ends, to make the log short.
+// job again, and as a compaction, to make the log short.
 //
 //     NONE -> STREAM (BEGIN is accepted) -> ENDING (END is accepted) -> NONE (END is durable)
 //     STREAM, ENDING -> NONE (an error)
@@ -12,6 +12,14 @@
 
 #define PARTS_PER_RECORD 256u        // a step writes at most 256 KiB of the state
 #define COMPACTIONS_PER_RECORD 1024u // a log below 64 KiB is not worth a checkpoint
+
+// The limits of a log within a stage. Like those above, they scale with the limit of a record.
+#define LONG_LOGS_PER_RECORD 2u // 32 MiB
+#define LONG_LOG_STATES 4u
+#define LONG_LOG_FILES 256u
+#define LONG_LOG_FILES_MIN 8u
+
+#define BACKLOG_NS INT64_C(60000000000) // see has_backlog()
 
 static uint64_t part_bytes(const struct recoup__store *store)
 {
@@ -334,6 +342,12 @@ void recoup__checkpoint_taken(struct recoup__store *store, uint64_t bytes)
     }
 }
 
+// Where a listing may not show a successor's claim, nothing is removed before the job ends.
+static bool can_remove(const struct recoup__store *store)
+{
+    return !recoup__fences(store) || store->storage.list_consistent;
+}
+
 void recoup__checkpoint_durable(struct recoup__store *store, int64_t now_ns)
 {
     struct recoup__writer *writer = &store->writer;
@@ -352,23 +366,77 @@ void recoup__checkpoint_durable(struct recoup__store *store, int64_t now_ns)
         (void)recoup__actions_push(store->actions, RECOUP_ACTION_PROTECTION_RESTORED);
     }
     if (recoup__store_policy(store, RECOUP_POLICY_COMPACTION) != 0) {
-        // Where a listing may not show a successor's claim, nothing is removed before the job ends.
-        writer->remove_end =
-            recoup__fences(store) && !store->storage.list_consistent ? 0 : writer->checkpoint_file;
+        writer->remove_end = can_remove(store) ? writer->checkpoint_file : 0;
         writer->remove_looked = false;
     }
 }
 
-void recoup__checkpoint_consider(struct recoup__store *store, int64_t now_ns)
+static uint64_t compaction_bytes_min(const struct recoup__store *store)
+{
+    return store->record_bytes_max / COMPACTIONS_PER_RECORD;
+}
+
+// A replay pays the storage's latency for each file. Small files would take far too long to double
+// the log, so each pays for 64 KiB of a checkpoint.
+static bool has_many_files(const struct recoup__store *store)
+{
+    const struct recoup__writer *writer = &store->writer;
+    uint64_t n_files =
+        store->n_files > writer->checkpoint_file ? store->n_files - writer->checkpoint_file : 0;
+
+    return n_files > LONG_LOG_FILES_MIN &&
+           n_files > (uint64_t)LONG_LOG_FILES * store->record_bytes_max / RECOUP_EVENT_SIZE_MAX &&
+           n_files * compaction_bytes_min(store) >= writer->checkpoint_size;
+}
+
+// Until its first checkpoint, a master also has the log of its predecessors.
+static bool has_many_bytes(const struct recoup__store *store)
+{
+    const struct recoup__writer *writer = &store->writer;
+    uint64_t bytes =
+        writer->log_bytes + (writer->checkpoint_size == 0 ? store->reader.opened.bytes : 0);
+
+    if (bytes < store->record_bytes_max / LONG_LOGS_PER_RECORD || bytes < writer->checkpoint_size) {
+        return false;
+    }
+    // A log that consists mostly of current finishes would not become shorter.
+    return store->callbacks.state_bytes != NULL &&
+           bytes / LONG_LOG_STATES >= store->callbacks.state_bytes(store->callbacks.context);
+}
+
+// A checkpoint holds back new recovery points until the queued ones are written. Behind a long
+// queue, that would cost more work than a long log does.
+static bool has_backlog(const struct recoup__store *store)
+{
+    const struct recoup__task *front = recoup__queue_front(&store->writer.queue);
+
+    return front != NULL && store->now_ns - front->accepted_ns > BACKLOG_NS;
+}
+
+// A new checkpoint would end the removals of the last one, so it waits for them.
+bool recoup__checkpoint_is_log_long(const struct recoup__store *store)
+{
+    return recoup__store_policy(store, RECOUP_POLICY_COMPACTION) != 0 &&
+           (has_many_files(store) || has_many_bytes(store)) && can_remove(store) &&
+           store->writer.checkpoint == RECOUP__CHECKPOINT_NONE && store->writer.remove_end == 0 &&
+           !has_backlog(store) && !store->replays_version_8;
+}
+
+bool recoup__store_wants_compaction(const struct recoup__store *store)
+{
+    return store->writer.is_log_long;
+}
+
+void recoup__checkpoint_consider(struct recoup__store *store, int64_t now_ns, uint32_t flags)
 {
     struct recoup__writer *writer = &store->writer;
     uint64_t bytes = writer->log_bytes + writer->buffer.used + writer->queue.bytes;
+    bool has_doubled = bytes >= compaction_bytes_min(store) && bytes >= writer->checkpoint_size;
 
     RECOUP_ASSERT(store->state == RECOUP__STORE_OPEN);
     if (recoup__store_policy(store, RECOUP_POLICY_COMPACTION) == 0 || !writer->accepting ||
         writer->checkpoint != RECOUP__CHECKPOINT_NONE ||
-        bytes < store->record_bytes_max / COMPACTIONS_PER_RECORD ||
-        bytes < writer->checkpoint_size) {
+        (!has_doubled && (flags & RECOUP__WRITE_COMPACT) == 0)) {
         return;
     }
     RECOUP_ASSERT(writer->protecting);

@@ -119,6 +119,8 @@ static void closed(struct recoup__store *store)
     RECOUP_ASSERT(writer->file_open);
     RECOUP_ASSERT(writer->buffer.used == 0 || !writer->accepting);
     store->files[writer->file].visible = true;
+    writer->removals_due =
+        writer->remove_end > 0 && !store->replays_version_8 ? RECOUP__REMOVALS_PER_FILE : 0;
     recoup__writer_forget_file(writer);
     if (durable) {
         advance(store);
@@ -266,4 +268,5 @@ void recoup__writer_io(struct recoup__store *store, int64_t now_ns, int error)
         && writer->durable >= writer->checkpoint_end) {
         recoup__checkpoint_durable(store, now_ns);
     }
+    writer->is_log_long = recoup__checkpoint_is_log_long(store);
 }

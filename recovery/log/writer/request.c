@@ -40,8 +40,9 @@ void recoup__request_close(struct recoup__store *store, bool durably)
 
     RECOUP_ASSERT(writer->file_open);
     // Nothing of a checkpoint may be closed before it is durable: its end stands for all of it.
-    durably = durably || writer->linger || writer->checkpoint != RECOUP__CHECKPOINT_NONE
-              || recoup__store_policy(store, RECOUP_POLICY_SYNC) != 0 || writer->group.commit >= RECOUP__COMMIT_DURABLE;
+    durably = durably || writer->linger || writer->checkpoint != RECOUP__CHECKPOINT_NONE ||
+              recoup__store_policy(store, RECOUP_POLICY_SYNC) != 0 ||
+              writer->group.commit >= RECOUP__COMMIT_DURABLE;
     if (durably && store->storage.durable_at == RECOUP_DURABLE_AT_SYNC) {
         request_sync(writer);
     } else {
@@ -238,6 +239,7 @@ void recoup__writer_issue_remove(struct recoup__store *store)
 
     RECOUP_ASSERT(writer->remove_end > 0 && writer->remove_end <= store->n_files);
     writer->since_removal = 0;
+    writer->removals_due -= writer->removals_due > 0 ? 1 : 0;
     if (recoup__fences(store) && !writer->remove_looked) {
         recoup__store_issue(store, RECOUP_ACTION_LIST, NULL);
     } else {

@@ -244,7 +244,8 @@ void recoup__writer_pump(struct recoup__store *store, int64_t now_ns)
         } else if (!filled && recoup__checkpoint_may_fill(store, now_ns)) {
             filled = true;  // once in a step
             recoup__checkpoint_fill(store, now_ns);
-        } else if (writer->since_removal >= RECOUP__REMOVE_EVERY && may_remove(store)) {
+        } else if ((writer->since_removal >= RECOUP__REMOVE_EVERY || writer->removals_due > 0) &&
+                   may_remove(store)) {
             recoup__writer_issue_remove(store);
         } else if (writer->queue.n > 0) {
             again = turn_front(store, now_ns);
