@@ -3,9 +3,9 @@
 """Compares librecoup with earlier releases, scenario by scenario.
 
 Generates scenarios with the profile hardened, in which JobManagers crash and snapshots can be
-large, slow or fail. Runs each with every program, and compares lost work, bytes written and the
-partitions that a TaskManager holds. A result is an exception if it is over twice that of an older
-program, beyond a small absolute amount.
+large, slow or fail. A third have a slow storage. Runs each with every program, and compares lost
+work, bytes written and the partitions that a TaskManager holds. A result is an exception if it is
+over twice that of an older program, beyond a small absolute amount.
 
 A crash just before or after a recovery point makes a large difference by chance. Each exception is
 therefore repeated with other seeds and crash times, and counts only if its mean is one too.
@@ -36,6 +36,8 @@ MARGINS = {'lost slot-s': 300, 'KiB written': 64, 'partitions held': 8}
 REPETITIONS = 10
 NEW, OLD = 0, 1
 CHANCE, TRADE = 'chance', 'trade'
+# The operation that makes records durable.
+COMMITS = {'hdfs': 'flush', 's3': 'close', 'posix': 'sync'}
 SNAPSHOT_TIMES = ['50 ms', '50 ms', '200 ms', '1 s', '2 s', '5 s', '15 s', '40 s',
                   {'mixture': [[0.6, '2 s'], [0.4, '90 s']]}]
 
@@ -60,6 +62,10 @@ def with_snapshots_after_first_stage(scenario: Scenario) -> Scenario:
     return scenario | {'job': {'stages': [first, *others]}}
 
 
+def with_fast_storage(scenario: Scenario) -> Scenario:
+    return scenario | {'storage': {'profile': scenario['storage']['profile']}}
+
+
 # By the older version and the metric.
 TRADES = {
     ('0.8.0', 'KiB written'): Trade(
@@ -71,6 +77,9 @@ TRADES = {
     ('0.9.0', 'KiB written'): Trade(
         '0.9.0 does not write a large, late snapshot while subtasks finish, and loses its work.',
         with_prompt_snapshots, OLD),
+    ('0.10.0', 'KiB written'): Trade(
+        '0.10.0 falls behind a slow storage, and never writes what a crash or a full queue drops.',
+        with_fast_storage, OLD),
 }
 
 
@@ -101,6 +110,16 @@ def draw_crashes(draw: random.Random, count: int) -> list[Scenario]:
             for percent in sorted(draw.sample(range(5, 96), count))]
 
 
+def draw_storage(draw: random.Random) -> Scenario:
+    profile = draw.choice(list(COMMITS))
+    storage = {'profile': profile}
+    if draw.random() < 0.25:
+        storage[COMMITS[profile]] = draw.choice(['600 ms', '1.5 s', '5 s'])
+    if draw.random() < 0.12:
+        storage['bandwidth'] = draw.choice(['5 kb/s', '50 kb/s'])
+    return storage
+
+
 def draw_scenario(seed: int) -> Scenario:
     """Uses only keys that release 0.8.0 knows."""
     draw = random.Random(seed)
@@ -127,7 +146,7 @@ def draw_scenario(seed: int) -> Scenario:
         'job': {'stages': stages},
         'cluster': {'workers': draw.choice([2, 5, 10]),
                     'slots': 60 if is_pipeline else draw.choice([2, 4, 8])},
-        'storage': draw.choice(['hdfs', 's3', 'posix']), 'engine': engine, 'faults': faults}
+        'storage': draw_storage(draw), 'engine': engine, 'faults': faults}
 
 
 def repeat(scenario: Scenario, repetition: int) -> Scenario:
