@@ -143,6 +143,7 @@ static bool svg_of_axes(const struct figure_focus *focus, const struct overview_
             return false;
         }
         figure_lines_init(&lines, focus, first);
+        *why = "no run has the values that it needs";
         return figure_axis(drawing, &lines, choice->metric);
     }
     *why = "it needs two axes with at least two values each";
@@ -199,6 +200,10 @@ bool overview_svg(const struct overview *overview, const struct overview_choice 
         *why = "it needs two points with common seeds";
         return figure_difference(&drawing, focus);
     case OVERVIEW_CURVE:
+        if (choice->metric != SURVEY_LOST_WORK && choice->metric != SURVEY_DELAY) {
+            *why = "it shows only lost-work or delay; try --figure axis";
+            return false;
+        }
         *why = "it needs runs with one failover each, at different times";
         return figure_curve(&drawing, focus, choice->metric);
     case OVERVIEW_TIMELINE:
