@@ -28,7 +28,7 @@ static const struct cli_option report_options[] = {
      "axis of the axis and heat charts (the one with the largest "
      "effect)"},
     {"metric", "NAME", CLI_CHOICE(OVERVIEW_METRIC_CHOICES), false,
-     "metric of the axis, heat and curve charts (lost-work)"},
+     "metric of the axis and heat charts, or delay for curve (lost-work)"},
     {"sweep", "NAME", CLI_TEXT, false, "sweep to use, by name or key prefix"},
 };
 
@@ -253,7 +253,8 @@ const struct cli_command cli_report = {
         "output unless you specify -o.\n\n"
         "Figures: settings (each cost for each value of each setting), pareto (lost work against\n"
         "bytes and requests), requests, price, difference, axis, heat, causes, outage, curve,\n"
-        "timeline. Metrics: lost-work, delay, makespan, outage, bytes, requests, price.\n\n",
+        "timeline. Metrics: lost-work, delay, makespan, outage, log-lag, bytes, requests, "
+        "price.\n\n",
     .options = report_options,
     .n_options = sizeof(report_options) / sizeof(report_options[0]),
     .words_min = 1,

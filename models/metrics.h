@@ -76,7 +76,8 @@ enum model_known {
       "Files created.")                                                                            \
     X(io_event_store_snapshots, "io-event-store-snapshots", COUNT, NEITHER, ALWAYS,                \
       r->io.snapshots,                                                                             \
-      "Snapshots taken.")                                                                          \
+      "Snapshots taken. Each coordinator and the shuffle master count separately, so one "         \
+      "recovery point can add several.")                                                           \
     X(io_event_store_snapshot_bytes, "io-event-store-snapshot-bytes", SIZE, LOWER, ALWAYS,         \
       r->io.snapshot_bytes,                                                                        \
       "Bytes of snapshots.")                                                                       \
@@ -135,6 +136,9 @@ enum model_known {
 
 // Users can name these too, but only the row of a run stores them.
 #define MODEL_EXTRA_METRICS(X)                                                                     \
+    X(io_event_store_lag_ns, "log-lag", DURATION, LOWER, ALWAYS, r->io.lag_ns,                     \
+      "The longest time that a written event waited to become durable. A wait also ends when "     \
+      "logging stops, the JobManager fails or the job ends. It is 0 without an event log.")        \
     X(io_faultless_event_store_bytes, "faultless-bytes", SIZE, LOWER, FAULTLESS_RUN,               \
       r->faultless_io.bytes,                                                                       \
       "Bytes written to the event log with the same seed and no faults.")                          \
@@ -149,6 +153,18 @@ enum model_known {
 #define MODEL_UNNAMED_METRICS(X)                                                                   \
     X(io_overflows, NULL, COUNT, LOWER, ALWAYS, r->io.overflows,                                   \
       "Events and snapshots beyond a limit.")                                                      \
+    X(io_backlog_loss_pause_ns, NULL, SLOT_TIME, LOWER, ALWAYS,                                    \
+      r->io.backlog_loss_ns[MODEL_BACKLOG_PAUSE],                                                  \
+      "Work lost to a backlog that a longer snapshot pause relieves.")                             \
+    X(io_backlog_loss_interval_ns, NULL, SLOT_TIME, LOWER, ALWAYS,                                 \
+      r->io.backlog_loss_ns[MODEL_BACKLOG_INTERVAL],                                               \
+      "Work lost to a backlog that a longer flush interval relieves.")                             \
+    X(io_backlog_loss_buffer_ns, NULL, SLOT_TIME, LOWER, ALWAYS,                                   \
+      r->io.backlog_loss_ns[MODEL_BACKLOG_BUFFER],                                                 \
+      "Work lost to a backlog that a larger write buffer relieves.")                               \
+    X(io_backlog_loss_storage_ns, NULL, SLOT_TIME, LOWER, ALWAYS,                                  \
+      r->io.backlog_loss_ns[MODEL_BACKLOG_STORAGE],                                                \
+      "Work lost to a backlog that a faster storage relieves.")                                    \
     X(jobmanager_heap_replayed_bytes, NULL, SIZE, LOWER, NOT_ZERO,                                 \
       r->jobmanager.heap_replayed_bytes,                                                           \
       "Heap in use after the last replay.")                                                        \
@@ -170,7 +186,7 @@ enum model_metric_id {
 // The quantities as constants, for static tables.
 #define MODEL_METRIC_QUANTITY(column, name, quantity, ...)                                         \
     MODEL_QUANTITY_OF_##column = RESULTS_QUANTITY_##quantity,
-enum { MODEL_STORED_METRICS(MODEL_METRIC_QUANTITY) };
+enum { MODEL_STORED_METRICS(MODEL_METRIC_QUANTITY) MODEL_EXTRA_METRICS(MODEL_METRIC_QUANTITY) };
 #undef MODEL_METRIC_QUANTITY
 // clang-format on
 

@@ -128,6 +128,15 @@ struct model_finding {
 void model_findings_keep(struct model_finding *list, uint32_t *n,
                          const struct model_finding *finding);
 
+// What relieves a storage that has fallen behind (backlog.h).
+enum model_backlog_remedy {
+    MODEL_BACKLOG_PAUSE,    // a longer snapshot pause
+    MODEL_BACKLOG_INTERVAL, // a longer flush interval
+    MODEL_BACKLOG_BUFFER,   // a larger write buffer
+    MODEL_BACKLOG_STORAGE,  // no setting stands out
+    MODEL_BACKLOG_REMEDIES
+};
+
 // The I/O of the fault-free run beside a run, which is what the job usually costs.
 struct model_usual_io {
     bool is_known;
@@ -171,6 +180,8 @@ struct model_result {
         uint64_t requests[MODEL_STORAGE_OPS];
         uint64_t server_requests;
         uint64_t cost_nanousd;
+        int64_t lag_ns; // see log_lag.h; no part of the fingerprint, like the next
+        int64_t backlog_loss_ns[MODEL_BACKLOG_REMEDIES];
     } io;
     struct model_storage_hits over_capacity;
     struct model_usual_io faultless_io; // no part of the fingerprint

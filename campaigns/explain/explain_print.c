@@ -8,6 +8,7 @@
 #include "campaigns/explain/explain_timeline.h"
 #include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
+#include "results/run/backlog.h"
 #include "results/run/diagnosis.h"
 #include "results/run/loss_causes.h"
 #include "results/run/run.h"
@@ -384,6 +385,18 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
     results_page_line(page);
 }
 
+static void print_backlog(const struct model_result *result, struct results_page *page)
+{
+    const struct results_backlog backlog = results_backlog_of(result);
+    struct results_text text = {0};
+
+    results_backlog_describe(&backlog, "", &text);
+    if (text.size > 0) {
+        results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
+        results_page_line(page);
+    }
+}
+
 static void print_entries(const struct campaign_timeline *t, struct results_page *page)
 {
     const struct campaign_explain *e = t->explain;
@@ -476,6 +489,7 @@ static void print_fixes(const struct campaign_timeline *t, struct results_page *
 void campaign_timeline_print(const struct campaign_timeline *timeline, struct results_page *page)
 {
     print_outcome(timeline->explain, page);
+    print_backlog(&timeline->explain->result, page);
     print_entries(timeline, page);
     print_fixes(timeline, page);
 }

@@ -218,6 +218,7 @@ static void die(struct model_world *w, enum death how)
         recoup_state_hash(m->job, hash);
         sim_fingerprint_bytes(&w->fingerprint, SIM_LAYER_STATE, hash, sizeof(hash));
     }
+    backlog_judge(w);
     shuffle_master_dies(w);
     m->alive = false;
     invariants_master_died(w, m->incarnation);

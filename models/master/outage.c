@@ -183,6 +183,7 @@ void protection_recording(struct model_world *w, bool on)
     } else {
         outage->recording_ns += w->now_ns - outage->recording_since_ns;
         outage->recording_since_ns = -1;
+        log_lag_abandon(w);
     }
     // From here on the next stretch is counted.
     outage->leading_since_ns = w->now_ns;
@@ -213,6 +214,7 @@ void protection_leader_ended(struct model_world *w)
     }
     outage->recording_since_ns = -1;
     outage->leading_since_ns = -1;
+    log_lag_abandon(w);
     SIM_ASSERT(outage->recording_ns >= 0);
 }
 

@@ -146,6 +146,9 @@ static void durable(struct model_world *w, uint32_t incarnation, uint64_t event)
     SIM_ASSERT(incarnation < s->durable_capacity);
     if (s->durable[incarnation] < event) {
         s->durable[incarnation] = event;
+        if (incarnation == w->master.incarnation) {
+            log_lag_durable(w, event);
+        }
     }
 }
 

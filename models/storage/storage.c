@@ -187,7 +187,7 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
 
         latency_ns = sum_ns < (uint64_t)SIM_LAW_MAX ? (int64_t)sum_ns : SIM_LAW_MAX;
     }
-    latency_ns += transfer_ns(bytes, config->bandwidth);
+    int64_t work_ns = latency_ns + transfer_ns(bytes, config->bandwidth);
     // The master's own work comes first, and a slow storage does not prolong it.
     int64_t sent_ns =
         w->now_ns + cpu_io_ns(w, op, op == MODEL_STORAGE_APPEND ? action->io.size : bytes);
@@ -195,6 +195,9 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
         fault.error = RECOUP_EIO;
     }
     storage_count_requests(w, action, op, bytes);
+    if (operation == &s->operation) {
+        backlog_operation(w, sent_ns - w->now_ns, latency_ns, work_ns - latency_ns);
+    }
     s->serial++;
     *operation =
         (struct model_storage_operation){.busy = true,
@@ -205,8 +208,8 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
                                          .stored_bytes = op == MODEL_STORAGE_READ ? 0 : bytes,
                                          .issued_ns = w->now_ns,
                                          .served_ns = sent_ns,
-                                         .work_ns = latency_ns,
-                                         .due_ns = sent_ns + latency_ns,
+                                         .work_ns = work_ns,
+                                         .due_ns = sent_ns + work_ns,
                                          .nth = fault.nth,
                                          .is_opening = is_opening(w, incarnation),
                                          .action = *action};

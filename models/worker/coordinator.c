@@ -201,6 +201,8 @@ void coordinator_snapshot(struct model_world *w, uint32_t id, uint32_t coordinat
     snapshot->coordinator = coordinator;
     snapshot->used = true;
     all->snapshots_pending++;
+    if (!snapshot->failed)
+        log_lag_snapshot(w, coordinator, snapshot->bytes);
     world_push(w, w->now_ns + engine_snapshot_ns(w), MODEL_EVENT_SNAPSHOT_DONE, (uint32_t)slot,
                w->master.incarnation);
 }
@@ -283,6 +285,7 @@ void coordinator_snapshot_deliver(struct model_world *w, uint32_t slot)
     struct recoup_event event = coordinator_snapshot_event(w, &taken);
     uint64_t before = snapshots_taken(w->master.job);
     master_step(w, &event);
+    backlog_snapshot_arrived(w, taken.at_ns);
     if (w->master.job != NULL && snapshots_taken(w->master.job) > before &&
         taken.bytes > event.snapshot.size)
         w->io.snapshot_bytes += taken.bytes - event.snapshot.size;

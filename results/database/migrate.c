@@ -167,11 +167,12 @@ static void from_version_9(struct results_database *database)
 }
 
 // Version 10 had the tests for harm in the definition. They ran on the scenario as written, which
-// need not be one of the sweep's conditions.
+// need not be one of the sweep's conditions. Its runs had no log lag.
 static void from_version_10(struct results_database *database)
 {
     struct results_text sql = {0};
 
+    add_missing_columns(database);
     results_schema_recommendations(&sql);
     results_text_add(
         &sql,

@@ -35,6 +35,48 @@ double loss_group_ns(const struct survey_point *point, enum loss_group group)
     return sum_ns;
 }
 
+// --- slow storage --------------------------------------------------------------------------------
+
+static bool describe_backlog(const struct survey_point *point, const char *values,
+                             struct results_text *text)
+{
+    if (!results_backlog_matters(&point->backlog)) {
+        return false;
+    }
+    struct results_text where = {0};
+    results_text_add(&where, " for ");
+    results_shown(&where, values);
+    results_backlog_describe(&point->backlog, results_text_string(&where), text);
+    results_text_release(&where);
+    return true;
+}
+
+bool losses_describe_backlog(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey_point *points = t->survey->points;
+    const uint32_t fixed = t->survey->fixed;
+    if (fixed != SURVEY_NONE && describe_backlog(&points[fixed], "the current values", text)) {
+        return true;
+    }
+    return t->balanced != SURVEY_NONE &&
+           describe_backlog(&points[t->balanced], points[t->balanced].label, text);
+}
+
+void losses_describe_worst_backlog(const struct survey *survey, struct results_text *text)
+{
+    const struct survey_point *worst = NULL;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        if (worst == NULL ||
+            results_backlog_share(&point->backlog) > results_backlog_share(&worst->backlog)) {
+            worst = point;
+        }
+    }
+    if (worst != NULL) {
+        (void)describe_backlog(worst, worst->label, text);
+    }
+}
+
 // --- flat results --------------------------------------------------------------------------------
 
 static uint32_t find_pause_axis(const struct survey *survey)
@@ -144,6 +186,9 @@ void losses_describe_flat(const struct tradeoff *t, struct results_text *text)
             text, ", where only a stage's end is durable: %.0f%% of it was not yet stored. ",
             percent);
         describe_alternative(t->survey, text);
+    } else if (results_backlog_matters(&point->backlog)) {
+        // The note on the backlog has the way out.
+        results_text_format(text, ": %.0f%% of it was %s.", percent, results_loss_phrase(cause));
     } else {
         results_text_format(text, ": %.0f%% of it was %s. %s", percent, results_loss_phrase(cause),
                             ways_out[cause] != NULL ? ways_out[cause]

@@ -16,5 +16,10 @@ double loss_group_ns(const struct survey_point *point, enum loss_group group);
 bool losses_are_flat(const struct tradeoff *t);
 // If so, appends sentences with the reason and the way out.
 void losses_describe_flat(const struct tradeoff *t, struct results_text *text);
+// Appends sentences if slow storage loses work with the current or the chosen values. Returns
+// whether it does.
+bool losses_describe_backlog(const struct tradeoff *t, struct results_text *text);
+// The same for the point of a survey that it affects most.
+void losses_describe_worst_backlog(const struct survey *survey, struct results_text *text);
 
 #endif

@@ -197,9 +197,9 @@ static void json_axes(const struct survey *survey, const struct survey_point *po
 static void json_estimates(const struct survey_point *point, unsigned filter,
                            struct results_json *json)
 {
-    static const char *const names[SURVEY_METRICS] = {"lost_work_ns", "delay_ns", "makespan_ns",
-                                                      "outage_ns",    "bytes",    "requests",
-                                                      "cost_nanousd"};
+    static const char *const names[SURVEY_METRICS] = {"lost_work_ns", "delay_ns",    "makespan_ns",
+                                                      "outage_ns",    "log_lag_ns",  "bytes",
+                                                      "requests",     "cost_nanousd"};
     const struct survey_estimate *all = filter == SURVEY_WITH_FAILOVER ? point->hit : point->all;
 
     json_estimate(json, "effective_delay_ns", &all[SURVEY_DELAY]);

@@ -63,8 +63,8 @@ struct overview_choice {
     uint32_t axis;             // of the survey; SURVEY_NONE: the one that moves the metric most
 };
 
-// "lost-work|delay|makespan|outage|bytes|requests|price", in the order of enum survey_metric.
-#define OVERVIEW_METRIC_CHOICES "lost-work|delay|makespan|outage|bytes|requests|price"
+// In the order of enum survey_metric.
+#define OVERVIEW_METRIC_CHOICES "lost-work|delay|makespan|outage|log-lag|bytes|requests|price"
 
 // One figure as a file of its own. False when the survey has nothing to show in it; `why` says
 // what is missing.

@@ -58,7 +58,12 @@
     X(jobmanager_heap_replayed_bytes, true)                                                        \
     X(jobmanager_heap_limit_bytes, true)                                                           \
     X(jobmanager_partition_report_bytes, true)                                                     \
-    X(taskmanager_shuffle_peak_bytes, true)
+    X(taskmanager_shuffle_peak_bytes, true)                                                        \
+    X(io_event_store_lag_ns, true)                                                                 \
+    X(io_backlog_loss_pause_ns, true)                                                              \
+    X(io_backlog_loss_interval_ns, true)                                                           \
+    X(io_backlog_loss_buffer_ns, true)                                                             \
+    X(io_backlog_loss_storage_ns, true)
 
 enum results_column_id {
 #define X(metric, is_added) RESULTS_COLUMN_##metric,

@@ -2,6 +2,7 @@
 #include "results/run/loss_causes.h"
 
 #include "models/heap.h"
+#include "results/run/backlog.h"
 #include "sim/assert.h"
 
 static const struct {
@@ -87,6 +88,15 @@ static bool may_be_of_engine(const struct model_config *config, const struct mod
            (cause == MODEL_CAUSE_NOT_SNAPSHOTTED && (is_slow || fails || result->io.overflows > 0));
 }
 
+// The usual rules advise shorter intervals, which make a backlog worse.
+static bool is_of_backlog(const struct model_result *result, enum model_cause cause)
+{
+    const struct results_backlog backlog = results_backlog_of(result);
+
+    return (cause == MODEL_CAUSE_NOT_RECORDED || cause == MODEL_CAUSE_NOT_SNAPSHOTTED) &&
+           results_backlog_share(&backlog) > 0;
+}
+
 const struct hazard *results_loss_rule(const struct hazard_context *context,
                                        const struct hazard_report *lint,
                                        const struct model_result *result, enum model_cause cause)
@@ -95,7 +105,8 @@ const struct hazard *results_loss_rule(const struct hazard_context *context,
     if (result->loss_roots[cause] != MODEL_ROOT_UNKNOWN) {
         return hazard_of_root(result->loss_roots[cause]);
     }
-    if (may_be_of_engine(&context->scenario->config, result, cause)) {
+    if (may_be_of_engine(&context->scenario->config, result, cause) ||
+        is_of_backlog(result, cause)) {
         return NULL;
     }
     if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {

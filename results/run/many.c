@@ -78,6 +78,7 @@ static void count_run(struct results_many_summary *s, const struct results_recor
         s->unmet_seed = seed;
     }
     count_causes(s, record);
+    results_backlog_add_run(&s->backlog, facts->values);
     count_findings(s, record, seed);
 }
 

@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_RUN_MANY_H
 #define RECOUP_RESULTS_RUN_MANY_H
 
+#include "results/run/backlog.h"
 #include "results/run/bounds.h"
 #include "results/run/cost.h"
 #include "results/run/fault_counts.h"
@@ -57,6 +58,7 @@ struct results_many_summary {
     uint64_t worst_seed;              // the largest delay, or makespan
     struct results_summary overall;
     struct results_many_cause causes[MODEL_CAUSE_COUNT];
+    struct results_backlog backlog;
     struct results_many_finding findings[RESULTS_MANY_FINDINGS_MAX];
     uint32_t n_findings;
     bool bug;     // a finding that no active policy explains

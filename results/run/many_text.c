@@ -346,6 +346,10 @@ void results_many_report(const struct results_many *many,
         causes(&page, summary, &words);
     }
     results_page_line(&page);
+    if (results_backlog_matters(&summary->backlog)) {
+        results_backlog_describe(&summary->backlog, "", &words);
+        results_report_paragraph(&page, "Backlog", RESULTS_YELLOW, &words);
+    }
     bounds(&page, many, &words);
     findings(&page, many, summary);
     warnings(&page, many, summary, &words);

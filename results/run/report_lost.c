@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "results/run/backlog.h"
 #include "results/run/cost.h"
 #include "results/run/loss_causes.h"
 #include "results/run/report_parts.h"
@@ -131,5 +132,10 @@ void results_report_lost_work(struct results_page *page, const struct results_ru
         results_text_format(words, "%" PRIu64 " more (see %s)", rows.n_all - rows.n_rows,
                             run->is_verbose ? "--format json" : "--verbose");
         print_amount(page, rows.rest_ns, r->lost_ns, words);
+    }
+    const struct results_backlog backlog = results_backlog_of(r);
+    results_backlog_describe(&backlog, "", words);
+    if (words->size > 0) {
+        results_report_paragraph(page, "Backlog", RESULTS_YELLOW, words);
     }
 }

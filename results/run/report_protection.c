@@ -19,6 +19,9 @@ static void describe_details(const struct model_result *r, struct results_text *
         results_text_format(words, "; replay read %s in ", results_size(size, r->io.replay_bytes));
         results_report_plural(words, r->io.replay_reads, "request");
     }
+    if (r->io.lag_ns > 0) {
+        results_text_format(words, "; log lag %s", results_duration(other, r->io.lag_ns));
+    }
     results_text_format(words, "; logging was active for %s",
                         results_duration(other, r->recording_ns));
 }

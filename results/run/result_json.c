@@ -121,6 +121,17 @@ static void write_event_store(const struct model_result *r, struct results_json 
     results_json_put_u64(json, "files", r->io.files);
     results_json_put_u64(json, "snapshots", r->io.snapshots);
     results_json_put_u64(json, "snapshot_bytes", r->io.snapshot_bytes);
+    results_json_put_i64(json, "lag_ns", r->io.lag_ns);
+    results_json_end_object(json);
+}
+
+static void write_backlog_loss(const struct model_result *r, struct results_json *json)
+{
+    results_json_put_object(json, "backlog_loss");
+    results_json_put_i64(json, "pause_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_PAUSE]);
+    results_json_put_i64(json, "interval_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_INTERVAL]);
+    results_json_put_i64(json, "buffer_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_BUFFER]);
+    results_json_put_i64(json, "storage_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_STORAGE]);
     results_json_end_object(json);
 }
 
@@ -145,6 +156,7 @@ static void write_io(const struct model_result *r, struct results_json *json)
     results_json_put_u64(json, "server_requests", r->io.server_requests);
     results_json_put_u64(json, "cost_nanousd", r->io.cost_nanousd);
     results_json_put_u64(json, "overflows", r->io.overflows);
+    write_backlog_loss(r, json);
     if (r->faultless_io.is_known) {
         results_json_put_object(json, "faultless");
         results_json_put_u64(json, "event_store_bytes", r->faultless_io.bytes);

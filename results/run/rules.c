@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/run/rules.h"
 
+#include "results/run/backlog.h"
 #include "results/run/diagnosis.h"
 #include "results/run/run.h"
 
@@ -143,5 +144,7 @@ struct hazard_context results_run_context(const struct results_run *run)
         context.job.report_bytes = report_bytes;
     }
     context.job.incidents[run->result->diagnosis.incident] = true;
+    const struct results_backlog backlog = results_backlog_of(run->result);
+    context.job.has_backlog = results_backlog_share(&backlog) > 0;
     return context;
 }

@@ -7,6 +7,7 @@
 
 #include "results/statistics/compare.h"
 #include "results/survey/survey.h"
+#include "sim/assert.h"
 #include "util/allocate.h"
 
 static enum results_cost cost_of(enum survey_metric metric)
@@ -16,6 +17,7 @@ static enum results_cost cost_of(enum survey_metric metric)
         [SURVEY_MAKESPAN] = RESULTS_COST_MAKESPAN,   [SURVEY_OUTAGE] = RESULTS_COST_OUTAGE,
         [SURVEY_BYTES] = RESULTS_COST_BYTES,         [SURVEY_REQUESTS] = RESULTS_COST_REQUESTS,
         [SURVEY_COST] = RESULTS_COST_PRICE};
+    SIM_ASSERT(metric != SURVEY_LOG_LAG);
     return costs[metric];
 }
 
@@ -24,7 +26,7 @@ static struct results_observation observe(const struct survey_run *run)
     struct results_observation observation = {
         .seed = (uint64_t)run->seed, .position = run->position, .outcome = run->outcome};
     for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-        if (isfinite(run->values[metric])) {
+        if (metric != SURVEY_LOG_LAG && isfinite(run->values[metric])) {
             observation.has_cost[cost_of(metric)] = true;
             observation.costs[cost_of(metric)] = llround(run->values[metric]);
         }

@@ -172,6 +172,7 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     point->busy_slots += share * member->busy_slots;
     point->faultless_bytes += share * member->faultless_bytes;
     point->faultless_requests += share * member->faultless_requests;
+    results_backlog_add(&point->backlog, &member->backlog, share);
     results_outcomes_merge(&point->outcomes, &member->outcomes);
     for (uint32_t cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
         point->causes[cause] += share * member->causes[cause];

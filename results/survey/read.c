@@ -31,6 +31,7 @@ const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
         FACT(effective_delay_ns, effective_delay_ns, "effective delay", "effective delay"),
         FACT(job_makespan_ns, job_makespan_ns, "makespan", "job duration"),
         FACT(job_outage_ns, job_outage_ns, "outage", "outage per run"),
+        FACT(io_event_store_lag_ns, io_event_store_lag_ns, "log lag", "log lag per run"),
         FACT(io_event_store_bytes, io_faultless_event_store_bytes, "bytes",
              "event log bytes written per run"),
         FACT(io_server_requests, io_faultless_server_requests, "requests",
@@ -466,7 +467,10 @@ static int load_aggregates(struct survey *survey)
         "SELECT point.id, max(jobmanager_heap_needed_bytes),"
         " max(jobmanager_heap_limit_bytes), avg(iif(state = 'FINISHED', 1.0 *"
         " job_useful_ns / coalesce(job_faultless_makespan_ns, job_makespan_ns), NULL)),"
-        " avg(io_faultless_event_store_bytes), avg(io_faultless_server_requests)"
+        " avg(io_faultless_event_store_bytes), avg(io_faultless_server_requests),"
+        " avg(job_lost_work_ns), max(io_event_store_lag_ns), avg(io_backlog_loss_pause_ns),"
+        " avg(io_backlog_loss_interval_ns), avg(io_backlog_loss_buffer_ns),"
+        " avg(io_backlog_loss_storage_ns)"
         " FROM run JOIN point"
         " ON point.id = run.point_id WHERE %s GROUP BY 1");
     while (results_statement_row(&s)) {
@@ -480,6 +484,11 @@ static int load_aggregates(struct survey *survey)
             point->busy_slots = sqlite3_column_double(s.statement, 3);
             point->faultless_bytes = real_or_unknown(s.statement, 4);
             point->faultless_requests = real_or_unknown(s.statement, 5);
+            point->backlog.all_lost_ns = sqlite3_column_double(s.statement, 6);
+            point->backlog.longest_lag_ns = sqlite3_column_double(s.statement, 7);
+            for (int i = 0; i < MODEL_BACKLOG_REMEDIES; i++) {
+                point->backlog.loss_ns[i] = sqlite3_column_double(s.statement, 8 + i);
+            }
             point->flagged = survey_exceeds_heap(point) ? hazard_find("HEAP") : NULL;
         }
     }

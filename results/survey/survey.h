@@ -12,6 +12,7 @@
 
 #include "models/result.h"
 #include "results/database/database.h"
+#include "results/run/backlog.h"
 #include "results/run/bounds.h"
 #include "results/run/cost.h"
 #include "results/run/fault_counts.h"
@@ -37,6 +38,7 @@ enum survey_metric {
     SURVEY_DELAY, // the effective delay
     SURVEY_MAKESPAN,
     SURVEY_OUTAGE,
+    SURVEY_LOG_LAG, // only shown; survey_compare and its relatives omit it
     SURVEY_BYTES,
     SURVEY_REQUESTS, // of all kinds, summed
     SURVEY_COST,
@@ -160,6 +162,7 @@ struct survey_point {
     struct survey_estimate hit[SURVEY_METRICS]; // runs with a failover alone
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
+    struct results_backlog backlog;             // means per run
     // A study sets the remaining members; see results/recommend/front.h.
     const char *exclusion; // a rule's name or a few words on why it is not permitted; or NULL
     // It is permitted, and no other such point of its condition dominates it in lost work against

@@ -285,10 +285,15 @@ static const struct hazard flush_long = {
     .fix = flush_long_fix,
 };
 
+// More flushes would only add to a backlog.
+#define BACKLOG_REMEDY "Relieve the storage first, because its backlog delays every flush."
+
 static void shorter_flush_fix(struct hazard_check *check)
 {
     int64_t interval_ns = hazard_value(check, KEY_FLUSH_INTERVAL).number;
-    if (interval_ns > 100 * NS_PER_MS && !hazard_is_object_store(check)) {
+    if (check->context->job.has_backlog) {
+        check->finding->remedy = BACKLOG_REMEDY;
+    } else if (interval_ns > 100 * NS_PER_MS && !hazard_is_object_store(check)) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL,
                    interval_ns > NS_PER_S ? "1 s" : "100 ms");
     }
@@ -321,6 +326,10 @@ static const struct hazard first_second = {
 
 static void not_flushed_fix(struct hazard_check *check)
 {
+    if (check->context->job.has_backlog) {
+        check->finding->remedy = BACKLOG_REMEDY;
+        return;
+    }
     flush_long_fix(check);
     if (check->context->job.incidents[MODEL_INCIDENT_STAGE_NOT_INITIALIZED] &&
         hazard_value(check, KEY_BUFFER_SIZE).number < INT64_C(1) << 20) {
@@ -346,7 +355,9 @@ static const struct hazard not_flushed = {
         "partitions, and a longer worker recovery timeout only prolongs that wait.",
     .evidence = "Flink 1.20.5: observed in three runs with a snapshot pause of 0 s. In one "
                 "comparison, a flush interval of 10 ms gained nothing over 1 s.",
-    .remedy = "Keep " KEY_FLUSH_INTERVAL " at 1 s or less. No option removes this loss completely.",
+    .remedy =
+        "Keep " KEY_FLUSH_INTERVAL " between the duration of a flush and 1 s. A shorter "
+        "interval builds a backlog, which loses more. No option removes this loss completely.",
     .last_resort = "No option removes this loss completely.",
     .cost = "Up to one flush per second in every run, as by default.",
     .side_effects =

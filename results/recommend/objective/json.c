@@ -234,7 +234,7 @@ static void put_causes(struct writer *w)
         results_json_put_string(&w->json, "cause", model_cause_name(w->r->causes[i].cause));
         results_json_put_rounded(&w->json, "mean_ns", w->r->causes[i].ns);
         results_json_put_string(&w->json, "remedy",
-                                recommend_remedy(remedy, w->r->causes[i].cause));
+                                recommend_remedy(remedy, w->r, w->r->causes[i].cause));
         results_json_end_object(&w->json);
     }
     results_json_end_array(&w->json);

@@ -374,7 +374,7 @@ static void tell_binding(struct teller *t)
             model_cause_name(r->causes[0].cause),
             results_slot_time(slot_time, (int64_t)r->causes[0].ns),
             share_of(r->causes[0].ns, lost));
-        say(t, "", RESULTS_PLAIN, "%s", recommend_remedy(remedy, r->causes[0].cause));
+        say(t, "", RESULTS_PLAIN, "%s", recommend_remedy(remedy, r, r->causes[0].cause));
     }
     for (uint32_t p = 1; p < MODEL_PHASE_COUNT; p++) {
         longest = r->phases[p] > r->phases[longest] ? p : longest;

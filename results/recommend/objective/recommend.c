@@ -144,7 +144,8 @@ void recommendation_release(struct recommendation *r)
     sim_arena_release(&r->arena);
 }
 
-const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause)
+const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], const struct recommendation *r,
+                             enum model_cause cause)
 {
     static const char *const rules[MODEL_CAUSE_COUNT] = {
         [MODEL_CAUSE_WORKER_FAILURE] = "WORKER-LOST",
@@ -158,8 +159,15 @@ const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause
         [MODEL_CAUSE_PARTITION_LOST] = "WORKER-LOST",
     };
     const struct hazard *rule = rules[cause] != NULL ? hazard_find(rules[cause]) : NULL;
+    const struct results_backlog *backlog = &r->points[recommend_answer(r)].source->backlog;
 
-    if (rule != NULL) {
+    if (cause == MODEL_CAUSE_NOT_RECORDED && results_backlog_matters(backlog)) {
+        struct results_text words = {0};
+
+        results_backlog_describe(backlog, "", &words);
+        (void)snprintf(text, HAZARD_TEXT_SIZE, "%s", results_text_string(&words));
+        results_text_release(&words);
+    } else if (rule != NULL) {
         (void)snprintf(text, HAZARD_TEXT_SIZE, "%s: %s; for remedies, run recoup help %s",
                        rule->name, rule->title, rule->name);
     } else {

@@ -187,6 +187,7 @@ void recommend_text(const struct recommendation *r, const struct results_style *
                     struct results_text *text);
 void recommend_json(const struct recommendation *r, struct results_text *text);
 // Explains a cause of lost work and names the command that shows its remedies. Returns `text`.
-const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause);
+const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], const struct recommendation *r,
+                             enum model_cause cause);
 
 #endif

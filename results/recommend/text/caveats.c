@@ -384,9 +384,15 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     // A missed bound decides the exit code, so it must be among the few notes that are shown.
     study_describe_bounds(study, text);
     table_end_note(text);
+    const bool has_own_backlog = losses_describe_backlog(shown, text);
+    table_end_note(text);
     losses_describe_flat(shown, text);
     table_end_note(text);
     describe_risks(study, changes, text);
+    if (!has_own_backlog) {
+        losses_describe_worst_backlog(study->survey, text);
+        table_end_note(text);
+    }
     study_describe_unused_options(study->survey, text);
     table_end_note(text);
     study_describe_moment(study, text);

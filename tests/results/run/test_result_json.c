@@ -102,9 +102,10 @@ static void every_key_of_the_contract_is_there(void **state)
                 "finished_forgotten");
     assert_keys(result, "failovers.0.phases",
                 "detect elect start replay wait_workers reconcile redeploy");
-    assert_keys(result, "io", "event_store replay requests server_requests cost_nanousd overflows");
+    assert_keys(result, "io",
+                "event_store replay requests server_requests cost_nanousd overflows backlog_loss");
     assert_keys(result, "io.event_store",
-                "events bytes appends flushes syncs files snapshots snapshot_bytes");
+                "events bytes appends flushes syncs files snapshots snapshot_bytes lag_ns");
     assert_keys(result, "io.replay", "bytes reads");
     assert_keys(result, "io.requests", "create append flush sync close read list remove mkdir");
     assert_keys(result, "protection", "recording_ns unprotected_ns");
