@@ -13,7 +13,8 @@ parser.add_argument('--source', default='.', type=pathlib.Path)
 parser.add_argument('--update', action='store_true')
 options = parser.parse_args()
 docs = options.source.resolve() / 'docs'
-for name, figure in (('study', ['axis', '--axis', 'min-pause']), ('orders-grid', ['settings'])):
+by_pause = ['axis', '--axis', 'min-pause']
+for name, figure in ('study', by_pause), ('backlog', by_pause), ('orders-grid', ['settings']):
     image = docs / 'images' / f'{name}.svg'
     with tempfile.TemporaryDirectory() as folder:
         for arguments in (['sweep', docs / 'examples' / f'{name}.yaml', '--db', f'{name}.db'],
