@@ -52,6 +52,7 @@ struct model_master_state {
     bool was_busy_at_end; // librecoup wanted another step when the job finished
     uint32_t incarnation; // from 1
     int64_t granted_ns;
+    int64_t started_ns, answers_ns; // when it became `started`, and `answering`
     int64_t froze_ns; // when its last freeze began
     int64_t thaws_ns; // frozen until then
     int64_t steps_down_ns; // when it learns that a freeze has cost its leadership; 0: it has not

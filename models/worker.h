@@ -54,6 +54,7 @@ struct model_worker {
     uint32_t listed;            // entries of its list of partitions
     struct model_held held;     // the list's first block
     int64_t thaws_ns;           // while frozen
+    int64_t awake_ns;           // when its process started, or last thawed
     int64_t connected_ns;       // since when; anchors its heartbeats
     int64_t seen_ns;            // when it first tried to register with the leader it knows of
     uint64_t refused_by;        // leader that refused it while it hung, and that it asks later

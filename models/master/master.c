@@ -69,6 +69,7 @@ static void start(struct model_world *w)
     if (!create_job(w))
         return;
     m->started = true;
+    m->started_ns = w->now_ns;
     event.start.epoch = m->incarnation;
     event.start.first = m->incarnation == 1 && !w->config->engine.omits_first;
     master_step(w, &event);

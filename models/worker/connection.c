@@ -351,6 +351,35 @@ void workers_leader_published(struct model_world *w)
     }
 }
 
+// A worker first looks up the address of its leader. A master that is blocked does not answer, so
+// that this fails and is tried again after a pause (RetryingRegistration.startRegistration).
+static int64_t lookup_ends_ns(struct model_world *w, int64_t tried_ns, int64_t unblocked_ns)
+{
+    int64_t timeout_ns = world_option(w, MODEL_OPTION_ASK_TIMEOUT);
+    int64_t period_ns = timeout_ns + w->config->timeouts.registration_error_delay_ns;
+    int64_t late_ns = unblocked_ns - tried_ns - timeout_ns;
+
+    SIM_ASSERT(period_ns > 0);
+    if (late_ns > 0) {
+        tried_ns += (late_ns + period_ns - 1) / period_ns * period_ns;
+    }
+    return tried_ns > unblocked_ns ? tried_ns : unblocked_ns;
+}
+
+// Flink's replay blocks the main thread, so it can end while the worker is between two lookups.
+// librecoup does not block its host.
+static int64_t reaches_leader_ns(struct model_world *w, const struct model_worker *self)
+{
+    const struct model_master_state *m = &w->master;
+    int64_t tried_ns = self->awake_ns > m->started_ns ? self->awake_ns : m->started_ns;
+
+    if (w->config->profile != RECOUP_PROFILE_FLINK_1_20 || tried_ns >= m->answers_ns) {
+        return w->now_ns;
+    }
+    int64_t found_ns = lookup_ends_ns(w, tried_ns, m->answers_ns);
+    return found_ns > w->now_ns ? found_ns : w->now_ns;
+}
+
 void worker_leader_seen(struct model_world *w, uint32_t worker, uint64_t incarnation)
 {
     struct model_worker *self = worker_of(w, worker);
@@ -361,28 +390,18 @@ void worker_leader_seen(struct model_world *w, uint32_t worker, uint64_t incarna
     }
     // Only the news of another leader ends the pause between two tries.
     if (incarnation != self->leader || self->seen_ns < w->now_ns) {
-        self->seen_ns = w->now_ns;
+        self->seen_ns = reaches_leader_ns(w, self);
     }
     world_push(w, self->seen_ns + answer_ns(w, worker), MODEL_EVENT_WORKER_REGISTER, worker,
                (uint64_t)self->deaths << 32 | incarnation);
 }
 
-// A worker first looks up the address of its leader. A master that hangs does not answer, so that
-// this fails and is tried again after a pause (RetryingRegistration.startRegistration).
 int64_t worker_finds_master_ns(struct model_world *w, uint32_t worker, int64_t thaws_ns)
 {
     struct model_worker *self = worker_of(w, worker);
-    const struct model_timeouts *timeouts = &w->config->timeouts;
-    int64_t period_ns =
-        world_option(w, MODEL_OPTION_ASK_TIMEOUT) + timeouts->registration_error_delay_ns;
-    int64_t late_ns = thaws_ns - self->seen_ns - world_option(w, MODEL_OPTION_ASK_TIMEOUT);
-    int64_t tried_ns = self->seen_ns;
 
-    SIM_ASSERT(thaws_ns > w->now_ns && period_ns > 0);
-    if (late_ns > 0) {
-        tried_ns += (late_ns + period_ns - 1) / period_ns * period_ns;
-    }
-    self->seen_ns = tried_ns > thaws_ns ? tried_ns : thaws_ns;
+    SIM_ASSERT(thaws_ns > w->now_ns);
+    self->seen_ns = lookup_ends_ns(w, self->seen_ns, thaws_ns);
     return self->seen_ns;
 }
 

@@ -43,6 +43,7 @@ void worker_thaw(struct model_world *w, uint32_t worker)
 
     SIM_ASSERT(self->alive && self->frozen);
     self->frozen = false;
+    self->awake_ns = w->now_ns;
     if (self->connected && given_up)
         worker_disconnect(w, worker, w->config->worker_policy.recovery_enabled, self->disruption);
     else if (self->connected && self->told)

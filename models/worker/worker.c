@@ -380,6 +380,7 @@ void worker_back(struct model_world *w, uint32_t worker)
     SIM_ASSERT(!self->alive);
     SIM_ASSERT(!self->connected);
     self->alive = true;
+    self->awake_ns = w->now_ns;
     self->leader = 0;
     w->workers.n_alive++;
     SIM_ASSERT(w->workers.n_alive <= w->config->cluster.workers);

@@ -8,6 +8,7 @@ recoup_test(models.signals_and_pauses IN quick sanitized
     PYTHON test_signals_and_pauses.py ${recoup})
 recoup_test(models.storage_faults IN quick sanitized PYTHON test_storage_faults.py)
 recoup_test(models.storage_clients IN quick sanitized PYTHON test_storage_clients.py)
+recoup_test(models.slow_storage IN quick sanitized PYTHON test_slow_storage.py)
 recoup_test(models.leadership IN quick sanitized PYTHON test_leadership.py)
 recoup_test(models.engine IN quick sanitized PYTHON test_engine.py ${recoup})
 recoup_label_test(models.test_properties IN sanitized release COST 30)

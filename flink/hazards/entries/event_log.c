@@ -467,9 +467,12 @@ static const struct hazard log_growth = {
     .severity = HAZARD_NOTE,
     .title = "replay takes longer as the job proceeds",
     .description = "Flink never compacts the event log, so each recovery reads all of it. The log "
-                   "must also fit into the heap (HEAP).",
-    .evidence = "Read in Flink's source.",
-    .remedy = "Avoid a very short snapshot pause for sources with many splits.",
+                   "must also fit into the heap (HEAP). If the replay outlasts pekko.ask.timeout, "
+                   "TaskManagers register up to cluster.registration.error-delay after its end.",
+    .evidence = "Read in Flink's source. After a replay of 13 s on Flink, TaskManagers were 7 s "
+                "late. With a recovery timeout of 5 s, 59 subtasks ran again instead of 3.",
+    .remedy = "Avoid a very short snapshot pause for sources with many splits. If the replay is "
+              "long, keep the recovery timeout above cluster.registration.error-delay.",
 };
 
 // The simulation selects the values, so the entry has no condition and no fix.

@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a long replay and a backlog of events do to Flink, against results calculated here."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+# One subtask finishes every second. Each event has about 3.3 kB.
+JOB = """version: 1
+name: job
+profile: flink-1.20
+config:
+  execution.batch.job-recovery.enabled: true
+  execution.batch.job-recovery.snapshot.min-pause: 0 s
+  cluster.registration.initial-timeout: 10 s
+  taskmanager.registration.timeout: 1 d
+  restart-strategy.type: exponential-delay
+cluster: {workers: 1, slots: 1, deploy: 0 s, reconnect: 0 s}
+master: {standby: true, start: 0 s}
+ha: {detect: 3 s}
+storage: {profile: hdfs, create: 0 s, flush: 0 s, close: 0 s, read: 0 s}
+job:
+  stages:
+    - {name: map, parallelism: 60, duration: 1 s, output: 1 mb}
+    - {name: reduce, parallelism: 1, duration: 1 s, inputs: [{from: map}]}
+"""
+SECOND_NS = 10**9
+
+
+class Case(unittest.TestCase):
+    def simulate(self, faults, *sets):
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'job.yaml')
+            path.write_text(JOB)
+            done = subprocess.run([os.environ['RECOUP'], 'run', path, '--format=json',
+                                   f'--set=faults=[{faults}]', *(f'--set={one}' for one in sets)],
+                                  capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return json.loads(done.stdout)
+
+
+class LongReplay(Case):
+    def recover(self, replay_s, *sets, fault=''):
+        """The seconds from the start of the replay to the end of the outage, and the reruns."""
+        faults = ('{at: 20500 ms, kill: jobmanager}, '
+                  f'{{at: 23501 ms, freeze: storage, for: {replay_s} s}}, {fault}')
+        result = self.simulate(faults, *sets)
+        failover = result['failovers'][0]
+        self.assertEqual(round(failover['phases']['replay'] / SECOND_NS), replay_s)
+        return round(failover['outage_ns'] / SECOND_NS) - 3, result['job']['tasks_rerun']
+
+    def test_taskmanagers_ask_for_10_s_and_then_pause_for_10_s(self):
+        for replay_s, found_s in (7, 7), (13, 20), (26, 26), (33, 40):
+            self.assertEqual(self.recover(replay_s)[0], found_s)
+        self.assertEqual(self.recover(13, 'cluster.registration.error-delay=5 s')[0], 15)
+
+    def test_late_taskmanagers_miss_a_short_recovery_timeout(self):
+        short = 'recovery-timeout=5 s'
+        _, usual = self.recover(7, short)
+        self.assertLessEqual(usual, 1)
+        self.assertEqual(self.recover(13, short), (20, 20))
+        self.assertEqual(self.recover(13), (20, usual))
+        self.assertEqual(self.recover(13, short, 'pekko.ask.timeout=60 s'), (13, usual))
+
+    def test_a_paused_taskmanager_begins_to_ask_when_it_continues(self):
+        pause = '{at: 21500 ms, freeze: taskmanager, for: 7 s}'
+        self.assertEqual(self.recover(13, fault=pause)[0], 13)
+        self.assertEqual(self.recover(17, fault=pause)[0], 25)
+
+    def test_librecoup_does_not_block_its_host(self):
+        self.assertEqual(self.recover(13, 'profile=hardened')[0], 13)
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)
