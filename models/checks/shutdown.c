@@ -293,8 +293,8 @@ static void start_successor(struct shutdown *c)
 static void check_clean_up(struct shutdown *c)
 {
     c->failures_nano = c->w->config->engine.clean_up_failures_nano;
-    // If the last master has closed its log, a successor removes it.
-    if (c->is_audited) {
+    // If the last master has closed its log or given up on its backlog, a successor removes it.
+    if (c->is_audited || recoup_phase(c->w->master.job) == RECOUP_PHASE_STOPPING) {
         c->has_removed = false;
         start_successor(c);
     }
