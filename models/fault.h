@@ -70,9 +70,10 @@ void faults_event(struct model_world *w, uint32_t fault, uint64_t arg);   // MOD
 // The entity of MODEL_EVENT_GRACE_END.
 enum {
     MODEL_GRACE_SHUTDOWN, // the master is shutting down
-    MODEL_GRACE_IGNORED   // the master ignored SIGTERM and still leads
+    MODEL_GRACE_IGNORED,  // the master ignored SIGTERM and still leads
+    MODEL_GRACE_STORE     // the master is shutting down, and waits for its job event store
 };
-// MODEL_EVENT_GRACE_END: kills the master that got SIGTERM, if it is still there.
+// MODEL_EVENT_GRACE_END: ends the master that got SIGTERM, if it is still there.
 void faults_grace_end(struct model_world *w, uint32_t entity, uint64_t incarnation);
 
 // The process is alive (again): arms `every` faults on it, with a fresh draw. A master is alive

@@ -18,6 +18,9 @@ struct model_world;
 // What a RESTART_DELAY event is for.
 enum { MODEL_RESTART_OF_TASKS, MODEL_RESTART_OF_ALL };
 
+// How long Flink writes queued events after it has stopped its job event store.
+#define STORE_STOP_TIMEOUT_NS INT64_C(10000000000)
+
 #define MODEL_RESETS_MAX 64u // that wait apart from each other; further ones join the last
 
 // Tasks that were reset and wait to be cancelled, and for the back-off. Failures that come
@@ -105,6 +108,8 @@ void master_freeze(struct model_world *w, int64_t lasts_ns);
 // An event that reaches the frozen master: true if it was put off until it goes on.
 bool master_puts_off(struct model_world *w, const struct sim_event *event);
 void master_grace_end(struct model_world *w, uint32_t incarnation);
+// A stopping master drops the events that it has not written, and completes its orderly end.
+void master_store_times_out(struct model_world *w, uint32_t incarnation);
 
 void master_granted(
     struct model_world *w);               // a new incarnation leads; faults may strike it from here
@@ -114,7 +119,8 @@ void master_exits(struct model_world *w);
 uint32_t master_decide_parallelism(struct model_world *w, uint32_t stage);
 bool master_pads(const struct model_world *w); // records get the length of Flink's
 int master_pad(struct model_world *w);
-void master_drain(struct model_world *w); // after the job's end: what waits is written
+// After the job's end: writes the waiting events, for at most STORE_STOP_TIMEOUT_NS.
+void master_drain(struct model_world *w);
 
 // Keeps the library's counters for the result; called before its job is destroyed and at the end of
 // the run.

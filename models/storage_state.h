@@ -10,6 +10,7 @@
 
 #include "models/config.h"
 #include "models/result.h"
+#include "models/storage/store_stop.h"
 #include "models/storage_file.h"
 #include "recovery/recoup.h"
 
@@ -67,6 +68,7 @@ struct model_storage_operation {  // the one under way
     int64_t work_ns;         // at the storage's usual pace
     int64_t due_ns;          // its end, unless another fault begins
     uint64_t nth;            // of its kind in the run, from 1
+    struct model_store_stop stop;
     struct recoup_action action;
 };
 

@@ -352,7 +352,7 @@ bool master_puts_off(struct model_world *w, const struct sim_event *event)
         event->kind == MODEL_EVENT_FINISH_REPORT || event->kind == MODEL_EVENT_FAILURE_REPORT ||
         event->kind == MODEL_EVENT_IO_DONE || event->kind == MODEL_EVENT_SNAPSHOT_DONE ||
         event->kind == MODEL_EVENT_CANCELED || event->kind == MODEL_EVENT_RESTART_DELAY ||
-        (event->kind == MODEL_EVENT_GRACE_END && event->entity == MODEL_GRACE_SHUTDOWN) ||
+        (event->kind == MODEL_EVENT_GRACE_END && event->entity != MODEL_GRACE_IGNORED) ||
         (event->kind == MODEL_EVENT_STEPS_DOWN && event->arg == 1) ||
         event->kind == MODEL_EVENT_MASTER_START || event->kind == MODEL_EVENT_RESULT_RETRY ||
         event->kind == MODEL_EVENT_SPLIT_REQUEST || event->kind == MODEL_EVENT_WORKER_REGISTER ||
@@ -389,8 +389,14 @@ void master_terminate(struct model_world *w, int64_t grace_ns)
     }
     m->terminating = true;
     m->running = false;
-    world_push(w, w->now_ns + grace_ns, MODEL_EVENT_GRACE_END, MODEL_GRACE_SHUTDOWN,
-               m->incarnation);
+    // While Flink's main thread reads the log, it cannot stop the store.
+    if (w->config->profile == RECOUP_PROFILE_FLINK_1_20 && m->answering &&
+        grace_ns > STORE_STOP_TIMEOUT_NS)
+        world_push(w, w->now_ns + STORE_STOP_TIMEOUT_NS, MODEL_EVENT_GRACE_END, MODEL_GRACE_STORE,
+                   m->incarnation);
+    else
+        world_push(w, w->now_ns + grace_ns, MODEL_EVENT_GRACE_END, MODEL_GRACE_SHUTDOWN,
+                   m->incarnation);
     event.stop.clear = false;
     if (m->stepping)
         m->stop_pending = true;
@@ -408,6 +414,12 @@ void master_grace_end(struct model_world *w, uint32_t incarnation)
         master_kill(w);
     SIM_ASSERT(
         SIM_ERGO(w->master.alive, !w->master.terminating || w->master.kill_pending || w->ended));
+}
+
+void master_store_times_out(struct model_world *w, uint32_t incarnation)
+{
+    if (incarnation == w->master.incarnation && w->master.terminating)
+        master_stopped(w);
 }
 
 void master_granted(struct model_world *w)

@@ -152,7 +152,8 @@ void master_drain(struct model_world *w)
         if (!stopping && !coordinators_busy(w)) {
             stopping = true;
             master_step(w, &stop);
-        } else if (sim_queue_pop(&w->queue, &event)) {
+        } else if (sim_queue_pop(&w->queue, &event) &&
+                   event.time_ns - end_ns <= STORE_STOP_TIMEOUT_NS) {
             drain_one(w, &event);
         } else {
             break;

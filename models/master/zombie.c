@@ -370,7 +370,8 @@ void zombie_noticed(struct model_world *w, uint32_t incarnation)
         return; // it had found its successor's claim
     SIM_ASSERT(z->incarnation == incarnation);
     if (z->wakes_ns > 0) {
-        event.type = RECOUP_EVENT_STOP; // its end comes with STOPPED
+        event.type = RECOUP_EVENT_STOP; // it ends with STOPPED, or when its store times out
+        world_push(w, w->now_ns + STORE_STOP_TIMEOUT_NS, MODEL_EVENT_ZOMBIE_END, incarnation, 0);
         z->wakes_ns = 0;
         step(w, z, &event);
         return;

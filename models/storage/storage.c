@@ -153,11 +153,11 @@ static struct model_storage_operation *operation_of(struct model_world *w, uint3
     return zombie != NULL ? &zombie->operation : &w->storage.operation;
 }
 
-static bool is_opening(struct model_world *w, uint32_t incarnation)
+static const struct recoup_job *job_of(struct model_world *w, uint32_t incarnation)
 {
     const struct model_zombie *zombie = zombie_of(w, incarnation);
 
-    return recoup_phase(zombie != NULL ? zombie->job : w->master.job) == RECOUP_PHASE_OPENING;
+    return zombie != NULL ? zombie->job : w->master.job;
 }
 
 void storage_issue(struct model_world *w, const struct recoup_action *action,
@@ -168,6 +168,9 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
     enum model_storage_op op =
         (enum model_storage_op)((int)action->type - (int)RECOUP_ACTION_MKDIR);
     struct model_storage_operation *operation = operation_of(w, incarnation);
+    const struct recoup_job *job = job_of(w, incarnation);
+    const enum recoup_phase phase = recoup_phase(job);
+    struct model_store_stop stop = {0};
     struct model_op_fault fault;
     int64_t latency_ns;
 
@@ -187,6 +190,9 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
 
         latency_ns = sum_ns < (uint64_t)SIM_LAW_MAX ? (int64_t)sum_ns : SIM_LAW_MAX;
     }
+    if (phase == RECOUP_PHASE_STOPPING && w->config->profile == RECOUP_PROFILE_FLINK_1_20) {
+        stop = store_stop_follow(w, job, operation, action, &latency_ns);
+    }
     int64_t work_ns = latency_ns + transfer_ns(bytes, config->bandwidth);
     // The master's own work comes first, and a slow storage does not prolong it.
     int64_t sent_ns =
@@ -194,7 +200,9 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
     if (heap_fails_write(w, op, incarnation)) {
         fault.error = RECOUP_EIO;
     }
-    storage_count_requests(w, action, op, bytes);
+    if (!stop.is_cancelled) {
+        storage_count_requests(w, action, op, bytes);
+    }
     if (operation == &s->operation) {
         backlog_operation(w, sent_ns - w->now_ns, latency_ns, work_ns - latency_ns);
     }
@@ -211,7 +219,8 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
                                          .work_ns = work_ns,
                                          .due_ns = sent_ns + work_ns,
                                          .nth = fault.nth,
-                                         .is_opening = is_opening(w, incarnation),
+                                         .is_opening = phase == RECOUP_PHASE_OPENING,
+                                         .stop = stop,
                                          .action = *action};
     storage_faults_apply(w, operation);
     feed(w, action, op, incarnation);
@@ -612,8 +621,9 @@ void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnati
     }
     event.io.operation = operation.action.io.operation;
     event.io.error = do_operation(w, &operation, &event);
-    s->done[operation.op] +=
-        event.io.error == 0 ? storage_parts(w, operation.op, event.io.size) : 0;
+    if (event.io.error == 0 && !operation.stop.is_cancelled) {
+        s->done[operation.op] += storage_parts(w, operation.op, event.io.size);
+    }
     invariants_io_ended(w, &operation, event.io.error);
     if (event.io.error != 0) {
         invariants_io_failed(w, &operation.action, incarnation);

@@ -74,5 +74,45 @@ class LongReplay(Case):
         self.assertEqual(self.recover(13, 'profile=hardened')[0], 13)
 
 
+class Backlog(Case):
+    SHUTDOWN = '{at: 50500 ms, terminate: jobmanager, grace: %d s}'
+
+    def log(self, *sets):
+        return self.simulate('', *sets)['io']['event_store']
+
+    def shutdown_s(self, *sets, grace_s=300):
+        failover = self.simulate(self.SHUTDOWN % grace_s, *sets)['failovers'][0]
+        return failover['at_ns'] / SECOND_NS - 50.5
+
+    def test_the_backlog_is_dropped_10_s_after_the_job(self):
+        self.assertGreater(self.log()['bytes'], 190_000)
+        written = self.log('storage.bandwidth=1000 b/s', 'buffer-size=4 kb')['bytes']
+        self.assertAlmostEqual(written, (61 + 10) * 1000, delta=4096)
+
+    def test_a_log_with_a_dropped_backlog_can_be_removed(self):
+        result = self.simulate('', 'storage.bandwidth=1000 b/s', 'engine.clean-up-failures=0%')
+        self.assertEqual(result['findings'], [])
+
+    def test_timed_flushes_end_with_the_job(self):
+        log = self.log('storage.flush=2 s')
+        self.assertEqual(log['bytes'], self.log()['bytes'])
+        # One flush per 2 s while the job runs, and then one for each stage's file.
+        self.assertEqual(log['flushes'], 31 + 2)
+
+    def test_a_full_buffer_is_still_flushed(self):
+        for size in '1 kb', '4 kb':
+            log = self.log('storage.flush=2 s', f'buffer-size={size}')
+            self.assertAlmostEqual(log['flushes'], (61 + 10) / 2, delta=1)
+
+    def test_a_shutdown_waits_10_s_for_the_backlog(self):
+        slow = 'storage.bandwidth=1000 b/s'
+        self.assertEqual(self.shutdown_s(slow), 10)
+        self.assertEqual(self.shutdown_s(slow, grace_s=4), 4)
+        self.assertGreater(self.shutdown_s('storage.flush=15 s', 'profile=hardened'), 10)
+
+    def test_a_shutdown_needs_only_the_running_flush_and_one_more(self):
+        self.assertAlmostEqual(self.shutdown_s('storage.flush=2 s'), 3, delta=1)
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)
