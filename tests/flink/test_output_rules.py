@@ -225,6 +225,14 @@ class Others(OutputCase):
                 self.assertEqual('ZERO-PAUSE' in shown, pause == '0 s', shown)
             self.assertEqual(self.strict(), (0, 0))
 
+    def test_a_longer_snapshot_pause_does_not_replace_the_alert(self):
+        for rule in 'ZERO-PAUSE', 'WRITE-ERROR':
+            text = ' '.join(self.user.run('help', rule).stdout.split())
+            self.assertIn('in a healthy job', text)
+            self.assertIn('Do not record events any more', text)
+        self.given(options={PAUSE: '0 s'})
+        self.assertIn('alert of WRITE-ERROR', ' '.join(self.advise().split()))
+
 
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -409,7 +409,8 @@ static const struct hazard write_error = {
     .severity = HAZARD_WARNING,
     .title = "event logging stops at the first error",
     .description = "Flink stops recording after one failed write or source snapshot, and a slow "
-                   "snapshot blocks the log. A snapshot can fail when a TaskManager is lost. A "
+                   "snapshot blocks the log. A snapshot can fail when a TaskManager is lost, "
+                   "and also in a healthy job (ZERO-PAUSE). A "
                    "later crash loses everything that finished since. Subtasks that were reset in "
                    "the meantime can count as finished, and the job can hang as in FIRST-SECOND.",
     .evidence = "Flink 1.20.5: 3 of 3. In one further run, a TaskManager loss caused it.",

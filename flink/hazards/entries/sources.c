@@ -97,7 +97,8 @@ static bool zero_pause_applies(struct hazard_check *check)
     const struct scenario *scenario = check->context->scenario;
     bool is_flink = scenario == NULL || scenario->config.profile == RECOUP_PROFILE_FLINK_1_20;
     hazard_describe(check, KEY_MIN_PAUSE,
-                    "The current snapshot pause of 0 s can stop event logging. Prefer 1 s.");
+                    "The current snapshot pause of 0 s can stop event logging. Prefer 1 s. "
+                    "No value rules that out, so also set the alert of WRITE-ERROR.");
     return is_flink && hazard_recovers(check) && hazard_value(check, KEY_MIN_PAUSE).number == 0;
 }
 
@@ -107,14 +108,18 @@ static const struct hazard zero_pause = {
     .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
     .title = "a snapshot pause of 0 s can stop event logging",
-    .description = "A source's snapshot fails if an event for one of its readers was not "
-                   "delivered, which can happen in a healthy job. Logging then stops for the rest "
-                   "of the job (WRITE-ERROR). Recoup does not simulate this, so tuning chooses 0 s "
+    .description = "A source's snapshot fails if a reader finishes before it has acknowledged an "
+                   "event. Logging then stops for the rest of the job (WRITE-ERROR). This can "
+                   "happen in a healthy job at any snapshot pause, but 0 s takes the most "
+                   "snapshots. Recoup does not simulate it, so tuning chooses 0 s "
                    "only to prevent wrong output, and only if the scenario describes no source.",
     .evidence = "Logging stopped in 3 of 245 jobs with a snapshot pause of 0 s, and in 0 of 235 "
-                "with 1 s to 3 min.",
-    .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s.",
-    .caveat = "The samples are too small to show that longer snapshot pauses are free of it.",
+                "with 1 s to 3 min. On an overloaded machine and with short files, it stopped in "
+                "5 of 55 jobs with 0.1 to 18 s, in 0 of 50 with 1 s, and in 3 of 120 with 3 min. "
+                "Seven of those eight failed at their first snapshot.",
+    .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s, and alert on the log message "
+              "`Do not record events any more`.",
+    .caveat = "No snapshot pause prevents the failure of the first snapshot.",
     .is_always_shown = true,
     .applies = zero_pause_applies,
 };
