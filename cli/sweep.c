@@ -196,17 +196,6 @@ static int judge(const struct sweep_command *c)
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
-// Varied configurations run as written.
-static bool has_advised_fixes(const struct sweep_command *c)
-{
-    bool has_fixes = c->sweeper.job != NULL;
-
-    for (uint32_t a = 0; a < c->sweep.n_axes; a++) {
-        has_fixes &= strcmp(c->sweep.axes[a].path, SCENARIO_SWEEP_CONFIG_AXIS) != 0;
-    }
-    return has_fixes;
-}
-
 static int conclude(struct sweep_command *c, struct survey *survey, struct study *study)
 {
     struct results_text command = {0};
@@ -214,7 +203,7 @@ static int conclude(struct sweep_command *c, struct survey *survey, struct study
     // The command stays in the database, which may be read on another machine.
     cli_command_resume(&command, &(struct cli_program){.name = "recoup"}, c->arguments, false);
     struct advice_sweep steps = {.sweep = &c->sweep,
-                                 .advice = has_advised_fixes(c) ? &c->advised.advice : NULL,
+                                 .advice = advice_of_sweep(&c->advised, &c->sweep),
                                  .input = cli_advisor_input(&c->advisor),
                                  .command = results_text_string(&command)};
     int code = advice_conclude_sweep(&steps, survey, study);

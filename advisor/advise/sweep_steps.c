@@ -3,6 +3,7 @@
 
 #include <sqlite3.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "advisor/advise/guard.h"
 #include "advisor/advise/plan.h"
@@ -62,6 +63,17 @@ void advice_plan_sweep(struct advice_sweep_job *job, const struct scenario_sweep
     if (open_scenario(job, sweep, sweep->scenario, input)) {
         advice_choose_plan(&job->advice);
     }
+}
+
+struct advice *advice_of_sweep(struct advice_sweep_job *job, const struct scenario_sweep *sweep)
+{
+    // Fixes would hide how varied configurations differ.
+    for (uint32_t a = 0; a < sweep->n_axes; a++) {
+        if (strcmp(sweep->axes[a].path, SCENARIO_SWEEP_CONFIG_AXIS) == 0) {
+            return NULL;
+        }
+    }
+    return job->advice.job.input.path != NULL ? &job->advice : NULL;
 }
 
 void advice_sweep_job_release(struct advice_sweep_job *job)

@@ -21,6 +21,9 @@ struct advice_sweep_job { // the job of a sweep file; must not be moved
 // job.
 void advice_plan_sweep(struct advice_sweep_job *job, const struct scenario_sweep *sweep,
                        struct advise_input input);
+// The advice whose fixes the points of a sweep have, or NULL if they run as written. Accepts a
+// zeroed job.
+struct advice *advice_of_sweep(struct advice_sweep_job *job, const struct scenario_sweep *sweep);
 // Frees such a job. Accepts a zeroed one.
 void advice_sweep_job_release(struct advice_sweep_job *job);
 
