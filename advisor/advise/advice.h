@@ -162,6 +162,9 @@ void advice_weigh_duplicates(struct advice *advice);
 void advice_find_alternatives(struct advice *advice);
 // Simulates only the move of the event log from an object store to HDFS.
 void advice_try_hdfs(struct advice *advice);
+// Appends a sentence without a full stop on the lost work with and without the alternative of HDFS.
+void advice_describe_hdfs(const struct advice_alternative *hdfs, const char *lost,
+                          const char *lost_before, struct results_text *text);
 // Simulates the remedies, if lost TaskManagers cost the most in the month.
 void advice_find_remedies(struct advice *advice);
 // Simulates the month of a variant. It has no runs if the input has no rates.

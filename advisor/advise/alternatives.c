@@ -106,6 +106,19 @@ void advice_try_hdfs(struct advice *advice)
     try_alternative(advice, &alternative, NULL);
 }
 
+void advice_describe_hdfs(const struct advice_alternative *hdfs, const char *lost,
+                          const char *lost_before, struct results_text *text)
+{
+    results_text_add(text, "With the event log on HDFS");
+    for (uint32_t i = 0; i < hdfs->fix.n_options; i++) {
+        if (hazard_option_is(&hdfs->fix.options[i], KEY_MIN_PAUSE)) {
+            results_text_format(text, " and min-pause %s", hdfs->fix.options[i].value);
+            break;
+        }
+    }
+    results_text_format(text, ", a crash loses %s instead of %s", lost, lost_before);
+}
+
 // Without the fix for K8S-RACE, the lease may be too short for the plan's renew-deadline.
 static void keep_renew_deadline(const struct advice *advice, struct hazard_fix *fix)
 {

@@ -246,17 +246,10 @@ static void find_alternative(struct advice *advice, struct survey *survey,
     if (advice->n_alternatives == 0 || claim_of_cost(lost).state != CLAIM_BETTER) {
         return;
     }
-    results_text_add(&text, "With the event log on HDFS");
-    for (uint32_t i = 0; i < hdfs->fix.n_options; i++) {
-        if (hazard_option_is(&hdfs->fix.options[i], KEY_MIN_PAUSE)) {
-            results_text_format(&text, " and min-pause %s", hdfs->fix.options[i].value);
-            break;
-        }
-    }
-    results_text_format(
-        &text, ", a crash loses %s instead of %s (%zu runs).",
-        util_estimate_in(NULL, unit, lost->baseline_mean + lost->mean, RESULTS_UNKNOWN).text,
-        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text, lost->n);
+    advice_describe_hdfs(
+        hdfs, util_estimate_in(NULL, unit, lost->baseline_mean + lost->mean, RESULTS_UNKNOWN).text,
+        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text, &text);
+    results_text_format(&text, " (%zu runs).", lost->n);
     store_advice(survey, study, "alternative", &text);
 }
 

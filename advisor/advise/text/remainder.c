@@ -264,15 +264,11 @@ static void print_hdfs(const struct advice *advice, struct results_page *page)
             claim_of_cost(&one->change.costs[lost]).state != CLAIM_BETTER) {
             continue;
         }
-        const char *pause = value_in(&one->fix, KEY_MIN_PAUSE);
         struct results_text text = {0};
-        results_text_add(&text, "With the event log on HDFS");
-        if (pause != NULL) {
-            results_text_format(&text, " and a snapshot pause of %s", pause);
-        }
-        results_text_format(&text, ", a crash loses %s instead of %s.",
-                            results_mean(&page->style, lost, &one->summary.costs[lost]).text,
-                            results_mean(&page->style, lost, &one->before.costs[lost]).text);
+        advice_describe_hdfs(one, results_mean(&page->style, lost, &one->summary.costs[lost]).text,
+                             results_mean(&page->style, lost, &one->before.costs[lost]).text,
+                             &text);
+        results_text_char(&text, '.');
         print_line(page, "Storage", RESULTS_PLAIN, &text);
     }
 }
