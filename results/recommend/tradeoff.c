@@ -257,8 +257,9 @@ uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis)
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)
 {
     return survey->points[point].n_runs > 0 &&
-           (point != survey->current || survey->fixed == survey->current ||
-            survey->fixed == SURVEY_NONE);
+           (point != survey->current || survey->fixed == SURVEY_NONE ||
+            tradeoff_are_comparable(survey, &survey->points[point],
+                                    &survey->points[survey->fixed]));
 }
 
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)

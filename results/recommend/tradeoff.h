@@ -100,7 +100,8 @@ bool tradeoff_is_for_one_moment(const struct tradeoff *tradeoff);
 uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff);
 // The point around which the table of an axis varies it.
 uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
-// Whether a point has runs, and is not the one without the sweep's fixes.
+// Whether a point has runs, and is not the extra one without the sweep's fixes. There is no such
+// point if the fixes change only what the axes set.
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point);
 // Whether a point has runs, and differs from that center at most in the axis.
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);

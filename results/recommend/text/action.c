@@ -64,12 +64,33 @@ static void describe_scope(const struct study *study, struct results_text *text)
     }
 }
 
+// The snapshot pause of the fixes was chosen by simulation, so it is named like a tuned value.
+// Returns its axis as a set, which is empty unless the chosen row has that value.
+static uint64_t find_fixed_pause(const struct tradeoff *t, const struct hazard_report *plan)
+{
+    const struct survey *survey = t->survey;
+    if (survey->fixed == SURVEY_NONE || t->recommendation.blocker != NULL ||
+        hazard_report_find(plan, hazard_find("SNAPSHOT-PAUSE")) == NULL) {
+        return 0;
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        if (axis->is_log_setting && !axis->is_condition && strcmp(axis->key, KEY_MIN_PAUSE) == 0 &&
+            survey->points[t->balanced].values[a] == survey->points[survey->fixed].values[a]) {
+            return SURVEY_AXIS(a);
+        }
+    }
+    return 0;
+}
+
 static void describe_change(const struct tradeoff *t, const struct hazard_report *plan,
                             struct results_text *text)
 {
     const struct sweep_recommendation *r = &t->recommendation;
-    const bool has_tuning = r->changed_axes != 0;
-    const uint32_t n_fixes = count_fixes(plan, has_tuning);
+    const uint64_t fixed_pause = find_fixed_pause(t, plan);
+    const uint64_t axes = r->changed_axes | fixed_pause;
+    const bool has_tuning = axes != 0;
+    const uint32_t n_fixes = count_fixes(plan, r->changed_axes != 0) - (fixed_pause != 0 ? 1 : 0);
     if (n_fixes > 0) {
         const struct hazard_option *recovery = hazard_plan_option(plan, KEY_RECOVERY);
         const char *verb = recovery == NULL                       ? "Apply"
@@ -80,7 +101,7 @@ static void describe_change(const struct tradeoff *t, const struct hazard_report
     } else {
         results_text_add(text, has_tuning ? "Set " : "Apply the `fixes` of the sweep file");
     }
-    table_describe_values(t->survey, t->balanced, r->changed_axes, " to ", text);
+    table_describe_values(t->survey, t->balanced, axes, " to ", text);
 }
 
 static void describe_no_advice(const struct study *study, struct results_text *text)
