@@ -60,12 +60,9 @@ static struct advice_choice find_best_pause(struct advice *advice, struct advice
 }
 
 // Job recovery needs a gain to be enabled, but it must do harm to be disabled.
-static bool loses(struct advice *advice, const struct advice_choice *choice)
+bool advice_recovery_loses(struct advice *advice, const struct hazard_report *plan)
 {
-    struct hazard_report plan = {0};
-    advice_build_plan(advice, choice, &plan);
-    const struct recovery_trials trials = simulate(advice, &plan);
-    hazard_report_release(&plan);
+    const struct recovery_trials trials = simulate(advice, plan);
     if (recovers(advice, NULL)) {
         return advise_does_harm(&advice->job, ADVISE_HARM_DELAY, trials.without, trials.with);
     }
@@ -74,12 +71,20 @@ static bool loses(struct advice *advice, const struct advice_choice *choice)
     return trials.with != NULL && !advise_is_worthwhile(&change);
 }
 
-// The sweep cannot do this. It rejects a value that costs more than the current one after any type
-// of failure, although the alternative here is no job recovery at all.
+static bool loses(struct advice *advice, const struct advice_choice *choice)
+{
+    struct hazard_report plan = {0};
+    advice_build_plan(advice, choice, &plan);
+    const bool is_worse = advice_recovery_loses(advice, &plan);
+    hazard_report_release(&plan);
+    return is_worse;
+}
+
+// The sweep would come too late, because job recovery is judged before it.
 void advice_choose_snapshot_pause(struct advice *advice, struct advice_choice *choice)
 {
     const struct advise_job *job = &advice->job;
-    if (!job->input.tunes || job->input.n_vary > 0 || !loses(advice, choice)) {
+    if (!job->input.tunes || !loses(advice, choice)) {
         return;
     }
     const struct advice_choice best = find_best_pause(advice, *choice);

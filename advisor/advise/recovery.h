@@ -16,4 +16,7 @@ void advice_review_recovery(struct advice *advice, struct advice_choice *choice)
 // Fills `recovery` from the plan. A part of advice_find.
 void advice_measure_recovery(struct advice *advice);
 
+// Whether the job, with the options of a plan, is better off without job recovery after a crash.
+bool advice_recovery_loses(struct advice *advice, const struct hazard_report *plan);
+
 #endif

@@ -7,6 +7,7 @@
 
 #include "advisor/advise/guard.h"
 #include "advisor/advise/plan.h"
+#include "advisor/advise/recovery.h"
 #include "advisor/advise/sweep_file.h"
 #include "flink/hazards/check.h"
 #include "importers/import.h"
@@ -253,6 +254,34 @@ static void find_alternative(struct advice *advice, struct survey *survey,
     store_advice(survey, study, "alternative", &text);
 }
 
+static bool keeps_swept_pause(const struct survey *survey, const struct study *study)
+{
+    bool is_swept = false;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        is_swept |= axis->is_log_setting && strcmp(axis->key, KEY_MIN_PAUSE) == 0;
+    }
+    return is_swept && study_status(study) == RECOMMENDATION_KEEP;
+}
+
+// Tuning judges lost work, but on slow storage the advice also changes a snapshot pause for the
+// delay of its replay. A sweep without the advised fixes would keep that value without a word.
+static void review_kept_pause(struct advice_sweep *steps, struct survey *survey,
+                              const struct study *study)
+{
+    struct advice_sweep_job job = {0};
+    const bool is_open = open_job(&job, steps, survey, study);
+    job.advice.job.is_choosing = true;
+    if (is_open && advice_recovery_loses(&job.advice, &job.advice.plan) &&
+        job.advice.job.status == ADVISE_OK) {
+        struct results_text text = {0};
+        results_text_add(&text, "With these values, a crash costs more than without job recovery. "
+                                "Run `recoup advise`, which also judges the delay.");
+        store_advice(survey, study, "warning", &text);
+    }
+    close_job(&job, steps);
+}
+
 // Every invocation tests again, because it can have other runs or another JobManager pause.
 int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, struct study *study)
 {
@@ -272,6 +301,11 @@ int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, str
         losses_are_flat(&study->tradeoffs[study->shown])) {
         find_alternative(steps->advice, survey, study);
         steps->status = steps->advice->job.status;
+        code = survey->database.code;
+    }
+    if (code == SQLITE_OK && steps->status == ADVISE_OK && steps->advice == NULL &&
+        keeps_swept_pause(survey, study)) {
+        review_kept_pause(steps, survey, study);
         code = survey->database.code;
     }
     // Options whose test was cut short must not be printed.

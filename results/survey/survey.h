@@ -380,7 +380,7 @@ void survey_set_interrupted(struct survey *survey, bool is_interrupted);
 // Records in the survey and its database that fixes await a decision. Returns a SQLite code.
 int survey_note_held_fixes(struct survey *survey);
 // Appends what the advice has found for the condition of a survey's first point: its "fixes" as
-// JSON, or an "alternative" as a sentence. Returns a SQLite code.
+// JSON, or an "alternative" or a "warning" as text. Returns a SQLite code.
 int survey_read_advice(const struct survey *survey, const char *kind, struct results_text *text);
 void survey_release(struct survey *survey); // accepts a zeroed one
 

@@ -38,6 +38,21 @@ BACKLOG = HEAD.replace('workers: 2', 'workers: 4') + """\
     - {name: write, parallelism: 32, duration: 1 min, inputs: [{from: read}]}
 storage: {profile: hdfs, bandwidth: 16 KiB/s}
 """
+# The storage keeps up with these snapshots, but needs minutes to read them.
+LONG_REPLAY = HEAD.replace('workers: 2', 'workers: 4') + """\
+    - {name: read, parallelism: 8, duration: {lognormal: {median: 2 min, sigma: 1}},
+       source: {connector: filesystem, splits: 16, split-state: 40 kb, assignment: pull}}
+    - {name: write, parallelism: 32, duration: {uniform: {from: 20 s, to: 60 s}},
+       inputs: [{from: read}]}
+storage: {profile: hdfs, bandwidth: 24 KiB/s}
+"""
+PAUSES = """version: 1
+name: pauses
+scenario: job.yaml
+failure: crash
+axes: [{path: min-pause, values: [1 s, %s]}]
+replications: 40
+"""
 
 
 class RecoveryGain(Case):
@@ -91,6 +106,39 @@ class RecoveryGain(Case):
             self.user.run('sweep', 'job.yaml', f'--db={enabled}.db')
             swept = self.user.json('recommend', f'{enabled}.db')
             self.assertEqual({line['key']: line['value'] for line in swept['lines']}, lines)
+
+    def test_all_routes_agree_on_the_snapshot_pause_for_slow_storage(self):
+        # With the other fixes in place, the current point is one of the swept rows.
+        _, fixes = self.advice_for(BACKLOG, SAFE | {PAUSE: '1 s'}, words=())
+        options = SAFE | fixes | {PAUSE: '1 s'}
+        _, advised = self.advice_for(BACKLOG, options, words=())
+        pause = advised[PAUSE]
+        self.user.write('pauses.yaml', PAUSES % pause)
+        routes = (['job.yaml', f'--vary=min-pause=1 s,{pause}'], ['pauses.yaml'],
+                  ['pauses.yaml', '--fixes=advised'])
+        for n, route in enumerate(routes):
+            with self.subTest(route):
+                screen = self.user.run('sweep', *route, f'--db={n}.db').stdout
+                lines = self.user.json('recommend', f'{n}.db')['lines']
+                self.assertEqual({line['key']: line['value'] for line in lines}, advised)
+                self.assertEqual(screen.splitlines()[0], f'Set min-pause to {pause}.')
+                self.assertRegex(screen, rf'\n1 s +current +\d.*\n{pause} +recommended ')
+        self.user.run('bless', 'job.yaml', '--runs=40', '--why=Before the change.')
+        self.user.write('config.yaml', formats.flat(options | advised))
+        self.user.run('check', 'job.yaml')
+        screen = unwrapped(self.user.run('sweep', 'pauses.yaml').stdout)
+        self.assertIn('Keep the current values', screen)
+        self.assertNotIn('than without job recovery', screen)
+
+    def test_a_snapshot_pause_that_only_shortens_the_replay(self):
+        self.user.write('job.yaml', LONG_REPLAY)
+        self.user.write('config.yaml', formats.flat(
+            SAFE | {PAUSE: '1 s', 'restart-strategy.type': 'exponential-delay'}))
+        self.user.write('pauses.yaml', PAUSES % '1 min')
+        screen = unwrapped(self.user.run('sweep', 'pauses.yaml').stdout)
+        self.assertIn('a crash costs more than without job recovery', screen)
+        screen = self.user.run('sweep', 'pauses.yaml', '--fixes=advised', '--db=fixed.db').stdout
+        self.assertIn('min-pause to 1 min.', screen.splitlines()[0])
 
     def test_the_gain_of_xrs_is_named_with_the_limit_of_its_test(self):
         options = SAFE | {'restart-strategy.type': 'exponential-delay'}

@@ -2,6 +2,7 @@
 //
 // The notes of a sweep's answer. Each takes one line of the text.
 #include <inttypes.h>
+#include <sqlite3.h>
 
 #include "flink/hazards/print.h"
 #include "results/recommend/earlier_rules.h"
@@ -12,6 +13,7 @@
 #include "results/run/assumptions.h"
 #include "results/run/cut_off.h"
 #include "scenarios/loader/flink_keys.h"
+#include "util/allocate.h"
 #include "util/shown.h"
 
 #define MORE_RUNS_MIN 40u
@@ -370,6 +372,22 @@ static void describe_risks(const struct study *study, const struct tradeoff_chan
     }
 }
 
+// It is about the current values, which another objective may replace.
+static void describe_stored_warning(const struct tradeoff *t, struct results_text *text)
+{
+    struct results_text stored = {0};
+    if (t->recommendation.status != RECOMMENDATION_KEEP) {
+        return;
+    }
+    const int code = survey_read_advice(t->survey, "warning", &stored);
+    if (code != SQLITE_OK) {
+        util_fatal(sqlite3_errstr(code));
+    }
+    results_shown(text, results_text_string(&stored));
+    table_end_note(text);
+    results_text_release(&stored);
+}
+
 void sweep_describe_caveats(const struct study *study, const struct tradeoff_changes *changes,
                             struct results_text *text)
 {
@@ -386,6 +404,7 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     table_end_note(text);
     const bool has_own_backlog = losses_describe_backlog(shown, text);
     table_end_note(text);
+    describe_stored_warning(shown, text);
     losses_describe_flat(shown, text);
     table_end_note(text);
     describe_risks(study, changes, text);
