@@ -31,7 +31,8 @@ static void job(struct model_test *t, enum recoup_profile profile)
     source(t, scan, 10, true);
     uint32_t middle = stage(t, "middle", 4, constant(3 * SECOND));
     reads(t, middle, scan, RECOUP_POINTWISE);
-    uint32_t sink = stage(t, "sink", 2, constant(3 * SECOND));
+    // It runs in several waves, because finishes of one instant share their operations.
+    uint32_t sink = stage(t, "sink", 24, constant(3 * SECOND));
     reads(t, sink, middle, RECOUP_ALL_TO_ALL);
     t->config.stop_at_ns = 1000 * SECOND;
 }
