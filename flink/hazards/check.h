@@ -128,6 +128,8 @@ void hazard_disable_recovery(struct hazard_check *check);
     "No event log is written. On Flink 2.x, adaptive joins become possible again."
 // Adds the short flush interval to the finding's fix if the job needs it for that.
 void hazard_limit_early_hangs(struct hazard_check *check);
+// False if the storage would fall behind with a flush interval of HAZARD_SHORT_FLUSH_NS.
+bool hazard_can_flush_often(const struct hazard_check *check);
 // The time that a timeout must tolerate for a pause of this length: a fifth more, rounded up.
 int64_t hazard_pause_tolerance_ns(int64_t pause_ns);
 // Adds a longer pekko.ask.timeout to the finding's fix if a JobManager pause of this length can

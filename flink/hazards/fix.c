@@ -211,17 +211,29 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
     SIM_ALWAYS(used + (size_t)length < sizeof(fix->cost));
 }
 
+bool hazard_can_flush_often(const struct hazard_check *check)
+{
+    const struct hazard_job *job = &check->context->job;
+
+    return !job->has_backlog && job->flush_ns < HAZARD_SHORT_FLUSH_NS;
+}
+
 void hazard_limit_early_hangs(struct hazard_check *check)
 {
     const struct hazard_job *job = &check->context->job;
     // The job's start is one such second, and so is each decision on a stage's parallelism.
     int64_t exposed_ns = (1 + (int64_t)job->adaptive_stages) * NS_PER_S;
-    if (job->is_known && job->min_duration_ns < HAZARD_CRASHES_PER_HANG * exposed_ns &&
-        hazard_value(check, KEY_FLUSH_INTERVAL).number > HAZARD_SHORT_FLUSH_NS &&
-        !hazard_is_object_store(check)) {
+    if (!job->is_known || job->min_duration_ns >= HAZARD_CRASHES_PER_HANG * exposed_ns ||
+        hazard_value(check, KEY_FLUSH_INTERVAL).number <= HAZARD_SHORT_FLUSH_NS ||
+        hazard_is_object_store(check)) {
+        return;
+    }
+    if (hazard_can_flush_often(check)) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL,
                    hazard_duration(HAZARD_SHORT_FLUSH_NS).text);
         hazard_cost(&check->finding->fix, HAZARD_SHORT_FLUSH_COST);
+    } else {
+        hazard_cost(&check->finding->fix, "On slow storage, early failures can hang the job.");
     }
 }
 

@@ -283,6 +283,8 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     if (config->cluster.reports_exits) {
         job.exit_notice_ns = larger(1, high_value(&config->cluster.exit_notice));
     }
+    job.flush_ns = sim_law_mean_approximate(&config->storage.latency[MODEL_STORAGE_APPEND]) +
+                   sim_law_mean_approximate(&config->storage.latency[MODEL_STORAGE_FLUSH]);
     job.session_granted_max_ns = config->ha.session_granted_max_ns;
     job.workers = config->cluster.workers;
     add_if(&job, JOB_REPORT_RACE, has_report_race(config, parallelism));
@@ -320,6 +322,7 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->restart_ns = larger(all->restart_ns, job->restart_ns);
     all->reconnect_ns = larger(all->reconnect_ns, job->reconnect_ns);
     all->exit_notice_ns = larger(all->exit_notice_ns, job->exit_notice_ns);
+    all->flush_ns = larger(all->flush_ns, job->flush_ns);
     all->session_granted_max_ns = larger(all->session_granted_max_ns, job->session_granted_max_ns);
     all->workers = (uint32_t)larger(all->workers, job->workers);
     all->report_bytes = (uint64_t)larger((int64_t)all->report_bytes, (int64_t)job->report_bytes);

@@ -65,6 +65,7 @@ struct hazard_job {
     int64_t session_granted_max_ns; // ZooKeeper's maxSessionTimeout; 0: unknown
     uint32_t workers;
     bool incidents[MODEL_INCIDENT_COUNT]; // simulated: those behind its bad outcomes
+    int64_t flush_ns;                     // the mean time of an append and its flush
     bool has_backlog;                     // simulated: it lost work to slow storage
     uint64_t report_bytes;              // an estimate of the largest partition report
     uint64_t heap_bytes[HAZARD_PAUSES]; // an estimate of the heap for each of the usual pauses

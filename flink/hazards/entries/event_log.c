@@ -286,12 +286,13 @@ static const struct hazard flush_long = {
 };
 
 // More flushes would only add to a backlog.
-#define BACKLOG_REMEDY "Relieve the storage first, because its backlog delays every flush."
+#define BACKLOG_REMEDY "Relieve the storage first, because it is too slow for more flushes."
 
 static void shorter_flush_fix(struct hazard_check *check)
 {
     int64_t interval_ns = hazard_value(check, KEY_FLUSH_INTERVAL).number;
-    if (check->context->job.has_backlog) {
+    if (check->context->job.has_backlog ||
+        (interval_ns <= NS_PER_S && !hazard_can_flush_often(check))) {
         check->finding->remedy = BACKLOG_REMEDY;
     } else if (interval_ns > 100 * NS_PER_MS && !hazard_is_object_store(check)) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL,

@@ -209,7 +209,8 @@ static void sink_twice_fix(struct hazard_check *check)
     } else {
         hazard_cost(&check->finding->fix, ZERO_PAUSE_COST);
     }
-    if (hazard_value(check, KEY_FLUSH_INTERVAL).number > 100 * NS_PER_MS) {
+    if (hazard_value(check, KEY_FLUSH_INTERVAL).number > 100 * NS_PER_MS &&
+        hazard_can_flush_often(check)) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL, "100 ms");
     }
 }
