@@ -85,47 +85,49 @@ static bool waits_for_close(const struct model_world *w)
            (w->storage.keep == MODEL_KEEP_SYNCED && policy[RECOUP_POLICY_SYNC] == 0);
 }
 
-// The last waiting event that a fast storage would have let a successor recover, or 0. Adds the
-// snapshots up to there to the period.
-static uint32_t find_overdue_event(struct model_world *w)
+// Finds the waiting events that a fast storage would have stored. Adds their snapshots to the
+// period.
+static struct model_backlog_verdict find_overdue_events(struct model_world *w)
 {
-    const struct recoup_options *options = &w->config->options;
-    bool needs_snapshot =
-        options->policy[RECOUP_POLICY_TRIM] == 0 || w->storage.keep > MODEL_KEEP_FLUSHED;
-    uint32_t found = 0;
+    struct model_backlog_verdict found = {0};
 
     for (uint32_t i = w->lag.first; i < w->lag.end; i++) {
         const struct model_waiting_event *waiting = &w->lag.events[i];
 
-        if (w->now_ns - waiting->written_ns <= options->flush_interval_ns)
+        if (w->now_ns - waiting->written_ns <= w->config->options.flush_interval_ns)
             break;
         backlog_count_snapshot(&w->backlog.period, waiting->periodic_bytes);
-        if (waiting->has_snapshot || !needs_snapshot)
-            found = waiting->event;
+        found.event = waiting->event;
+        if (waiting->has_snapshot)
+            found.snapshot_event = waiting->event;
     }
     return found;
 }
 
-// `waited_ns` is the part of the oldest event's wait that the storage caused.
-static enum model_backlog_remedy find_remedy(const struct model_world *w, int64_t waited_ns)
+// `waited_ns` is the part of the oldest event's wait that the storage caused. `n_stored` counts the
+// periodic snapshots that have become durable in the period.
+static enum model_backlog_remedy find_remedy(const struct model_world *w, int64_t waited_ns,
+                                             uint64_t n_stored)
 {
     const struct recoup_options *options = &w->config->options;
     const struct model_busy_period *p = &w->backlog.period;
 
     if (p->transfer_ns >= p->latency_ns) {
-        // No pause shortens the transfer of one snapshot, so they must have queued up.
-        bool are_queued = p->periodic_snapshots > 1 && waited_ns > options->snapshot_min_pause_ns;
+        // No pause skips the first snapshot or shortens a transfer. It helps only if the storage
+        // has had the time for another, which could have been a newer one.
+        bool are_queued = n_stored > 1 && waited_ns > options->snapshot_min_pause_ns;
 
         return are_queued && p->periodic_bytes >= p->bytes / 2 ? MODEL_BACKLOG_PAUSE
                                                                : MODEL_BACKLOG_STORAGE;
     }
+    if (p->full_appends >= QUEUED_FLUSHES_MIN && 2 * p->full_appends >= p->flushes &&
+        waited_ns / QUEUED_FLUSHES_MIN > p->latency_ns / (int64_t)p->full_appends)
+        return MODEL_BACKLOG_BUFFER;
     if (p->flushes < QUEUED_FLUSHES_MIN || p->flush_latency_ns < p->latency_ns / 2)
         return MODEL_BACKLOG_STORAGE;
     int64_t flush_ns = p->flush_latency_ns / (int64_t)p->flushes;
     if (waited_ns / QUEUED_FLUSHES_MIN <= flush_ns)
         return MODEL_BACKLOG_STORAGE;
-    if (2 * p->full_appends >= p->flushes)
-        return MODEL_BACKLOG_BUFFER;
     if (options->flush_interval_ns < flush_ns &&
         options->flush_interval_ns < ADVISED_INTERVAL_MAX_NS)
         return MODEL_BACKLOG_INTERVAL;
@@ -142,9 +144,11 @@ void backlog_judge(struct model_world *w)
     int64_t lag_ns = log_lag_now_ns(w);
     int64_t busy_ns = w->now_ns - b->period.start_ns;
     int64_t waited_ns = (lag_ns < busy_ns ? lag_ns : busy_ns) - b->period.other_ns;
-    uint32_t event = find_overdue_event(w);
-    enum model_backlog_remedy remedy = find_remedy(w, waited_ns);
-    if (event == 0 || (remedy == MODEL_BACKLOG_STORAGE && waited_ns <= USUAL_WAIT_MAX_NS))
+    uint64_t n_stored = b->period.periodic_snapshots;
+    struct model_backlog_verdict verdict = find_overdue_events(w);
+    verdict.remedy = find_remedy(w, waited_ns, n_stored);
+    if (verdict.event == 0 ||
+        (verdict.remedy == MODEL_BACKLOG_STORAGE && waited_ns <= USUAL_WAIT_MAX_NS))
         return;
     struct model_backlog_verdict *verdicts =
         storage_grow(w, b->verdicts, b->verdicts_capacity, &b->verdicts_capacity,
@@ -152,7 +156,15 @@ void backlog_judge(struct model_world *w)
     if (verdicts == NULL)
         return;
     b->verdicts = verdicts;
-    verdicts[w->master.incarnation] = (struct model_backlog_verdict){event, remedy};
+    verdicts[w->master.incarnation] = verdict;
+}
+
+// Whether a successor keeps the attempt only if a snapshot follows it, however fast the storage is.
+static bool needs_snapshot(const struct model_world *w, const struct model_attempt *attempt)
+{
+    return w->config->options.policy[RECOUP_POLICY_TRIM] == 0 ||
+           w->storage.keep > MODEL_KEEP_FLUSHED || attempt->cause == MODEL_CAUSE_NOT_SNAPSHOTTED ||
+           w->config->stages[attempt->stage].coordinator.present;
 }
 
 void backlog_finish(struct model_world *w, struct model_result *result)
@@ -168,7 +180,7 @@ void backlog_finish(struct model_world *w, struct model_result *result)
         if (!is_forgotten || a->event == 0 || a->incarnation >= b->verdicts_capacity)
             continue;
         const struct model_backlog_verdict *verdict = &b->verdicts[a->incarnation];
-        if (a->event <= verdict->event)
+        if (a->event <= (needs_snapshot(w, a) ? verdict->snapshot_event : verdict->event))
             result->io.backlog_loss_ns[verdict->remedy] += a->end_ns - a->start_ns;
     }
 }

@@ -23,7 +23,8 @@ struct model_busy_period {
 };
 
 struct model_backlog_verdict {
-    uint32_t event; // up to which a fast storage would have kept the work; 0: there was no backlog
+    uint32_t event; // the last that a fast storage would have stored; 0: there was no backlog
+    uint32_t snapshot_event; // the last of those with a snapshot
     enum model_backlog_remedy remedy;
 };
 

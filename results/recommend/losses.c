@@ -55,7 +55,9 @@ bool losses_describe_backlog(const struct tradeoff *t, struct results_text *text
 {
     const struct survey_point *points = t->survey->points;
     const uint32_t fixed = t->survey->fixed;
-    if (fixed != SURVEY_NONE && describe_backlog(&points[fixed], "the current values", text)) {
+    const char *values =
+        fixed == t->survey->current ? "the current values" : "the current values with the fixes";
+    if (fixed != SURVEY_NONE && describe_backlog(&points[fixed], values, text)) {
         return true;
     }
     return t->balanced != SURVEY_NONE &&

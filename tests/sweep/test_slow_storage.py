@@ -142,6 +142,9 @@ class Bandwidth(Runs):
     def test_no_pause_skips_the_first_and_the_last_snapshot(self):
         self.assertEqual(self.remedies('min-pause=1h', 'storage.bandwidth=20kb/s'), ['storage_ns'])
 
+    def test_no_pause_helps_before_a_second_snapshot_is_stored(self):
+        self.assertEqual(self.remedies('storage.bandwidth=20kb/s'), ['storage_ns'])
+
     def test_a_sweep_names_the_backlog_and_draws_the_lag(self):
         screen = unwrapped(self.sweep_file({'min-pause': '300 ms, 5 s'}))
         self.assertIn(f'{TOO_SLOW} for the current values', screen)
@@ -180,13 +183,29 @@ class Latency(Runs):
         screen = unwrapped(self.sweep('job.yaml', '--vary=flush-interval=250ms,1s'))
         self.assertIn('a longer interval helps', screen)
         self.assertEqual(pasted(self.result())[FLUSH], '250 ms')
-        fixed, longer, longest = self.query('SELECT * FROM v_setting ORDER BY requests DESC')
+        fixed, longer, longest = self.query('SELECT * FROM v_setting ORDER BY flush_interval_s')
         self.assertLess(longer['lost_slot_hours'], 0.8 * fixed['lost_slot_hours'])
         self.assertLess(longest['lost_slot_hours'], 0.4 * fixed['lost_slot_hours'])
         self.assertIn(longest['verdict'], ('overruled', 'more-failures'))
 
     def test_an_interval_that_lint_rejects_is_not_advised(self):
         self.assertEqual(self.remedies('flush-interval=1s', 'storage.flush=2s'), ['storage_ns'])
+
+    def test_slow_appends_need_a_larger_buffer_too(self):
+        self.assertEqual(self.remedies(*FAST, 'storage.append=600ms', 'buffer-size=1kb'),
+                         ['buffer_ns'])
+
+    def test_no_fix_shortens_the_interval_below_a_flush(self):
+        self.user.write('flink.yaml', FIXED.replace('env.java.opts.jobmanager: -Xrs', ''))
+        for flush, is_shortened in ('20ms', True), ('600ms', False):
+            screen = self.text('advise', '--no-tune', f'--set=storage.flush={flush}',
+                               '--set=job.stages.join.duration=20s')
+            self.assertEqual(f'{FLUSH}: 100 ms' in screen, is_shortened, screen)
+
+    def test_hardened_needs_a_snapshot_only_for_a_coordinator(self):
+        slow = (*FAST, 'profile=hardened', 'storage.flush=3s', 'min-pause=1h')
+        self.assertEqual(self.remedies(*slow), ['storage_ns'])
+        self.check_no_backlog(*slow, 'job.stages.join.coordinator={batch-snapshot: true}')
 
     def test_a_slowdown_is_slow_storage(self):
         faults = f'faults=[{{at: 5 s, slow: storage, factor: 30, for: 25 s}}, {CRASH}]'

@@ -402,9 +402,9 @@ static void tell_nearest(struct teller *t)
         n_within += b == t->q->n_bounds ? 1 : 0;
     }
     heading(t, t->q->n_bounds == 0 ? "Every setting has runs that end badly. The closest is:"
-               : n_within > 0
-                   ? "Every setting within the bounds has runs that end badly. The closest is:"
-                   : "No setting in this sweep meets the bounds. The closest is:");
+               : n_within > 0      ? "Every setting within the bounds has runs that end badly. The "
+                                     "closest of all settings is:"
+                                   : "No setting in this sweep meets the bounds. The closest is:");
     say(t, "", RESULTS_YELLOW, "%s", t->r->points[t->r->nearest].label);
     tell_point(t, t->r->nearest);
     if (has_one_run(&t->r->points[t->r->nearest])) {
