@@ -5,17 +5,18 @@ scenario: 9db159dab16c3f99465fd626cb3f608b
 scenario-file: '../../scenarios/bugs/leader-latch.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: TIMEOUT
-    events: 10
-    fingerprint: 5367ea3d96f9075d3a1b72e459c79494
+    events: 11
+    fingerprint: 1f036fe1734b2b7e6282e0e4c39eb997
     layers:
-      F1: 01f65c2809e27468b5ecb0b6db8a4b67
+      F1: ffd6611d4f72cce664c311c1ac7e45b9
       F2: c795f0cc92142cca9d7256a68804dc7b
       F3: 99aa06d3014798d86001c324468d497f
       F4: 0741294b7f7079f5193ab212d1b71158
@@ -24,7 +25,7 @@ runs:
     spacing: 16
     points: []
 metrics:
-  events: {values: [10], better: neither, tolerance: 1%, gate: false}
+  events: {values: [11], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [3086260000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [120250500000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [2966009500000], better: lower, tolerance: 1%, gate: true}

@@ -5,17 +5,18 @@ scenario: 95f891e966d0735b8af04c0e093255a1
 scenario-file: '../../scenarios/bugs/stop.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 41
-    fingerprint: a82c579cb7fc93db66b5bb1b1761ced6
+    fingerprint: 02b1d2d992e945a74353297f8aa36333
     layers:
-      F1: 0209668dd2b5274aabadd8056f2355f8
+      F1: 46a8bb2b5a0ed2d0e364dd76e8adbe16
       F2: 4c8f90ed300b25bf17e18448dacd1b4d
       F3: 8d482ee73ce75ddcbeea59a68d4df31a
       F4: 5095fc072959a9ed04d16352afe7c563
@@ -23,7 +24,7 @@ runs:
       F6: 2ffc54beb4d0a168baf7403d89c0752e
     spacing: 16
     points: [
-      0f672e9c4dcb11ad, a4887b4e3c60f114]
+      0f672e9c4dcb11ad, f49375273c60f114]
 metrics:
   events: {values: [41], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [66721688019], better: lower, tolerance: 1%, gate: true}

@@ -5,10 +5,11 @@ scenario: a14a49cc394995b77de490ac23933890
 scenario-file: '../../scenarios/upstream/c5-7-replay-fails.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -5,31 +5,32 @@ scenario: 1cbc3c917fd134d11eac1a7859afb247
 scenario-file: '../../scenarios/library/compaction.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 2589
-    fingerprint: 0576341cc09a83c0419befb7187a433f
+    events: 2564
+    fingerprint: b77afe0c70a42233d0ebaa580597b1dc
     layers:
-      F1: 0f38f274eb65eb3fdc577d051116fc55
-      F2: e74904adb53db4b2e814d739a3259f48
-      F3: c1f0c2af85a986c5aeda3b281d6c97cf
-      F4: fbb863045376931d2722d1e23c8d9c39
+      F1: 0515a6e8192425c56828f3f596b4ab86
+      F2: 10193e75b2fb8e014241d11469a12096
+      F3: 1722b4a374296323fe3aa58da287fff0
+      F4: c195d4de9c4219e8fcc451bf332399ec
       F5: 885c45dbd17868ba13cfb95c7585598e
       F6: c4a69ea55f9292d4516dc992005146a7
     spacing: 128
     points: [
-      833f6cc2238bab54, 3f00ae8c9bab51e1, 70683117a5c8cdaf, 0fbf348f1f46c911,
-      91d4d3be8177668a, 2ac53a0f24ca7f72, e2eb9819db36b2b4, 5635bea748e7a086,
-      f2549ada1f995ecb, a34358bdfec1701c, 50ac0ab4298788d9, fbc852a6837698c3,
-      cdbdd209dfbb067a, 04daaa0dae768a24, 73094593a1a34275, 36039beb75e0253f,
-      67ba3e2357789b7c, ac576fae3188c626, 0f9c66aec38a7d38, c54466ea3061f187]
+      833f6cc2238bab54, 3f00ae8c9bab51e1, a549a11acf998f20, a49a7a4622e98a3c,
+      df987f608fd9a44c, 9ac5de99eb6ba858, e5d75dd0e2df8efd, cd6c1ae5f81947a4,
+      179f0df0dcc94e33, fcb4659120290fdc, f4f1e492458e1fa8, c36d9e7dd3d806a7,
+      d524c0f132b4e01d, 12aeb6d718c83580, a58d67c5e08298d4, 5de12eab958a4289,
+      9eb84fbbfbe6d4e2, 652f69cf417ac1af, 51b578674df85886, bc84828bf9676c2f]
 metrics:
-  events: {values: [2589], better: neither, tolerance: 1%, gate: false}
+  events: {values: [2564], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [215278917585], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [215278917585], better: lower, tolerance: 1%, gate: false}
   delay: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -48,8 +49,8 @@ metrics:
   orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [925], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [3070160], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [53], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [53], better: lower, tolerance: 1%, gate: false}
+  io-event-store-appends: {values: [45], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [44], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [9], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [17], better: neither, tolerance: 1%, gate: false}
@@ -59,13 +60,13 @@ metrics:
   io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [9], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [53], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [53], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [45], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [44], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [8], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [80], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [71], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [215270500000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [8417585], better: lower, tolerance: 1%, gate: true}

@@ -5,45 +5,46 @@ scenario: 0c2d0ea0a64eeadc301743124e9a8a3c
 scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1903
-    fingerprint: 2af282adbbd7943808eabaef356f5c04
+    events: 1873
+    fingerprint: a0196853306cff5bd59dfd50f7e8266b
     layers:
-      F1: 04b13937e1095087cf0454797b63bb66
-      F2: d66f0d19c1a6471f0df6747a12e77710
-      F3: 80cd4fb3db732c7dd8f8152cabaca186
-      F4: 4e0011a7dcd9f8fe8ba59f4370dfaae9
-      F5: b61808988193c1d6986fe5f9af2b0bfe
-      F6: 8a5e24fb768fb0672d098fd14394aad5
+      F1: 82e44d18893c6ece9cf314d964452783
+      F2: 9b9f3d3f33f009640aebb6cb45e17ddb
+      F3: 889472c71d82cf6410494da77b036946
+      F4: c5aec5c1c5a48a076d86a2bd1f56b1ac
+      F5: 03b4af732aa6b1c1d88fec6cf887d410
+      F6: 6964c6a9e2760a1972ae0183981d8806
     spacing: 64
     points: [
-      30a8286a8c870b9b, 1f9dc07054284830, 8de06f7cc8875f63, d28dd5488bd8541c,
-      77cffd8f3529fa5f, f3889c0532e70fd8, be558edcc618f1a6, ad92386b68c6a311,
-      e111b84041d46c0a, fc2a16d744336151, 8a29df7e2b959baf, 8dbffaa52ba30b31,
-      8bcf7ce07344f953, b724767a53a85a97, 777a3ba393000631, 89b97d1959add26b,
-      bfccf2416b0765e5, 906ea049c4bb1015, 8032c8f10c3464a8, 608a02f2dd63be9c,
-      c9a0787b7abb12c3, c67bd9936d2db636, 48aad8d83335cd8e, 5ec34ccaa247923a,
-      cbf7afc1204df85f, f6b024606c19a3a7, 38c478d8a5fe5835, d85c99cc40798397,
-      6495d438765c18d5]
+      f12a5fb097610e8e, 48b135ae66f5b228, 1104cd1c96723316, 38f390d04af9ed5b,
+      6f3f84e34d139139, b5945a4e04b73ddf, 621aec4479797b95, 4b44c14c62723c80,
+      e8b05ee590f453f8, 03db29977df4e8f9, 9b89445c547113f9, c582cfb06681d73d,
+      3c99f87d085611ad, 7a94e808d3e85e02, 17d0213827fb025a, 89fb5e6cd75c97b9,
+      cebe6a36e2a044eb, 443678b89c1663ca, 12eb2407b6e60ddc, 97b757412bb1cd6a,
+      0ce9b51a466d0d47, a5915c6590a5861d, 5a44e9b42c53bec0, bdb0a96bcade3b5e,
+      c124b8976d1edc67, 8e68a66b16e1b6fe, 276e73fa93e75c8d, d08399af097db066,
+      20bc253ea1b36f23]
 metrics:
-  events: {values: [1903], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [357269982273], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1873], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [357270172896], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [31733362137], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [31733362137], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [31733552760], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [31733552760], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [383], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [5], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [18551714540], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [18551905163], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [5], better: lower, tolerance: 1%, gate: true}
   busy: {values: [7388690606890], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
@@ -51,8 +52,8 @@ metrics:
   orphaned: {values: [234559047531], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [822], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [1545284], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [239], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [239], better: lower, tolerance: 1%, gate: false}
+  io-event-store-appends: {values: [227], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [227], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [29], better: neither, tolerance: 1%, gate: false}
@@ -62,16 +63,16 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [239], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [239], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [227], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [227], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [3], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [267], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [255], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [338709850148], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [34702341], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [34892964], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

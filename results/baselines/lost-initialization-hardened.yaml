@@ -5,26 +5,27 @@ scenario: c9c8418a89d7c4f6403207aeeaac9b0f
 scenario-file: '../../scenarios/upstream/lost-initialization-hardened.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 91
-    fingerprint: ec34ee112f4953802c1e8a3324aaa61e
+    fingerprint: 8d9ec38fd046c423ac505385ed2a404f
     layers:
       F1: b1d5ea86e7786adddbdd28f70e9f688d
       F2: 92ea6f0a8814896afb7beff1d0749d7b
-      F3: c1374c27342b8661db2bbe32b7ba1711
+      F3: 9fbd64c268599a00770689136dfc975c
       F4: 7e1d592637deae6d58a34997591609cd
       F5: c28fe89e326a69003328410664bc65d2
       F6: c01f98f9aea48ed1915540dd01cfd426
     spacing: 16
     points: [
-      371e2930b1ced938, 4783253884d91a2d, 82609286f463d14a, c5aac02412d692e9,
-      0caff4cf1b8a59c1]
+      371e2930b1ced938, 47832538b61b9ec9, 8260928615e73df0, c5aac0248addb750,
+      0caff4cf19726d45]
 metrics:
   events: {values: [91], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [45000000000], better: lower, tolerance: 1%, gate: true}

@@ -5,32 +5,33 @@ scenario: 9427e5fd97314137c6f09d04507650f6
 scenario-file: '../../scenarios/library/queue-overflow.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1475
-    fingerprint: c92623c1786fd5445225a212b125efe6
+    events: 1473
+    fingerprint: 725cfdad76c25f74516947d0b082cc33
     layers:
-      F1: 423b911b4e366f97f89c20802180f1dc
-      F2: 57014a23860fe712d4f4c286b006d042
-      F3: ce4d699364ce63b229bea22bbb2abc34
+      F1: 1f0606d535ca73ace342cf4b288a7dcf
+      F2: ce630a8451d85d4bcf59b7abf35d190f
+      F3: 0dd05444f952b19cfc573bbc4bc1ca3a
       F4: 093783ac29569c047334074afa058d6e
       F5: 2426bc36f8f7c1fdadb94e6a727019ba
-      F6: 6bbd3a3a9bc2587cb319076afa5ff96d
+      F6: 6d84f6058173c418b07c52bfa9ebd62a
     spacing: 64
     points: [
       8a59840b57099f0c, 94074199e5e7ab20, 074eafaae3e34934, 8fca33e2e3e34934,
       d5095461e3e34934, 58cae99be3e34934, 4ff33a9ae3e34934, 30a3c946e3e34934,
       7f630a6be3e34934, e93b094fe3e34934, 830c1fc8e3e34934, 4e5fea34e3e34934,
-      51e49d31c1ee57b0, 2de037a0104143fb, 7f68fe71a9fd2889, d17602caa475ec82,
-      f2299098df37bff1, 85a2c0cf6d631d49, c2ad567b72c568ac, 45ed52b2e1d85e7f,
-      572bf24e7f9196ee, f544b5a686191384, 48472f1ab591580d]
+      ff06c91943e7a0be, 52ca8521ef0f7d7c, 0e166b8c4ec49740, df7ce11ccec079ae,
+      b78932b4cb5e2197, ac5a0e69bb230972, 684213f574f9b439, 531dcb0f14299ebe,
+      fda879ca3251032b, 9d70bf8fd3dbffb2, f7634bf7cbd2a51a]
 metrics:
-  events: {values: [1475], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1473], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [357298480731], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
   delay: {values: [31761860595], better: lower, tolerance: 1%, gate: true}
@@ -50,7 +51,7 @@ metrics:
   io-event-store-events: {values: [432], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [3369857], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [91], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [91], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [90], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [36], better: neither, tolerance: 1%, gate: false}
@@ -61,15 +62,15 @@ metrics:
   io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-append: {values: [91], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [91], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [90], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [1], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [116], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [115], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [188352368175], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [150420682772], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [188352794328], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [150420256619], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

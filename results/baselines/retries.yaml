@@ -5,73 +5,74 @@ scenario: 8c249896aef19c2b5b19a252afd17093
 scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 2000
-    fingerprint: 6fb465dac0f0e8e73fb9e5bdd23681af
+    events: 1995
+    fingerprint: fe44b3e964ec56160f2c95707d6701b4
     layers:
-      F1: 207af62ccbc34c2af1704976a805aa59
-      F2: d97f2d21868edc26c65465fb874a7555
-      F3: b6a3dab65556ddb0789f84008901b9f5
-      F4: 2eac5288c3e9fd289b4ec341cccefbcf
-      F5: 1cc607aaaaf6d781523c4ba99e0240be
-      F6: f8fab8cbd6cd82f83f0ba284183bc45f
+      F1: aaeb3cc400ae4ed244b6df39e88d735a
+      F2: c72720e07c8001c497943f3a88f808c8
+      F3: cc31fd5001bd7ad41804ad4f79eefbd8
+      F4: aa1014658ed8b8fb99a3a1cdaf40a586
+      F5: abac2bbdb90c4e1d7c528550f4258028
+      F6: 1628f874393c5ca3d19c44c9828722aa
     spacing: 64
     points: [
-      509bc7d4888e7a3b, ca5820909d2aedcf, 5504e6f7c7b5ae8b, 56a2d358e2c6a525,
-      f51b10ca30db68eb, dc3d9ad1b1f080db, 473c31a1fae7eead, fc3c384806b4769f,
-      1834a11bdc15e214, 4de12cde9fc666b7, b0e3fdbc865f612f, ba7e32e74b74b628,
-      07e237c1c431ec43, c9f7e041b2a431ff, c4797bd9f0d43351, f589dc2d8d53f0f9,
-      967e3558f0f3be06, 9f57bddfd755742e, ffd5a46d3f1e23ae, f663c1e6c4562317,
-      3c395364ebf2fbec, 1758c505b616148a, 9e67935817a5d5ef, 746209e00e7dcb98,
-      664b4a8ca58e6834, 96e9ae0ff1692040, 3da73b7347d3dfe6, ae4087efb3ee95d7,
-      de8573267315e72d, 3e492bf95059425d, 7a89632ce8789d96]
+      2ea3bdb2fc4c9f83, b46cd6184997c61a, 8ac5a0abcdf86c63, c85aedc8ecbcca1a,
+      a2a1fb084c1b0da2, f6383b89feef3331, 049093355a1a07f2, 0fa8d688e0bad962,
+      d12fb1566832a90a, 94de086259110d28, 2f658f06808bd3d7, c778aac7ea780da0,
+      19510cd71ee5d4cc, 01d81ee1ba12d0f6, f9c0fba47960a1ea, c01ad28c76b1eb29,
+      caf6ea15cd3d32ff, c14677162c89559e, 85ce3de1c44af435, 90dfebd1bcda7340,
+      b7b2392045c28c6b, d017e99323f673f0, 3bf2f1568db9579c, 817010508983748c,
+      349ee075a51126e1, dbefa56cfb8ccb10, fadf0d106de60834, 53319fcb847c9ac9,
+      bb36e95b14df7820, 0783e8d146ecd3b7, 79d3d2d0b55adc6e]
 metrics:
-  events: {values: [2000], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [399334895253], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1995], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [399340532818], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325665916514], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [73668978739], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [73668978739], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [73674616304], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [73674616304], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [428], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [50], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [22691923651], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [22697561216], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [50], better: lower, tolerance: 1%, gate: true}
   busy: {values: [8249139139021], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1205239216904], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [242394095175], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [637], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [391779], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [202], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [202], better: lower, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [391651], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [201], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [201], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-event-store-files: {values: [18], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [17], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [9], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [244096], better: lower, tolerance: 1%, gate: false}
   io-replay-bytes: {values: [194590], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [22], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [15], better: lower, tolerance: 1%, gate: false}
-  io-requests-create: {values: [18], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [202], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [202], better: lower, tolerance: 1%, gate: true}
+  io-requests-create: {values: [17], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [201], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [201], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
-  io-requests-close: {values: [16], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [27], better: lower, tolerance: 1%, gate: false}
-  io-requests-remove: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [120], better: lower, tolerance: 1%, gate: true}
-  io-cost-nanousd: {values: [315200], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [313055223911], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [67754241558], better: lower, tolerance: 1%, gate: true}
+  io-requests-remove: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [115], better: lower, tolerance: 1%, gate: true}
+  io-cost-nanousd: {values: [304800], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [313083247753], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [67731855281], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

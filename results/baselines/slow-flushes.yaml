@@ -5,44 +5,45 @@ scenario: deb614a9391c74d5762305e7e365be89
 scenario-file: '../../scenarios/library/slow-flushes.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1761
-    fingerprint: 91df1ed74a71a2261bfd5d56f58370ce
+    events: 1736
+    fingerprint: 5429f57a3806fec43019db5fafd1d8cf
     layers:
-      F1: 5d6f106974bf299007bcfac23d5f1b89
-      F2: 712c132a496218b411a6e3ef60ad16c1
-      F3: 00151a04358a08e9db178b501ecffae1
-      F4: 28d969761bc0890b7dcf3e972e96130f
-      F5: c70f4e8865fc67655ecdbf81fc91d7a9
-      F6: c8f4459920428cb1af793326b00cc688
+      F1: d39d3cd30af751cd4d47a0c3b2cb966d
+      F2: 16a99f46091d975f781bc7a7d347099e
+      F3: deeb88e20bd4dcf671c42b6cb79c77ed
+      F4: 401851737624b3fd1f1e22a28cda0160
+      F5: ed1c2fbdb058481991f674ae62b3088b
+      F6: ce1f2ce75c5910eccd8ffdba526f2d95
     spacing: 64
     points: [
-      56d713718c870b9b, 99328ddb3c0231a0, 2a7a66f1ad923b17, f8dbb16be3c588f1,
-      c8a7c03429eeea86, 672cdcb390dee09a, 19bdd2cd334781c0, 9068c6e45db5230b,
-      b210d04815b79ca2, ff270d36c56a3a42, f245eafbf8377132, 7c8ae3f98f9494b4,
-      8b53c4db955ecd25, 92cf224532b80c94, 49ca9687be9bdd02, 98b059b2db411efd,
-      53f36275bda60de9, eaa8b221f2cd6415, 6859d5678682eb33, db8f047f98c0c99b,
-      67325f2980d03db8, e4374b7c0bb1e71c, b369f0bb0b0e78d5, f229685ea4906411,
-      5f849d064ef4dd52, c8bcc710fd5c71f9, 2d200f12504f2115]
+      56d713718c870b9b, 35c8585421664417, 3f9d24ebc5717463, 3a5ac84f2b4c838e,
+      11cf6d31fb40aa64, 6e1703489ace10af, 1fab24a9b3c166c5, e36c198e21adc688,
+      96a9d0e9abd9c706, b7ad60c9ce0f558b, dacc098b28ab73f1, 0c3151a12fbf3f88,
+      7f08cce4d22ff395, 2483bc2419228065, da60f534eed953f7, 52b56f6bdf6be254,
+      ada13c9278f53ad1, cbd85567661cec16, 42b819e11e06831c, 7a98a49a2e4caeb8,
+      c910c706ecfd4f77, b31328e252161e12, 25d557a9b1413739, 57d667578bb01475,
+      609e7570820912eb, 8581903a8c9e2488, 1ce8674d280b60c1]
 metrics:
-  events: {values: [1761], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [362023683857], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1736], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [360798882621], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [36487063721], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [36487063721], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [35262262485], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [35262262485], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [383], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [5], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [20025727172], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [18800925936], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [5], better: lower, tolerance: 1%, gate: true}
   busy: {values: [7382445092444], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
@@ -50,8 +51,8 @@ metrics:
   orphaned: {values: [242542379050], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [531], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [1227461], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [225], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [224], better: lower, tolerance: 1%, gate: false}
+  io-event-store-appends: {values: [206], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [204], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [32], better: neither, tolerance: 1%, gate: false}
@@ -61,16 +62,16 @@ metrics:
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [225], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [225], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [206], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [206], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [1], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [253], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [234], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [341989539100], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [1508714973], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [283913737], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -5,75 +5,74 @@ scenario: c8b5c9454efe76e09cff367d56d62010
 scenario-file: '../../scenarios/library/slow-snapshots.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1935
-    fingerprint: db713d735c27f24f7ddfee57f50f6cca
+    events: 1766
+    fingerprint: 71dc7381dfcbb6af18e46230bf0d668c
     layers:
-      F1: 15d2a82ade030069ba48d172161d178e
-      F2: f06ad971b9be72668a5aa6101942605b
-      F3: f62e466179199ee23ce057af128501a8
-      F4: 47f753bfe970a8938b34f0eae969c138
-      F5: 49799896a32340dee5254970b8899e59
-      F6: 3912f8fedba4feed24d584b0e70409a3
+      F1: 8092f76100e0c06aa56f2e9c2dda2364
+      F2: 840187afd4261849f9dae6285c80baf3
+      F3: 21b26a41c7d3bf150796b7d48b8f6fd9
+      F4: 9a976ce7c6a8b1bf68b49e3f91d41591
+      F5: 84059545c9598ad8dda8c6c429b6fc10
+      F6: cc6e7f366f9c4e5746ee0fc4ba8d74f6
     spacing: 64
     points: [
-      d0a8a8438c870b9b, 0bfaf8dd54284830, c98829e2fad3d25d, d523cb99ad5c3360,
-      d851b08648ac63cf, ee902f49c7afc9dd, 68e5eab95de1909e, e27cf0e194f3bd59,
-      3e202f42766a00c8, 077ab357c21e5e3f, 60f1f1f2cdd29d0e, 3ff82a552944f7d6,
-      a330e08983da0616, 393ed91c607a66aa, fcf61d1f29ce2bb7, 37e7282cb0e7b4a3,
-      af1abb9e26cb5d18, 3c774c899585f72d, d7a09a7f78ab3679, 1ef4a367f05997ff,
-      dcc82a2a0d10fc81, bbc925ac9f187571, 6dde5df2b68a0495, 4779cfadd104bdff,
-      5157529e481e7b03, 15c224724cb6a2fb, 9fabec9db32eb61a, 30a2949fdc732917,
-      0a62600c80c0b455, 0964706561a02363]
+      2812d5a597610e8e, 6eabd57e66f5b228, a43fad83567e862a, 88821a8e3de3164b,
+      a03ebf74ff896748, 916eb4232aac91b5, 9d4c3393a7040053, 89acb9591d5b4117,
+      a1598edd431ef002, 0721036d781e2238, c51589fd393cf0e2, e956e4d0fcb347e0,
+      196e3c36cbaddc27, 96de739bd3f8ae4b, 7a93c72b20918112, b13d4336fa8a680c,
+      762625acddfae312, b3e16ae1046d8c97, d513450380ff32db, 8241033a673fcba8,
+      6ad636c7838013bf, 17d5217c6e663301, 0c9c297741175359, 2341bec0b3e9c1e4,
+      2c941f1a3f007885, 383693053e316f1f, d8ac65d8ef83ed91]
   - seed: 3
     state: FINISHED
-    events: 1912
-    fingerprint: f73a114ba4a5d3b00771bec7628d37c2
+    events: 1732
+    fingerprint: 5fe8aaff8778422811ae9b56909fc8e3
     layers:
-      F1: 79f6af3f90d98f919d4d137933de2937
-      F2: 2ce237dc12a6298b484d60748205d7be
-      F3: d8f1c07364acb25947d1cd8c6218085f
-      F4: 2a49d215537e81e43f68bda53e37b503
-      F5: abc458794813617122148f9d6e1f38c5
-      F6: bc0bf484e5f06d477161f619bfaafea0
+      F1: 079732f3a7348a8b6d781d9f26917be8
+      F2: 599b38fe7aca92e6dd4429c6a78d7531
+      F3: d42779055f91ca36153c872b91599ca0
+      F4: 654acb0296bb38efa78c63625c4aa671
+      F5: 7bc4c9e5c0149c534025aa7e846d61ad
+      F6: 657c97b76f298019f5a2289e9cc08011
     spacing: 64
     points: [
-      4dad16c4fc6af929, f5d30870e1806342, 4ab353b478866e44, c8a7d406a27c0f6a,
-      74fd1cc6f8948155, 810903827f84abb0, 2c071e80a44f4868, 7ca23b2473964e61,
-      cb12f4c770e98bbe, 28d52fd90b0685e5, 4408c2bd3d209578, baf2a4d9fb5b0581,
-      080fce0c7f35c06f, 35c4ffe6e6f01d43, a6735d46d0049362, e4b0f137f6ac67c7,
-      a8c317b9b7d47cad, 2d953bcfde5cf7f9, 75d72b2b2de467eb, 7ecec763881f90ab,
-      b478fc6c63d7d4ff, 45c08086afa59b70, 3c50c1e8d9fb5957, 81268251591b16c7,
-      95134fc228b15052, 1ec8b17e35ad8b8e, a1b1e78d2390ea66, 65b7c60a42e99bd5,
-      6a59417749fadd14]
+      4dad16c4fc6af929, 536150bf77ee737c, 7359faac2faffcb7, 810ec47ecf47d802,
+      30028f79798d0c6e, e42d772c58601922, 42f90a2cff7215e8, debe4507802c3bfc,
+      a2abac86e9134373, 7469f9b3826c5909, b4761113fcad8276, b88b49e071892068,
+      d570bfa571168869, 2293066892139cdf, ef99e9afa4393466, 8191618a2810a00a,
+      dc6bd640c08c1231, e836fdceb54df76e, 750100fb16d04183, 76a2f8a21b93b41e,
+      697c12d0ab3a3a15, aaed0e79fe5f27d5, 4c9d6d491f82fdd9, c488322ca3d30427,
+      709209b16882c663, c11b53d5904b10f2, 40cff71688b7116e]
 metrics:
-  events: {values: [1935, 1912], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [382312795535, 390175123523], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1766, 1732], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [382313638869, 390175113288], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136, 334996007018], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [56776175399, 55179116505], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [56776175399, 55179116505], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [56777018733, 55179106270], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [56777018733, 55179106270], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355, 355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [413, 410], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [35, 32], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0, 0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0, 0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1, 1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [18549290006, 20360807856], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [18550133340, 20360797621], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [35, 32], better: lower, tolerance: 1%, gate: true}
   busy: {values: [7944019054298, 7947168889574], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117, 7121774084817], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [900119132181, 825394804757], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [232094913378, 281001518425], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [630, 591], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1127534, 995153], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [243, 231], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [243, 231], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [630, 590], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [1127534, 994884], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [160, 143], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [160, 143], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0, 0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5, 5], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [32, 32], better: neither, tolerance: 1%, gate: false}
@@ -83,16 +82,16 @@ metrics:
   io-requests-mkdir: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [3, 3], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5, 5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [243, 231], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [243, 231], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [160, 143], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [160, 143], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0, 0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3, 3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [2, 2], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [270, 259], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [187, 171], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0, 0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [363755087944, 369803681026], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [32277807, 778357585], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [33121141, 778347350], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0, 0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0, 0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0, 0], better: lower, tolerance: 1%, gate: false}

@@ -5,22 +5,23 @@ scenario: 5d93af511d2d2c6925995bd6ce4589c0
 scenario-file: '../../scenarios/storage-slow.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1188
-    fingerprint: d3612e27352aea6d0a088a8029b9dfed
+    fingerprint: 954aaac7809c7afbe574a2d7de1aef46
     layers:
       F1: 214b8fc126e379f2235b775c4e09606f
-      F2: 72405d419b553d3c1856f0ffc191e7f5
-      F3: a6e4999e8f610830a9a9d9c5a6b27a3e
-      F4: 8712c7268165f4ff8af7685b50b0b11b
-      F5: dd68850a2ff575368b48c9708ff835a6
-      F6: ca7b7357db7b99c1b88a6efc37d04ac7
+      F2: 8abff6bb0fba2b86802356dd303b04f1
+      F3: 1001d1bb393c213cc1d2b1e72597e008
+      F4: 976233f290b0d88211307d98130d5700
+      F5: d062a409f828610dc7463c6125574aa2
+      F6: 367363c21fdc42d151cc27953abc8849
     spacing: 64
     points: [
       400555e559fddb26, b1bf93621f61b91d, d5cad7151f61b91d, f26825401f61b91d,
@@ -47,25 +48,25 @@ metrics:
   lost-work: {values: [762650610446], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [4427393666], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [167], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [834996], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [24], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [23], better: lower, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [808948], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [23], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [20], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [6], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327096], better: lower, tolerance: 1%, gate: false}
   io-replay-bytes: {values: [675702], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
-  io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [24], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [24], better: lower, tolerance: 1%, gate: true}
+  io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [23], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [21], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
-  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [37], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [33], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [83548922343], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [21455545204], better: lower, tolerance: 1%, gate: true}

@@ -5,37 +5,38 @@ scenario: e5476b501c4a49965c48489631ca7e4d
 scenario-file: '../../scenarios/library/throttle.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1723
-    fingerprint: 347d799f716b69639e87f6dbcf110a9a
+    events: 1682
+    fingerprint: 9190d57206b336bd48d734992f3c3753
     layers:
-      F1: c27c2f1db703ae536bb3d40715f2ddef
-      F2: 7a7ac95cdcd5ab973c3879253258fad4
-      F3: be9e79cd484570d51d79c7708d7852ba
-      F4: 9c8b55464f738659e077447a6f21dd0b
-      F5: ef913e82e7dbacdda9901204a947ec9c
-      F6: 7ee21f03b909f1f062436458d6172089
+      F1: 63116f9af1f6633742eb58ceef3d70ed
+      F2: 4d1a41ace88f766bf9d1e783f1b144d6
+      F3: 7785699db8fa57c041714b1f1983f1b6
+      F4: b4373c7de5910876d71143c9caebaed8
+      F5: fb762e14411a92c47952b8efe6357967
+      F6: f7d0a03c7a0b7102bd0aca8ddbac1c04
     spacing: 64
     points: [
       8a59840b57099f0c, 94074199e5e7ab20, 074eafaae3e34934, 68f2ef7fe3e34934,
-      d006302eb6af74f6, 11ab98c8b6a0db64, 3cc52bb1ffa68f9b, 37e6ed43f46d7262,
-      3e4f41e643e8a6c9, 8f026439ee00f141, 8b18ec9d50b6df78, db83ad02891c0b61,
-      b6a1d35061f9172f, fe16c60fcfda4bc8, fe8e9bd13b2486e0, 7cbb47d731558f4c,
-      b0a6a86e2d75732d, 15389951b6a69fbc, 544f7ef24835245f, 121461e711a1f2bb,
-      8fb70b69829bda6a, 53b21d12997156d8, c1240f4a9f620ce8, d04705888258d403,
-      2a26c4e9a71e5f39, 5ac4c4c5e24c52cd]
+      0b8de6c9bb88fe51, 551362cb674214b5, 9e0d369eea09ff62, 2b88b5fde2b924ef,
+      55222b78a73d27c5, 9ca54358f4e59d1c, 9103f633b7c04300, a467bb734d3cc9c4,
+      5005df891c3dfe05, 7b065ce7f955e105, b6efcb047d1ba1fa, 99ab09287120325f,
+      8e75cda2842fed47, 3cd783fac9246bd8, e638e1aa954d67e4, 7512c05e1f8b71e7,
+      cbbc6873fe710555, bfd3f799f469fc08, 9659d1d6ee833343, 6cff4c575739d0a7,
+      f4386aff4fcfdf7f, 3cf4496893891e55]
 metrics:
-  events: {values: [1723], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [470631372054], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1682], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [470624233781], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325536620136], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [145094751918], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [145094751918], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [145087613645], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [145087613645], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [355], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -50,8 +51,8 @@ metrics:
   orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [524], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [5284206], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [205], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [205], better: lower, tolerance: 1%, gate: false}
+  io-event-store-appends: {values: [189], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [188], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [30], better: neither, tolerance: 1%, gate: false}
@@ -61,15 +62,15 @@ metrics:
   io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [205], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [205], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [189], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [188], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [1], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [231], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [214], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [470622954469], better: higher, tolerance: 1%, gate: false}
+  protection-recording: {values: [470615816196], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [8417585], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}

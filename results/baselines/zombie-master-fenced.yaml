@@ -5,33 +5,33 @@ scenario: e37fcd1e7a914dd329b099ee60696993
 scenario-file: '../../scenarios/zombie-master-fenced.yaml'
 not-simulated: []
 recoup: '0.10.0'
-model: 13
-source-digest: 'feed68183811c687'
+model: 14
+source-digest: '686e74202ec13fd3'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
+  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1637
-    fingerprint: e829acbbeda94eb78678fba425b828a7
+    events: 1495
+    fingerprint: 60d54c484cf2b24a0b63c9ac825ef192
     layers:
-      F1: 8a05069901028788e44092db196fb635
-      F2: 0366782d688c76a56cb48b92d5287fca
-      F3: 114a402837e9611f7b5038c24d2e7934
-      F4: 61c41c7638f4db43f8175c7194ef1238
+      F1: d53f3efce1fc486d7e6c371f61c02187
+      F2: e1b687431637a1696f31f989ece1ed60
+      F3: 89dd19f986f6ea92ed47d0fab2f89468
+      F4: bfd32da593e67c2fe9077b04c9b7ab88
       F5: 358d3a7cb6c6ab4311c4ce5d1a85346d
       F6: c20d4f65e483665a92ce26cdd1005fb3
     spacing: 64
     points: [
       8c891cfe4cd5939a, 45b143534cd5939a, c1f889ad4cd5939a, f9df5cdc4cd5939a,
       7763b0af4cd5939a, cc1d30d44cd5939a, 4ecb38564cd5939a, 5fe127244cd5939a,
-      19a07f1f4cd5939a, 2505ef274cd5939a, 78abc5586c09f958, 3606063f3b13be7b,
-      ccf9ab15d4acff87, 165cb2ddd4acff87, 7cd88577d4acff87, e746f61f5064c506,
-      97554facf4c371cf, 69d686848b618e4e, 4d069336bf1ca0a6, a57fd975cc59f909,
-      22436389cc59f909, fd7fee54b76e4341, 27f21c53725a05d9, a0e7e15e410989bd,
-      7d22b1412954f8c2]
+      19a07f1f4cd5939a, 2505ef274cd5939a, 78abc5586c09f958, 3293201530766e49,
+      e35f908930766e49, 21c0b92830766e49, 71f27c008d266547, 16f1a1742c157e14,
+      0339c72c1cd92d42, a3c3739c6d2673cb, 53332c57b69493e2, 1c622c6ebe9dd272,
+      db74fca93132fd04, 81ffaa5de34db4cf, 77a03c3eac3fab01]
 metrics:
-  events: {values: [1637], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1495], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [102254726279], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [60487446933], better: lower, tolerance: 1%, gate: false}
   delay: {values: [41767279346], better: lower, tolerance: 1%, gate: true}
@@ -50,8 +50,8 @@ metrics:
   orphaned: {values: [257819024342], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [348], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [13140956], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [128], better: lower, tolerance: 1%, gate: false}
-  io-event-store-flushes: {values: [128], better: lower, tolerance: 1%, gate: false}
+  io-event-store-appends: {values: [62], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [52], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [200], better: neither, tolerance: 1%, gate: false}
@@ -61,13 +61,13 @@ metrics:
   io-requests-mkdir: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [5], better: lower, tolerance: 1%, gate: false}
-  io-requests-append: {values: [128], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [128], better: lower, tolerance: 1%, gate: true}
+  io-requests-append: {values: [62], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [52], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [154], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [78], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [85920498283], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2334227996], better: lower, tolerance: 1%, gate: true}
