@@ -137,9 +137,9 @@ enum model_known {
 // Users can name these too, but only the row of a run stores them.
 #define MODEL_EXTRA_METRICS(X)                                                                     \
     X(io_event_store_lag_ns, "log-lag", DURATION, LOWER, ALWAYS, r->io.lag_ns,                     \
-      "The longest time that a written event waited to become durable, so that it survives a " \
- "JobManager crash. On posix and nfs, a power loss can still destroy it. A wait also ends when "     \
-      "logging stops, the JobManager fails or the job ends. It is 0 without an event log.")        \
+      "The longest time that a written event waited to become durable, so that it survives a "     \
+      "JobManager crash. On posix and nfs, a power loss can still destroy it. A wait also ends "   \
+      "when logging stops, the JobManager fails or the job ends. It is 0 without an event log.")   \
     X(io_faultless_event_store_bytes, "faultless-bytes", SIZE, LOWER, FAULTLESS_RUN,               \
       r->faultless_io.bytes,                                                                       \
       "Bytes written to the event log with the same seed and no faults.")                          \
