@@ -39,5 +39,5 @@ faults: [
   {at: 39%, partition: master, for: 70 s},
   {when: {stage: s0, finished: 100%}, kill: master},
   {at: 120.6 s, kill: master}]
-seed: 409192
+seed: 2
 stop-at: 2 d

@@ -17,7 +17,7 @@ faults: [
   {at: 109.4 s, power-loss: master},
   {at: 120.4 s, kill: master},
   {at: {uniform: {from: 0%, to: 100%}}, drain: master}]
-seed: 538417
+seed: 3
 stop-at: 2 d
 engine: {queue-limit: 200 b, accept-timeout: 1 s}
 expect: {state: FAILED}

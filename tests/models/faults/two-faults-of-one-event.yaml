@@ -20,6 +20,6 @@ job:
     - {name: s2, duration: 3 s, output: 0 b, parallelism: 1, inputs: [{from: s1, exchange: all-to-all}], reading: 1 h}
 faults: [
   {when: {stage: s0, finished: 50%}, kill: master},
-  {on: store.create, nth: 6, moment: mid, kill: master}]
+  {on: store.create, nth: 5, moment: mid, kill: master}]
 seed: 975543
 stop-at: 2 d

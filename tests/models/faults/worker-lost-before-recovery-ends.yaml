@@ -45,5 +45,5 @@ faults: [
   {every: 20 s, count: 5, kill: worker},
   {when: {stage: s0, finished: 100%}, kill: master},
   {when: {stage: s3, finished: 50%}, kill: master}]
-seed: 470447
+seed: 18
 stop-at: 2 d

@@ -13,6 +13,6 @@ job: {stages: [
   {name: s4, duration: 1 s, parallelism: 1, inputs: [{from: s0}]}]}
 faults: [
   {when: {stage: s1, finished: 100%}, terminate: master},
-  {on: store.flush, nth: 11, fail: EIO, count: 20},
+  {on: store.flush, nth: 10, fail: EIO, count: 20},
   {every: 90 s, count: 1, freeze: worker, for: 100 s}]
 stop-at: 2 d
