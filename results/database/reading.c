@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Opening a result database to read it alone.
+#define _XOPEN_SOURCE 700
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -30,6 +32,17 @@ static bool is_file(struct results_database *database)
     return true;
 }
 
+// Appends the name of the journal or the write-ahead log. SQLite keeps them beside the target of a
+// symbolic link.
+static void add_name_beside(struct results_text *name, const char *path, const char *suffix)
+{
+    struct stat facts;
+    char *target = lstat(path, &facts) == 0 && S_ISLNK(facts.st_mode) ? realpath(path, NULL) : NULL;
+
+    results_text_format(name, "%s%s", target != NULL ? target : path, suffix);
+    free(target);
+}
+
 // The size of the file beside the database whose name ends so; 0 where there is none.
 static int64_t size_beside(const struct results_database *database, const char *suffix)
 {
@@ -38,7 +51,7 @@ static int64_t size_beside(const struct results_database *database, const char *
     int64_t size = 0;
 
     results_text_init(&name);
-    results_text_format(&name, "%s%s", database->path, suffix);
+    add_name_beside(&name, database->path, suffix);
     if (stat(results_text_string(&name), &facts) == 0) {
         size = facts.st_size;
     }
@@ -173,10 +186,12 @@ static enum results_reading fail(struct results_database *database, int code)
     int error = sqlite3_system_errno(database->connection);
 
     if (code == SQLITE_READONLY_ROLLBACK) {
-        results_text_format(&database->message,
-                            "%s: a write to the database was interrupted, and %s-journal must be "
-                            "rolled back. Copy both files to a writable folder and read the copy",
-                            database->path, database->path);
+        results_text_format(&database->message, "%s: a write to the database was interrupted, and ",
+                            database->path);
+        add_name_beside(&database->message, database->path, "-journal");
+        results_text_add(
+            &database->message,
+            " must be rolled back. Copy both files to a writable folder and read the copy");
     } else if ((code & 0xff) == SQLITE_IOERR && error != 0) {
         results_text_format(&database->message, "%s: the database cannot be read: %s",
                             database->path, strerror(error));
@@ -253,9 +268,10 @@ bool results_database_has_its_log(struct results_database *database)
         return true;
     }
     database->refused = true;
-    results_text_format(&database->message,
-                        "%s: the database is empty because %s-wal is missing, which contains the "
-                        "results of an interrupted sweep; copy that file too",
-                        database->path, database->path);
+    results_text_format(&database->message, "%s: the database is empty because ", database->path);
+    add_name_beside(&database->message, database->path, "-wal");
+    results_text_add(
+        &database->message,
+        " is missing, which contains the results of an interrupted sweep; copy that file too");
     return false;
 }

@@ -92,17 +92,34 @@ class Errors(Case):
         self.assertEqual(self.recoup('report', 'to.db', '--format', 'csv'), committed)
         self.assertFalse((self.folder / 'to.db-journal').exists())
 
-    def test_a_reader_that_may_not_roll_back(self):
-        self.interrupt_a_write()
+    def read_without_write_access(self):
+        """Reads to.db by its name, and through a symbolic link."""
+        (self.folder / 'link.db').symlink_to('to.db')
         self.path.chmod(0o444)
         self.folder.chmod(0o555)
         self.addCleanup(self.folder.chmod, 0o755)
         # Permissions do not stop root, unless it gives up the capability that overrides them.
         as_user = ['setpriv', '--bounding-set=-dac_override'] if os.geteuid() == 0 else []
-        done = subprocess.run([*as_user, RECOUP, 'report', 'to.db', '--format', 'csv'],
-                              cwd=self.folder, text=True, capture_output=True, check=False)
-        self.assertIn('a write to the database was interrupted', done.stderr)
-        self.assertEqual((done.returncode, done.stdout), (OUTSIDE, ''))
+        return [subprocess.run([*as_user, RECOUP, 'report', name, '--format', 'csv'],
+                               cwd=self.folder, text=True, capture_output=True, check=False)
+                for name in ('to.db', 'link.db')]
+
+    def test_a_reader_that_may_not_roll_back(self):
+        self.interrupt_a_write()
+        for done in self.read_without_write_access():
+            self.assertRegex(done.stderr, r'was interrupted, and\s+\S*to.db-journal')
+            self.assertEqual((done.returncode, done.stdout), (OUTSIDE, ''))
+
+    def test_such_a_reader_sees_the_write_ahead_log(self):
+        before = self.recoup('report', 'job.db', '--format', 'csv')
+        with contextlib.closing(sqlite3.connect(self.folder / 'job.db')) as writer:
+            writer.executescript('PRAGMA journal_mode = WAL; UPDATE run SET job_lost_work_ns = 7')
+            for suffix in '', '-wal':
+                shutil.copy(self.folder / f'job.db{suffix}', f'{self.path}{suffix}')
+        committed = self.recoup('report', 'job.db', '--format', 'csv')
+        self.assertNotEqual(committed, before)
+        for done in self.read_without_write_access():
+            self.assertEqual(done.stdout.split(), committed.split(), done.stderr)
 
     def damage(self, table):
         [(size,)] = self.sql('to.db', 'PRAGMA page_size')
