@@ -234,7 +234,7 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
             continue;
         }
         if (varies_secret(given->value)) {
-            cli_complain("--vary: this option holds a secret and does not affect results");
+            cli_complain("--vary: this option may hold a secret, and does not affect results");
             return CLI_USAGE;
         }
         if (equals == NULL || equals == given->value || equals[1] == '\0' ||

@@ -11,6 +11,7 @@
 #include "results/database/identity.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/redact.h"
 #include "util/array.h"
 #include "util/input/input.h"
 #include "util/names.h"
@@ -73,13 +74,7 @@ static bool is_passed_on(const char *key)
 
 static bool is_quantity(const char *value)
 {
-    int64_t number = 0;
-
-    return strlen(value) < CAMPAIGN_OPTION_VALUE_SIZE && strpbrk(value, "\t\r\n") == NULL &&
-           (value[strspn(value, "-0123456789.")] == '\0' ||
-            scenario_choice_index("true|false", value, true) >= 0 ||
-            scenario_units_flink_duration(value, &number) == SCENARIO_UNITS_OK ||
-            scenario_units_flink_size(value, &number) == SCENARIO_UNITS_OK);
+    return strlen(value) < CAMPAIGN_OPTION_VALUE_SIZE && scenario_is_quantity(value);
 }
 
 // Appends the words of a value that can hold no secret. Of JVM options, these are the flags of the

@@ -13,6 +13,7 @@
 #include "results/recommend/tradeoff.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/redact.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
 #include "util/names.h"
@@ -88,7 +89,8 @@ static int add_companions(const struct tradeoff *t, uint64_t axes,
 const char *tradeoff_option_of(const char *path, const char *value)
 {
     const char *key = scenario_flink_key_of_path(path);
-    if (key == NULL && scenario_path_is_setting(path) && !scenario_path_is_secret(path)) {
+    if (key == NULL && scenario_path_is_setting(path) &&
+        (!scenario_path_is_secret(path) || scenario_value_is_public(path, value))) {
         key = util_starts_with(path, "config.") ? path + strlen("config.") : path;
     }
     return strlen(value) < RECOMMEND_TEXT ? key : NULL;

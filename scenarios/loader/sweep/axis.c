@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "scenarios/loader/redact.h"
 #include "scenarios/loader/sweep/parts.h"
 #include "scenarios/loader/vocabulary.h"
 
@@ -65,7 +66,21 @@ uint32_t sweep_read_tree(struct sweep_reader *reader, const struct scenario_node
 
 // --- paths and names -----------------------------------------------------------------------------
 
-static bool path_may_vary(struct sweep_reader *reader, const struct scenario_node *node)
+static bool are_public(const char *path, const struct scenario_node *values)
+{
+    if (values == NULL || values->kind != SCENARIO_NODE_LIST) {
+        return false;
+    }
+    for (const struct scenario_node *value = values->first; value != NULL; value = value->next) {
+        if (value->kind != SCENARIO_NODE_SCALAR || !scenario_value_is_public(path, value->text)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool path_may_vary(struct sweep_reader *reader, const struct scenario_node *node,
+                          const struct scenario_node *values)
 {
     static const struct {
         const char *path, *why;
@@ -83,7 +98,7 @@ static bool path_may_vary(struct sweep_reader *reader, const struct scenario_nod
             return false;
         }
     }
-    if (scenario_path_is_secret(node->text)) {
+    if (scenario_path_is_secret(node->text) && !are_public(node->text, values)) {
         scenario_error(&reader->loader, node->place,
                        "this path may contain a secret, which results must not show");
         return false;
@@ -114,7 +129,7 @@ static const struct scenario_node *read_path(struct sweep_reader *reader,
     struct scenario_node *full = scenario_allocate(&reader->loader.memory, sizeof(*full));
     *full = *node;
     full->text = scenario_full_name(SCENARIO_NAMES_PATH, node->text);
-    return path_may_vary(reader, full) ? full : NULL;
+    return path_may_vary(reader, full, scenario_node_find(map, "values")) ? full : NULL;
 }
 
 static bool name_is_word(const char *name)
