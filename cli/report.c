@@ -126,16 +126,12 @@ static int choose_axis(struct report_command *c, struct overview_choice *choice)
     const char *name = cli_arguments_value(c->arguments, "axis");
     struct cli_nearest nearest;
 
-    choice->axis = SURVEY_NONE;
-    if (name == NULL) {
+    choice->axis = name != NULL ? survey_find_axis(&c->survey, name) : SURVEY_NONE;
+    if (name == NULL || choice->axis != SURVEY_NONE) {
         return CLI_DONE;
     }
     cli_nearest_init(&nearest, name);
     for (uint32_t a = 0; a < c->survey.n_axes; a++) {
-        if (strcmp(c->survey.axes[a].name, name) == 0) {
-            choice->axis = a;
-            return CLI_DONE;
-        }
         cli_nearest_offer(&nearest, c->survey.axes[a].name);
     }
     cli_complain("--axis: the sweep has no axis '%s'%s%s%s", name,

@@ -345,7 +345,8 @@ static bool mark_axis(struct survey *source, const char *name, bool *is_pooled)
     for (uint32_t a = 0; a < source->n_axes; a++) {
         const struct survey_axis *axis = &source->axes[a];
         if (axis->is_condition &&
-            (scenario_name_matches(name, axis->name) || strcmp(name, axis->path) == 0)) {
+            (scenario_name_matches(name, axis->name) || strcmp(name, axis->path) == 0 ||
+             survey_find_axis(source, name) == a)) {
             is_pooled[a] = true;
             return true;
         }

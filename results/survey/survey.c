@@ -330,3 +330,20 @@ const char *survey_axis_title(const struct survey_axis *axis)
     }
     return results_axis_title(axis->name, axis->path);
 }
+
+uint32_t survey_find_axis(const struct survey *survey, const char *name)
+{
+    uint32_t found = SURVEY_NONE;
+    uint32_t n_paths = 0;
+
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (strcmp(survey->axes[a].name, name) == 0) {
+            return a;
+        }
+        if (scenario_path_is_called(survey->axes[a].path, name)) {
+            found = a;
+            n_paths++;
+        }
+    }
+    return n_paths == 1 ? found : SURVEY_NONE;
+}

@@ -472,4 +472,7 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
 // of its points, only the points with more runs than this are compared.
 uint32_t survey_count_too_few_runs(const struct survey *survey, bool among_sound);
 
+// The axis with this name, or the only one with this title or path; otherwise SURVEY_NONE.
+uint32_t survey_find_axis(const struct survey *survey, const char *name);
+
 #endif

@@ -28,6 +28,7 @@ recoup_test(sweep.decisions IN release MERGE COST 25 WORDING PYTHON test_decisio
 recoup_test(sweep.choice IN release MERGE COST 5 PYTHON test_choice.py)
 recoup_test(sweep.one_rule IN release MERGE COST 5 PYTHON test_one_rule.py)
 recoup_test(sweep.harm IN release MERGE COST 10 PYTHON test_harm.py)
+recoup_test(sweep.names IN quick sanitized PYTHON test_names.py)
 recoup_test(sweep.slow_storage IN release MERGE COST 5 PYTHON test_slow_storage.py)
 recoup_test(sweep.pauses IN release MERGE COST 5 PYTHON test_pauses.py)
 recoup_sample(jobs 6 6 20)

@@ -59,6 +59,9 @@ struct scenario_axis {
     uint32_t n_with;
 };
 
+// Whether `name` is the last two or more keys of an axis's path, as tables show them.
+bool scenario_path_is_called(const char *path, const char *name);
+
 // One combination of values of the condition axes. Each point can be
 // SCENARIO_SWEEP_NO_POINT.
 struct scenario_condition {

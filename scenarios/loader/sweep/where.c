@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "scenarios/loader/sweep/parts.h"
+#include "util/names.h"
 
 #define COMPARISONS_MAX 64u
 #define STEPS_MAX 512u
@@ -212,6 +213,34 @@ static void advance(struct parser *p)
 
 // --- types ---------------------------------------------------------------------------------------
 
+bool scenario_path_is_called(const char *path, const char *name)
+{
+    size_t path_size = strlen(path);
+    size_t size = strlen(name);
+
+    return strchr(name, '.') != NULL && util_ends_with(path, name) &&
+           (path_size == size || path[path_size - size - 1] == '.');
+}
+
+// An axis has its name, and the end of its path if no other axis shares that.
+static void find_axis(const struct sweep_where_program *program, struct operand *operand)
+{
+    uint32_t n_paths = 0;
+
+    for (uint32_t i = 0; i < program->n_axes; i++) {
+        if (strcmp(program->axes[i].name, operand->text) == 0) {
+            operand->axis = i;
+            operand->is_axis = true;
+            return;
+        }
+        if (scenario_path_is_called(program->axes[i].path, operand->text)) {
+            operand->axis = i;
+            n_paths++;
+        }
+    }
+    operand->is_axis = n_paths == 1;
+}
+
 static bool operand_read(struct parser *p, struct operand *operand)
 {
     *operand = (struct operand){.at = p->token.at, .text = p->token.text};
@@ -222,11 +251,8 @@ static bool operand_read(struct parser *p, struct operand *operand)
         }
         return false;
     }
-    for (uint32_t i = 0; p->token.kind == TOKEN_WORD && i < p->program->n_axes; i++) {
-        if (strcmp(p->program->axes[i].name, p->token.text) == 0) {
-            operand->is_axis = true;
-            operand->axis = i;
-        }
+    if (p->token.kind == TOKEN_WORD) {
+        find_axis(p->program, operand);
     }
     operand->quantity = p->token.kind == TOKEN_NUMBER ? sweep_quantity_parse(p->token.text)
                                                       : (struct sweep_quantity){SWEEP_UNIT_TEXT, 0};
@@ -271,17 +297,51 @@ static bool value_is_called(const struct scenario_axis_value *value, const char 
     return *a == '\0';
 }
 
+static bool has_value(const struct scenario_axis *axis, const char *text)
+{
+    for (uint32_t i = 0; i < axis->n_values; i++) {
+        if (value_is_called(&axis->values[i], text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The bundled sweep `profiles` renamed its failures in 0.10.0. Scripts and databases can have
+// either label.
+static const char *stored_label(const struct scenario_axis *axis, const char *text)
+{
+    static const char *const labels[][2] = {{"master", "crash"},
+                                            {"master-twice", "two-crashes"},
+                                            {"master-and-worker", "crash-and-taskmanager-loss"},
+                                            {"eviction", "stop"}};
+
+    if (strcmp(axis->name, "failure") != 0 || strcmp(axis->path, "faults") != 0 ||
+        has_value(axis, text)) {
+        return text;
+    }
+    for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
+        for (size_t side = 0; side < 2; side++) {
+            if (strcmp(labels[i][side], text) == 0 && has_value(axis, labels[i][1 - side])) {
+                return labels[i][1 - side];
+            }
+        }
+    }
+    return text;
+}
+
 // The other side of an axis without numbers is one of its values.
-static bool word_check(struct parser *p, const struct operand *axis, const struct operand *word)
+static bool word_check(struct parser *p, const struct operand *axis, struct operand *word)
 {
     const struct scenario_axis *a = &p->program->axes[axis->axis];
+    word->text = stored_label(a, word->text);
+    if (has_value(a, word->text)) {
+        return true;
+    }
     struct scenario_nearest nearest;
     struct scenario_buffer list = {0};
     scenario_nearest_init(&nearest, word->text);
     for (uint32_t i = 0; i < a->n_values; i++) {
-        if (value_is_called(&a->values[i], word->text)) {
-            return true;
-        }
         scenario_nearest_offer(&nearest, a->values[i].label);
         if (i < 8) {
             scenario_buffer_print(&p->loader->memory, &list, "%s%s", i == 0 ? "" : ", ",
@@ -328,10 +388,10 @@ static bool type_error(struct parser *p, const struct operand *left, const struc
     return false;
 }
 
-static bool comparison_check(struct parser *p, const struct comparison *c, size_t sign)
+static bool comparison_check(struct parser *p, struct comparison *c, size_t sign)
 {
     const struct operand *axis = c->left.is_axis ? &c->left : &c->right;
-    const struct operand *other = axis == &c->left ? &c->right : &c->left;
+    struct operand *other = axis == &c->left ? &c->right : &c->left;
     enum sweep_unit unit = unit_of(p, axis);
     enum sweep_unit other_unit = unit_of(p, other);
     if (!axis->is_axis && !is_letter(axis->text[0]) && !is_letter(other->text[0])) {

@@ -176,8 +176,13 @@ static void WhereNeedsOnlyAxes(void **state)
         {.text = "50%", .label = "50%", .number = 500000000}};
     static const struct scenario_axis_value stores[] = {{.text = "hdfs", .label = "near"}};
     static const struct scenario_axis axes[] = {
-        {.name = "at", .kind = SCENARIO_AXIS_NANO, .unit = "%", .values = shares, .n_values = 2},
-        {.name = "store", .unit = "", .values = stores, .n_values = 1}};
+        {.name = "at",
+         .path = "faults.0.at",
+         .kind = SCENARIO_AXIS_NANO,
+         .unit = "%",
+         .values = shares,
+         .n_values = 2},
+        {.name = "store", .path = "storage", .unit = "", .values = stores, .n_values = 1}};
     struct scenario_where where;
     (void)state;
     assert_i64(scenario_where_parse_axes(&where, axes, 2, "--where", "at > 20% and store == near"),
