@@ -392,7 +392,7 @@ expect: {lost-work: {at-most: 1 s}}
                 (('job.yaml', '--vary', 'min-pause'), 'expected KEY=V1,V2'),
                 (('job.yaml', '--vary', 'min-pause=soon'), 'soon'),
                 (('job.yaml', '--vary', 'cluster.wrkers=1,2'), "did you mean 'workers'"),
-                (('job.yaml', '--vary', 'config.s3.secret-key=hunter2,b'), 'holds a secret'),
+                (('job.yaml', '--vary', 'config.s3.secret-key=hunter2,b'), 'may hold a secret'),
                 (('job.yaml', '--config', 'none.yaml'), 'none.yaml'),
                 (('sweep.yaml', '--vary', 'min-pause=1s'), 'needs a scenario'),
                 ((user.write('a.yaml', SWEEP + 'fixes: {storage: s3}\n'),), "a.yaml:10:1: 'fixes'"),
