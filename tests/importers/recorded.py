@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Imports recorded jobs and compares what the simulation makes of them with the recordings.
 
-    recorded.py RECOUP ROOT
+    recorded.py RECOUP ROOT [--data FOLDER]
 
-The recordings lie in ../shared/data beside ROOT: two queries of NDS on Spark and a Spark event log
+FOLDER, by default $RECOUP_TEST_DATA, contains two queries of NDS on Spark and a Spark event log
 (NVIDIA/spark-rapids-tools, Apache-2.0), workflows of WfCommons (wfcommons/WfInstances, LGPL-3.0),
-answers of Flink's REST API (apache/flink, Apache-2.0). Exit 77 without them.
+answers of Flink's REST API (apache/flink, Apache-2.0). Their subfolders are spark-nds, wfinstances
+and flink-rest. Exit 77 if no folder is given.
 """
+import argparse
 import glob
 import heapq
 import json
@@ -128,12 +130,17 @@ def check_samples(checker):
 
 
 def main():
-    recoup, root = (os.path.abspath(path) for path in sys.argv[1:])
-    data = os.path.join(os.path.dirname(root), 'shared', 'data')
-    if not os.path.exists(os.path.join(data, 'spark-nds')):
-        print('skipped: the third-party recordings (spark-nds, wfinstances, flink-rest) are not '
-              'in ../shared/data')
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument('recoup')
+    parser.add_argument('root')
+    parser.add_argument('--data', default=os.environ.get('RECOUP_TEST_DATA'))
+    arguments = parser.parse_args()
+    if not arguments.data:
+        print('skipped: set RECOUP_TEST_DATA to the folder of the third-party recordings')
         return 77
+    recoup, root, data = map(os.path.abspath, (arguments.recoup, arguments.root, arguments.data))
+    if not os.path.isdir(os.path.join(data, 'spark-nds')):
+        parser.error('%s has no folder spark-nds' % data)
     with tempfile.TemporaryDirectory() as folder:
         checker = Checker(recoup, root, data, folder)
         check_query(checker, 'q72', 70.2)
