@@ -141,10 +141,12 @@ static int import(struct cli_job *job, const struct util_held *held)
     bool is_file = util_input_stat(job->path, &status) == 0 && S_ISREG(status.st_mode);
     if (fetched != NULL) {
         results_text_bytes(&job->imported, fetched->text.data, fetched->text.size);
-    } else if ((is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
-                        : results_import_is_job_folder(job->path)) &&
-               !results_import_scenario(job->path, &job->imported, &errors)) {
-        cli_complain(CLI_JOB_INEXACT);
+    } else if (is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
+                       : results_import_is_job_folder(job->path)) {
+        const char *warning = results_import_scenario(job->path, &job->imported, &errors);
+        if (warning != NULL) {
+            cli_complain("warning: %s", warning);
+        }
     }
     int code = errors.size > 0 ? CLI_USAGE : CLI_DONE;
     cli_complain_lines(&errors);

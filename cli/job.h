@@ -20,10 +20,6 @@
         "overlay", "FILE", CLI_TEXT, true, "merge a file into --config; the last one wins"         \
     }
 
-#define CLI_JOB_INEXACT                                                                            \
-    "warning: the simulation does not reproduce the recorded duration of this job; `recoup "       \
-    "import` shows the details"
-
 struct cli_job {
     const char *path;             // NULL: none was given
     struct results_text imported; // the scenario of a recorded job; otherwise empty

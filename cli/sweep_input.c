@@ -323,6 +323,14 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     return code;
 }
 
+// A job that the command line names has already had its warning.
+static const char *import_again(const char *path, struct results_text *scenario,
+                                struct results_text *errors)
+{
+    (void)results_import_scenario(path, scenario, errors);
+    return NULL;
+}
+
 int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised,
                    struct scenario_sweep *sweep)
 {
@@ -337,8 +345,8 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised
     }
     int code = write_default_sweep(advisor, advice, is_printed, &text);
     if (code == CLI_DONE) {
-        int status = scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario,
-                                           &arguments->held);
+        int status =
+            scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text, import_again, &arguments->held);
         code = cli_arguments_value(arguments, "vary") != NULL
                    ? print_vary_messages(sweep, status, results_text_string(&text))
                    : print_messages(sweep, status);

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "importers/import.h"
+#include "importers/read.h"
 #include "util/allocate.h"
 #include "util/names.h"
 #include "util/sort.h"
@@ -49,9 +50,16 @@ static bool is_dated(const char *path)
     return matches(path, "eventlog-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]--[0-9]*");
 }
 
+// An earlier import may have written its results beside the parts, and named them after one.
+static bool is_import_result(const char *path)
+{
+    return matches(path, "*.yaml") || matches(path, "event*.csv");
+}
+
 static bool is_part(const char *path)
 {
-    return is_numbered(path) || is_dated(path) || matches(path, "eventlog");
+    return (is_numbered(path) || is_dated(path) || matches(path, "eventlog")) &&
+           !is_import_result(path) && !matches(path, "*.crc") && !util_is_folder(path);
 }
 
 // Files that Spark and download tools leave beside the parts.
@@ -110,36 +118,89 @@ static void select_parts(struct import_parts *parts)
     parts->count = n;
 }
 
-bool import_parts_find(struct import_parts *parts, const char *folder)
+// Lists the parts of the log that has `member`. If that is NULL, the folder must have only one log.
+static bool list_parts(struct import_parts *parts, const char *folder, const char *member)
 {
-    bool has_others = false;
-
-    memset(parts, 0, sizeof *parts);
     if (!import_glob(folder, "/*", &parts->files)) {
         return false;
     }
     parts->paths = (const char **)util_calloc(parts->files.gl_pathc, sizeof *parts->paths);
-    for (size_t i = 0; parts->paths != NULL && i < parts->files.gl_pathc; i++) {
+    for (size_t i = 0; i < parts->files.gl_pathc; i++) {
         const char *path = parts->files.gl_pathv[i];
+        const char *first = parts->count > 0 ? parts->paths[0] : path;
 
-        if (is_marker(path)) {
-            continue;
-        }
-        if (!is_part(path) || util_is_folder(path)) {
-            // An earlier import may have written its results here.
-            has_others = has_others || !(matches(path, "*.yaml") || matches(path, "event*.csv"));
-        } else if (parts->count > 0 && !is_same_application(parts->paths[0], path)) {
-            return false;
-        } else {
+        if (!is_part(path)) {
+            parts->has_other_files |= !is_marker(path) && !is_import_result(path);
+        } else if (is_same_application(member != NULL ? member : first, path)) {
             parts->paths[parts->count++] = path;
+        } else if (member == NULL) {
+            return false;
         }
     }
-    if (parts->count == 0 || (has_others && strstr(folder, "eventlog_v2_") == NULL)) {
+    if (parts->count == 0) {
         return false;
     }
     util_sort((void *)parts->paths, parts->count, sizeof *parts->paths, is_before, NULL);
     select_parts(parts);
+    parts->needs_end = !matches(parts->paths[parts->count - 1], "eventlog");
     return true;
+}
+
+// Reading a pipe could block, so only regular files are opened.
+static bool may_be_job(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) != 0 || !S_ISREG(status.st_mode) || matches(path, "*.y*ml") ||
+           import_begins_as_record(path) || results_import_what(path) != NULL;
+}
+
+bool import_parts_find(struct import_parts *parts, const char *folder)
+{
+    memset(parts, 0, sizeof *parts);
+    if (!list_parts(parts, folder, NULL)) {
+        return false;
+    }
+    // Spark gives that name only to the folder of one log.
+    parts->has_other_files &= strstr(folder, "eventlog_v2_") == NULL;
+    for (size_t i = 0; parts->has_other_files && i < parts->files.gl_pathc; i++) {
+        const char *path = parts->files.gl_pathv[i];
+
+        if (!is_part(path) && !is_marker(path) && may_be_job(path)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// The absolute path of a file's folder, or "". The caller frees it.
+static char *folder_of(const char *file)
+{
+    char *folder = util_format("%.*s.", (int)(util_base_name(file) - file), file);
+    char *real = realpath(folder, NULL);
+
+    free(folder);
+    return real != NULL ? real : util_strdup("");
+}
+
+bool import_parts_find_beside(struct import_parts *parts, const char *file)
+{
+    char *folder = folder_of(file);
+
+    memset(parts, 0, sizeof *parts);
+    bool found = is_part(file) && list_parts(parts, folder, file);
+    free(folder);
+    return found;
+}
+
+bool import_is_later_part(const char *file)
+{
+    struct import_parts parts;
+    bool is_later = import_parts_find_beside(&parts, file) &&
+                    strcmp(util_base_name(file), util_base_name(parts.paths[0])) != 0;
+
+    import_parts_release(&parts);
+    return is_later;
 }
 
 void import_parts_release(struct import_parts *parts)
@@ -174,31 +235,31 @@ static bool find_only_archive(const char *folder, struct results_text *path)
            strspn(util_base_name(file), "0123456789abcdef") == 32;
 }
 
-// Whether the file is one of several that make up the event log in its folder.
-static bool find_log_folder(const char *file, struct results_text *folder)
+// Whether the file is one of several that make up an event log, and if so the path of that log.
+static bool find_log(const char *file, struct results_text *log)
 {
-    struct import_parts parts;
+    struct import_parts all, own;
+    char *folder = folder_of(file);
+    bool is_whole_folder = import_parts_find(&all, folder) &&
+                           (all.count > 1 || (is_numbered(all.paths[0]) && !all.has_other_files));
+    bool has_siblings = import_parts_find_beside(&own, file) && own.count > 1;
 
-    results_text_bytes(folder, file, (size_t)(util_base_name(file) - file));
-    results_text_add(folder, ".");
-    char *real = realpath(results_text_string(folder), NULL);
-    bool found = import_parts_find(&parts, real != NULL ? real : "") &&
-                 (parts.count > 1 || is_numbered(parts.paths[0]));
-
-    results_text_clear(folder);
-    results_text_add(folder, found ? real : "");
-    import_parts_release(&parts);
-    free(real);
-    return found;
+    if (is_whole_folder || has_siblings) {
+        results_text_add(log, is_whole_folder ? folder : own.paths[0]);
+    }
+    import_parts_release(&all);
+    import_parts_release(&own);
+    free(folder);
+    return is_whole_folder || has_siblings;
 }
 
 const char *import_resolve(const char *path, struct results_text *room)
 {
     struct stat status;
     bool found = stat(path, &status) == 0 &&
-                 (S_ISDIR(status.st_mode) ? find_only_archive(path, room)
-                                          : (is_part(path) || matches(path, "appstatus_*")) &&
-                                                find_log_folder(path, room));
+                 (S_ISDIR(status.st_mode)
+                      ? find_only_archive(path, room)
+                      : (is_part(path) || matches(path, "appstatus_*")) && find_log(path, room));
 
     return found ? results_text_string(room) : path;
 }

@@ -14,6 +14,8 @@ struct import_parts {
     const char **paths; // the parts of the log, oldest first
     size_t count;
     bool is_partial; // parts are missing or were compacted
+    bool needs_end;  // the names do not show that the last part is there, so its events must
+    bool has_other_files;
 };
 
 // Finds the paths that match `pattern` below a folder, whose name is taken literally. Release
@@ -21,10 +23,16 @@ struct import_parts {
 bool import_glob(const char *folder, const char *pattern, glob_t *found);
 // Returns whether the folder is one Spark event log. Release `parts` in any case.
 bool import_parts_find(struct import_parts *parts, const char *folder);
+// Returns whether the file is named like a part of a Spark event log, and finds all parts of that
+// log in its folder. Release `parts` in any case.
+bool import_parts_find_beside(struct import_parts *parts, const char *file);
+// Whether the file is a part of a Spark event log that begins in another file.
+bool import_is_later_part(const char *file);
 // Releases the list.
 void import_parts_release(struct import_parts *parts);
 // Returns the path by which the job at `path` is read: the archive, for a Flink 2.3 directory with
-// one job; the folder, for a part of a Spark event log; otherwise `path`. It may point into `room`.
+// one job; for a part of a Spark event log, its folder, or its first part if the folder has other
+// jobs; otherwise `path`. It may point into `room`.
 const char *import_resolve(const char *path, struct results_text *room);
 
 #endif

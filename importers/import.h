@@ -46,6 +46,7 @@ struct results_import_job {
     int64_t start_ns, end_ns; // since 1970, of the recorded run; RESULTS_IMPORT_NO_TIME
     int64_t makespan_ns;      // recorded; 0: unknown
     bool is_inexact;          // the scenario does not reproduce the recorded duration
+    bool is_incomplete;       // the record has only a part of the job
 };
 
 enum results_import_found {
@@ -66,14 +67,15 @@ void results_import_job_release(struct results_import_job *job);
 bool results_import_is_job_folder(const char *path);
 
 // If the file is a recorded job, converts it to a scenario or appends messages to `errors`. Leaves
-// both texts empty for any other file. Returns false
-// if the scenario does not reproduce the recorded duration.
-bool results_import_scenario(const char *path, struct results_text *scenario,
-                             struct results_text *errors);
+// both texts empty for any other file. Returns a warning if the record is incomplete or the
+// scenario does not reproduce its duration, and otherwise NULL.
+const char *results_import_scenario(const char *path, struct results_text *scenario,
+                                    struct results_text *errors);
 
 // results_import_scenario for the archive that was fetched from a URL.
-bool results_import_fetched_scenario(const char *url, const struct results_text *archive,
-                                     struct results_text *scenario, struct results_text *errors);
+const char *results_import_fetched_scenario(const char *url, const struct results_text *archive,
+                                            struct results_text *scenario,
+                                            struct results_text *errors);
 // results_import_job for such an archive. Returns false after a message.
 bool results_import_fetched_job(struct results_import_job *job, const char *url,
                                 const struct results_text *archive, struct results_text *errors);

@@ -167,10 +167,6 @@ static void put_notes(struct results_text *page, const struct import_report *r)
                             job->omitted_stages == 1 ? "" : "s",
                             job->omitted_stages == 1 ? "was" : "were");
     }
-    if (job->is_partial) {
-        results_text_add(page, "Note      events are missing (dropped, compacted or in a missing "
-                               "part); the job was larger\n");
-    }
     if (job->unfinished) {
         results_text_add(page, "Note      the job or its record is incomplete; only finished "
                                "subtasks were imported\n");
@@ -226,8 +222,16 @@ void import_report(struct results_text *page, const struct import_report *r, boo
         results_text_format(page, "%s: ", r->path);
         put_check(page, r);
         results_text_add(page, is_reproduced(r) ? "" : "; WARNING: duration not reproduced");
-        results_text_add(page, r->job->unfinished || r->job->is_partial ? "; incomplete\n" : "\n");
+        results_text_add(page, r->job->is_partial   ? "; WARNING: incomplete\n"
+                               : r->job->unfinished ? "; incomplete\n"
+                                                    : "\n");
         return;
+    }
+    if (r->job->is_partial) {
+        results_text_add(
+            page,
+            "WARNING   events are missing (dropped, compacted or in a missing part), so the job\n"
+            "          may be larger; keep all parts of a rolled log in one folder\n");
     }
     if (!is_reproduced(r)) {
         results_text_add(page, "WARNING   the scenario does not reproduce the recorded duration; "

@@ -13,6 +13,7 @@
 #include "importers/folder.h"
 #include "importers/read.h"
 #include "util/allocate.h"
+#include "util/names.h"
 
 struct spark {
     struct import_job *job;
@@ -20,6 +21,8 @@ struct spark {
     json_t *ran;     // of each RDD: the id of the stage that did so
     json_t *parents; // of each stage id that completed: the list of its parents
     json_t *open;    // stages that were submitted and have not completed
+    int64_t next_rollover;   // the number that Databricks gives to the next part
+    bool has_start, has_end; // the first and the last event of Spark's own logs
 };
 
 #define KEY_SIZE 24u
@@ -268,6 +271,26 @@ static void read_query(struct spark *s, const json_t *event)
     import_job_refuse_streaming(s->job);
 }
 
+// Databricks begins each part with its number, which counts from 0.
+static void read_rollover(struct spark *s, const json_t *event)
+{
+    s->job->is_partial |=
+        import_integer(event, "Rollover Number", s->next_rollover) != s->next_rollover;
+    s->next_rollover++;
+}
+
+static void read_log_start(struct spark *s, const json_t *event)
+{
+    (void)event;
+    s->has_start = true;
+}
+
+static void read_application_end(struct spark *s, const json_t *event)
+{
+    (void)event;
+    s->has_end = true;
+}
+
 struct handler {
     const char *event; // the start of its name
     void (*read)(struct spark *s, const json_t *event);
@@ -280,6 +303,9 @@ static const struct handler *handler_of(const char *line)
         {"\"SparkListenerStageCompleted\"", read_completed},
         {"\"SparkListenerStageSubmitted\"", read_submitted},
         {"\"SparkListenerJobStart\"", read_job_start},
+        {"\"DBCEventLoggingListenerMetadata\"", read_rollover},
+        {"\"SparkListenerLogStart\"", read_log_start},
+        {"\"SparkListenerApplicationEnd\"", read_application_end},
         {"\"org.apache.spark.sql.streaming.StreamingQueryListener$", read_query},
     };
     const char *name = strstr(line, "\"Event\"");
@@ -348,22 +374,42 @@ static bool read_file(struct spark *s, const char *path, struct results_text *er
     return good && !s->job->failed;
 }
 
+// A renamed part of Spark's own rolling has no number. A log that was filtered for its stages and
+// tasks lacks the first event too, but it has stage 0.
+static void check_both_ends(struct spark *s)
+{
+    bool has_first_stage =
+        json_object_get(s->rdds, "0") != NULL || json_object_get(s->job->stage_keys, "0") != NULL;
+
+    if (s->next_rollover == 0) {
+        s->job->is_partial |= !s->has_start && !has_first_stage;
+        s->job->unfinished |= s->has_start && !s->has_end;
+    }
+}
+
 static bool read_log(struct spark *s, const char *path, struct results_text *errors)
 {
     struct import_parts parts;
-    bool good = import_parts_find(&parts, path) || read_file(s, path, errors);
+    bool is_rolled = util_is_folder(path) ? import_parts_find(&parts, path)
+                                          : import_parts_find_beside(&parts, path);
+    bool good = is_rolled || read_file(s, path, errors);
 
     for (size_t i = 0; good && i < parts.count; i++) {
         good = read_file(s, parts.paths[i], errors);
     }
-    s->job->is_partial = parts.is_partial;
+    s->job->is_partial |= parts.is_partial || (parts.needs_end && !s->has_end);
+    check_both_ends(s);
     import_parts_release(&parts);
     return good;
 }
 
 bool import_read_spark(struct import_job *job, const char *path, struct results_text *errors)
 {
-    struct spark s = {job, json_object(), json_object(), json_object(), json_object()};
+    struct spark s = {.job = job,
+                      .rdds = json_object(),
+                      .ran = json_object(),
+                      .parents = json_object(),
+                      .open = json_object()};
 
     job->edges_known = true;
     job->splits_known = true;

@@ -116,6 +116,7 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
         if (has_ending) {
             import_write_ending(&whole->scenario, &variation);
         }
+        whole->is_incomplete = job->is_partial || job->unfinished;
         whole->kind = import_kind_text(job->kind);
         whole->stages = job->n_stages;
         whole->subtasks = job->n_tasks;
@@ -151,31 +152,44 @@ static bool convert(struct results_import_job *whole, const char *path, enum imp
     return good;
 }
 
+static const char *warning_of(const struct results_import_job *whole)
+{
+    if (whole->is_incomplete) {
+        return "the record of this job is incomplete, so only a part is simulated; "
+               "`recoup import` shows the details";
+    }
+    if (whole->is_inexact) {
+        return "the simulation does not reproduce the recorded duration of this job; "
+               "`recoup import` shows the details";
+    }
+    return NULL;
+}
+
 // Releases the document.
-static bool make_scenario(const char *path, enum import_kind kind, json_t *document,
-                          struct results_text *scenario, struct results_text *errors)
+static const char *make_scenario(const char *path, enum import_kind kind, json_t *document,
+                                 struct results_text *scenario, struct results_text *errors)
 {
     struct results_import_job whole = {0};
     struct results_text name = {0};
 
     if (kind <= IMPORT_OTHER) {
         json_decref(document);
-        return true;
+        return NULL;
     }
     import_name(&name, path);
     bool good = convert(&whole, path, kind, document, results_text_string(&name), true, errors);
-    bool is_reproduced = !whole.is_inexact;
+    const char *warning = warning_of(&whole);
     if (good) {
         *scenario = whole.scenario;
     } else {
         results_import_job_release(&whole);
     }
     results_text_release(&name);
-    return is_reproduced;
+    return warning;
 }
 
-bool results_import_scenario(const char *path, struct results_text *scenario,
-                             struct results_text *errors)
+const char *results_import_scenario(const char *path, struct results_text *scenario,
+                                    struct results_text *errors)
 {
     struct results_text room = {0};
     const char *file = import_resolve(path, &room);
@@ -183,13 +197,14 @@ bool results_import_scenario(const char *path, struct results_text *scenario,
     enum import_kind kind =
         import_recognise(file, &document, import_begins_as_record(file) ? errors : NULL);
 
-    bool is_reproduced = make_scenario(file, kind, document, scenario, errors);
+    const char *warning = make_scenario(file, kind, document, scenario, errors);
     results_text_release(&room);
-    return is_reproduced;
+    return warning;
 }
 
-bool results_import_fetched_scenario(const char *url, const struct results_text *archive,
-                                     struct results_text *scenario, struct results_text *errors)
+const char *results_import_fetched_scenario(const char *url, const struct results_text *archive,
+                                            struct results_text *scenario,
+                                            struct results_text *errors)
 {
     json_t *document;
     enum import_kind kind = import_recognise_fetched(url, archive, &document, errors);
@@ -230,6 +245,11 @@ static enum results_import_found read_whole(struct results_import_job *whole, co
 enum results_import_found results_import_job(struct results_import_job *whole, const char *path,
                                              struct results_text *errors)
 {
+    if (import_is_later_part(path)) {
+        *whole = (struct results_import_job){.start_ns = RESULTS_IMPORT_NO_TIME,
+                                             .end_ns = RESULTS_IMPORT_NO_TIME};
+        return RESULTS_IMPORT_PART;
+    }
     struct results_text room = {0};
     enum results_import_found found = read_whole(
         whole, results_import_is_job_folder(path) ? import_resolve(path, &room) : path, errors);

@@ -48,6 +48,7 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
     results_json_put_u64(json, "slots", job->facts.slots);
     results_json_put_i64(json, "makespan_ns", job->facts.makespan_ns);
     results_json_put_bool(json, "duration_reproduced", !job->facts.is_inexact);
+    results_json_put_bool(json, "record_incomplete", job->facts.is_incomplete);
     advise_monthly_json(&a->advice->job.input, "month_today", &job->cases[FLEET_TODAY].month, json);
     advise_monthly_json(&a->advice->job.input, "month_with_lines", &job->cases[FLEET_LINES].month,
                         json);

@@ -174,16 +174,30 @@ static void print_skipped(const struct fleet_answer *a, struct results_page *pag
     }
 }
 
-static void print_inexact(const struct fleet_answer *a, struct results_page *page)
+static bool is_inexact(const struct fleet_job *job)
+{
+    return job->facts.is_inexact;
+}
+
+static bool is_incomplete(const struct fleet_job *job)
+{
+    return job->facts.is_incomplete;
+}
+
+static void print_import_warning(const struct fleet_answer *a,
+                                 bool (*affects)(const struct fleet_job *job), const char *warning,
+                                 struct results_page *page)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < a->n_order; i++) {
         const struct fleet_job *job = &a->jobs[a->order[i]];
-        if (job->facts.is_inexact && n++ < FLEET_TOP) {
-            results_text_add(page->text, n > 1 ? "  "
-                                               : "Warning: the simulation does not reproduce the "
-                                                 "recorded duration of these jobs.\nFor details, "
-                                                 "run `recoup import` on them.\n  ");
+        if (affects(job) && n++ < FLEET_TOP) {
+            if (n == 1) {
+                results_text_format(page->text,
+                                    "Warning: %s.\nFor details, run `recoup import` on them.\n",
+                                    warning);
+            }
+            results_text_add(page->text, "  ");
             results_shown(page->text, job->name);
             results_text_char(page->text, '\n');
         }
@@ -201,7 +215,10 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
         print_skipped(a, &page);
         return;
     }
-    print_inexact(a, &page);
+    print_import_warning(a, is_incomplete, "the records of these jobs are incomplete", &page);
+    print_import_warning(a, is_inexact,
+                         "the simulation does not reproduce the recorded duration of these jobs",
+                         &page);
     advice_print_warnings(a->advice, &page);
     print_headline(a, &page);
     advice_print_effects(a->advice, &page);

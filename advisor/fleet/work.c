@@ -105,6 +105,7 @@ void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,
 static void take_recording(const struct results_import_job *recorded, struct fleet_facts *facts)
 {
     facts->is_inexact = recorded->is_inexact;
+    facts->is_incomplete = recorded->is_incomplete;
     facts->stages = recorded->stages;
     facts->subtasks = recorded->subtasks;
     facts->slots = recorded->slots;

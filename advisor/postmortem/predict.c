@@ -196,15 +196,14 @@ static bool open_job(const char *path, struct results_text *imported, struct res
     size_t size = errors->size;
 
     if (campaign_kind_of(path) == CAMPAIGN_KIND_OTHER) {
-        bool is_exact = results_import_scenario(path, imported, errors);
+        const char *warning = results_import_scenario(path, imported, errors);
 
         if (errors->size > size) {
             return false;
         }
-        results_text_add(errors, is_exact ? ""
-                                          : "warning: the simulation does not reproduce the "
-                                            "recorded duration of this job; `recoup import` "
-                                            "shows the details\n");
+        if (warning != NULL) {
+            results_text_format(errors, "warning: %s\n", warning);
+        }
     }
     return true;
 }

@@ -90,9 +90,12 @@ static enum rest_status fetch_job(const struct rest_client *client,
 {
     struct results_text archive = {0};
     enum rest_status status = rest_fetch_job(client, address, &archive);
-    if (status == REST_OK &&
-        !results_import_fetched_scenario(name, &archive, scenario, client->errors)) {
-        cli_complain(CLI_JOB_INEXACT);
+    const char *warning =
+        status == REST_OK
+            ? results_import_fetched_scenario(name, &archive, scenario, client->errors)
+            : NULL;
+    if (warning != NULL) {
+        cli_complain("warning: %s", warning);
     }
     results_text_release(&archive);
     return status == REST_OK && scenario->size == 0 ? REST_REFUSED : status;

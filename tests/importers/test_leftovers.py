@@ -3,6 +3,7 @@
 import gzip
 import json
 import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,8 @@ from pathlib import Path
 RECOUP = str(Path(sys.argv.pop(1)).resolve())
 CRASH = Path(__file__).resolve().parents[2] / "docs/examples/crash"
 SECRET = "MADEUPSECRET"
+START = '{"Event":"SparkListenerLogStart"}\n'
+END = '{"Event":"SparkListenerApplicationEnd"}\n'
 TABLE = "stage,index,launch_ms,finish_ms\nread,0,0,60000\nread,1,0,60000\n"
 
 
@@ -34,6 +37,16 @@ def lines(*events):
 
 def stage_text(stage):
     return lines(task(stage, 0, 10 * stage), task(stage, 1, 10 * stage), completed(stage, 2))
+
+
+def rolled_logs():
+    """The names and texts of three parts, as Databricks and as Spark write them."""
+    names = ["eventlog-2026-01-02--03-00", "eventlog-2026-01-02--04-00", "eventlog"]
+    header = {"Event": "DBCEventLoggingListenerMetadata"}
+    return {"databricks": [(name, lines({**header, "Rollover Number": n}) + stage_text(n))
+                           for n, name in enumerate(names)],
+            "spark": [("events_1_a", START + stage_text(0)), ("events_2_a", stage_text(1)),
+                      ("events_3_a", stage_text(2) + END)]}
 
 
 def log_events():
@@ -60,21 +73,73 @@ class Leftovers(unittest.TestCase):
         self.assertNotIn(SECRET, text)
         return text
 
+    def run_job(self, path):
+        return self.recoup("run", path, "--set=faults=[]")
+
     def test_rolled_parts_are_one_job(self):
         parts = [self.save(f"eventlog_v2_a/events_{n + 1}_a", stage_text(n)) for n in range(11)]
+        self.save(parts[-1], stage_text(10) + END)
         parts.append(self.save("eventlog_v2_a/appstatus_a", ""))
         for words in (["eventlog_v2_a/"], parts):
             text = self.recoup("import", *words)
             self.assertEqual(text.count("Wrote eventlog_v2_a.yaml: 11 stages, 22 subtasks"), 1)
-            self.assertNotIn("Note", text)
+            self.assertNotRegex(text, "Note|missing")
         self.save("eventlog_v2_a/events_9_a.compact", stage_text(8))
         self.assertRegex(self.recoup("import", "eventlog_v2_a", "-o", "out"),
-                         "(?s): 3 stages.*events are missing")
+                         "(?s)events are missing.*: 3 stages")
 
     def test_databricks_folder(self):
         self.save("db/eventlog-2026-01-02--03-00.gz", gzip.compress(stage_text(0).encode()))
         self.save("db/eventlog", lines({"Event": "DBCMetadata"}) + stage_text(1))
         self.assertIn("db.yaml: 2 stages, 4 subtasks", self.recoup("import", "db"))
+
+    def test_other_files_do_not_split_a_rolled_log(self):
+        for kind, log in rolled_logs().items():
+            parts = [self.save(f"{kind}/{name}", text) for name, text in log]
+            self.save(f"{kind}/notes.txt", "Any other file.")
+            for words in [kind], parts, parts[1:2]:
+                text = self.recoup("import", *words)
+                self.assertEqual(re.findall(r"Wrote (.*) stage", text), [f"{kind}.yaml: 3"])
+                self.assertNotRegex(text, "missing|incomplete")
+
+    def test_several_logs_in_one_folder(self):
+        files = [self.save(f"all/{name}", text) for log in rolled_logs().values()
+                 for name, text in log]
+        files.append(self.save("all/plain", stage_text(0)))
+        text = self.recoup("import", *files)
+        self.assertEqual(re.findall(r"Wrote .*: (.) stage", text), ["3", "3", "1"])
+        (self.folder / "all/events_2_a").unlink()
+        config = self.save("config.yaml", "parallelism.default: 2\n")
+        text = self.recoup("advise", "--jobs=all", "--config", config, "--runs=2", "--no-tune",
+                           "--format=json")
+        answer, _ = json.JSONDecoder().raw_decode(text)
+        self.assertCountEqual([(job["stages"], job["record_incomplete"]) for job in answer["jobs"]],
+                              [(3, False), (2, True), (1, False)])
+
+    def test_missing_parts_get_a_warning(self):
+        for kind, log in rolled_logs().items():
+            for case, kept in enumerate([(0,), (1,), (2,), (0, 1), (0, 2), (1, 2)]):
+                parts = [self.save(f"{kind}{case}/{log[n][0]}", log[n][1]) for n in kept]
+                for path in f"{kind}{case}", parts[0]:
+                    with self.subTest(path, kept=kept):
+                        self.assertRegex(self.recoup("import", path, "-o", f"out-{kind}{case}"),
+                                         "WARNING +events are missing")
+                        self.assertRegex(self.run_job(path), "warning: .* is incomplete")
+
+    def test_a_sweep_file_warns_of_a_missing_part(self):
+        self.save("events_2_a", stage_text(1))
+        self.save("sweep.yaml", "version: 1\nname: s\nscenario: events_2_a\nreplications: 2\n"
+                                "axes: [{path: min-pause, values: [1 s, 2 s]}]\n")
+        self.assertIn("is incomplete", self.recoup("sweep", "sweep.yaml"))
+
+    def test_renamed_parts_get_a_warning(self):
+        logs = rolled_logs()
+        for name, text in logs["spark"] + logs["databricks"][1:]:
+            with self.subTest(name):
+                self.assertIn("is incomplete", self.run_job(self.save("log", text)))
+        for log in logs.values():
+            self.save("log", "".join(text for _, text in log))
+            self.assertNotIn("incomplete", self.run_job("log"))
 
     def test_failed_stage_and_torn_line(self):
         failed = lines(task(1, 0, 10), completed(1, 2, **{"Failure Reason": SECRET}))

@@ -24,9 +24,8 @@ static const struct scenario_file *read_job(struct sweep_reader *reader, const c
     struct scenario_loader *loader = &reader->loader;
     struct results_text texts[2] = {{0}}; // the imported scenario, and errors
     struct scenario_file *file = NULL;
-    if (reader->importer != NULL) {
-        reader->importer(path, &texts[0], &texts[1]);
-    }
+    const char *warning =
+        reader->importer != NULL ? reader->importer(path, &texts[0], &texts[1]) : NULL;
     if (texts[0].size == 0 && texts[1].size == 0) {
         return scenario_file_read(loader, path, node->text, SCENARIO_FILE_BYTES_MAX, node->place);
     }
@@ -38,6 +37,9 @@ static const struct scenario_file *read_job(struct sweep_reader *reader, const c
         file = scenario_file_text(loader, path, scenario_folder_of(loader, path), texts[0].data,
                                   texts[0].size);
         file->is_imported = true;
+        if (warning != NULL) {
+            scenario_warning(loader, node->place, "%s", warning);
+        }
     }
     loader->memory.cleanup = NULL;
     release_texts(texts);

@@ -186,9 +186,9 @@ int scenario_sweep_load(struct scenario_sweep *sweep, const char *path);
 int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const char *text,
                          size_t size);
 // Converts the file at `path` to a scenario if it is a recorded job. Leaves both texts empty for
-// any other file.
-typedef bool scenario_importer(const char *path, struct results_text *scenario,
-                               struct results_text *errors);
+// any other file. Returns a warning about the job, or NULL.
+typedef const char *scenario_importer(const char *path, struct results_text *scenario,
+                                      struct results_text *errors);
 // Loads a sweep whose scenario files may be recorded jobs. Without `text`, it reads the file.
 // `held` is as in struct scenario_overrides, and must outlive the sweep.
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
