@@ -53,7 +53,7 @@ static void add_findings(struct advice *advice, const struct hazard_context *con
         }
         explain_omission(advice, finding);
         // If a change brings such a note in, its comment or the verdict on the output has it.
-        bool is_shown = finding->hazard->is_silent || finding->hazard->is_always_shown;
+        bool is_shown = finding->hazard->is_silent || hazard_finding_is_always_shown(finding);
         bool needs_check = is_shown && finding->accepted == NULL &&
                            hazard_report_find(&advice->findings, finding->hazard) != NULL;
         if (needs_suppression || needs_check || hazard_finding_is_open(finding) ||

@@ -329,6 +329,12 @@ void hazard_remedy(const struct hazard_context *context, const struct hazard *ha
     }
 }
 
+bool hazard_finding_is_always_shown(const struct hazard_finding *finding)
+{
+    return (finding->hazard->is_always_shown || finding->doubts_remedy) &&
+           finding->accepted == NULL;
+}
+
 bool hazard_finding_is_open(const struct hazard_finding *finding)
 {
     return finding->severity != HAZARD_NOTE && finding->accepted == NULL &&

@@ -22,8 +22,8 @@
 #define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
 #define HAZARD_PRECONDITIONS_MAX 2u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
-#define HAZARD_ICEBERG_REMEDY                                                                      \
-    "For Iceberg, use IcebergSink (table.exec.iceberg.use-v2-sink), but see JOB-ID."
+#define HAZARD_ICEBERG_V2 "Sink V2 (table.exec.iceberg.use-v2-sink, Iceberg 1.8 or later)"
+#define HAZARD_ICEBERG_REMEDY "For Iceberg, use " HAZARD_ICEBERG_V2 ", but see JOB-ID."
 #define HAZARD_VALUE_SIZE 200u
 #define HAZARD_TEXT_SIZE 512u
 
@@ -154,6 +154,7 @@ struct hazard_finding {
     enum hazard_damage damage; // this and the next start as the entry says; a condition may differ
     bool passes_strict;
     bool only_warns;  // it holds back no fix, and passes `lint --strict`
+    bool doubts_remedy; // the files have the remedy, but do not show what it needs
     bool is_uncertain; // the files do not show whether it applies, so no plan includes its fix
     const char *path; // the file and line of the cause
     uint32_t line;
@@ -267,6 +268,8 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
 void hazard_report_release(struct hazard_report *report);
 // Whether a finding is an error or warning that is neither accepted nor exempt.
 bool hazard_finding_is_open(const struct hazard_finding *finding);
+// Whether screens that omit notes still show this finding.
+bool hazard_finding_is_always_shown(const struct hazard_finding *finding);
 // Whether a comment of the configuration suppresses the hazard, even if that does not apply now.
 bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard);
 // Whether the report has a finding that fails `lint --strict`.

@@ -54,6 +54,16 @@ bool hazard_has_sink(const struct hazard_context *context, const char *name)
     return hazard_job_has_sink(&context->job, connector);
 }
 
+void hazard_doubt_remedy(struct hazard_check *check, struct config_place place, const char *remedy)
+{
+    struct hazard_finding *finding = check->finding;
+    finding->severity = HAZARD_NOTE;
+    finding->doubts_remedy = true;
+    finding->path = place.path;
+    finding->line = place.line;
+    finding->remedy = remedy;
+}
+
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block)
 {
     bool is_inline = block != NULL && block->wrapper == CONFIG_WRAPPER_SCENARIO;

@@ -41,6 +41,8 @@ const struct config *hazard_file(const struct hazard_context *context);
 const struct config_script *hazard_script(const struct hazard_context *context);
 // Whether the job or a script has a sink with the connector of this name.
 bool hazard_has_sink(const struct hazard_context *context, const char *name);
+// Makes the finding a note that the remedy at `place` needs something which the files do not show.
+void hazard_doubt_remedy(struct hazard_check *check, struct config_place place, const char *remedy);
 // The path of the file that contains a block, which may be NULL.
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block);
 // The process bit of a role other than CONFIG_ALL.

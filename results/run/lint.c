@@ -292,8 +292,7 @@ void results_printed_add_case(struct results_printed *printed, const struct haza
 
 static bool is_shown(const struct hazard_finding *finding)
 {
-    return hazard_finding_is_open(finding) ||
-           (finding->hazard->is_always_shown && finding->accepted == NULL);
+    return hazard_finding_is_open(finding) || hazard_finding_is_always_shown(finding);
 }
 
 uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,

@@ -177,9 +177,19 @@ struct config_place {
     uint32_t line; // 0: there is none
 };
 
-// The name of a table in a SQL script, as an item of a list.
+// A SET statement that is in force, as an item of a list.
+struct config_assignment {
+    const char *key, *value;
+    struct config_place place;
+    const struct config_assignment *next;
+};
+
+// A table that a statement of a SQL script writes, as an item of a list.
 struct config_table {
-    const char *catalog, *name;
+    const char *catalog, *database, *name;
+    struct config_place place;
+    const char *precommit_key; // its own option that turns on Paimon's precommit-compact, or NULL
+    const struct config_assignment *precommit_sets; // that can override that option
     const struct config_table *next;
 };
 
@@ -187,7 +197,7 @@ struct config_table {
 struct config_sink {
     const struct scenario_connector *connector; // of its table or catalog; NULL: unknown
     bool overwrites, upserts, is_transactional;
-    bool compacts;          // Hive's auto-compaction, or Paimon's precommit-compact
+    bool compacts;          // Hive's auto-compaction
     bool is_unpartitioned;  // the script defines the table, and without partitions
     bool is_rebalanced;     // sink.parallelism gives several writers their rows by round robin
     bool has_commit_option; // an earlier SET has turned on the connector's `commit_option`
@@ -212,6 +222,8 @@ struct config_script {
     struct config_place deletion;   // of the rows of a table that a later job writes
     struct config_place creation;   // that fails if the script runs again
     struct config_place offset_commit; // reads Kafka from the offsets that its readers commit
+    struct config_place listed_offsets; // the same, but only in partitions that it does not list
+    unsigned iceberg_version; // the oldest in ADD JAR, as config_iceberg_version returns it
     bool disables_chaining;            // for one of its jobs
     const char *text, *text_path;
     const struct config_script *previous; // that runs before it, as with `sql-client -i`
@@ -342,10 +354,24 @@ const struct config_sink *config_find_overwrite(const struct config_script *scri
 const struct scenario_connector *config_sink_connector(const struct config *config,
                                                        const struct config_sink *sink);
 
-// The setting of `config` that turns on Paimon's precommit-compact for one of these tables, or
-// NULL. If `tables` is NULL, any table counts.
-const struct config_setting *config_find_precommit_compaction(const struct config *config,
-                                                              const struct config_table *tables);
+// Whether a sink is Iceberg's, and the options ask for its Sink V2.
+bool config_requests_iceberg_v2(const struct config *config, const struct config_sink *sink);
+
+#define CONFIG_ICEBERG_V2_VERSION 108u // older versions ignore table.exec.iceberg.use-v2-sink
+
+// The oldest version of Iceberg among the JARs that the options and scripts name, as
+// major * 100 + minor. 0 if they name none.
+unsigned config_iceberg_version(const struct config *config);
+
+// What turns on an option of a table.
+struct config_cause {
+    const struct config_setting *setting; // NULL: it is the statement at `place`
+    struct config_place place;
+};
+
+// Whether a table is written with Paimon's precommit-compact, and if so why. NULL is any table.
+bool config_compacts_before_commit(const struct config *config, const struct config_table *table,
+                                   struct config_cause *cause);
 
 // Whether the file has a place for one role alone, as a compose file has for each service.
 bool config_has_role(const struct config *config, enum config_role role);

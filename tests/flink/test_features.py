@@ -23,6 +23,10 @@ def hint(key, value='true'):
     return f"/*+ OPTIONS('{key}' = '{value}') */"
 
 
+def iceberg_jar(version):
+    return f'file:///lib/iceberg-flink-runtime-1.20-{version}.jar'
+
+
 def insert(target_hint='', source_hint=''):
     return f'INSERT INTO t {target_hint} SELECT * FROM s {source_hint};'
 
@@ -36,6 +40,13 @@ class Features(OutputCase):
                     self.given(*case)
                     self.assertEqual(rule in self.findings(), expected)
 
+    def severity(self, rule):
+        """Of the rule's finding, on which lint must agree with and without the job."""
+        found = self.findings().get(rule, {}).get('severity')
+        alone = self.user.lint('flink.yaml', 'job.sql')
+        self.assertEqual(alone.get(rule, {}).get('severity'), found)
+        return found
+
     def advised(self):
         advice = self.user.json('advise', 'job.yaml', '--no-tune', '--runs=10')
         return {each['key']: each['value'] for each in advice['lines']}
@@ -44,7 +55,7 @@ class Features(OutputCase):
         return {each['rule']: each['cause'] for each in self.lint()['output']['issues']}
 
     def test_which_iceberg_overwrites_are_affected(self):
-        lake = catalog('iceberg') + PARTITIONED
+        lake = f"ADD JAR '{iceberg_jar('1.8.0')}';" + catalog('iceberg') + PARTITIONED
         self.expect('ICEBERG-OVERWRITE', [
             [lake + OVERWRITE], [table('iceberg') + OVERWRITE],
             [lake + insert(hint('overwrite-enabled'))],
@@ -53,7 +64,9 @@ class Features(OutputCase):
             [assign(V2) + lake + f"RESET '{V2}';" + OVERWRITE],
             [assign(V2, 'false') + lake + OVERWRITE, {V2: 'true'}]], [
             [lake + INTO], [lake + OVERWRITE, OFF], [assign(V2) + lake + OVERWRITE],
-            [lake + OVERWRITE, {V2: 'true'}], [catalog('paimon') + PARTITIONED + OVERWRITE]])
+            [lake + OVERWRITE, {V2: 'true'}],
+            [assign(V2) + lake + OVERWRITE, {}, JOB.replace('1.20', '2.3')],
+            [catalog('paimon') + PARTITIONED + OVERWRITE]])
 
     def test_an_iceberg_overwrite_keeps_job_recovery_off(self):
         self.given(catalog('iceberg') + PARTITIONED + OVERWRITE)
@@ -64,12 +77,74 @@ class Features(OutputCase):
         self.given(catalog('iceberg') + PARTITIONED + OVERWRITE, OFF)
         self.assertEqual((self.strict(), self.advised_recovery()), ((0, 0), None))
 
+    def test_a_mapped_iceberg_table_may_have_partitions(self):
+        self.given(table('iceberg') + OVERWRITE)
+        self.assertEqual(self.strict(), (1, 1))
+
+    def test_sink_v2_needs_iceberg_1_8(self):
+        for rule, statement in ('ICEBERG-OVERWRITE', OVERWRITE), ('SINK-TWICE', INTO):
+            self.given(catalog('iceberg') + statement)
+            self.assertIn('Iceberg 1.8 or later', self.findings()[rule]['remedy'])
+            script = assign(V2) + catalog('iceberg') + statement
+            for versions, severity in ((['1.7.2'], 'warning'), (['1.8.0'], None), ([], 'note'),
+                                       (['1.10.1'], None), (['latest'], 'note'),
+                                       (['1.9.2', '1.7.0', '1.8.1'], 'warning')):
+                jars = [iceberg_jar(each) for each in versions]
+                with self.subTest(rule=rule, jars=jars):
+                    self.given(''.join(f"ADD JAR '{each}';" for each in jars) + script)
+                    self.assertEqual(self.severity(rule), severity)
+                    self.given(script, {'pipeline.jars': ';'.join(jars)})
+                    self.assertEqual(self.severity(rule), severity)
+
+    def test_an_old_iceberg_keeps_job_recovery_off(self):
+        self.given(assign(V2) + catalog('iceberg') + OVERWRITE,
+                   {'pipeline.jars': iceberg_jar('1.7.2')})
+        self.assertEqual((self.strict(), self.advised_recovery()), ((1, 1), 'false'))
+
+    def test_every_command_asks_for_an_unknown_iceberg_version(self):
+        for statement, options in (OVERWRITE, {}), (INTO, {}), (OVERWRITE, OFF), (INTO, OFF):
+            self.given(assign(V2) + catalog('iceberg') + statement, options)
+            self.assertEqual(self.advised_recovery(), 'true' if options else None)
+            commands = [['advise', 'job.yaml', '--no-tune', '--runs=10'],
+                        ['advise', '--config=flink.yaml', '--overlay=job.sql'],
+                        ['sweep', 'job.yaml', '--runs=4']]
+            if not options:
+                commands += [['lint', '--strict', 'job.yaml'],
+                             ['lint', '--strict', '--config=flink.yaml', '--overlay=job.sql']]
+            for command in commands:
+                with self.subTest(command, statement=statement, options=options):
+                    done = self.user.run(*command)
+                    screen = (done.stdout + done.stderr).replace('#', '')
+                    self.assertIn('Iceberg 1.8 or later', ' '.join(screen.split()))
+            for database in self.user.folder.glob('*.db'):
+                database.unlink()
+
+    def test_the_jobs_options_override_a_paimon_table(self):
+        key = 'precommit-compact'
+        own = catalog('paimon') + f"CREATE TABLE t (n INT) WITH ('{key}' = 'true');"
+        scoped = f'paimon.c.default.t.{key}'
+        off = assign(scoped, 'false')
+        self.expect('PRECOMMIT-COMPACT', [
+            [own + INTO + off], [own + off + f"RESET '{scoped}';" + INTO],
+            [own + off + 'RESET;' + INTO], [own + INTO, {scoped: 'false'}],
+            [own + assign(f'paimon.c.other.t.{key}', 'false') + INTO],
+            [own + assign(f'changelog.{key}', 'false') + INTO],
+            [own + assign(scoped) + assign(key, 'false') + INTO],
+            [own + off + INTO + insert(hint(key)).replace(' t ', ' u ')],
+            [catalog('paimon') + assign(scoped) + INTO + off + INTO]], [
+            [own + off + INTO], [own + off + insert(hint(key))],
+            [own + assign(key, 'false') + INTO], [own + off + INTO, {key: 'true'}],
+            [own + off + INTO + 'RESET;'], [own + assign(scoped) + off + INTO]])
+        self.given(own + off + INTO)
+        self.assertIsNone(self.advised_recovery())
+
     def test_paimon_compacts_by_any_route(self):
         lake = catalog('paimon') + FLAT
         for key in 'precommit-compact', 'changelog.precommit-compact':
             own = table('paimon', f", '{key}' = 'true'")
             self.expect('PRECOMMIT-COMPACT', [
                 [own + "ALTER TABLE t RESET ('bucket');" + INTO],
+                [catalog('paimon-generic') + insert(hint(key))], [SOURCE + insert(hint(key))],
                 [own + INTO], [lake + insert(hint(key))], [assign(key) + lake + INTO],
                 [lake + f"ALTER TABLE t SET ('{key}' = 'true');" + INTO],
                 [lake + INTO, {key: 'true'}], [lake + INTO, {f'paimon.c.*.t.{key}': 'true'}],
@@ -139,6 +214,9 @@ class Features(OutputCase):
             [script(commits, connector='upsert-kafka')], [table('kafka', commits) + INTO]])
         self.given(script(commits))
         self.assertEqual((self.issues(), self.strict()), ({'KAFKA-OFFSETS': 'any-rerun'}, (0, 0)))
+        self.assertIn('list every partition', self.findings()['KAFKA-OFFSETS']['remedy'])
+        self.given(script(commits, hint(start, 'specific-offsets')))
+        self.assertEqual((self.severity('KAFKA-OFFSETS'), self.strict()), ('note', (0, 0)))
 
     def test_speculation_can_hang_a_recovered_job(self):
         old = 'jobmanager.adaptive-batch-scheduler.speculative.'

@@ -71,13 +71,14 @@ static void print_risks(const struct advice *advice, struct results_page *page)
         const struct hazard_finding *risk = &advice->risks.findings[i];
         bool is_note = risk->severity == HAZARD_NOTE;
         bool is_about_rows = risk->hazard->loses_rows || risk->hazard->rules_out_recovery;
-        if (is_note && is_about_rows && has_verdict && !page->style.verbose) {
+        if (is_note && is_about_rows && !risk->doubts_remedy && has_verdict &&
+            !page->style.verbose) {
             continue;
         }
         if (risk->exemption != NULL) {
             describe_exemption(advice, risk, page->style.verbose, &text);
             print_line(page, "Check", RESULTS_YELLOW, &text);
-        } else if (is_note && (risk->hazard->is_silent || risk->hazard->is_always_shown)) {
+        } else if (is_note && (risk->hazard->is_silent || hazard_finding_is_always_shown(risk))) {
             results_text_format(&text, "%s (%s)", risk->message, risk->hazard->name);
             print_line(page, "Check", RESULTS_YELLOW, &text);
         } else if (is_note && !page->style.verbose) {

@@ -7,32 +7,37 @@
 
 // --- PRECOMMIT-COMPACT ---------------------------------------------------------------------------
 
-static bool finds_compaction_option(struct hazard_check *check, const struct config_table *tables)
+static bool finds_compaction_option(struct hazard_check *check, const struct config_table *table)
 {
     const struct config *config = check->context->config;
-    const struct config_setting *setting = config_find_precommit_compaction(config, tables);
-    if (setting != NULL) {
-        hazard_locate(check, config->blocks[setting->block].role, setting->key);
+    struct config_cause cause;
+    if (!config_compacts_before_commit(config, table, &cause)) {
+        return false;
     }
-    return setting != NULL;
+    if (cause.setting != NULL) {
+        hazard_locate(check, config->blocks[cause.setting->block].role, cause.setting->key);
+    } else {
+        check->finding->path = cause.place.path;
+        check->finding->line = cause.place.line;
+    }
+    return true;
 }
 
+// Only Paimon has this option, so it shows the sink unless the files name another one.
 static bool compacts_before_commit(struct hazard_check *check)
 {
     const struct config_sink *sinks = hazard_script(check->context)->sinks;
     const struct scenario_connector *paimon = scenario_connectors_find("paimon");
     for (const struct config_sink *at = sinks; at != NULL; at = at->next) {
-        if (at->connector == paimon && at->compacts) {
-            check->finding->path = at->place.path;
-            check->finding->line = at->place.line;
-            return true;
+        if (at->connector != paimon && at->connector != NULL) {
+            continue;
         }
-        if ((at->connector == paimon || at->connector == NULL) &&
-            finds_compaction_option(check, at->tables)) {
-            return true;
+        for (const struct config_table *table = at->tables; table != NULL; table = table->next) {
+            if (finds_compaction_option(check, table)) {
+                return true;
+            }
         }
     }
-    // Only Paimon has this option, so it shows the sink unless the job names another one.
     const struct hazard_job *job = &check->context->job;
     return sinks == NULL && (job->sinks == 0 || hazard_job_has_sink(job, paimon)) &&
            finds_compaction_option(check, NULL);
@@ -53,10 +58,11 @@ static const struct hazard precommit_compact = {
     .severity = HAZARD_WARNING,
     .title = "Paimon's precommit-compact fails a recovered job",
     .benefit = "Keeps Paimon's precommit-compact from failing the job after a crash.",
-    .description = "The compaction deletes the files of the writers. If it runs again after a "
-                   "recovery, the recovered writers do not write them again, and every restart "
-                   "fails with a FileNotFoundException. The option's older name is "
-                   "changelog.precommit-compact.",
+    .description =
+        "The compaction deletes the files of the writers, and recovered writers do not write them "
+        "again. If the compaction runs again after a recovery, every restart therefore fails with "
+        "a FileNotFoundException. The option's older name is changelog.precommit-compact. A SET "
+        "before the statement overrides the table's option.",
     .evidence = "Flink 1.20.5 and 2.3.0: 6 of 6 jobs failed without rows after a crash in that "
                 "stage. Five runs without job recovery had the right rows.",
     .remedy = "Do not use job recovery, or remove precommit-compact and compact in a separate job.",

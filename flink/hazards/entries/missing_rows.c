@@ -2,6 +2,7 @@
 //
 // Hazards by which a job finishes without some of its rows.
 #include "flink/hazards/check.h"
+#include "flink/hazards/iceberg.h"
 
 #define RESTART_COST "A crash then restarts the job from the beginning."
 
@@ -120,9 +121,13 @@ static bool iceberg_overwrite_applies(struct hazard_check *check)
     const struct hazard_context *context = check->context;
     const struct scenario_connector *connector = scenario_connectors_find("iceberg-overwrite");
     struct hazard_finding *finding = check->finding;
+    if (!hazard_has_sink(context, connector->name)) {
+        return hazard_doubts_iceberg_version(check, true) && hazard_recovers(check);
+    }
     hazard_describe(check, KEY_RECOVERY,
                     "The job overwrites an Iceberg table with the default sink. If a recovered job "
                     "commits twice, a later snapshot expiry deletes all its files.");
+    hazard_mention_old_iceberg(check);
     bool is_first = true;
     for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
         if (config_sink_connector(context->config, at) == connector &&
@@ -134,7 +139,12 @@ static bool iceberg_overwrite_applies(struct hazard_check *check)
             is_first = false;
         }
     }
-    return hazard_has_sink(context, connector->name) && hazard_recovers(check);
+    return hazard_recovers(check);
+}
+
+static const char *iceberg_overwrite_doubt(struct hazard_check *check)
+{
+    return check->finding->doubts_remedy ? "the job has Iceberg 1.8 or later" : NULL;
 }
 
 static const struct hazard iceberg_overwrite = {
@@ -152,20 +162,21 @@ static const struct hazard iceberg_overwrite = {
     .evidence = "Flink 1.20.5 with Iceberg 1.10.1, and 2.3.0 with 1.11.0: Table.expireSnapshots() "
                 "deleted all data files after 4 of 4 such crashes, and after 0 of 4 without job "
                 "recovery. An overwrite with Sink V2 survived (one run).",
-    .remedy = "Do not use job recovery, or use Iceberg's Sink V2 "
-              "(table.exec.iceberg.use-v2-sink), but see JOB-ID.",
-    .cost = "A crash then restarts the job; to keep job recovery, use Iceberg's Sink V2 "
-            "(table.exec.iceberg.use-v2-sink), but see JOB-ID.",
+    .remedy = "Do not use job recovery, or use " HAZARD_ICEBERG_V2 ", but see JOB-ID.",
+    .cost = "A crash then restarts the job; to keep job recovery, use " HAZARD_ICEBERG_V2
+            ", but see JOB-ID.",
     .caveat = "Recoup does not simulate it, and a drill does not show it before snapshots expire. "
-              "If the script defines the table without partitions, the warning does not fail "
-              "`lint --strict`.",
+              "If the script defines the table in an Iceberg catalog and without partitions, the "
+              "warning does not fail `lint --strict`. With Sink V2 on Flink 1.20, a note remains "
+              "unless ADD JAR or an option such as pipeline.jars shows Iceberg's version.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
     .loses_rows = true,
     .rules_out_recovery = true,
     .applies = iceberg_overwrite_applies,
-    .fix = hazard_disable_recovery,
+    .doubt = iceberg_overwrite_doubt,
+    .fix = overwrite_fix,
 };
 
 // --- FORWARD-EDGE --------------------------------------------------------------------------------
@@ -331,8 +342,17 @@ static const struct hazard kafka_timeout = {
 
 static bool kafka_offsets_applies(struct hazard_check *check)
 {
-    const struct config_place *place = &hazard_script(check->context)->offset_commit;
+    const struct config_script *script = hazard_script(check->context);
+    const struct config_place *place = &script->offset_commit;
     struct hazard_check reading = *check; // the rule also applies if these values are not known
+    if (place->line == 0 && script->listed_offsets.line != 0) {
+        hazard_describe(check, KEY_RECOVERY,
+                        "scan.startup.specific-offsets must list every partition. Any other starts "
+                        "at the offset that the source commits itself, so a rerun skips rows.");
+        hazard_doubt_remedy(check, script->listed_offsets,
+                            "List every partition, or turn off properties.enable.auto.commit.");
+        return !hazard_is_streaming(&reading);
+    }
     hazard_describe(check, KEY_RECOVERY,
                     "A Kafka source starts at the offsets that it commits itself. A reader that "
                     "runs again skips rows, with or without job recovery.");
@@ -355,8 +375,9 @@ static const struct hazard kafka_offsets = {
     .evidence = "Flink 1.20.1 with connector 3.4.0: a failover left 10,500 of 30,000 rows in 2 of "
                 "2 runs with job recovery, and in 1 of 1 without. All rows arrived without "
                 "automatic commits, and with earliest-offset (one run each).",
-    .remedy = "Set scan.startup.mode to timestamp or specific-offsets, or turn off "
-              "properties.enable.auto.commit.",
+    .remedy = "Turn off properties.enable.auto.commit, or set scan.startup.mode to timestamp or "
+              "specific-offsets. With specific-offsets, list every partition, because the others "
+              "start at their committed offsets.",
     .caveat = "Recoup does not simulate it, and sees it only in a SQL script. This warning does "
               "not fail `lint --strict`.",
     .passes_strict = true,

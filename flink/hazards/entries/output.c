@@ -3,6 +3,7 @@
 // Hazards by which a job finishes with duplicate rows after one JobManager failure.
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
+#include "flink/hazards/iceberg.h"
 #include "util/text.h"
 
 #define DIRECT_REMEDY                                                                              \
@@ -162,7 +163,8 @@ static bool sink_twice_applies(struct hazard_check *check)
         finding->remedy = HAZARD_ICEBERG_REMEDY;
         hazard_describe(check, KEY_MIN_PAUSE,
                         "A failure during Iceberg's commit can append all rows again. "
-                        "With Iceberg's Sink V2 (sink: iceberg), it does not.");
+                        "With Sink V2 of Iceberg 1.8 or later (sink: iceberg), it does not.");
+        hazard_mention_old_iceberg(check);
     } else if (has_committer || hazard_has_sink(context, "kafka-exactly-once")) {
         describe_early_commit(check);
     } else if (hazard_has_sink(context, "jdbc") || hazard_has_sink(context, "kafka")) {
@@ -181,7 +183,7 @@ static bool sink_twice_applies(struct hazard_check *check)
         hazard_describe(check, KEY_HA_TYPE,
                         "A crash while INSERT INTO publishes its files can duplicate rows, because "
                         "writers that run again get other splits.");
-    } else {
+    } else if (!hazard_doubts_iceberg_version(check, false)) {
         return false;
     }
     return !hazard_is_streaming(&reading);

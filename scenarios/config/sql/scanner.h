@@ -65,6 +65,7 @@ struct scanner {
     const char *path, *catalog, *database;
     struct config_position position;
     struct symbol *symbols;
+    const struct config_assignment *precommit_sets; // in force after the statements so far
     struct level *levels;
     uint32_t depth, capacity;
 };
@@ -94,6 +95,12 @@ void sql_read_catalog_change(struct scanner *s, struct sql_token first);
 // table's name.
 void sql_note_write(struct scanner *s, struct name name, const struct table *table,
                     struct sql_token rest);
+
+// Notes a SET, or a RESET if `value` is NULL. The key "" stands for all options.
+void sql_note_paimon_option(struct scanner *s, const char *key, const char *value);
+// Completes `written`, which has its name, with what decides Paimon's precommit-compact.
+void sql_read_paimon_options(struct scanner *s, const struct table *table,
+                             struct config_table *written);
 
 // Adds the table at `target` to the sinks.
 void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites);

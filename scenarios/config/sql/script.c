@@ -35,10 +35,15 @@ bool sql_read_set(struct scenario_memory *memory, struct sql_token first, const 
     return *value != NULL && (*key)[strcspn(*key, ".-")] != '\0';
 }
 
+const char *sql_read_reset(struct scenario_memory *memory, const char *at)
+{
+    return take_operand(memory, &at, ";" BLANKS);
+}
+
 static void reset(struct config_reader *reader, uint32_t cluster, const char *at)
 {
     struct config_cluster *to = &reader->clusters[cluster];
-    const char *key = take_operand(reader->memory, &at, ";" BLANKS);
+    const char *key = sql_read_reset(reader->memory, at);
     uint32_t n = 0;
     for (uint32_t i = 0; i < to->config.n_settings; i++) {
         if (key[0] != '\0' && strcmp(to->settings[i].key, key) != 0) {

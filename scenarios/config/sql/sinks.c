@@ -7,13 +7,6 @@
 
 #include "scenarios/config/sql/scanner.h"
 #include "sim/time_units.h"
-#include "util/names.h"
-
-#define PAIMON_PREFIX "paimon."
-
-// Paimon's option, and its older name.
-static const char *const precommit_keys[] = {"precommit-compact", "changelog.precommit-compact"};
-#define PRECOMMIT_KEYS (sizeof(precommit_keys) / sizeof(precommit_keys[0]))
 
 static bool equals(const char *value, const char *expected)
 {
@@ -45,25 +38,6 @@ static void note_transaction_timeout(struct scanner *s, const struct table *tabl
     }
 }
 
-// A catalog's table-default options apply to the tables that are created in it.
-static bool compacts_before_commit(struct scanner *s, struct name name, const struct table *table)
-{
-    for (size_t i = 0; i < PRECOMMIT_KEYS; i++) {
-        const char *value = sql_option_of(s, table, precommit_keys[i]);
-        if (value != NULL) {
-            return equals(value, "true");
-        }
-    }
-    const struct table *catalog = &sql_catalog_of(s, name.catalog)->table;
-    for (size_t i = 0; i < PRECOMMIT_KEYS; i++) {
-        const char *key = scenario_print(s->memory, "table-default.%s", precommit_keys[i]);
-        if (sql_option_is(s, catalog, key, "true")) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void read_iceberg_mode(struct scanner *s, const struct table *table,
                               struct config_sink *sink)
 {
@@ -74,8 +48,7 @@ static void read_iceberg_mode(struct scanner *s, const struct table *table,
     sink->has_commit_option = sql_symbol_of(s, sink->connector->commit_option)->is_enabled;
 }
 
-static void read_write_mode(struct scanner *s, struct name name, const struct table *table,
-                            struct config_sink *sink)
+static void read_write_mode(struct scanner *s, const struct table *table, struct config_sink *sink)
 {
     const struct scenario_connector *connector = sink->connector;
     if (is_connector(connector, "kafka") || is_connector(connector, "kafka-upsert")) {
@@ -88,8 +61,6 @@ static void read_write_mode(struct scanner *s, struct name name, const struct ta
         sink->compacts = sql_option_is(s, table, "auto-compaction", "true");
     } else {
         sink->upserts = table->has_primary_key || sql_option_of(s, table, "primary-key") != NULL;
-        sink->compacts =
-            is_connector(connector, "paimon") && compacts_before_commit(s, name, table);
     }
     const char *parallelism = sql_option_of(s, table, "sink.parallelism");
     sink->is_rebalanced = parallelism != NULL && read_count(parallelism) != 1;
@@ -103,7 +74,8 @@ static bool is_same_kind(const struct config_sink *a, const struct config_sink *
            a->is_rebalanced == b->is_rebalanced && a->has_commit_option == b->has_commit_option;
 }
 
-static void add_sink(struct scanner *s, struct name name, const struct config_sink *sink)
+static void add_sink(struct scanner *s, struct name name, const struct table *table,
+                     const struct config_sink *sink)
 {
     struct config_sink **link = &s->result->sinks;
     while (*link != NULL && !is_same_kind(*link, sink)) {
@@ -113,9 +85,14 @@ static void add_sink(struct scanner *s, struct name name, const struct config_si
         *link = scenario_allocate(s->memory, sizeof(**link));
         **link = *sink;
     }
-    struct config_table *table = scenario_allocate(s->memory, sizeof(*table));
-    *table = (struct config_table){name.catalog, name.table, (*link)->tables};
-    (*link)->tables = table;
+    struct config_table *written = scenario_allocate(s->memory, sizeof(*written));
+    *written = (struct config_table){.catalog = name.catalog,
+                                     .database = name.database,
+                                     .name = name.table,
+                                     .place = sink->place,
+                                     .next = (*link)->tables};
+    sql_read_paimon_options(s, table, written);
+    (*link)->tables = written;
 }
 
 void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites)
@@ -131,13 +108,15 @@ void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites)
     if (identifier != NULL && !table.is_ambiguous) {
         sink.connector = scenario_connectors_find_sql(identifier);
     }
-    sink.is_unpartitioned =
-        table.is_described && !table.has_partitions && !sql_is(target, "PARTITION");
-    read_write_mode(s, name, &table, &sink);
+    // Iceberg's connector uses a table that exists already, with the partitions that it has.
+    sink.is_unpartitioned = table.is_described && !table.has_partitions &&
+                            !sql_is(target, "PARTITION") &&
+                            !sql_option_is(s, &table, "connector", "iceberg");
+    read_write_mode(s, &table, &sink);
     if (sink.is_transactional) {
         note_transaction_timeout(s, &table);
     }
-    add_sink(s, name, &sink);
+    add_sink(s, name, &table, &sink);
     sql_note_write(s, name, &table, target);
 }
 
@@ -154,6 +133,18 @@ const struct config_sink *config_find_overwrite(const struct config_script *scri
     return unknown;
 }
 
+bool config_requests_iceberg_v2(const struct config *config, const struct config_sink *sink)
+{
+    if (!is_connector(sink->connector, "iceberg")) {
+        return false;
+    }
+    const struct config_setting *v2 =
+        config_find(config, CONFIG_CLIENT, sink->connector->commit_option);
+    // `config` has a script's last value, but a SET after the statement comes too late.
+    bool is_from_script = v2 != NULL && config->blocks[v2->block].style == CONFIG_STYLE_SQL;
+    return v2 != NULL && !is_from_script ? equals(v2->value, "true") : sink->has_commit_option;
+}
+
 const struct scenario_connector *config_sink_connector(const struct config *config,
                                                        const struct config_sink *sink)
 {
@@ -166,62 +157,12 @@ const struct scenario_connector *config_sink_connector(const struct config *conf
     if (!is_connector(sink->connector, "iceberg")) {
         return sink->connector;
     }
-    const struct config_setting *v2 =
-        config_find(config, CONFIG_CLIENT, sink->connector->commit_option);
-    // `config` has a script's last value, but a SET after the statement comes too late.
-    bool is_from_script = v2 != NULL && config->blocks[v2->block].style == CONFIG_STYLE_SQL;
-    if (v2 != NULL && !is_from_script ? equals(v2->value, "true") : sink->has_commit_option) {
+    unsigned version = config_iceberg_version(config);
+    if (config_requests_iceberg_v2(config, sink) &&
+        (version == 0 || version >= CONFIG_ICEBERG_V2_VERSION)) {
         return sink->connector;
     }
     return scenario_connectors_find(sink->overwrites ? "iceberg-overwrite"
                                     : sink->upserts  ? "iceberg-upsert"
                                                      : "iceberg-append");
-}
-
-// Takes a name and its dot from the start of `key`. The name may be written as '*'.
-static bool take_name(const char **key, const char *name)
-{
-    size_t size = strcspn(*key, ".");
-    bool matches =
-        (*key)[size] == '.' && (name == NULL || util_starts_with(*key, "*.") ||
-                                (strlen(name) == size && strncasecmp(*key, name, size) == 0));
-    *key += matches ? size + 1 : 0;
-    return matches;
-}
-
-static bool is_precommit_key(const char *key)
-{
-    return strcmp(key, precommit_keys[0]) == 0 || strcmp(key, precommit_keys[1]) == 0;
-}
-
-// A script does not show the default database of a catalog, so any database matches.
-static bool names_precommit_key_of(const char *key, const struct config_table *table)
-{
-    return take_name(&key, table->catalog) && take_name(&key, NULL) &&
-           take_name(&key, table->name) && is_precommit_key(key);
-}
-
-// Paimon reads a table's options also from the configuration, either as they are or with the prefix
-// paimon.CATALOG.DATABASE.TABLE.
-const struct config_setting *config_find_precommit_compaction(const struct config *config,
-                                                              const struct config_table *tables)
-{
-    static const struct config_table any = {0};
-    for (uint32_t i = 0; i < config->n_settings; i++) {
-        const struct config_setting *setting = &config->settings[i];
-        if (setting->overridden || !util_ends_with(setting->key, precommit_keys[0]) ||
-            !equals(setting->value, "true")) {
-            continue;
-        }
-        bool matches = is_precommit_key(setting->key);
-        for (const struct config_table *at = tables != NULL ? tables : &any;
-             at != NULL && !matches && util_starts_with(setting->key, PAIMON_PREFIX);
-             at = at->next) {
-            matches = names_precommit_key_of(setting->key + strlen(PAIMON_PREFIX), at);
-        }
-        if (matches) {
-            return setting;
-        }
-    }
-    return NULL;
 }

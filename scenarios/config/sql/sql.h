@@ -32,6 +32,8 @@ char *sql_text(struct scenario_memory *memory, struct sql_token token);
 // Whether the statement at `first` sets an option, and if so its key and value.
 bool sql_read_set(struct scenario_memory *memory, struct sql_token first, const char **key,
                   const char **value);
+// The key of the RESET statement whose operand follows `at`; "" if it resets all options.
+const char *sql_read_reset(struct scenario_memory *memory, const char *at);
 
 // Finds the tables that `script` and the scripts before it read and write.
 void config_sql_find_tables(struct scenario_memory *memory, struct config_script *script);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "scenarios/config/jars.h"
 #include "scenarios/config/sql/scanner.h"
 #include "util/names.h"
 
@@ -112,7 +113,7 @@ static bool names_fixed_start(const char *mode)
 {
     return mode != NULL &&
            (strcasecmp(mode, "earliest-offset") == 0 || strcasecmp(mode, "latest-offset") == 0 ||
-            strcasecmp(mode, "timestamp") == 0 || strcasecmp(mode, "specific-offsets") == 0);
+            strcasecmp(mode, "timestamp") == 0);
 }
 
 // A batch job has no checkpoints, so only Kafka's own client commits its offsets.
@@ -122,12 +123,14 @@ static void note_offset_commit(struct scanner *s, struct name name, const char *
     sql_add_options(s, &table, hint);
     const char *start = sql_option_of(s, &table, "scan.startup.mode");
     const char *connector = sql_option_of(s, &table, "connector");
+    struct config_place *place = sql_option_is(s, &table, "scan.startup.mode", "specific-offsets")
+                                     ? &s->result->listed_offsets
+                                     : &s->result->offset_commit;
     // A table from a catalog has an unknown connector, but only Kafka's has this property.
-    if (s->result->offset_commit.line == 0 &&
-        (connector == NULL || strcasecmp(connector, "kafka") == 0) &&
+    if (place->line == 0 && (connector == NULL || strcasecmp(connector, "kafka") == 0) &&
         sql_option_is(s, &table, "properties.enable.auto.commit", "true") &&
         !names_fixed_start(start)) {
-        s->result->offset_commit = (struct config_place){s->path, s->position.line};
+        *place = (struct config_place){s->path, s->position.line};
     }
 }
 
@@ -239,9 +242,10 @@ static void read_query(struct scanner *s, struct sql_token token)
     }
 }
 
-// Only the options that select a sink are followed from statement to statement.
+// Only the options that change a sink are followed from statement to statement.
 static void read_reset(struct scanner *s, struct sql_token operand)
 {
+    sql_note_paimon_option(s, sql_read_reset(s->memory, operand.at), NULL);
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const char *key = scenario_connectors_at(i)->commit_option;
         if (key != NULL && (strchr(";", *operand.at) != NULL ||
@@ -265,8 +269,15 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
     } else if (sql_read_set(s->memory, first, &key, &value)) {
         sql_symbol_of(s, key)->is_disabled |= strcasecmp(value, "false") == 0;
         sql_symbol_of(s, key)->is_enabled = !defines && strcasecmp(value, "true") == 0;
+        sql_note_paimon_option(s, key, defines ? NULL : value);
     } else if (sql_is(first, "RESET")) {
         read_reset(s, sql_token_at(first.end));
+    } else if (sql_is(first, "ADD")) {
+        struct sql_token path = sql_skip(first, "ADD JAR");
+        if (*path.at != '\'') { // Hive's dialect needs no quotes
+            path.end = path.at + strcspn(path.at, ";\n");
+        }
+        config_note_iceberg_jars(sql_text(s->memory, path), &s->result->iceberg_version);
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET")) {
@@ -301,6 +312,8 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     script->sinks = NULL;
     script->transaction_timeout_ns = 0;
     script->deletion = script->creation = script->offset_commit = (struct config_place){0};
+    script->listed_offsets = (struct config_place){0};
+    script->iceberg_version = 0;
     // Definitions come first, so that the order of the overlays hides none.
     read_scripts(&s, script, true);
     read_scripts(&s, script, false);
