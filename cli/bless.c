@@ -252,7 +252,8 @@ const struct cli_command cli_bless = {
         "--longest-pause. Use this form to guard a Flink configuration.\n\n"
         "Otherwise the baseline records single runs exactly, and a scenario that fails its "
         "expectations is rejected with exit code 1.\n\n"
-        "Changes are shown first. Reasons, tolerances and leading comments are kept.\n\n",
+        "Changes are shown first. Reasons, tolerances and leading comments are kept. A baseline "
+        "that belongs to another scenario file of the same 'name' is not replaced.\n\n",
     .options = bless_options,
     .n_options = sizeof(bless_options) / sizeof(bless_options[0]),
     .words_min = 1,

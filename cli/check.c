@@ -31,6 +31,8 @@ static const struct cli_option check_options[] = {
     {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "require statistical baselines and repeat N of their runs"},
+    {"extend", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
+     "compare at least N runs, even if a statistical baseline has fewer"},
     {"strict", NULL, CLI_FLAG, false,
      "fail on any difference, and on a missing baseline or scenario"},
     {"format", "text|json|md", CLI_CHOICE("text|json|md"), false,
@@ -96,6 +98,7 @@ static void fill_case(struct check_command *c, uint32_t index)
     out->gap = item->lacks_baseline              ? RESULTS_CHECK_NO_BASELINE
                : item->report.has_untested_bound ? RESULTS_CHECK_NOT_TESTED
                                                  : RESULTS_CHECK_COMPLETE;
+    out->is_unclear = out->passed && item->report.is_unclear;
     out->skipped = item->report.status == CAMPAIGN_CHECK_SKIPPED;
     out->open = item->report.status == CAMPAIGN_CHECK_OPEN;
     out->code = item->report.code;
@@ -270,6 +273,7 @@ static int prepare(struct check_command *c, const struct cli_program *program)
         .baselines = cli_arguments_value(c->arguments, "baselines"),
         .strict = cli_arguments_value(c->arguments, "strict") != NULL,
         .runs = (uint32_t)cli_arguments_number(c->arguments, "runs", 0),
+        .extended_runs = (uint32_t)cli_arguments_number(c->arguments, "extend", 0),
     };
     uint32_t selected = 0;
 
@@ -441,6 +445,9 @@ const struct cli_command cli_check = {
         "Both fail if a run has wrong output for a new reason, or if the scenario misses its "
         "expectations. The exit code is 1 if a scenario fails. If five or more single-seed "
         "baselines differ, the output starts with a table of the changes by metric.\n\n"
+        "A rise above its tolerance that may be chance is 'unclear', with exit code 0. It fails if "
+        "a "
+        "new known issue causes it. --extend makes more runs, and changes no baseline.\n\n"
         "check also names what it cannot compare: a scenario with no baseline, a changed option "
         "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
         "fail only with --strict.\n\n",

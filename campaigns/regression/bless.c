@@ -12,13 +12,13 @@
 #include "campaigns/regression/bounds.h"
 #include "campaigns/regression/notes.h"
 #include "campaigns/regression/own_run.h"
+#include "campaigns/regression/owner.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/unsimulated.h"
 #include "campaigns/trail/event_words.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/input/input.h"
-#include "util/names.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
 
@@ -137,18 +137,16 @@ static void compare(struct blessing *b)
     b->changed = b->changed || baseline->n_metrics != scenario_metric_count();
 }
 
-// A copy of a scenario keeps its name, and so finds the baseline of the original.
-static void warn_of_other_scenario(struct blessing *b)
+static void tell_owner(struct blessing *b, const char *owner)
 {
-    char *recorded = campaign_notes_scenario(b->item->baseline_path);
-    if (recorded != NULL && util_is_file(recorded) &&
-        !util_is_same_file(recorded, b->item->file->path)) {
-        results_text_add(b->text, "      warning: replaces the baseline of ");
-        results_shown(b->text, recorded);
-        results_text_add(b->text, "\n      If that scenario is still in use, change the 'name' of "
-                                  "one, and restore the baseline.\n");
-    }
-    free(recorded);
+    results_text_add(b->text, "      the baseline ");
+    results_shown(b->text, b->item->baseline_path);
+    results_text_add(b->text, " belongs to ");
+    results_shown(b->text, owner);
+    results_text_char(b->text, '\n');
+    tell_lines(b, "To accept a change, make it in that scenario, and bless that one.\n"
+                  "To guard both, change the 'name' of this one, or use another --baselines DIR.\n"
+                  "To replace that scenario, delete its file first.\n");
 }
 
 static void compare_notes(struct blessing *b)
@@ -160,7 +158,6 @@ static void compare_notes(struct blessing *b)
     }
     if (b->item->has_baseline && campaign_notes_lack_scenario(b->bless->check, b->item)) {
         results_text_add(b->text, "      records the path of the scenario file\n");
-        warn_of_other_scenario(b);
         b->changed = true;
     }
     campaign_unsimulated_text(&b->unsimulated, "      ", b->text);
@@ -446,6 +443,7 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
                                               struct results_text *text)
 {
     struct blessing *b = util_calloc(1, sizeof(*b));
+    char *owner = campaign_other_owner(bless->check, item);
     enum campaign_bless_status status;
 
     b->bless = bless;
@@ -453,7 +451,10 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
     b->text = text;
     campaign_unsimulated_compare(&b->unsimulated, &item->scenario,
                                  item->has_baseline ? &item->baseline : NULL);
-    if (bless->runs > 0 || item->baseline.n_crashes > 0) {
+    if (owner != NULL) {
+        tell_owner(b, owner);
+        status = CAMPAIGN_BLESS_REFUSED;
+    } else if (bless->runs > 0 || item->baseline.n_crashes > 0) {
         status = bless_statistical(b);
     } else {
         status = bless_runs(b);
@@ -462,6 +463,7 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
     for (uint32_t i = 0; i < b->n_trails; i++) {
         results_trail_release(&b->trails[i]);
     }
+    free(owner);
     free(b);
     return status;
 }

@@ -105,6 +105,8 @@ void campaign_check_unload(struct campaign_check_item *item)
 {
     scenario_release(&item->scenario);
     scenario_baseline_release(&item->baseline);
+    free(item->other_owner);
+    item->other_owner = NULL;
     item->loaded = false;
     item->has_baseline = false;
 }

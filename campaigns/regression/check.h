@@ -34,6 +34,7 @@ struct campaign_check_report {
     enum campaign_check_status status;
     uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
     bool has_untested_bound;
+    bool is_unclear;             // as in struct campaign_paired
     struct results_text details; // lines: what is wrong, or worth knowing
     struct results_text json;    // one object
     // Of a statistical baseline: the tables in Markdown, and the bytes of `details` that they
@@ -53,6 +54,7 @@ struct campaign_check_item {
     bool loaded; // `scenario` is valid; else its errors say why it is not
     struct scenario_baseline baseline;
     bool has_baseline;
+    char *other_owner;                  // campaign_other_owner, while the item is checked
     bool lacks_baseline;                // the scenario is valid, and there is no such file
     bool is_statistical;                // its baseline is, and has enough runs
     char key[SCENARIO_BASELINE_DIGEST]; // of the resolved scenario
@@ -74,6 +76,7 @@ struct campaign_check_options {
     const char *today;         // as in struct hazard_context
     bool strict;
     uint32_t runs; // that every scenario repeats from a statistical baseline; 0: all that it has
+    uint32_t extended_runs; // the least to compare with a statistical baseline; see extension.h
 };
 
 struct campaign_check {

@@ -13,15 +13,20 @@
 struct counts {
     uint32_t passed, failed, skipped, open;
     uint32_t no_baseline, no_scenario, not_tested; // and not failed
+    uint32_t unclear;                              // in none of the counts above
+    uint32_t unclear_not_tested;                   // those of them with an untested bound
 };
 
-// The label of a case that was not compared and did not fail; NULL for any other.
+// The label of a case that was not fully judged and did not fail; NULL for any other.
 static const char *gap_of(const struct results_check_case *one)
 {
     static const char *const labels[] = {[RESULTS_CHECK_NO_BASELINE] = "no baseline",
                                          [RESULTS_CHECK_NO_SCENARIO] = "no scenario",
                                          [RESULTS_CHECK_NOT_TESTED] = "not tested"};
 
+    if (one->is_unclear) {
+        return "unclear";
+    }
     return one->passed ? labels[one->gap] : NULL;
 }
 
@@ -30,6 +35,11 @@ static struct counts count_all(const struct results_check_case *cases, uint32_t 
     struct counts n = {0};
 
     for (uint32_t i = 0; i < count; i++) {
+        if (cases[i].is_unclear) {
+            n.unclear++;
+            n.unclear_not_tested += cases[i].gap == RESULTS_CHECK_NOT_TESTED ? 1 : 0;
+            continue;
+        }
         n.skipped += cases[i].skipped ? 1 : 0;
         n.open += cases[i].open ? 1 : 0;
         n.passed += cases[i].passed && cases[i].gap == RESULTS_CHECK_COMPLETE ? 1 : 0;
@@ -81,7 +91,7 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
 {
     struct counts n = count_all(cases, count);
     struct results_page page;
-    bool is_green = n.failed + n.no_baseline + n.no_scenario + n.not_tested == 0;
+    bool is_green = n.failed + n.no_baseline + n.no_scenario + n.not_tested + n.unclear == 0;
     char number[48];
 
     results_page_init(&page, text, style);
@@ -90,6 +100,9 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
     (void)snprintf(number, sizeof(number), "%" PRIu32 " failed", n.failed);
     results_text_add(text, ", ");
     results_page_color(&page, n.failed > 0 ? RESULTS_RED : RESULTS_PLAIN, number);
+    if (n.unclear > 0) {
+        results_text_format(text, ", %" PRIu32 " unclear", n.unclear);
+    }
     if (n.no_baseline > 0) {
         results_text_format(text, ", %" PRIu32 " with no baseline", n.no_baseline);
     }
@@ -129,21 +142,24 @@ static void put_orphans(const struct results_check_case *cases, uint32_t count,
 }
 
 // In schema 1, `passed` includes the scenarios without a baseline or with an untested bound.
+// Unclear scenarios also count as they would if they were clear.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text)
 {
     struct counts n = count_all(cases, count);
     bool first = true;
 
+    n.passed += n.unclear - n.unclear_not_tested;
+    n.not_tested += n.unclear_not_tested;
     results_text_add(text, "{\"schema\":1,\"recoup\":");
     util_json_quote(text, version);
     results_text_format(text,
                         ",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32 ",\"skipped\":%" PRIu32
                         ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32
                         ",\"not_tested\":%" PRIu32 ",\"passed_without_gaps\":%" PRIu32
-                        ",\"scenarios\":[",
+                        ",\"unclear\":%" PRIu32 ",\"scenarios\":[",
                         n.passed + n.no_baseline + n.not_tested, n.failed, n.skipped, n.open,
-                        n.no_baseline, n.not_tested, n.passed);
+                        n.no_baseline, n.not_tested, n.passed, n.unclear);
     for (uint32_t i = 0; i < count; i++) {
         if (cases[i].json[0] != '\0') {
             results_text_add(text, first ? "" : ",");
@@ -175,8 +191,9 @@ static void markdown_case(const struct results_check_case *one, struct results_t
                                          [RESULTS_CHECK_NO_BASELINE] = "No baseline",
                                          [RESULTS_CHECK_NO_SCENARIO] = "No scenario",
                                          [RESULTS_CHECK_NOT_TESTED] = "Not tested"};
+    const char *title = one->is_unclear ? "Unclear" : titles[one->gap];
 
-    results_text_format(text, "\n#### %s: ", one->passed ? titles[one->gap] : "Failed");
+    results_text_format(text, "\n#### %s: ", one->passed ? title : "Failed");
     results_markup_markdown(text, one->path);
     results_text_add(text, "\n\n");
     put_code_block(text, one->details, from);
@@ -335,7 +352,8 @@ void results_check_junit(const struct results_check_case *cases, uint32_t count,
                         "<testsuite name=\"recoup check\" tests=\"%" PRIu32 "\" failures=\"%" PRIu32
                         "\" errors=\"0\" skipped=\"%" PRIu32 "\" time=\"",
                         count, n.failed,
-                        n.skipped + n.open + n.no_baseline + n.no_scenario + n.not_tested);
+                        n.skipped + n.open + n.no_baseline + n.no_scenario + n.not_tested +
+                            n.unclear);
     put_seconds(text, wall_ns);
     results_text_add(text, "\">\n");
     for (uint32_t i = 0; i < count; i++) {
@@ -373,7 +391,8 @@ void results_check_annotations(const struct results_check_case *cases, uint32_t 
                                struct results_text *text)
 {
     for (uint32_t i = 0; i < count; i++) {
-        const char *said = cases[i].passed ? warnings_of(cases[i].details) : cases[i].details;
+        bool is_settled = cases[i].passed && !cases[i].is_unclear;
+        const char *said = is_settled ? warnings_of(cases[i].details) : cases[i].details;
 
         if (said == NULL && gap_of(&cases[i]) != NULL) {
             said = cases[i].gap == RESULTS_CHECK_NO_SCENARIO ? cases[i].details : gap_of(&cases[i]);
@@ -382,6 +401,7 @@ void results_check_annotations(const struct results_check_case *cases, uint32_t 
             results_text_add(text, cases[i].passed ? "::warning file=" : "::error file=");
             put_annotation(text, cases[i].path, true);
             results_text_add(text, ",line=1,title=recoup check::");
+            results_text_add(text, cases[i].is_unclear ? "unclear: " : "");
             put_annotation(text, said, false);
             results_text_char(text, '\n');
         }

@@ -21,6 +21,7 @@ struct results_check_case {
     const char *name;
     bool passed;
     enum results_check_gap gap;
+    bool is_unclear; // it passed, but a rise needs more runs to be judged
     bool skipped;
     bool open;           // it never ran: the check was interrupted
     uint32_t code;       // exit code of this scenario alone
@@ -33,8 +34,8 @@ struct results_check_case {
 };
 
 // "FAIL  PATH", in red, with the details indented below; "ok    PATH" where a pass has something to
-// say, and "no baseline  PATH" or "no scenario  PATH". Nothing else: what passed is counted by the
-// total.
+// say, and "unclear  PATH", "no baseline  PATH" or "no scenario  PATH". Nothing else: what passed
+// is counted by the total.
 void results_check_line(const struct results_check_case *one, const struct results_style *style,
                         struct results_text *text);
 // "3 passed, 1 failed, 1 with no baseline, 2 skipped"; the later parts only if they are not 0.

@@ -7,12 +7,15 @@
 
 #include "campaigns/regression/bounds.h"
 #include "campaigns/regression/check.h"
+#include "campaigns/regression/extension.h"
 #include "campaigns/regression/notes.h"
 #include "campaigns/regression/own_run.h"
+#include "campaigns/regression/owner.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/unsimulated.h"
 #include "campaigns/trail/record.h"
 #include "flink/hazards/print.h"
+#include "models/version.h"
 #include "results/run/bounds.h"
 #include "results/run/run.h"
 #include "scenarios/loader/metrics.h"
@@ -220,6 +223,23 @@ void campaign_check_command(const struct campaign_check_options *options, const 
     results_text_add(text, options->config_words != NULL ? options->config_words : "");
 }
 
+// Appends a command that uses the same baselines as this check.
+static void put_baseline_command(const struct campaign_check *check, const char *command,
+                                 const char *path, struct results_text *text)
+{
+    campaign_check_command(&check->options, command, path, text);
+    if (check->options.baselines != NULL) {
+        results_text_add(text, " --baselines ");
+        results_shell_file(text, check->options.baselines);
+    }
+}
+
+// Returns the file for which bless can update the item's baseline.
+static const char *blessed_path(const struct campaign_check_item *item)
+{
+    return item->other_owner != NULL ? item->other_owner : item->file->path;
+}
+
 // Appends a line with the command that accepts the item, with `runs` runs unless that is 0.
 static void tell_bless(const struct campaign_check *check, struct campaign_check_item *item,
                        const char *label, uint32_t runs)
@@ -227,11 +247,12 @@ static void tell_bless(const struct campaign_check *check, struct campaign_check
     struct results_text *details = &item->report.details;
 
     results_text_add(details, label);
-    campaign_check_command(&check->options, "bless", item->file->path, details);
-    if (check->options.baselines != NULL) {
-        results_text_add(details, " --baselines ");
-        results_shell_file(details, check->options.baselines);
+    if (item->other_owner != NULL && runs == 0) {
+        results_text_add(details, "make the change in ");
+        results_shown(details, item->other_owner);
+        results_text_add(details, ", then run ");
     }
+    put_baseline_command(check, "bless", blessed_path(item), details);
     if (runs > 0) {
         results_text_format(details, " --runs %" PRIu32, runs);
     }
@@ -384,6 +405,7 @@ static void begin_report(const struct campaign_check *check, struct campaign_che
                          struct results_json *json)
 {
     campaign_check_load(check, item);
+    item->other_owner = campaign_other_owner(check, item);
     results_json_begin(json, &item->report.json);
     results_json_put_string(json, "path", item->file->path);
     results_json_put_string(json, "name", item->scenario.name);
@@ -440,8 +462,12 @@ static void end_report(const struct campaign_check *check, struct campaign_check
 
     if (item->loaded && item->has_baseline) {
         report->code = worse(report->code, check_unsimulated(check, item, json));
-        if (check->options.strict && check->options.baselines != NULL &&
-            campaign_notes_lack_scenario(check, item)) {
+        if (item->other_owner != NULL) {
+            results_text_add(&report->details, "warning: the baseline belongs to ");
+            results_shown(&report->details, item->other_owner);
+            results_text_add(&report->details, ", which has the same 'name'\n");
+        } else if (check->options.strict && check->options.baselines != NULL &&
+                   campaign_notes_lack_scenario(check, item)) {
             tell_bless(check, item,
                        "warning: --strict may miss the deletion of this file until the baseline "
                        "records its path: ",
@@ -463,6 +489,9 @@ static void end_report(const struct campaign_check *check, struct campaign_check
                             report->status == CAMPAIGN_CHECK_PASSED ? "passed" : "failed");
     results_json_put_bool(json, "no_baseline", item->lacks_baseline);
     results_json_put_bool(json, "not_tested", report->has_untested_bound);
+    results_json_put_bool(json, "unclear",
+                          report->is_unclear && report->code == CAMPAIGN_CODE_DONE);
+    results_json_put_string(json, "baseline_owner", item->other_owner);
     results_json_put_u64(json, "code", report->code);
     results_json_put_string(json, "details", results_text_string(&report->details));
     results_json_end_object(json);
@@ -530,6 +559,42 @@ static bool tell_missing_types(const struct campaign_check_item *item, struct re
     return false;
 }
 
+// With --order-only, bless cannot replace the recorded runs if the change is still in place.
+static void tell_larger_baseline(const struct campaign_check *check,
+                                 struct campaign_check_item *item, uint32_t runs)
+{
+    struct results_text *details = &item->report.details;
+
+    if (item->baseline.model != MODEL_VERSION) {
+        results_text_format(details,
+                            "more runs need a baseline of this version of Recoup: bless the "
+                            "scenario without your change, with --runs %" PRIu32 "\n",
+                            runs);
+        return;
+    }
+    results_text_add(details, "more runs need a larger baseline; record it without the change, "
+                              "and check again:\n  ");
+    put_baseline_command(check, "bless", blessed_path(item), details);
+    results_text_format(details, " --runs %" PRIu32 " --order-only --why 'More runs.'\n", runs);
+}
+
+static void tell_more_runs(const struct campaign_check *check, struct campaign_check_item *item,
+                           const struct campaign_paired *paired)
+{
+    struct results_text *details = &item->report.details;
+    uint32_t runs = campaign_extension_advised_runs(&item->baseline, paired->n_pairs);
+
+    if (runs == paired->n_pairs) {
+        results_text_add(details, "check cannot make more runs; undo the change, or bless it\n");
+    } else if (campaign_extension_is_possible(item, paired->sample, runs)) {
+        results_text_add(details, "more runs: ");
+        put_baseline_command(check, "check", item->file->path, details);
+        results_text_format(details, " --extend %" PRIu32 "\n", runs);
+    } else {
+        tell_larger_baseline(check, item, runs);
+    }
+}
+
 static uint32_t judge_sample(const struct campaign_check *check, struct campaign_check_item *item,
                              const struct campaign_paired *paired, struct campaign_bounds *bounds)
 {
@@ -557,7 +622,12 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
         campaign_sample_repeat(paired->sample, paired->main_type, paired->worst_run, details);
     }
     fails = fails || breaks_expect;
-    if (tell_missing_types(item, details) || fails || paired->n_changed > 0) {
+    item->report.is_unclear = paired->is_unclear;
+    if (paired->is_unclear) {
+        tell_more_runs(check, item, paired);
+    }
+    if (tell_missing_types(item, details) || fails ||
+        (paired->n_changed > 0 && !paired->is_unclear)) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
     }
     campaign_paired_warnings(paired, details);
@@ -573,6 +643,7 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
                              struct campaign_sample_request *request, struct results_json *json)
 {
     struct campaign_sample sample;
+    struct campaign_extension extension = {0};
     struct campaign_paired paired;
     struct campaign_bounds bounds;
     uint32_t code;
@@ -584,12 +655,23 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
                          "the scenario or its baseline changed during the check; run it again\n");
         return CAMPAIGN_CODE_OUTSIDE;
     }
-    request->repeated = item->baseline.crashes[SCENARIO_FAILURE_KILLED];
+    if (check->options.extended_runs > request->runs) {
+        request->runs = check->options.extended_runs;
+    }
+    if (request->runs <= item->baseline.n_crashes) {
+        request->repeated = item->baseline.crashes[SCENARIO_FAILURE_KILLED];
+    }
     request->n_types = item->baseline.n_failure_types;
     request->pause_ns = item->baseline.pause_ns;
     code = campaign_sample_run(&sample, item, request, &item->report.details);
     if (code == CAMPAIGN_CODE_DONE) {
-        campaign_paired_compare(&paired, &item->baseline, &sample);
+        code = campaign_extension_make(&extension, item, &sample, &item->report.details);
+        if (code == CAMPAIGN_CODE_FAILED) {
+            tell_larger_baseline(check, item, request->runs);
+        }
+    }
+    if (code == CAMPAIGN_CODE_DONE) {
+        campaign_paired_compare(&paired, &extension.baseline, &sample);
         campaign_bounds_judge(&bounds, &sample, check->options.strict, json);
         code = judge_sample(check, item, &paired, &bounds);
         item->report.has_untested_bound |= bounds.has_untested;
@@ -597,6 +679,7 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
         results_json_key(json, "comparison");
         campaign_paired_json(&paired, json);
     }
+    campaign_extension_release(&extension);
     campaign_sample_release(&sample);
     return code;
 }

@@ -78,6 +78,11 @@ bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct
         if (paired->types[i].new_issues.runs[root] > 0) {
             return true;
         }
+        for (uint32_t k = 0; root != MODEL_ROOT_UNKNOWN && k < SCENARIO_MEASURE_COUNT; k++) {
+            if (paired->types[i].costly_issues[k] == root) {
+                return true;
+            }
+        }
     }
     return false;
 }
@@ -127,12 +132,6 @@ bool campaign_paired_is_new_cause(const struct campaign_paired *paired, enum mod
 {
     return !paired->had_wrong_output[cause] &&
            !campaign_sample_accepts_wrong(paired->sample, cause);
-}
-
-static int64_t value_of(const struct results_observation *run, enum scenario_measure measure)
-{
-    return measure == SCENARIO_MEASURE_OUTCOME ? (int64_t)run->outcome
-                                               : run->costs[campaign_sample_cost(measure)];
 }
 
 static void compare_type(const struct campaign_paired *paired, struct campaign_paired_type *type)
@@ -275,16 +274,26 @@ static enum campaign_rating rate_shifts(const struct shift_context *context,
         type->outcome = find_largest_rise(context, type);
         return CAMPAIGN_RATING_WORSE;
     }
+    bool has_small_rise = false;
+
     for (size_t i = 0; i < sizeof(quoted) / sizeof(quoted[0]); i++) {
         const struct results_shift *shift = shift_of(context->comparison, quoted[i]);
 
-        type->outcome = quoted[i];
         if (preference == RESULTS_NO_CLEAR_DIFFERENCE && exceeds_tolerance(context, shift)) {
-            return CAMPAIGN_RATING_UNCERTAIN;
+            if (campaign_rise_is_suspect(shift)) {
+                type->outcome = quoted[i];
+                return CAMPAIGN_RATING_UNCERTAIN;
+            }
+            type->outcome = has_small_rise ? type->outcome : quoted[i];
+            has_small_rise = true;
         }
         if (preference == RESULTS_CLEARLY_BETTER && preference == test_shift(shift, context)) {
+            type->outcome = quoted[i];
             return CAMPAIGN_RATING_BETTER;
         }
+    }
+    if (has_small_rise) {
+        return CAMPAIGN_RATING_UNCERTAIN;
     }
     type->outcome = MODEL_OUTCOME_FAILED;
     return CAMPAIGN_RATING_TOLERATED;
@@ -465,6 +474,39 @@ static enum campaign_rating rate_cost(const struct campaign_paired *paired,
                                                                         : CAMPAIGN_RATING_UNCERTAIN;
 }
 
+static double increase_of(const struct campaign_paired_type *type, uint32_t run,
+                          enum scenario_measure measure)
+{
+    return (double)campaign_sample_value(&type->after[run], measure) -
+           (double)type->before[run].values[measure];
+}
+
+// A cost above its tolerance needs no significance if most of its rise is in the runs that a new
+// known issue hits.
+static void rate_costly_issues(const struct campaign_paired *paired,
+                               struct campaign_paired_type *type, enum scenario_measure measure)
+{
+    double largest = campaign_paired_cost(type, measure)->mean * paired->n_pairs / 2;
+
+    if (type->ratings[measure] < CAMPAIGN_RATING_UNCERTAIN) {
+        return;
+    }
+    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
+        double rise = 0;
+
+        for (uint32_t i = 0; i < paired->n_pairs; i++) {
+            if (campaign_sample_is_hit(paired->sample, type->type, i, root)) {
+                rise += increase_of(type, i, measure);
+            }
+        }
+        if (rise > largest && is_due_to_change(paired, hazard_of_root(root))) {
+            largest = rise;
+            type->costly_issues[measure] = root;
+            type->ratings[measure] = CAMPAIGN_RATING_WORSE;
+        }
+    }
+}
+
 // The switch is not the only way: without high availability, for example, nothing is recovered.
 static bool disables_recovery(const struct campaign_paired *paired)
 {
@@ -475,7 +517,7 @@ static bool disables_recovery(const struct campaign_paired *paired)
                campaign_paired_cost(crash, SCENARIO_MEASURE_REQUESTS)->baseline_mean > 0;
     }
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
-        if (value_of(&crash->after[i], SCENARIO_MEASURE_RECOVERED) > 0) {
+        if (campaign_sample_value(&crash->after[i], SCENARIO_MEASURE_RECOVERED) > 0) {
             return false;
         }
     }
@@ -495,6 +537,7 @@ static void rate(struct campaign_paired *paired)
                 rate_new_issues(paired, type);
             } else if (is_judged(paired, type->type, k)) {
                 type->ratings[k] = rate_cost(paired, type, k);
+                rate_costly_issues(paired, type, k);
             }
         }
     }
@@ -502,14 +545,21 @@ static void rate(struct campaign_paired *paired)
 
 // --- the verdict ---------------------------------------------------------------------------------
 
-// Returns the size of the change in outcomes that is quoted for a better or worse failure type.
+// Returns the size of the change in outcomes that is quoted for a failure type.
 static int64_t count_quoted(const struct campaign_paired_type *type)
 {
     const struct results_shift *shift = campaign_paired_shift(type, type->outcome);
 
     return type->ratings[SCENARIO_MEASURE_OUTCOME] == CAMPAIGN_RATING_WORSE
                ? campaign_paired_rise(type, type->outcome)
-               : (int64_t)shift->before - shift->after;
+               : llabs((int64_t)shift->before - shift->after);
+}
+
+static bool is_quotable(const struct campaign_paired_type *type, enum scenario_measure measure)
+{
+    return measure != SCENARIO_MEASURE_OUTCOME ||
+           type->ratings[measure] != CAMPAIGN_RATING_UNCERTAIN ||
+           campaign_rise_is_suspect(campaign_paired_shift(type, type->outcome));
 }
 
 // Selects the most serious measure with this rating, and the failure type with the largest change
@@ -527,7 +577,7 @@ static bool select_main(struct campaign_paired *paired, enum campaign_rating rat
             bool goes_first = found == NULL || (order[k] == SCENARIO_MEASURE_OUTCOME &&
                                                 count_quoted(type) > count_quoted(found));
 
-            if (type->ratings[order[k]] == rating && goes_first) {
+            if (type->ratings[order[k]] == rating && is_quotable(type, order[k]) && goes_first) {
                 found = type;
                 paired->main_type = type->type;
                 paired->main_measure = order[k];
@@ -544,8 +594,7 @@ static uint32_t find_worst_run(const struct campaign_paired *paired)
     double worst_increase = -HUGE_VAL;
 
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
-        double increase = (double)value_of(&type->after[i], paired->main_measure) -
-                          (double)type->before[i].values[paired->main_measure];
+        double increase = increase_of(type, i, paired->main_measure);
         bool is_quoted = paired->main_measure != SCENARIO_MEASURE_OUTCOME ||
                          (type->after[i].outcome == type->outcome &&
                           (type->deciding_issue == MODEL_ROOT_UNKNOWN ||
@@ -576,6 +625,8 @@ static void judge(struct campaign_paired *paired)
     } else {
         paired->verdict = CAMPAIGN_VERDICT_NO_REGRESSION;
     }
+    paired->is_unclear = paired->verdict != CAMPAIGN_VERDICT_REGRESSION &&
+                         select_main(paired, CAMPAIGN_RATING_UNCERTAIN);
 }
 
 static void count_causes(const struct campaign_paired *paired, struct campaign_paired_type *type)

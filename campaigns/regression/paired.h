@@ -51,6 +51,8 @@ struct campaign_paired_type {
     struct results_causes new_issues;
     // The most frequent of these causes if only they make the outcomes WORSE; otherwise unknown.
     enum model_root_cause deciding_issue;
+    // For each cost, the known issue of a change that raises it beyond its tolerance, or unknown.
+    enum model_root_cause costly_issues[SCENARIO_MEASURE_COUNT];
 };
 
 struct campaign_paired {
@@ -66,7 +68,8 @@ struct campaign_paired {
     enum scenario_failure_type io_type; // on which I/O is judged
     bool disables_recovery;
     enum campaign_verdict verdict;
-    // What the verdict quotes: the largest regression, or else the largest improvement.
+    bool is_unclear; // there is no regression, but a rise needs more runs to be judged
+    // What the verdict quotes: the largest regression, unclear rise or improvement, in this order.
     enum scenario_failure_type main_type;
     enum scenario_measure main_measure;
     uint32_t worst_run; // in which that measure rose most
@@ -95,7 +98,7 @@ int64_t campaign_paired_rise(const struct campaign_paired_type *type, enum model
 enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type);
 // Whether a change since the baseline has brought in a known issue.
 bool campaign_paired_brings_in(const struct campaign_paired *paired, const struct hazard *hazard);
-// Whether such an issue fails the check, because it ends runs badly.
+// Whether such an issue fails the check, because it ends runs badly or raises a cost.
 bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct hazard *hazard);
 
 // Returns the name of a rating in JSON.
@@ -110,7 +113,7 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
 // Appends the results before and after, for a terminal or as Markdown; nothing if no run changed.
 void campaign_paired_tables(const struct campaign_paired *paired, bool is_markdown,
                             struct results_text *text);
-// Appends warnings for other new known issues, an unconfirmed regression, and cut-off runs.
+// Appends warnings for other new known issues, a few more bad outcomes, and cut-off runs.
 void campaign_paired_warnings(const struct campaign_paired *paired, struct results_text *text);
 // Writes the comparison as one object.
 void campaign_paired_json(const struct campaign_paired *paired, struct results_json *json);

@@ -108,12 +108,21 @@ static void put_movement(const struct campaign_paired_type *type, enum scenario_
                                 campaign_paired_round(change->baseline_mean + change->mean)));
     }
     put_failure(type, text);
+    if (type->costly_issues[measure] != MODEL_ROOT_UNKNOWN) {
+        results_text_format(text, " (%s)", model_root_cause_name(type->costly_issues[measure]));
+    }
 }
 
 static void put_verdict(const struct campaign_paired *paired, struct results_text *text)
 {
     const struct campaign_paired_type *quoted = &paired->types[paired->main_type];
 
+    if (paired->is_unclear) {
+        results_text_add(text, "too few runs to tell: ");
+        put_movement(quoted, paired->main_measure, text);
+        results_text_char(text, '\n');
+        return;
+    }
     switch (paired->verdict) {
     case CAMPAIGN_VERDICT_UNCHANGED:
         results_text_format(text, "all %" PRIu32 " runs have the same results as before",
@@ -279,22 +288,17 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
     put_new_issues(paired, text);
 }
 
-// Among many comparisons some means exceed their tolerance by chance, so with all failure types a
-// cost is mentioned only if its 95% interval excludes zero.
-static void warn_of_uncertain(const struct campaign_paired *paired, struct results_text *text)
+static void warn_of_small_rise(const struct campaign_paired *paired, struct results_text *text)
 {
-    for (enum scenario_measure k = SCENARIO_MEASURE_OUTCOME; k < SCENARIO_MEASURE_COUNT; k++) {
-        for (uint32_t i = 0; i < paired->n_types; i++) {
-            const struct campaign_paired_type *type = &paired->types[i];
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        const struct campaign_paired_type *type = &paired->types[i];
 
-            if (type->ratings[k] == CAMPAIGN_RATING_UNCERTAIN &&
-                (paired->n_types == 1 || k == SCENARIO_MEASURE_OUTCOME ||
-                 campaign_paired_cost(type, k)->interval.low > 0)) {
-                results_text_add(text, "warning: ");
-                put_movement(type, k, text);
-                results_text_add(text, "; more runs are needed to confirm a regression\n");
-                return;
-            }
+        if (type->ratings[SCENARIO_MEASURE_OUTCOME] == CAMPAIGN_RATING_UNCERTAIN &&
+            !campaign_rise_is_suspect(campaign_paired_shift(type, type->outcome))) {
+            results_text_add(text, "warning: ");
+            put_movement(type, SCENARIO_MEASURE_OUTCOME, text);
+            results_text_add(text, "; so small a rise can be chance\n");
+            return;
         }
     }
 }
@@ -311,7 +315,7 @@ void campaign_paired_warnings(const struct campaign_paired *paired, struct resul
         }
     }
     if (paired->verdict != CAMPAIGN_VERDICT_REGRESSION) {
-        warn_of_uncertain(paired, text);
+        warn_of_small_rise(paired, text);
     }
     campaign_sample_warn_of_cut_off(paired->sample, text);
 }

@@ -25,6 +25,26 @@ enum results_cost campaign_sample_cost(enum scenario_measure measure)
     return costs[measure];
 }
 
+int64_t campaign_sample_value(const struct results_observation *run, enum scenario_measure measure)
+{
+    return measure == SCENARIO_MEASURE_OUTCOME ? (int64_t)run->outcome
+                                               : run->costs[campaign_sample_cost(measure)];
+}
+
+bool campaign_sample_is_hit(const struct campaign_sample *sample, enum scenario_failure_type type,
+                            uint32_t run, enum model_root_cause root)
+{
+    const struct campaign_many *many = &sample->many;
+    const struct results_record *record = &many->runs[(uint64_t)type * many->n_seeds + run].record;
+
+    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
+        if (record->findings[i].root == root) {
+            return true;
+        }
+    }
+    return record->facts.diagnosis.root == root;
+}
+
 uint32_t campaign_sample_count_types(const struct scenario *scenario, int64_t pause_ns)
 {
     _Static_assert(SCENARIO_FAILURE_SCENARIO + 1 == SCENARIO_FAILURE_COUNT, "it is the last type");
@@ -67,6 +87,10 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
     if (adds_own) {
         trials[request->n_types] =
             (struct campaign_trial){.failure.type = SCENARIO_FAILURE_SCENARIO};
+    }
+    for (uint32_t i = 0; i < experiment.n_trials; i++) {
+        trials[i].sets = request->sets;
+        trials[i].n_sets = request->n_sets;
     }
     int status = scenario_or_exit(campaign_experiment_load(&sample->many, &experiment, &invalid));
     if (status == SCENARIO_INVALID) {

@@ -22,6 +22,8 @@ struct campaign_sample_request {
     uint32_t n_types; // the first ones; an older baseline has fewer than SCENARIO_FAILURE_COUNT
     int64_t pause_ns;
     const struct scenario_baseline_crash *repeated; // NULL: derive the seeds from the scenario's
+    const char *const *sets; // "PATH=VALUE", after the overrides of the options
+    uint32_t n_sets;
     uint32_t workers;
     const struct campaign_many_events *events;
 };
@@ -55,6 +57,11 @@ void campaign_sample_release(struct campaign_sample *sample);
 
 // Returns the cost that a measure other than the outcome records.
 enum results_cost campaign_sample_cost(enum scenario_measure measure);
+// Returns a measure of a run, as a baseline records it.
+int64_t campaign_sample_value(const struct results_observation *run, enum scenario_measure measure);
+// Whether a known issue occurred in a run, even if the job then finished.
+bool campaign_sample_is_hit(const struct campaign_sample *sample, enum scenario_failure_type type,
+                            uint32_t run, enum model_root_cause root);
 // Appends a summary of each failure type.
 void campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text);
 // Appends a warning if a limit of the simulation cut runs off.

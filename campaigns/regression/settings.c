@@ -137,6 +137,7 @@ void campaign_settings_release(struct campaign_settings *settings)
 // --- differences ---------------------------------------------------------------------------------
 
 struct change {
+    const char *path;
     const char *key;                      // a Flink option has no prefix
     const char *before;                   // NULL: it was added
     const char *after;                    // NULL: it was removed
@@ -155,7 +156,7 @@ static bool is_removed(const struct campaign_settings *settings,
     if (find_setting(settings, old->path) != NULL) {
         return false;
     }
-    *change = (struct change){.key = key_of(old->path), .before = old->value};
+    *change = (struct change){.path = old->path, .key = key_of(old->path), .before = old->value};
     for (uint32_t i = 0; i < settings->scenario->n_values; i++) {
         if (strcmp(settings->scenario->values[i].path, old->path) == 0) {
             put_value(change->fallback, settings->scenario->values[i].value);
@@ -167,7 +168,8 @@ static bool is_removed(const struct campaign_settings *settings,
 static bool is_added_or_changed(const struct scenario_baseline *baseline,
                                 const struct campaign_setting *setting, struct change *change)
 {
-    *change = (struct change){.key = key_of(setting->path), .after = setting->value};
+    *change = (struct change){
+        .path = setting->path, .key = key_of(setting->path), .after = setting->value};
     for (uint32_t i = 0; i < baseline->n_settings; i++) {
         if (strcmp(baseline->settings[i].path, setting->path) == 0) {
             change->before = baseline->settings[i].value;
@@ -266,11 +268,50 @@ void campaign_settings_json(const struct campaign_settings *settings,
     results_json_end_array(json);
 }
 
+// Returns the recorded value, or the default of an added Flink option; NULL if neither is known.
+static const char *old_value(const struct change *change)
+{
+    const struct config *defaults = hazard_context_of_config(NULL).config;
+
+    if (change->before != NULL) {
+        return util_starts_with(change->before, DIGEST_PREFIX) ? NULL : change->before;
+    }
+    return scenario_flink_keys_find(change->key) != NULL
+               ? scenario_flink_value(defaults, CONFIG_ALL, change->key).text
+               : NULL;
+}
+
+bool campaign_settings_undo(const struct campaign_settings *settings,
+                            const struct scenario_baseline *baseline, struct campaign_undo *undo)
+{
+    struct change change;
+
+    *undo = (struct campaign_undo){
+        .sets = util_calloc((size_t)baseline->n_settings + settings->count, sizeof(*undo->sets))};
+    for (uint32_t cursor = 0; next_change(settings, baseline, &cursor, &change);) {
+        const char *before = old_value(&change);
+
+        if (before == NULL) {
+            return false;
+        }
+        undo->sets[undo->count++] = util_format("%s=%s", change.path, before);
+    }
+    return true;
+}
+
+void campaign_undo_release(struct campaign_undo *undo)
+{
+    for (uint32_t i = 0; i < undo->count; i++) {
+        free(undo->sets[i]);
+    }
+    free(undo->sets);
+    *undo = (struct campaign_undo){0};
+}
+
 bool campaign_settings_had_issue(const struct campaign_settings *settings,
                                  const struct scenario_baseline *baseline,
                                  const struct hazard *hazard)
 {
-    const struct config *defaults = hazard_context_of_config(NULL).config;
     struct hazard_context context = hazard_context_of_scenario(settings->scenario);
     struct hazard_report undone = {0};
     struct change change;
@@ -281,11 +322,9 @@ bool campaign_settings_had_issue(const struct campaign_settings *settings,
         if (scenario_flink_keys_find(change.key) == NULL) {
             continue;
         }
-        const char *before = change.before != NULL
-                                 ? change.before
-                                 : scenario_flink_value(defaults, CONFIG_ALL, change.key).text;
+        const char *before = old_value(&change);
 
-        if (before != NULL && !util_starts_with(before, DIGEST_PREFIX)) {
+        if (before != NULL) {
             hazard_fix_set(&context, &finding.fix, hazard_processes_of(change.key), change.key,
                            before);
             hazard_report_add(&undone, &finding);

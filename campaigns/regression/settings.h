@@ -41,4 +41,16 @@ bool campaign_settings_had_issue(const struct campaign_settings *settings,
                                  const struct scenario_baseline *baseline,
                                  const struct hazard *hazard);
 
+struct campaign_undo {
+    char **sets; // "PATH=VALUE"
+    uint32_t count;
+};
+
+// Lists the overrides that restore the baseline's settings. Returns false if an old value is not
+// known, as for a changed job. The list must be released in both cases.
+bool campaign_settings_undo(const struct campaign_settings *settings,
+                            const struct scenario_baseline *baseline, struct campaign_undo *undo);
+// Frees the list.
+void campaign_undo_release(struct campaign_undo *undo);
+
 #endif

@@ -12,6 +12,10 @@
 // if none went away.
 #define MCNEMAR_LIMIT 6
 
+// A rise is suspect if it is significant without a correction, or affects one run in so many.
+#define SUSPECT_LEVEL 0.05
+#define SUSPECT_ONE_IN 20u
+
 // A test with d discordant pairs has a p-value of at least 2^-d.
 static bool can_reach(const struct results_shift *shift, double level)
 {
@@ -66,6 +70,15 @@ bool campaign_levels_confirm_rise(const struct campaign_levels *levels,
         return excess * excess >= (int64_t)MCNEMAR_LIMIT * discordant;
     }
     return gsl_cdf_binomial_P(shift->removed, 0.5, discordant) <= levels->outcomes;
+}
+
+bool campaign_rise_is_suspect(const struct results_shift *shift)
+{
+    const struct campaign_levels uncorrected = {.outcomes = SUSPECT_LEVEL};
+
+    return shift->added > shift->removed &&
+           ((shift->added - shift->removed) * SUSPECT_ONE_IN >= shift->n_after ||
+            campaign_levels_confirm_rise(&uncorrected, shift));
 }
 
 double campaign_levels_lower_limit(const struct campaign_levels *levels,

@@ -23,5 +23,8 @@ bool campaign_levels_confirm_rise(const struct campaign_levels *levels,
 // Returns the lower confidence limit of a change in a cost; NAN with fewer than two pairs.
 double campaign_levels_lower_limit(const struct campaign_levels *levels,
                                    const struct results_difference *cost);
+// Whether an unconfirmed rise in bad outcomes is more than the few runs that any change in timing
+// moves into the window of a known issue.
+bool campaign_rise_is_suspect(const struct results_shift *shift);
 
 #endif

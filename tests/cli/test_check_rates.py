@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures how often a statistical `check` fails harmless changes, and finds harmful ones.
+"""Measures how often a statistical `check` fails or doubts harmless changes, and finds harmful ones.
 
     test_check_rates.py RECOUP
 
@@ -92,6 +92,7 @@ class Rates(Workspace):
             self.put(*harmless_change(generator, job))
             checked = self.check()
             counts['harmless'] += checked['comparison']['changed_runs'] > 0
+            counts['unclear'] += checked['unclear']
             if checked['status'] == 'failed':
                 counts['false alarms'] += 1
                 print(checked['details'])
@@ -116,6 +117,7 @@ class Rates(Workspace):
         self.assertGreaterEqual(total['harmless'], 200 if FULL else 6)
         self.assertGreaterEqual(total['harmful'], 40 if FULL else 2)
         self.assertLessEqual(total['false alarms'], 0.02 * total['harmless'])
+        self.assertLess(total['unclear'], 0.05 * total['harmless'])
         self.assertGreaterEqual(total['found'], 0.95 * total['harmful'])
 
 

@@ -107,7 +107,7 @@ class Expectations(unittest.TestCase):
         self.job.write_text(WRONG)
         self.bless('--runs', '4')
         self.edit_baseline(r'(\d), wrong-output,', r'\1, finished,', count=1)
-        self.assertIn('no clear regression', self.recoup('check'))
+        self.assertIn('0 failed, 1 unclear', self.recoup('check'))
         self.edit_baseline(r'causes: \[INPUT-TWICE\]', 'causes: [SINK-TWICE]')
         for strict in (), ('--strict',):
             self.assertIn('regression: 1 of 4 runs ' + TURNED,

@@ -140,13 +140,6 @@ class NoScenario(Case):
                                    baseline.read_text()))
         self.assertEqual(self.recoup('check', 'ci', '--strict'), '2 passed, 0 failed\n')
 
-    def test_bless_names_the_scenario_whose_baseline_it_replaces(self):
-        self.bless('ci/job.yaml')
-        copy = self.write('ci/draft/copy.yaml', self.job.read_text())
-        self.assertRegex(self.bless(copy), r'warning: replaces the baseline of \S*job\.yaml\n')
-        copy.unlink()  # now it has only moved
-        self.assertNotIn('replaces', self.bless('ci/job.yaml'))
-
     def test_baselines_above_below_and_apart(self):
         (self.folder / 'results/baselines').mkdir(parents=True)
         (self.folder / 'ci/team/baselines').mkdir(parents=True)

@@ -1,0 +1,122 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`check` calls a rise unclear if it has too few runs, and its command for more runs works.
+
+    test_unclear.py RECOUP
+"""
+import os
+import re
+import shlex
+import subprocess
+
+from workspace import ADVISED, RECOUP, Workspace, main
+
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+LONG = ADVISED | {PAUSE: '10 min'}
+JOB = """version: 1
+name: job
+profile: flink-1.20
+config-file: flink.yaml
+cluster: {workers: 2, slots: 2}
+job:
+  stages:
+    - {name: scan, parallelism: 8, duration: {lognormal: {median: 45 s, sigma: 0.3}},
+       source: {connector: filesystem, splits: 48}}
+    - {name: group, parallelism: 20, duration: 2 min, inputs: [{from: scan}]}
+"""
+
+
+class Unclear(Workspace):
+    def bless(self, *words, runs=10, options=ADVISED):
+        self.write('job.yaml', JOB)
+        self.configure(options)
+        self.recoup('bless', 'job.yaml', '--runs', runs, '--why', 'A test.', *words)
+        self.configure(LONG)
+
+    def more_runs(self, *words):
+        screen = self.output('check', 'job.yaml', *words)
+        return shlex.split(re.search(r'more runs[^:]*:\s+(.*)', screen)[1])[1:]
+
+    def test_every_output_says_so(self):
+        self.bless()
+        screen = self.recoup('check', 'job.yaml', '--junit', 'j.xml', '--summary', 's.md')
+        self.assertRegex(screen, '^unclear job.yaml .* 0 passed, 0 failed, 1 unclear$')
+        self.assertNotIn('bless', screen)
+        self.assertIn('<skipped message="unclear"/>', (self.folder / 'j.xml').read_text())
+        self.assertIn('#### Unclear: job', (self.folder / 's.md').read_text())
+        self.assertIn('# SKIP unclear', self.recoup('check', 'job.yaml', '--tap'))
+        done = subprocess.run([RECOUP, 'check', 'job.yaml'], cwd=self.folder, text=True, check=True,
+                              capture_output=True, env={**os.environ, 'GITHUB_ACTIONS': 'true'})
+        self.assertRegex(done.stderr, '::warning .*::unclear: .*--extend 200')
+
+    def test_json_values_and_exit_codes_stay(self):
+        self.bless()
+        answer = self.json('check', 'job.yaml')
+        one, = answer['scenarios']
+        self.assertEqual([answer[key] for key in ('passed', 'passed_without_gaps', 'unclear')],
+                         [1, 1, 1])
+        self.assertEqual((one['status'], one['comparison']['verdict'], one['unclear']),
+                         ('passed', 'no-regression', True))
+        self.assertEqual(self.json('check', 'job.yaml', '--strict', codes=(1,))['unclear'], 0)
+
+    def test_more_runs_equal_a_larger_baseline_and_write_nothing(self):
+        folder = ('--baselines', 'my baselines')
+        baseline = self.folder / 'my baselines/job.yaml'
+        for old in ADVISED, ADVISED | {PAUSE: '4 min', 'heartbeat.interval': '9 s'}:
+            self.bless(*folder, options=old)
+            recorded = baseline.read_text()
+            extended, = self.json(*self.more_runs(*folder), codes=(1,))['scenarios']
+            self.assertEqual(baseline.read_text(), recorded)
+            self.bless(*folder, options=old, runs=200)
+            direct, = self.json('check', 'job.yaml', *folder, codes=(1,))['scenarios']
+            self.assertEqual(extended['comparison'], direct['comparison'])
+
+    def test_unused_runs_come_first(self):
+        self.bless(runs=30)
+        self.assertEqual(self.more_runs('--runs', 10)[-2:], ['--extend', '30'])
+
+    def test_a_changed_job_cannot_replace_its_baseline(self):
+        self.bless()
+        self.write('job.yaml', JOB.replace('2 min', '121 s'))
+        command = self.more_runs()
+        self.assertIn('REFUSED', self.recoup(*command, codes=(1,)))
+        self.assertIn('cannot reproduce',
+                      self.recoup('check', 'job.yaml', '--extend', 20, codes=(1,)))
+        self.write('job.yaml', JOB)
+        self.configure(ADVISED)
+        self.assertIn('1 accepted', self.recoup(*command))
+
+    def test_settings_that_give_other_runs_are_not_used(self):
+        self.bless(options=ADVISED | {PAUSE: '4 min'})
+        baseline = self.folder / 'baselines/job.yaml'
+        baseline.write_text(baseline.read_text().replace("'4 min'", "'1 min'"))
+        self.assertEqual(self.more_runs()[0], 'bless')
+
+    def test_bad_outcomes_are_unclear_unless_they_are_few(self):
+        hanging = ADVISED | {'job-event.store.write-buffer.flush-interval': '60 s'}
+        self.bless(runs=200, options=hanging)
+        self.configure(hanging)
+        baseline = self.folder / 'baselines/job.yaml'
+        recorded = baseline.read_text().replace('failed-runs: 10%', 'failed-runs: 0%')
+        for n_new, expected in (2, '^ok .*can be chance'), (5, '^unclear .*hung runs rose'):
+            baseline.write_text(recorded.replace(', hung,', ', finished,', n_new))
+            self.assertRegex(self.recoup('check', 'job.yaml'), expected)
+
+    def test_a_new_known_issue_that_raises_a_cost_fails(self):
+        self.bless(runs=40)
+        unfixed = ADVISED | {'cluster.registration.initial-timeout': None}
+        self.configure(unfixed)
+        comparison = self.json('check', 'job.yaml', codes=(1,))['scenarios'][0]['comparison']
+        self.assertEqual(comparison['failing_known_issues'], ['REG-TWICE'])
+        self.assertFalse(any(each['failed_runs']['new']
+                             for each in comparison['failures'].values()))
+        self.configure(unfixed | {'# recoup: allow REG-TWICE until 2999-01-01, risk': 'ok'})
+        self.assertEqual(self.json('check', 'job.yaml')['unclear'], 1)
+        self.configure(unfixed)
+        baseline = self.folder / 'baselines/job.yaml'
+        baseline.write_text(baseline.read_text().replace(': 10%', ': 500%'))
+        self.assertRegex(self.recoup('check', 'job.yaml'), '^ok .*new known issue REG-TWICE')
+
+
+if __name__ == '__main__':
+    main()
