@@ -36,13 +36,14 @@ const char *results_axis_title(const char *name, const char *path);
 // SQL over table `sweep`. Single runs have no JSON definition.
 #define RESULTS_SWEEP_DEFINITION_SQL "iif(json_valid(definition), definition, '{}')"
 #define RESULTS_SWEEP_IS_STRATIFIED_SQL                                                            \
-    RESULTS_SWEEP_DEFINITION_SQL " ->> '$.random_numbers' = 'stratified'"
+    "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.random_numbers') = 'stratified'"
 // The number of runs that select the point of a tuning sweep; NULL for any other sweep.
-#define RESULTS_SWEEP_TUNING_SQL RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.tuning'"
+#define RESULTS_SWEEP_TUNING_SQL                                                                   \
+    "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.replications.tuning')"
 #define RESULTS_SWEEP_IS_STEPWISE_SQL                                                              \
-    RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.one_at_a_time' IS NOT NULL"
+    "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.replications.one_at_a_time') IS NOT NULL"
 // The name of the sweep that a sensitivity sweep or a confirmation belongs to; NULL for any other.
-#define RESULTS_SWEEP_PARENT_SQL RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.parent'"
+#define RESULTS_SWEEP_PARENT_SQL "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.parent')"
 #define RESULTS_SENSITIVITY_SWEEPS_SQL                                                             \
     "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL"
 // SQL over table `run`. Runs of earlier releases have only the number of operations.

@@ -198,7 +198,8 @@ static const struct {
      "of Recoup, which can give different results; run all shards with one build; nothing was "
      "changed"},
     {NAMED_SQL " WHERE o.kind = 'sweep'"
-               " AND h.definition ->> '$.origin.key' <> o.definition ->> '$.origin.key'",
+               " AND json_extract(h.definition, '$.origin.key') <>"
+               " json_extract(o.definition, '$.origin.key')",
      DIFFERENT_SCENARIOS},
     // The definition does not cover the files that an axis names.
     {NAMED_SQL " JOIN source.point AS p ON p.sweep_id = o.id JOIN main.point AS q"
@@ -207,7 +208,7 @@ static const struct {
      DIFFERENT_SCENARIOS},
     {NAMED_SQL " WHERE o.kind = 'sweep' AND h.selection <> o.selection AND"
                " (min(h.selection, o.selection) = 1 OR"
-               " o.definition ->> '$.replications.one_at_a_time')",
+               " json_extract(o.definition, '$.replications.one_at_a_time'))",
      "of releases that choose its runs by different rules; run all shards with one release; "
      "nothing was changed"},
     {NAMED_SQL " WHERE o.kind = 'sweep' AND json_remove(h.definition, " IGNORED_SQL ") <>"

@@ -122,9 +122,9 @@ static void from_version_7(struct results_database *database)
     struct results_text sql = {0};
 
     results_schema_conditions(&sql);
-    results_text_add(&sql, "UPDATE sweep SET selection = iif(" RESULTS_SWEEP_TUNING_SQL
-                           " > 0 AND " RESULTS_SWEEP_DEFINITION_SQL
-                           " ->> '$.replications.selection' IS NULL, 1, 2);");
+    results_text_add(&sql, "UPDATE sweep SET selection = iif(" RESULTS_SWEEP_TUNING_SQL " > 0 AND"
+                           " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+                           ", '$.replications.selection') IS NULL, 1, 2);");
     results_script_text(database, &sql);
     results_database_derive_conditions(database);
 }

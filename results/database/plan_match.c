@@ -29,8 +29,8 @@ static void read_held(struct results_database *database, const char *name, struc
 {
     struct results_statement s =
         RESULTS_PREPARE(database,
-                        "SELECT id, model, definition ->> '$.random_numbers',"
-                        " definition ->> '$.seed',"
+                        "SELECT id, model, json_extract(definition, '$.random_numbers'),"
+                        " json_extract(definition, '$.seed'),"
                         " (SELECT count(*) FROM point WHERE sweep_id = sweep.id), source_digest"
                         " FROM sweep WHERE kind = 'sweep' AND name = ?",
                         name);

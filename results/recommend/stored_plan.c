@@ -153,11 +153,16 @@ static int read_reason(struct reader *r, sqlite3_stmt *row)
 static int read_reasons(struct reader *r, const struct survey *survey, const char *definition)
 {
     struct results_statement s;
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT value ->> 'fix', value ->> 'rule', value ->> 'cost',"
-                           " value ->> 'warning', value ->> 'key', value ->> 'value',"
-                           " value ->> 'readers' FROM json_each(nullif(?, ''), '$.origin.reasons')"
-                           " WHERE type = 'object'");
+    results_statement_init(
+        &s, survey->database.connection,
+        "SELECT json_extract(value, '$.fix'),"
+        " json_extract(value, '$.rule'),"
+        " json_extract(value, '$.cost'),"
+        " json_extract(value, '$.warning'),"
+        " json_extract(value, '$.key'),"
+        " json_extract(value, '$.value'),"
+        " json_extract(value, '$.readers') FROM json_each(nullif(?, ''), '$.origin.reasons')"
+        " WHERE type = 'object'");
     results_statement_text(&s, definition);
     while (results_statement_row(&s)) {
         s.code = read_reason(r, s.statement);

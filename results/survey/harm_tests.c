@@ -252,9 +252,16 @@ static int read_effects(struct survey *survey, const char *json, struct survey_t
     struct results_statement s;
     results_statement_init(
         &s, survey->database.connection,
-        "SELECT e.key, e.value ->> 'runs', e.value ->> 'is_harm', m.key, m.value ->> 'before',"
-        " m.value ->> 'after', m.value ->> 'state', m.value ->> 'is_identical',"
-        " m.value ->> 'change_ppm', m.value ->> 'low_ppm', m.value ->> 'high_ppm'"
+        "SELECT e.key,"
+        " json_extract(e.value, '$.runs'),"
+        " json_extract(e.value, '$.is_harm'), m.key,"
+        " json_extract(m.value, '$.before'),"
+        " json_extract(m.value, '$.after'),"
+        " json_extract(m.value, '$.state'),"
+        " json_extract(m.value, '$.is_identical'),"
+        " json_extract(m.value, '$.change_ppm'),"
+        " json_extract(m.value, '$.low_ppm'),"
+        " json_extract(m.value, '$.high_ppm')"
         " FROM json_each(?) AS e, json_each(iif(e.type = 'object', e.value, '{}')) AS m"
         " WHERE m.type = 'object'");
     results_statement_text(&s, json);

@@ -10,16 +10,18 @@ static int load_marks(struct survey *survey)
 {
     struct results_statement s;
     survey->rejected = SURVEY_NONE;
-    survey_statement(survey, &s,
-                     "WITH noted AS MATERIALIZED (SELECT id, " RESULTS_SWEEP_DEFINITION_SQL
-                     " ->> '$.origin.rejected' AS rejected, " RESULTS_SWEEP_DEFINITION_SQL
-                     " ->> '$.origin.rejected_after' AS failure, " RESULTS_SWEEP_DEFINITION_SQL
-                     " ->> '$.origin.replaced_faults' AS replaced FROM sweep)"
-                     " SELECT point.id, is_current, is_fixed, coalesce(is_own_condition, 1),"
-                     " iif(label = rejected, failure, ''), replaced, condition_label, current_axes,"
-                     " job_arguments"
-                     " FROM point JOIN noted ON noted.id = sweep_id"
-                     " LEFT JOIN point_origin ON point_id = point.id WHERE %s");
+    survey_statement(
+        survey, &s,
+        "WITH noted AS MATERIALIZED (SELECT id,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.rejected') AS rejected,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.rejected_after') AS failure,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+        ", '$.origin.replaced_faults') AS replaced FROM sweep)"
+        " SELECT point.id, is_current, is_fixed, coalesce(is_own_condition, 1),"
+        " iif(label = rejected, failure, ''), replaced, condition_label, current_axes,"
+        " job_arguments"
+        " FROM point JOIN noted ON noted.id = sweep_id"
+        " LEFT JOIN point_origin ON point_id = point.id WHERE %s");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
         enum scenario_failure_type harmed =
@@ -93,10 +95,11 @@ static int load_with(struct survey *survey, uint32_t axis)
 static int load_reasons(struct survey *survey)
 {
     struct results_statement s;
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT definition ->> ('$.axes[0].values[' || key || ']'), value"
-                           " FROM sweep, json_each(definition, '$.origin.value_reasons')"
-                           " WHERE sweep_key = ? AND value <> ''");
+    results_statement_init(
+        &s, survey->database.connection,
+        "SELECT json_extract(definition, '$.axes[0].values[' || key || ']'), value"
+        " FROM sweep, json_each(definition, '$.origin.value_reasons')"
+        " WHERE sweep_key = ? AND value <> ''");
     results_statement_text(&s, survey->key);
     while (results_statement_row(&s)) {
         for (uint32_t i = 0; i < survey->n_points; i++) {

@@ -438,9 +438,10 @@ static int find_missing_runs(struct survey *survey)
 
     results_statement_init(
         &s, survey->database.connection,
-        "WITH part AS MATERIALIZED (SELECT id, " RESULTS_SWEEP_DEFINITION_SQL
-        " ->> '$.points' AS points, " RESULTS_SWEEP_DEFINITION_SQL
-        " ->> '$.replications.at_least' AS runs FROM sweep"
+        "WITH part AS MATERIALIZED (SELECT id,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.points') AS points,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+        ", '$.replications.at_least') AS runs FROM sweep"
         "  WHERE sweep_key = ?1 OR " RESULTS_SWEEP_PARENT_SQL " = ?2)"
         " SELECT 1 FROM part WHERE points > (SELECT count(*) FROM point WHERE sweep_id = part.id)"
         " OR EXISTS (SELECT 1 FROM point WHERE sweep_id = part.id AND runs > (SELECT count(*)"

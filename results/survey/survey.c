@@ -77,19 +77,21 @@ static int take_sweep(struct survey *survey, int64_t id)
 
     (void)snprintf(where, sizeof(where), "point.sweep_id = %" PRId64, id);
     survey->where = survey_copy(survey, where);
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT name, about, sweep_key, definition, kind,"
-                           " " RESULTS_SWEEP_IS_STRATIFIED_SQL ", " RESULTS_SWEEP_TUNING_SQL
-                           ", " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL,"
-                           " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.current_value',"
-                           " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.fixed_value',"
-                           " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
-                           " selection, model, " RESULTS_SWEEP_DEFINITION_SQL
-                           " ->> '$.origin.held' IS NOT NULL, source_digest,"
-                           " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
-                           ", '$.origin.fixes[0]', '$.origin.reasons[0]') <> '[null,null]',"
-                           " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised')"
-                           " FROM sweep WHERE id = ?");
+    results_statement_init(
+        &s, survey->database.connection,
+        "SELECT name, about, sweep_key, definition, kind,"
+        " " RESULTS_SWEEP_IS_STRATIFIED_SQL ", " RESULTS_SWEEP_TUNING_SQL
+        ", " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.current_value'),"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.fixed_value'),"
+        " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
+        " selection, model,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+        ", '$.origin.held') IS NOT NULL, source_digest,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+        ", '$.origin.fixes[0]', '$.origin.reasons[0]') <> '[null,null]',"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised')"
+        " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (results_statement_row(&s)) {
         survey->name = survey_column(survey, &s, 0);

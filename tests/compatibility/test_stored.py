@@ -246,8 +246,8 @@ class Stored(unittest.TestCase):
         if not os.path.exists(self.path('tuned.db')):
             return
         self.expect(0, 'merge', 'merged.db', 'tuned.db')
-        origin = ("SELECT label = definition ->> '$.origin.%s', is_own_condition, selection"
-                  ' FROM point_origin JOIN point ON point.id = point_id JOIN sweep'
+        origin = ("SELECT label = json_extract(definition, '$.origin.%s'), is_own_condition,"
+                  ' selection FROM point_origin JOIN point ON point.id = point_id JOIN sweep'
                   " ON sweep.id = sweep_id WHERE name = 'tuned' AND is_%s")
         for start in 'current', 'fixed':
             self.assertEqual(self.ask(origin % (start, start), 'merged.db'),

@@ -15,3 +15,12 @@ recoup_test(install.consumed_from_outside IN release
 recoup_test(install.old_sqlite_is_refused IN release
     COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}
     -DBINARY=${CMAKE_CURRENT_BINARY_DIR}/old-sqlite -P ${CMAKE_CURRENT_SOURCE_DIR}/old_sqlite.cmake)
+
+if(NOT RECOUP_SMALL_SAMPLES AND NOT RECOUP_LIBRARY_ONLY)
+    # The shared library comes first, so that the linker takes nothing from SQLite's archive.
+    add_executable(recoup_shared_sqlite ${PROJECT_SOURCE_DIR}/cli/main.c)
+    target_link_options(recoup_shared_sqlite PRIVATE LINKER:--no-as-needed ${SQLITE_LDFLAGS})
+    target_link_libraries(recoup_shared_sqlite PRIVATE recoup_flags recoup_cli)
+    recoup_test(install.oldest_sqlite IN release COST 20 PYTHON test_oldest_sqlite.py
+        $<TARGET_FILE:recoup_shared_sqlite> ${CMAKE_CURRENT_BINARY_DIR}/sqlite)
+endif()

@@ -1,0 +1,88 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Commands print the same with the oldest supported SQLite, which comes from conda-forge.
+
+Usage: test_oldest_sqlite.py RECOUP_WITH_SHARED_SQLITE FOLDER_FOR_SQLITE
+"""
+import gzip
+import lzma
+import os
+import pathlib
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+VERSION = '3.37'
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+PROGRAM = sys.argv.pop(1)
+PREFIX = pathlib.Path(sys.argv.pop(1))
+sys.path.insert(0, str(TESTS / 'sweep'))
+
+from small_jobs import JOB, UNFIXED  # noqa: E402 - found through the line above
+
+OLDEST = os.environ | {'LD_PRELOAD': str(PREFIX / 'lib' / 'libsqlite3.so.0'), 'LD_BIND_NOW': '1'}
+GRID = 'sweep job.yaml --vary min-pause=5s,1min --vary cluster.workers=2,3 --runs 12'
+
+
+def output(*command, **options):
+    done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
+    assert done.returncode in (0, 1, 4), f'{command}: {done.stderr}'
+    return done.returncode, done.stdout
+
+
+class OldestSqlite(unittest.TestCase):
+    def compare(self, files, *commands):
+        """Also reads all views of out.db."""
+        results = []
+        for environment in OLDEST, os.environ:
+            with tempfile.TemporaryDirectory() as folder:
+                for name, content in files.items():
+                    pathlib.Path(folder, name).write_bytes(content)
+                screens = [output(PROGRAM, *shlex.split(command), cwd=folder, env=environment)
+                           for command in commands]
+                results.append([(code, text.replace(folder, '')) for code, text in screens])
+                shell = (PREFIX / 'bin' / 'sqlite3', f'{folder}/out.db')
+                _, views = output(*shell, "SELECT name FROM sqlite_master WHERE type = 'view'")
+                self.assertIn('v_setting', views)
+                for view in views.split():
+                    self.assertEqual(output(*shell, f'SELECT * FROM {view}')[0], 0, view)
+        for command, oldest, usual in zip(commands, *results, strict=True):
+            self.assertEqual(oldest, usual, command)
+
+    def test_the_program_uses_that_library(self):
+        self.assertIn(f'{VERSION}.', output(PREFIX / 'bin' / 'sqlite3', '--version')[1])
+        bindings = subprocess.run([PROGRAM, '--version'], env=OLDEST | {'LD_DEBUG': 'bindings'},
+                                  capture_output=True, text=True, check=True).stderr
+        self.assertTrue(any(f'file {PROGRAM} ' in line and str(PREFIX) in line
+                            and 'sqlite3_step' in line for line in bindings.splitlines()))
+
+    def test_new_results(self):
+        self.compare({'job.yaml': JOB.encode(), 'flink.yaml': UNFIXED.encode()},
+                     'advise job.yaml', 'sweep job.yaml --db job.db', 'report job.db',
+                     'recommend job.db --format json', 'run job.yaml --db job.db',
+                     f'{GRID} --shard 1/2 --db 1.db', f'{GRID} --shard 2/2 --db 2.db',
+                     'merge out.db 1.db 2.db', f'{GRID} --db out.db', 'sweep --hash out.db',
+                     'recommend out.db --across workers --minimize delay',
+                     'report out.db --format csv')
+
+    def test_stored_results(self):
+        stored = sorted(TESTS.glob('compatibility/*/finished.db.gz'))
+        self.assertGreater(len(stored), 8)
+        for path in stored + sorted(TESTS.glob('compatibility/*/tuned.db.?z')):
+            codec = gzip if path.suffix == '.gz' else lzma
+            with self.subTest(path):
+                self.compare({'old.db': codec.decompress(path.read_bytes())},
+                             'recommend old.db', 'merge out.db old.db', 'sweep --hash out.db')
+
+
+if __name__ == '__main__':
+    if not (PREFIX / 'bin' / 'sqlite3').exists():
+        if shutil.which('micromamba') is None:
+            print(f'micromamba is not installed, so SQLite {VERSION} is not available')
+            sys.exit(77)
+        subprocess.run(['micromamba', 'create', '-qy', '-p', PREFIX, '-c', 'conda-forge',
+                        f'sqlite={VERSION}'], check=True)
+    unittest.main(verbosity=2)
