@@ -277,7 +277,9 @@ static void create(struct fuzz_host *host)
     static const struct recoup_edge_spec edges[] = {{0, 1, RECOUP_POINTWISE},
                                                     {1, 2, RECOUP_ALL_TO_ALL}};
     static const struct recoup_coordinator_spec coordinators[] = {{0, true}, {1, false}};
-    struct recoup_graph graph = {FUZZ_DIGEST, FUZZ_STAGES, stages, 2, edges, 2, coordinators};
+    struct recoup_graph graph = {{0}, FUZZ_STAGES, stages, 2, edges, 2, coordinators};
+
+    memcpy(graph.digest, FUZZ_DIGEST, sizeof graph.digest);
     struct recoup_config config = {.graph = &graph,
                                    .options = &host->options,
                                    .storage = {.durable_at = RECOUP_DURABLE_AT_SYNC,

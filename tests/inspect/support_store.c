@@ -38,8 +38,9 @@ void store_save(const char *folder, const char *name, const void *bytes, size_t 
 void store_begin(struct store_writer *writer, bool hardened, uint64_t epoch, uint32_t index,
                  uint64_t sequence)
 {
-    struct recoup__header header = {
-        .digest = "job and its plan", .epoch = epoch, .index = index, .version = 1};
+    struct recoup__header header = {.epoch = epoch, .index = index, .version = 1};
+
+    memcpy(header.digest, "job and its plan", sizeof header.digest);
 
     memset(writer, 0, sizeof *writer);
     writer->format.contiguous = hardened;

@@ -359,7 +359,7 @@ static void foreign_files(void **state)
         two_finishes(true, 1, i);
         if (i == 1) {
             struct recoup__header header = {
-                .digest = "another job's id", .epoch = 1, .index = i, .version = 1};
+                .digest = "another job", .epoch = 1, .index = i, .version = 1};
 
             store_begin(&writer, true, 1, i, 4);
             recoup__header_encode(&header, &writer.format, writer.bytes);
