@@ -11,8 +11,8 @@ _Static_assert(RESULTS_COLUMN_io_backlog_loss_storage_ns ==
 
 static const char *const remedies[MODEL_BACKLOG_REMEDIES] = {
     [MODEL_BACKLOG_PAUSE] = "The snapshots exceed its bandwidth, so a longer snapshot pause helps.",
-    [MODEL_BACKLOG_INTERVAL] = "A flush outlasts the flush interval, so a longer interval helps. "
-                               "One above 1 s makes a hang likelier (FLUSH-LONG).",
+    [MODEL_BACKLOG_INTERVAL] = ("A flush outlasts the flush interval, so a longer interval helps. "
+                                "One above 1 s makes a hang likelier (FLUSH-LONG)."),
     [MODEL_BACKLOG_BUFFER] = "Each full write buffer needs a request, so a larger buffer helps.",
     [MODEL_BACKLOG_STORAGE] = "A faster storage helps.",
 };

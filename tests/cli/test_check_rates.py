@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures how often a statistical `check` fails or doubts harmless changes, and finds harmful ones.
+"""Measures how often `check` fails or doubts harmless changes, and finds harmful ones.
 
     test_check_rates.py RECOUP
 

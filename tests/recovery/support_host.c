@@ -478,7 +478,7 @@ int host_start(struct host *host)
         .options = &host->options,
         .storage = host->storage,
         .limits = host->limits,
-        .callbacks = {host, on_record, on_checkpoint, on_settled, NULL, NULL, NULL},
+        .callbacks = {host, on_record, on_checkpoint, on_settled, NULL, NULL, NULL, NULL},
     };
     int error;
 
