@@ -157,7 +157,15 @@ static void compare_notes(struct blessing *b)
         b->changed = true;
     }
     if (b->item->has_baseline && campaign_notes_lack_scenario(b->bless->check, b->item)) {
-        results_text_add(b->text, "      records the path of the scenario file\n");
+        char *before = campaign_notes_scenario(b->item->baseline_path);
+
+        results_text_add(b->text, "      records the path of the scenario file");
+        if (before != NULL) {
+            results_text_add(b->text, ", in place of ");
+            results_shown(b->text, before);
+        }
+        results_text_char(b->text, '\n');
+        free(before);
         b->changed = true;
     }
     campaign_unsimulated_text(&b->unsimulated, "      ", b->text);

@@ -161,10 +161,13 @@ static bool names_differ(struct campaign_check *check)
 
         if (strcmp(a->baseline_path, b->baseline_path) == 0 &&
             (a->report.status == CAMPAIGN_CHECK_OPEN || b->report.status == CAMPAIGN_CHECK_OPEN)) {
-            (void)snprintf(check->message, sizeof(check->message),
-                           "%.150s and %.150s are both named %s and would share a baseline; change "
-                           "the 'name' of one (a file without a name inherits that of its base)",
-                           a->file->path, b->file->path, a->name);
+            (void)snprintf(
+                check->message, sizeof(check->message),
+                "%.150s and %.150s are both named %s and would share a baseline; %s", a->file->path,
+                b->file->path, a->name,
+                util_is_same_file(a->file->path, b->file->path)
+                    ? "they are the same file, so pass only one"
+                    : "change the 'name' of one (a file without a name inherits that of its base)");
             differ = false;
         }
     }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#define _POSIX_C_SOURCE 200809L
 #include "campaigns/regression/notes.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "util/allocate.h"
 #include "util/input/input.h"
@@ -62,6 +64,22 @@ char *campaign_notes_scenario(const char *baseline_path)
     return path;
 }
 
+// Returns the path to record, from malloc. A link to the recorded file does not replace it, or the
+// baseline would lose its owner with the link.
+static char *owner_path(const struct campaign_check_item *item)
+{
+    struct stat facts;
+    bool is_link = lstat(item->file->path, &facts) == 0 && S_ISLNK(facts.st_mode);
+    char *recorded =
+        is_link && item->has_baseline ? campaign_notes_scenario(item->baseline_path) : NULL;
+
+    if (recorded != NULL && util_is_same_file(recorded, item->file->path)) {
+        return recorded;
+    }
+    free(recorded);
+    return util_strdup(item->file->path);
+}
+
 bool campaign_notes_put_scenario(const struct campaign_check *check,
                                  const struct campaign_check_item *item, struct results_text *text)
 {
@@ -69,13 +87,15 @@ bool campaign_notes_put_scenario(const struct campaign_check *check,
         return false;
     }
     char *folder = util_folder_of(item->baseline_path);
-    char *relative = util_relative_path(folder, item->file->path);
+    char *owner = owner_path(item);
+    char *relative = util_relative_path(folder, owner);
     bool has_path = relative != NULL;
 
     if (has_path) {
         results_shown(text, relative); // a line break or invalid UTF-8 would corrupt the YAML
     }
     free(relative);
+    free(owner);
     free(folder);
     return has_path;
 }

@@ -54,7 +54,7 @@ class Owner(Workspace):
     def test_a_moved_scenario_takes_its_baseline(self):
         (self.folder / 'ci/job.yaml').rename(self.folder / 'ci/moved.yaml')
         self.assertEqual(self.recoup('check', 'ci/moved.yaml', '--strict'), '1 passed, 0 failed')
-        self.bless('ci/moved.yaml')
+        self.assertRegex(self.bless('ci/moved.yaml'), r'in place of \S*job.yaml')
         self.bless('ci/copy.yaml', code=1)
 
     def test_a_new_name_frees_the_baseline(self):
@@ -67,6 +67,12 @@ class Owner(Workspace):
         for path in 'linked/job.yaml', 'ci/link.yaml', 'ci/job.yaml':
             self.bless(path)
             self.bless('linked/copy.yaml', code=1)
+
+    def test_a_link_does_not_become_the_owner(self):
+        (self.folder / 'ci/link.yaml').symlink_to('job.yaml')
+        self.bless('ci/link.yaml', '--runs', 2)
+        (self.folder / 'ci/link.yaml').unlink()
+        self.assertIn('belongs to ci/job.yaml', self.bless('ci/copy.yaml', code=1))
 
     def test_a_copied_folder_has_its_own_owner(self):
         shutil.copytree(self.folder / 'ci', self.folder / 'other')
