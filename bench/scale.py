@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Time and memory for jobs with many subtasks and splits. Prints JSON.
 
-    scale.py --recoup BINARY [--workers 2] [--quick] [run] [advise]
+    scale.py --recoup BINARY [--workers 2] [--quick] [run] [advise] [sweep]
 
 run     One run of 2,000 subtasks and 80,000 splits. A pause of 0 s may take 3 times as long as one
         of 3 min. Ten times the subtasks or the splits may take 12 times the time and the memory.
 advise  `advise` with tuning for that job: 15 s, and 3 times the time with 800 splits. For two
         stages of 10,000 subtasks and a million splits: 90 s.
+sweep   The default sweep of 20,000 subtasks and 80,000 splits.
 
 No process may use more than 300 MB. The heap is not stated, so no run ends early for lack of it.
 """
@@ -93,6 +94,11 @@ class Bench:
         fewer, more, _ = found.values()
         return {**found, '80000 against 800 splits': ratios(more, fewer)}
 
+    def sweep(self) -> dict[str, float]:
+        few = ['--runs', '2'] if self.is_quick else []
+        return self.measure(1, 'sweep', self.job(20000, 80000), '-j', str(self.workers),
+                            '--db', str(self.folder / 'sweep.db'), *few)
+
 
 def ratios(one: dict[str, float], base: dict[str, float]) -> dict[str, float]:
     return {'time': round(one['wall_s'] / base['wall_s'], 1),
@@ -104,7 +110,7 @@ def main() -> None:
     parser.add_argument('--recoup', required=True)
     parser.add_argument('--workers', type=int, default=2)
     parser.add_argument('--quick', action='store_true')
-    parser.add_argument('parts', nargs='*', default=['run', 'advise'])
+    parser.add_argument('parts', nargs='*', default=['run', 'advise', 'sweep'])
     given = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(given.recoup, pathlib.Path(folder), given.workers, given.quick)
