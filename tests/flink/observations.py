@@ -58,7 +58,7 @@ def main():
                                         predictions=overview.predictions(settings.sweep)),
              'validation/blind-tests.md': filled(
                  'validation/blind-tests.md', evidence=overview.evidence_table(runs),
-                 settings=settings.summary, pauses=pauses.summary),
+                 pauses=pauses.summary),
              'validation/experiments.md': filled(
                  'validation/experiments.md',
                  fitted=page.fitted_summary(scores, replayed, outages)),

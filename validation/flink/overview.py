@@ -95,6 +95,7 @@ def predictions(scored: Sweep) -> str:
     runs = scored.runs
     return table('Prediction | Right in | Target', [
         rate('The most likely outcome', [run.most_likely for run in runs], scored.OUTCOME_TARGET),
+        ('For comparison, always "finished"', share(not run.ended_badly for run in runs), ''),
         rate('The job finishes with the right output in every seed',
              [not run.ended_badly for run in runs if run.predicted_safe], 1),
         rate('The job very likely fails, hangs or writes wrong output',
@@ -113,12 +114,9 @@ def headline(scored: Sweep) -> str:
     """The figures of the README. The easier runs of the pause campaign would dilute the misses."""
     runs = scored.runs
     safe = [run.ended_badly for run in runs if run.predicted_safe]
-    bad = [run.ended_badly for run in runs if is_predicted_bad(run)]
     means = [mean.hit for mean in scored.means('lost_work_s')]
-    logs = log_hits(runs)
-    return table('Prediction | Right in', [
-        ('The most likely outcome', f'{sum(run.most_likely for run in runs)} of {len(runs)} runs'),
-        ('The job is safe', f'{safe.count(False)} of {len(safe)} runs'),
-        ('The job fails, hangs or writes wrong output', f'{sum(bad)} of {len(bad)} runs'),
-        ('The mean lost work, within 25%', f'{sum(means)} of {len(means)} settings'),
-        ('The size of the event log, within 10%', f'{sum(logs)} of {len(logs)} completed runs')])
+    return (f'In a blind test of three other jobs, Recoup predicted the outcome of '
+            f'{sum(run.most_likely for run in runs)} of {len(runs)} runs. Always predicting '
+            f'"finished" is right in {sum(not run.ended_badly for run in runs)}.\n'
+            f'Of {len(safe)} runs that it called safe, {sum(safe)} ended badly. The mean lost work '
+            f'was within 25% for {sum(means)} of {len(means)} settings.')
