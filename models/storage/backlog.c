@@ -104,10 +104,23 @@ static struct model_backlog_verdict find_overdue_events(struct model_world *w)
     return found;
 }
 
-// `waited_ns` is the part of the oldest event's wait that the storage caused. `n_stored` counts the
-// periodic snapshots that have become durable in the period.
-static enum model_backlog_remedy find_remedy(const struct model_world *w, int64_t waited_ns,
-                                             uint64_t n_stored)
+// Whether the storage has had the time for two periodic snapshots in the period. The durable ones
+// do not tell, because a group commit stores many at once.
+static bool had_time_for_two_snapshots(const struct model_world *w)
+{
+    const struct model_busy_period *p = &w->backlog.period;
+    int64_t served_ns = w->now_ns - p->start_ns - p->other_ns;
+
+    if (p->periodic_snapshots < 2 || p->bytes == 0 || served_ns <= 0)
+        return false;
+    uint64_t snapshot_bytes = p->periodic_bytes / p->periodic_snapshots;
+    uint64_t busy_ns = (uint64_t)(p->transfer_ns + p->latency_ns);
+
+    return busy_ns > 0 && wide_muldiv(p->bytes, (uint64_t)served_ns, busy_ns) >= 2 * snapshot_bytes;
+}
+
+// `waited_ns` is the part of the oldest event's wait that the storage caused.
+static enum model_backlog_remedy find_remedy(const struct model_world *w, int64_t waited_ns)
 {
     const struct recoup_options *options = &w->config->options;
     const struct model_busy_period *p = &w->backlog.period;
@@ -115,7 +128,8 @@ static enum model_backlog_remedy find_remedy(const struct model_world *w, int64_
     if (p->transfer_ns >= p->latency_ns) {
         // No pause skips the first snapshot or shortens a transfer. It helps only if the storage
         // has had the time for another, which could have been a newer one.
-        bool are_queued = n_stored > 1 && waited_ns > options->snapshot_min_pause_ns;
+        bool are_queued =
+            had_time_for_two_snapshots(w) && waited_ns > options->snapshot_min_pause_ns;
 
         return are_queued && p->periodic_bytes >= p->bytes / 2 ? MODEL_BACKLOG_PAUSE
                                                                : MODEL_BACKLOG_STORAGE;
@@ -144,9 +158,8 @@ void backlog_judge(struct model_world *w)
     int64_t lag_ns = log_lag_now_ns(w);
     int64_t busy_ns = w->now_ns - b->period.start_ns;
     int64_t waited_ns = (lag_ns < busy_ns ? lag_ns : busy_ns) - b->period.other_ns;
-    uint64_t n_stored = b->period.periodic_snapshots;
     struct model_backlog_verdict verdict = find_overdue_events(w);
-    verdict.remedy = find_remedy(w, waited_ns, n_stored);
+    verdict.remedy = find_remedy(w, waited_ns);
     if (verdict.event == 0 ||
         (verdict.remedy == MODEL_BACKLOG_STORAGE && waited_ns <= USUAL_WAIT_MAX_NS))
         return;

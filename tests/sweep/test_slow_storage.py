@@ -145,6 +145,11 @@ class Bandwidth(Runs):
     def test_no_pause_helps_before_a_second_snapshot_is_stored(self):
         self.assertEqual(self.remedies('storage.bandwidth=20kb/s'), ['storage_ns'])
 
+    def test_a_longer_pause_helps_before_the_first_group_commit_ends(self):
+        slow = 'profile=hardened', 'storage.bandwidth=100kb/s', 'buffer-size=64mb'
+        self.assertEqual(self.remedies(*slow), ['pause_ns'])
+        self.assertGreater(self.lost_ns(*slow), 2 * self.lost_ns(*slow, 'min-pause=6s'))
+
     def test_a_sweep_names_the_backlog_and_draws_the_lag(self):
         screen = unwrapped(self.sweep_file({'min-pause': '300 ms, 5 s'}))
         self.assertIn(f'{TOO_SLOW} for the current values', screen)
