@@ -11,11 +11,13 @@
 // Where the checks are.
 struct place {
     bool first_record; // of the file
+    bool follows_gap;  // the file before it is missing
     uint64_t stream;   // epoch of the records read last
     uint64_t expected; // next number in it, 0: any
     bool in_checkpoint;
     uint32_t n_findings;
     uint64_t more;
+    uint64_t more_missing; // files that are only counted, since the last complete checkpoint
     uint64_t records;
     uint64_t checkpoints;
 };
@@ -106,14 +108,17 @@ static void check_gap(struct verify *v)
     uint32_t expected = continues ? file[-1].index + 1 : 0;
     char name[32];
 
+    v->now.follows_gap = expected < file->index;
     if (limit(v) == 0 && v->hardened) {
         return; // nobody will read it
     }
-    while (expected < file->index && v->now.n_findings < RESULTS_STORE_FINDINGS_MAX) {
+    // Compaction removes thousands of files, which must leave room for other findings.
+    while (expected < file->index && v->now.n_findings < RESULTS_STORE_FINDINGS_MAX / 2) {
         recoup__file_name(file->fenced, file->epoch, expected, name);
         note(v, name, 0, RECOUP__DAMAGE_MISSING, false);
         expected++;
     }
+    v->now.more_missing += expected < file->index ? file->index - expected : 0;
 }
 
 static void check_header(struct verify *v)
@@ -181,7 +186,8 @@ static void check_sequence(struct verify *v, bool begins)
     bool same = v->now.stream == epoch && v->now.expected != 0;
     uint64_t expected = same ? v->now.expected : 1;
     uint64_t sequence = v->sequence;
-    bool ok = begins && v->now.first_record ? sequence >= expected : sequence == expected;
+    bool may_skip = v->now.first_record && (begins || v->now.follows_gap);
+    bool ok = may_skip ? sequence >= expected : sequence == expected;
 
     if (!v->file->format.contiguous) {
         return;
@@ -201,6 +207,7 @@ static void complete_checkpoint(struct verify *v)
     }
     v->now.in_checkpoint = false;
     v->now.checkpoints++;
+    v->now.more_missing = 0;
     for (uint32_t i = 0; i < v->now.n_findings; i++) {
         v->out->findings[i].made_up = true;
     }
@@ -426,7 +433,7 @@ static enum results_store_outcome conclude(struct verify *v, struct results_text
         (void)scan_files(v, v->files->n_files);
     }
     v->out->n_findings = v->now.n_findings;
-    v->out->more = v->now.more;
+    v->out->more = v->now.more + v->now.more_missing;
     v->out->records = v->now.records;
     v->out->checkpoints = v->now.checkpoints;
     if (v->step != RESULTS_STORE_FILE) {

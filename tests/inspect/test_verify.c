@@ -444,6 +444,34 @@ static void checkpoints_make_up(void **state)
     free(report);
 }
 
+// A master removes the oldest files first, and can end before it has removed them all.
+static void an_unfinished_removal_is_no_damage(void **state)
+{
+    static const uint32_t indexes[] = {2, 2 * RESULTS_STORE_FINDINGS_MAX};
+    char folder[512];
+    enum results_store_outcome outcome;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof indexes / sizeof indexes[0]; i++) {
+        store_folder(folder, "removal");
+        store_begin(&writer, true, 1, indexes[i], 39);
+        store_add_finished(&writer, 0, 0, true);
+        store_write(&writer, folder, 1, indexes[i]);
+        free(verify(folder, &outcome));
+        assert_i64(outcome, RESULTS_STORE_DAMAGED);
+
+        store_begin(&writer, true, 1, indexes[i] + 1, 40);
+        store_add_begin(&writer, false);
+        store_add_incarnation(&writer, 1, NULL, 0);
+        store_add_initialized(&writer, 0, 3);
+        store_add_finished(&writer, 0, 0, true);
+        store_add_end(&writer);
+        store_write(&writer, folder, 1, indexes[i] + 1);
+        free(verify(folder, &outcome));
+        assert_i64(outcome, RESULTS_STORE_INTACT);
+    }
+}
+
 static void json_says_the_same(void **state)
 {
     struct results_store_files files;
@@ -593,6 +621,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(foreign_files),
         cmocka_unit_test(behind_the_extent),
         cmocka_unit_test(checkpoints_make_up),
+        cmocka_unit_test(an_unfinished_removal_is_no_damage),
         cmocka_unit_test(json_says_the_same),
         cmocka_unit_test(json_names_each_verdict),
         cmocka_unit_test(intact_files_are_read_once),
