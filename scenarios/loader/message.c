@@ -539,11 +539,19 @@ const char *scenario_quote(struct scenario_loader *loader, const char *text)
     return copy;
 }
 
+// Whether a message's source line hides the text at `place`.
+static bool is_masked(struct scenario_loader *loader, struct scenario_place place)
+{
+    const char *shown = source_line(loader, place);
+    return shown != NULL && util_ends_with(shown, "***") &&
+           byte_column(place) > strlen(shown) - strlen("***");
+}
+
 const char *scenario_quote_empty_key(struct scenario_loader *loader, struct scenario_place place,
                                      const char *key)
 {
-    bool has_line = place.file != NULL && place.line > 0 && place.line <= place.file->n_lines;
-    if (has_line && !is_known_key(key) && continues_hidden_value(place.file, place.line)) {
+    // YAML reads a secret as a key if it starts with "{", or continues on the next line.
+    if (!is_known_key(key) && is_masked(loader, place)) {
         return "***";
     }
     // Without its colon, an option and its value are read as one key.

@@ -161,6 +161,15 @@ class Secrets(unittest.TestCase):
                 self.call('run', self.write('bad.yaml', JOB + text), codes=(2,))
         self.call('run', self.write('bad.yaml', f'{JOB}s3.secret-key {SECRET}\n'), codes=(2,))
 
+    def test_a_value_that_yaml_reads_as_a_map(self):
+        sweep = 'version: 1\nname: sweep\nscenario: job.yaml\n'
+        for key in 's3.secret-key', 'my.vault':
+            for value in f'{{{SECRET}}}', f'{{{SECRET}', f'{{a, {SECRET}}}':
+                self.call('run', 'job.yaml', '--set', f'config.{key}={value}', codes=(2,))
+                for text in (f'{JOB}config:\n  {key}: {value}\n',
+                             f'{sweep}set:\n  config.{key}: {value}\n'):
+                    self.call('lint', self.write('bad.yaml', text), codes=(2,))
+
     def test_simulated_options_are_not_redacted(self):
         values = self.user.json('lint', 'job.yaml')['values']
         sets = [word for each in values if each['path'].startswith('config.')
