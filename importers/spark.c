@@ -22,6 +22,7 @@ struct spark {
     json_t *parents; // of each stage id that completed: the list of its parents
     json_t *open;    // stages that were submitted and have not completed
     int64_t next_rollover;   // the number that Databricks gives to the next part
+    uint64_t n_events;       // lines that look like one
     bool has_start, has_end; // the first and the last event of Spark's own logs
 };
 
@@ -336,6 +337,7 @@ static bool read_lines(struct spark *s, struct util_input *input, const char *pa
         struct import_json json = {0};
         json_t *event = handler == NULL ? NULL : import_json_parse(&json, line, size, 0);
 
+        s->n_events += line[strspn(line, " \t")] == '{' || handler != NULL;
         if (event != NULL) {
             handler->read(s, event);
             json_decref(event);
@@ -395,7 +397,11 @@ static bool read_log(struct spark *s, const char *path, struct results_text *err
     bool good = is_rolled || read_file(s, path, errors);
 
     for (size_t i = 0; good && i < parts.count; i++) {
+        uint64_t n_before = s->n_events;
+
         good = read_file(s, parts.paths[i], errors);
+        // Only the part that Spark has just begun can be empty.
+        s->job->is_partial |= s->n_events == n_before && i + 1 < parts.count;
     }
     s->job->is_partial |= parts.is_partial || (parts.needs_end && !s->has_end);
     check_both_ends(s);

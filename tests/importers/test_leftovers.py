@@ -126,6 +126,13 @@ class Leftovers(unittest.TestCase):
                                          "WARNING +events are missing")
                         self.assertRegex(self.run_job(path), "warning: .* is incomplete")
 
+    def test_a_part_without_events_gets_a_warning(self):
+        for name, text in rolled_logs()["spark"]:
+            self.save(f"log/{name}", text)
+        for text in "", "Access denied\n":
+            self.save("log/events_2_a", text)
+            self.assertRegex(self.run_job("log"), "warning: .* is incomplete")
+
     def test_a_sweep_file_warns_of_a_missing_part(self):
         self.save("events_2_a", stage_text(1))
         self.save("sweep.yaml", "version: 1\nname: s\nscenario: events_2_a\nreplications: 2\n"
