@@ -90,6 +90,7 @@ static const struct {
      "runtime.|slot.|state.|system-out.|tmp."},
     {"timerservice", CONFIG_FOR_ANY, NULL},
     {"traces", CONFIG_FOR_ANY, "reporter.|reporters"},
+    {"user", CONFIG_FOR_ANY, "artifacts."},
     {"web", CONFIG_FOR_ANY,
      "access-control-allow-origin|address|backpressure.|cancel.|checkpoints.|"
      "exception-history-size|history|log.|port|refresh-interval|rescale.|ssl.|submit.|"

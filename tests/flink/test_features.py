@@ -96,6 +96,12 @@ class Features(OutputCase):
                     self.given(script, {'pipeline.jars': ';'.join(jars)})
                     self.assertEqual(self.severity(rule), severity)
 
+    def test_an_overlay_can_name_only_the_jar(self):
+        self.given(assign(V2) + catalog('iceberg') + OVERWRITE)
+        self.user.write('jars.yaml', f'user.artifacts.artifact-list: {iceberg_jar("1.7.2")}\n')
+        self.user.run('lint', '--strict', '--config=flink.yaml', '--overlay=job.sql',
+                      '--overlay=jars.yaml', codes=(1,))
+
     def test_an_old_iceberg_keeps_job_recovery_off(self):
         self.given(assign(V2) + catalog('iceberg') + OVERWRITE,
                    {'pipeline.jars': iceberg_jar('1.7.2')})
