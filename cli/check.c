@@ -445,9 +445,8 @@ const struct cli_command cli_check = {
         "Both fail if a run has wrong output for a new reason, or if the scenario misses its "
         "expectations. The exit code is 1 if a scenario fails. If five or more single-seed "
         "baselines differ, the output starts with a table of the changes by metric.\n\n"
-        "A rise above its tolerance that may be chance is 'unclear', with exit code 0. It fails if "
-        "a "
-        "new known issue causes it. --extend makes more runs, and changes no baseline.\n\n"
+        "A rise above its tolerance that may be chance is 'unclear', with exit code 0. It fails "
+        "if a new known issue causes it. --extend makes more runs, and changes no baseline.\n\n"
         "check also names what it cannot compare: a scenario with no baseline, a changed option "
         "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
         "fail only with --strict.\n\n",

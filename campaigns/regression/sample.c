@@ -7,6 +7,7 @@
 
 #include "campaigns/regression/check.h"
 #include "results/run/cut_off.h"
+#include "results/run/loss_causes.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/shell.h"
@@ -31,6 +32,17 @@ int64_t campaign_sample_value(const struct results_observation *run, enum scenar
                                                : run->costs[campaign_sample_cost(measure)];
 }
 
+// Some known issues only lose work, which violates no invariant.
+static bool loses_work_by(const struct results_record *record, enum model_root_cause root)
+{
+    for (uint32_t i = 0; root != MODEL_ROOT_UNKNOWN && i < record->facts.n_lost; i++) {
+        if (results_loss_usual_root((enum model_cause)record->lost[i].cause) == root) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool campaign_sample_is_hit(const struct campaign_sample *sample, enum scenario_failure_type type,
                             uint32_t run, enum model_root_cause root)
 {
@@ -42,7 +54,7 @@ bool campaign_sample_is_hit(const struct campaign_sample *sample, enum scenario_
             return true;
         }
     }
-    return record->facts.diagnosis.root == root;
+    return record->facts.diagnosis.root == root || loses_work_by(record, root);
 }
 
 uint32_t campaign_sample_count_types(const struct scenario *scenario, int64_t pause_ns)

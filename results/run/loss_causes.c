@@ -37,6 +37,12 @@ const char *results_loss_phrase(enum model_cause cause)
     return causes[cause].phrase;
 }
 
+enum model_root_cause results_loss_usual_root(enum model_cause cause)
+{
+    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
+    return model_root_cause_named(causes[cause].rule);
+}
+
 // Several options deactivate recovery; lint knows which one is set.
 static const struct hazard *deactivating_rule(const struct hazard_report *lint)
 {

@@ -117,6 +117,15 @@ class Unclear(Workspace):
         baseline.write_text(baseline.read_text().replace(': 10%', ': 500%'))
         self.assertRegex(self.recoup('check', 'job.yaml'), '^ok .*new known issue REG-TWICE')
 
+    def test_a_new_known_issue_that_only_loses_work_fails(self):
+        wait = 'execution.batch.job-recovery.previous-worker.recovery.timeout'
+        self.write('job.yaml', JOB.replace('slots: 2', 'slots: 2, reconnect: 3 s'))
+        self.configure(ADVISED)
+        self.recoup('bless', 'job.yaml', '--runs', 4, '--why', 'A test.')
+        self.configure(ADVISED | {wait: '1 s'})
+        comparison = self.json('check', 'job.yaml', codes=(1,))['scenarios'][0]['comparison']
+        self.assertEqual(comparison['failing_known_issues'], ['WAIT-SHORT'])
+
 
 if __name__ == '__main__':
     main()
