@@ -564,6 +564,7 @@ static void tell_larger_baseline(const struct campaign_check *check,
                                  struct campaign_check_item *item, uint32_t runs)
 {
     struct results_text *details = &item->report.details;
+    const char *words = check->options.config_words;
 
     if (item->baseline.model != MODEL_VERSION) {
         results_text_format(details,
@@ -572,8 +573,10 @@ static void tell_larger_baseline(const struct campaign_check *check,
                             runs);
         return;
     }
-    results_text_add(details, "more runs need a larger baseline; record it without the change, "
-                              "and check again:\n  ");
+    results_text_format(details,
+                        "more runs need a larger baseline; record it without the change%s, and "
+                        "check again:\n  ",
+                        words != NULL && words[0] != '\0' ? " to the job or its configuration" : "");
     put_baseline_command(check, "bless", blessed_path(item), details);
     results_text_format(details, " --runs %" PRIu32 " --order-only --why 'More runs.'\n", runs);
 }
