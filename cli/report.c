@@ -130,6 +130,14 @@ static int choose_axis(struct report_command *c, struct overview_choice *choice)
     if (name == NULL || choice->axis != SURVEY_NONE) {
         return CLI_DONE;
     }
+    for (uint32_t i = 0; i < c->survey.n_sensitivities; i++) {
+        const struct survey *timeout = &c->survey.sensitivities[i];
+
+        if (survey_find_axis(timeout, name) != SURVEY_NONE) {
+            cli_complain("--axis: '%s' has a sweep of its own; add --sweep %s", name, timeout->name);
+            return CLI_USAGE;
+        }
+    }
     cli_nearest_init(&nearest, name);
     for (uint32_t a = 0; a < c->survey.n_axes; a++) {
         cli_nearest_offer(&nearest, c->survey.axes[a].name);

@@ -59,7 +59,8 @@ static bool names_secret(const char *key)
     // Users also join words, as in "dbPass" and "SSHKEY".
     return scenario_hints_at_secret(key) || strstr(last, "pass") != NULL ||
            strstr(last, "pwd") != NULL || util_ends_with(last, "key") ||
-           util_ends_with(last, "pin");
+           util_ends_with(last, "pin") || util_ends_with(last, "pincode") ||
+           util_ends_with(last, "otp");
 }
 
 bool scenario_is_quantity(const char *value)

@@ -23,6 +23,12 @@ class Names(Case):
                              self.user.run(*chart, 'timeout').stdout)
         self.screen('--where', 'beat.timeout < 1 min', codes=(2,))
 
+    def test_the_chart_of_a_timeout_names_its_sweep(self):
+        self.sweep('job.yaml', '--runs=2')
+        chart = ('report', 'study.db', '--figure=axis', '--axis=heartbeat.timeout')
+        hint = self.user.run(*chart, codes=(2,)).stderr.partition('; add ')[2]
+        self.assertIn('heartbeat.timeout', self.user.run(*chart, *hint.split()).stdout)
+
     def test_renamed_failures_have_both_labels(self):
         for stored, asked in ('stop', 'eviction'), ('eviction', 'stop'):
             self.user.write('study.yaml', HEAD + f'''replications: 1
@@ -69,7 +75,7 @@ axes:
             self.assertEqual(pasted(self.result())[path], values.split(',')[0])
 
     def test_numbers_that_may_be_secrets_are_not(self):
-        for name in 'DB_PIN', 'dbPass', 'SSHKEY', 'vault.prod':
+        for name in 'DB_PIN', 'dbPass', 'SSHKEY', 'vault.prod', 'pincode', 'TOTP':
             self.assertEqual(self.stored(f'containerized.master.env.{name}', '4711, 4712'),
                              'redacted, redacted')
         for path, values in (('security.ssl.key-password', '4711, 4712'),
