@@ -215,7 +215,7 @@ bool figure_outage(struct drawing *drawing, const struct survey *survey)
 {
     struct bars b = {.drawing = drawing,
                      .survey = survey,
-                     .title = "mean outage per failover",
+                     .title = "mean outage per failover of a finished job",
                      .about = "Mean outage per failover by phase, one bar per setting",
                      .n_parts = MODEL_PHASE_COUNT,
                      .values = phases_of};

@@ -9,6 +9,7 @@
 #include "util/allocate.h"
 
 #define SHADES 7u
+#define RANGE_MIN 0.05 // of the highest value, so that the shades do not magnify noise
 #define CELL_HEIGHT 32.0
 #define LEGEND_ROW 18.0
 #define COLUMNS_MAX 7u // of a wide map whose cells have room for their values
@@ -88,7 +89,8 @@ static bool fill(struct heat *h)
 
 static uint32_t shade_of(const struct heat *h, double value)
 {
-    double share = h->high > h->low ? (value - h->low) / (h->high - h->low) : 0;
+    double range = fmax(h->high - h->low, RANGE_MIN * fabs(h->high));
+    double share = range > 0 ? (value - h->low) / range : 0;
     uint32_t shade = (uint32_t)(share * SHADES);
 
     return shade < SHADES ? shade : SHADES - 1;

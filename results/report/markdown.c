@@ -194,7 +194,7 @@ bool overview_svg(const struct overview *overview, const struct overview_choice 
         *why = "no run lost any work";
         return figure_causes(&drawing, focus->survey);
     case OVERVIEW_OUTAGE:
-        *why = "no run had a failover";
+        *why = "no finished run had a failover";
         return figure_outage(&drawing, focus->survey);
     case OVERVIEW_DIFFERENCE:
         *why = "it needs two points with common seeds";

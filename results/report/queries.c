@@ -212,7 +212,7 @@ void overview_query(const struct overview *overview, enum overview_figure figure
         {"SELECT run.point_id, avg(detect_ns), avg(elect_ns), avg(start_ns), avg(replay_ns),\n"
          "       avg(wait_workers_ns), avg(reconcile_ns), avg(redeploy_ns) FROM failover\n"
          "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
-         "  WHERE ",
+         "  WHERE run.state = 'FINISHED' AND ",
          "\n GROUP BY run.point_id"},
         {"SELECT run.point_id, failover.at_ns, job_lost_work_ns,\n"
          "       effective_delay_ns FROM failover\n"

@@ -308,6 +308,7 @@ void timeline_draw(const struct timeline *timeline, const struct figure_focus *f
     double bottom = top + timeline->n_lanes * lane + (timeline->n_lanes - 1) * gap;
     struct results_scale x;
     char label[200];
+    char title[80];
 
     (void)snprintf(label, sizeof(label),
                    "Slots in use over time with seed %" PRIu64 ": work kept, rerun and lost%s",
@@ -327,6 +328,8 @@ void timeline_draw(const struct timeline *timeline, const struct figure_focus *f
 
         draw_lane(timeline, focus, i, drawing, &x, from, from + lane);
     }
-    drawing_axis_x(drawing, &x, bottom, bottom, "time since the job started");
+    (void)snprintf(title, sizeof(title), "time in one run, with seed %" PRIu64,
+                   timeline->lanes[0].seed);
+    drawing_axis_x(drawing, &x, bottom, bottom, title);
     drawing_end(drawing);
 }

@@ -365,15 +365,18 @@ static int load_causes(struct survey *survey)
     return results_statement_release(&s);
 }
 
+// The outage of a hung job lasts until the time limit, and would hide all others.
+#define MEAN(phase) "avg(" #phase ") FILTER (WHERE run.state = 'FINISHED'), "
+
 static int load_phases(struct survey *survey)
 {
     struct results_statement s;
 
     _Static_assert(MODEL_PHASE_COUNT == 7, "the statement names every phase");
     survey_statement(survey, &s,
-                     "SELECT run.point_id, avg(detect_ns), avg(elect_ns),"
-                     " avg(start_ns), avg(replay_ns), avg(wait_workers_ns),"
-                     " avg(reconcile_ns), avg(redeploy_ns), count(*) FROM failover JOIN run ON"
+                     "SELECT run.point_id, " MEAN(detect_ns) MEAN(elect_ns) MEAN(start_ns)
+                     MEAN(replay_ns) MEAN(wait_workers_ns) MEAN(reconcile_ns) MEAN(redeploy_ns)
+                     "count(*) FROM failover JOIN run ON"
                      " run.id = run_id JOIN point ON point.id = run.point_id"
                      " WHERE %s GROUP BY run.point_id");
     while (results_statement_row(&s)) {

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`recoup report` as a user calls it: pages, tables, figures, data, and what it refuses."""
 import argparse
+import contextlib
 import csv
 import glob
 import gzip
@@ -385,6 +386,13 @@ class Report(unittest.TestCase):
                 self.assertTrue(all('min-pause' in c and 'flush-interval' in c for c in cells))
                 self.assertIn(note, words)
                 self.assertEqual(words.count('slot-h'), 2 * n + 2, 'as tooltip and as text')
+
+    def test_heat_map_of_equal_values_has_one_shade(self):
+        path = self.stored('0.5.0')
+        with contextlib.closing(sqlite3.connect(path)) as connection, connection:
+            connection.execute('UPDATE run SET job_lost_work_ns = 1000000000000 + point_id')
+        svg = self.call('report', path, '--figure', 'heat').stdout.decode()
+        self.assertEqual(set(re.findall(r'"(h\d) cell"', svg)), {'h0'})
 
     def test_heat_map_of_varied_options(self):
         path = os.path.join(self.folder, 'varied.db')

@@ -179,6 +179,14 @@ class Tradeoff(unittest.TestCase):
             self.assertEqual([label.partition(' flush')[0] for label in labels], rows)
         self.assertIn('#1 is flush-interval=100 ms.', self.chart(path, 'difference'))
 
+    def test_the_outage_omits_hung_runs(self):
+        path = self.grown("state = iif(seed = (SELECT min(seed) FROM run), 'TIMEOUT', state)")
+        before = self.chart(path, 'outage')
+        self.change(path, "UPDATE failover SET redeploy_ns = 1e14, outage_ns = outage_ns + 1e14"
+                          " - redeploy_ns WHERE run_id IN"
+                          " (SELECT id FROM run WHERE state = 'TIMEOUT')")
+        self.assertEqual(self.chart(path, 'outage'), before)
+
     def test_a_small_difference_looks_small(self):
         x = places(self.chart(self.grown('io_faultless_event_store_bytes = 1000 - n')), 'cx')
         self.assertLess(max(x) - min(x), 2)
