@@ -39,9 +39,10 @@ static const double *causes_of(const struct survey_point *point)
     return point->causes;
 }
 
+// The outage of a hung job lasts until the time limit, and would hide all others.
 static const double *phases_of(const struct survey_point *point)
 {
-    return point->phases;
+    return point->finished_phases;
 }
 
 static double total(const struct bars *b, const struct survey_point *point)

@@ -365,30 +365,33 @@ static int load_causes(struct survey *survey)
     return results_statement_release(&s);
 }
 
-// The outage of a hung job lasts until the time limit, and would hide all others.
-#define MEAN(phase) "avg(" #phase ") FILTER (WHERE run.state = 'FINISHED'), "
+#define MEANS(phase) "avg(" phase "), avg(" phase ") FILTER (WHERE run.state = 'FINISHED'), "
 
 static int load_phases(struct survey *survey)
 {
     struct results_statement s;
 
     _Static_assert(MODEL_PHASE_COUNT == 7, "the statement names every phase");
+    // clang-format off
     survey_statement(survey, &s,
-                     "SELECT run.point_id, " MEAN(detect_ns) MEAN(elect_ns) MEAN(start_ns)
-                     MEAN(replay_ns) MEAN(wait_workers_ns) MEAN(reconcile_ns) MEAN(redeploy_ns)
-                     "count(*) FROM failover JOIN run ON"
-                     " run.id = run_id JOIN point ON point.id = run.point_id"
-                     " WHERE %s GROUP BY run.point_id");
+                     "SELECT run.point_id, " MEANS("detect_ns") MEANS("elect_ns") MEANS("start_ns")
+                     MEANS("replay_ns") MEANS("wait_workers_ns") MEANS("reconcile_ns")
+                     MEANS("redeploy_ns") "count(*) FROM failover JOIN run ON run.id = run_id"
+                     " JOIN point ON point.id = run.point_id WHERE %s GROUP BY run.point_id");
+    // clang-format on
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+        int column = 1;
 
-        for (uint32_t p = 0; index != SURVEY_NONE && p < MODEL_PHASE_COUNT; p++) {
-            survey->points[index].phases[p] = sqlite3_column_double(s.statement, 1 + (int)p);
+        if (index == SURVEY_NONE) {
+            continue;
         }
-        if (index != SURVEY_NONE) {
-            survey->points[index].total_failovers =
-                (uint64_t)sqlite3_column_int64(s.statement, 1 + MODEL_PHASE_COUNT);
+        struct survey_point *point = &survey->points[index];
+        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+            point->phases[p] = sqlite3_column_double(s.statement, column++);
+            point->finished_phases[p] = sqlite3_column_double(s.statement, column++);
         }
+        point->total_failovers = (uint64_t)sqlite3_column_int64(s.statement, column);
     }
     return results_statement_release(&s);
 }

@@ -179,6 +179,7 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     }
     for (uint32_t phase = 0; phase < MODEL_PHASE_COUNT; phase++) {
         point->phases[phase] += share * member->phases[phase];
+        point->finished_phases[phase] += share * member->finished_phases[phase];
     }
     add_worst(point, member);
 }

@@ -162,6 +162,7 @@ struct survey_point {
     struct survey_estimate hit[SURVEY_METRICS]; // runs with a failover alone
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
+    double finished_phases[MODEL_PHASE_COUNT];  // the same, of finished runs; 0 without any
     struct results_backlog backlog;             // means per run
     // A study sets the remaining members; see results/recommend/front.h.
     const char *exclusion; // a rule's name or a few words on why it is not permitted; or NULL
