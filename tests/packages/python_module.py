@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run by test_python.py with the interpreter that the package was installed for."""
+import contextlib
 import os
 import pathlib
 import pickle
@@ -61,20 +62,27 @@ def check_sweep():
         assert len(frame) == runs
 
 
+def count_open_runs():
+    """0 until the sweep has stored its plan."""
+    try:
+        with contextlib.closing(sqlite3.connect('file:cut.db?mode=ro', uri=True)) as connection:
+            return connection.execute(
+                "SELECT count(*) FROM plan WHERE state != 'done'").fetchone()[0]
+    except sqlite3.OperationalError:
+        return 0
+
+
 def check_interrupt():
     """An interrupted sweep leaves what it has done, and the same call goes on."""
     def interrupt():
-        while not os.path.exists('cut.db'):
+        while count_open_runs() == 0:
             time.sleep(0.01)
         os.kill(os.getpid(), signal.SIGINT)
-    threading.Thread(target=interrupt).start()
+    threading.Thread(target=interrupt, daemon=True).start()
     try:
         recoup.sweep('sweeps/min-pause-flush-storage-etl', 'cut.db', jobs=1)
     except KeyboardInterrupt:
-        with sqlite3.connect('cut.db') as connection:
-            open_runs, = connection.execute(
-                "SELECT count(*) FROM plan WHERE state != 'done'").fetchone()
-        assert open_runs > 0
+        assert count_open_runs() > 0
     else:
         raise AssertionError('the sweep was not interrupted')
 
