@@ -108,7 +108,8 @@ class Choice(unittest.TestCase):
     def test_the_screen_of_a_long_job_explains_its_figures(self):
         shutil.copytree(CASES / 'first-use/study', self.user.folder, dirs_exist_ok=True)
         screen = self.user.run('sweep', 'long.yaml', '--runs', '6').stdout
-        self.assertIn('source.assignment', screen)
+        self.assertIn('source.assignment',
+                      self.user.run('recommend', 'long.db', '--verbose').stdout)
         wording.check('The notes name linked options, and how late the failed runs fail',
                       wording.sentence(screen, 'also sets', 'only after'))
         # The assumption does not depend on the size of the job.
@@ -119,7 +120,7 @@ class Choice(unittest.TestCase):
         self.user.write('long.yaml', self.user.read('long.yaml').replace(
             'splits: 8000', 'splits: 8000, assignment: pull'))
         self.assertNotIn('source.assignment', self.user.run(
-            'sweep', 'long.yaml', '--vary', 'min-pause=1min', '--runs', '1').stdout)
+            'sweep', 'long.yaml', '--vary', 'min-pause=1min', '--runs', '1', '--verbose').stdout)
 
 
 if __name__ == '__main__':

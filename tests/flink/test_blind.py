@@ -147,7 +147,7 @@ class SweepScoring(unittest.TestCase):
         sweep = self.read(swept('0 s', 100), swept('1 min', 200),
                           swept('1 min', 200, failures_s=[], outcome='failed'))
         self.assertEqual(sweep.misses(), ['outcome of run 2', 'ranges of duration'])
-        self.assertIn('| The job is safe | 2 of 3 runs |', overview.headline(sweep))
+        self.assertIn('Of 3 runs that it called safe, 1 ended badly.', overview.headline(sweep))
 
 
 class SettingScoring(unittest.TestCase):
