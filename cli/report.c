@@ -134,7 +134,8 @@ static int choose_axis(struct report_command *c, struct overview_choice *choice)
         const struct survey *timeout = &c->survey.sensitivities[i];
 
         if (survey_find_axis(timeout, name) != SURVEY_NONE) {
-            cli_complain("--axis: '%s' has a sweep of its own; add --sweep %s", name, timeout->name);
+            cli_complain("--axis: '%s' has a sweep of its own; add --sweep %s", name,
+                         timeout->name);
             return CLI_USAGE;
         }
     }

@@ -565,6 +565,7 @@ static void tell_larger_baseline(const struct campaign_check *check,
 {
     struct results_text *details = &item->report.details;
     const char *words = check->options.config_words;
+    bool has_config = words != NULL && words[0] != '\0';
 
     if (item->baseline.model != MODEL_VERSION) {
         results_text_format(details,
@@ -576,7 +577,7 @@ static void tell_larger_baseline(const struct campaign_check *check,
     results_text_format(details,
                         "more runs need a larger baseline; record it without the change%s, and "
                         "check again:\n  ",
-                        words != NULL && words[0] != '\0' ? " to the job or its configuration" : "");
+                        has_config ? " to the job or its configuration" : "");
     put_baseline_command(check, "bless", blessed_path(item), details);
     results_text_format(details, " --runs %" PRIu32 " --order-only --why 'More runs.'\n", runs);
 }
