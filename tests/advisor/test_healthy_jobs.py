@@ -350,7 +350,7 @@ class Checked(Advising):
 
     def test_a_remaining_cost_names_bless(self):
         self.user.write('config.yaml', lines(self.CONFIG))
-        screen = unwrapped(self.user.run('advise', 'job.yaml', '--no-tune').stdout)
+        screen = unwrapped(self.user.run('advise', 'job.yaml', '--no-tune', '--verbose').stdout)
         self.assertIn('recoup bless', screen)
 
     def test_the_headline_names_the_most_frequent_problem(self):
