@@ -301,6 +301,7 @@ struct model_timeouts {
     // Until a connection to a vanished host fails: a new one, and one with unacknowledged data. The
     // loader derives them from connect_timeout_s and cluster.tcp_retries.
     int64_t connect_timeout_ns, tcp_timeout_ns;
+    int64_t store_stop_ns; // for which a stopped job event store still writes its queued events
 };
 
 enum model_restart_kind {

@@ -18,9 +18,6 @@ struct model_world;
 // What a RESTART_DELAY event is for.
 enum { MODEL_RESTART_OF_TASKS, MODEL_RESTART_OF_ALL };
 
-// How long Flink writes queued events after it has stopped its job event store.
-#define STORE_STOP_TIMEOUT_NS INT64_C(10000000000)
-
 #define MODEL_RESETS_MAX 64u // that wait apart from each other; further ones join the last
 
 // Tasks that were reset and wait to be cancelled, and for the back-off. Failures that come
@@ -119,7 +116,7 @@ void master_exits(struct model_world *w);
 uint32_t master_decide_parallelism(struct model_world *w, uint32_t stage);
 bool master_pads(const struct model_world *w); // records get the length of Flink's
 int master_pad(struct model_world *w);
-// After the job's end: writes the waiting events, for at most STORE_STOP_TIMEOUT_NS.
+// After the job's end: writes the waiting events, for at most timeouts.store_stop_ns.
 void master_drain(struct model_world *w);
 
 // Keeps the library's counters for the result; called before its job is destroyed and at the end of

@@ -13,7 +13,7 @@
 // One that hangs for longer than its leadership lasts does nothing at all until it wakes up. Then
 // it first deals with what has reached it meanwhile, such as finishes that workers had reported
 // before they learnt that it was lost. Soon after it learns that it leads no more, and stops in
-// order (STORE_STOP_TIMEOUT_NS). After more than a heartbeat timeout it accepts no finish.
+// order (timeouts.store_stop_ns). After more than a heartbeat timeout it accepts no finish.
 //
 // What must hold: nothing that it writes once its successor has read the log is ever held as
 // finished by a later master, and no two masters want one name (S12, R10; hazard H16).

@@ -389,10 +389,10 @@ void master_terminate(struct model_world *w, int64_t grace_ns)
     }
     m->terminating = true;
     m->running = false;
+    int64_t store_stop_ns = w->config->timeouts.store_stop_ns;
     // While Flink's main thread reads the log, it cannot stop the store.
-    if (w->config->profile == RECOUP_PROFILE_FLINK_1_20 && m->answering &&
-        grace_ns > STORE_STOP_TIMEOUT_NS)
-        world_push(w, w->now_ns + STORE_STOP_TIMEOUT_NS, MODEL_EVENT_GRACE_END, MODEL_GRACE_STORE,
+    if (w->config->profile == RECOUP_PROFILE_FLINK_1_20 && m->answering && grace_ns > store_stop_ns)
+        world_push(w, w->now_ns + store_stop_ns, MODEL_EVENT_GRACE_END, MODEL_GRACE_STORE,
                    m->incarnation);
     else
         world_push(w, w->now_ns + grace_ns, MODEL_EVENT_GRACE_END, MODEL_GRACE_SHUTDOWN,

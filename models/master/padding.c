@@ -153,7 +153,7 @@ void master_drain(struct model_world *w)
             stopping = true;
             master_step(w, &stop);
         } else if (sim_queue_pop(&w->queue, &event) &&
-                   event.time_ns - end_ns <= STORE_STOP_TIMEOUT_NS) {
+                   event.time_ns - end_ns <= w->config->timeouts.store_stop_ns) {
             drain_one(w, &event);
         } else {
             break;

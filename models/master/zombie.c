@@ -371,7 +371,8 @@ void zombie_noticed(struct model_world *w, uint32_t incarnation)
     SIM_ASSERT(z->incarnation == incarnation);
     if (z->wakes_ns > 0) {
         event.type = RECOUP_EVENT_STOP; // it ends with STOPPED, or when its store times out
-        world_push(w, w->now_ns + STORE_STOP_TIMEOUT_NS, MODEL_EVENT_ZOMBIE_END, incarnation, 0);
+        world_push(w, w->now_ns + w->config->timeouts.store_stop_ns, MODEL_EVENT_ZOMBIE_END,
+                   incarnation, 0);
         z->wakes_ns = 0;
         step(w, z, &event);
         return;

@@ -32,7 +32,8 @@ static void timeouts(struct model_timeouts *t)
                                  .registration_refused_delay_ns = 30 * SECOND,
                                  .worker_registration_timeout_ns = 300 * SECOND,
                                  .slot_timeout_ns = 10 * SECOND,
-                                 .ask_timeout_ns = 10 * SECOND};
+                                 .ask_timeout_ns = 10 * SECOND,
+                                 .store_stop_ns = 10 * SECOND};
 }
 
 void world_of(struct model_test *t, uint32_t workers, uint32_t slots)

@@ -477,6 +477,7 @@ static void scale_config(struct model_test *t)
                               &c->cluster.refused_ns,
                               &c->timeouts.connect_timeout_ns,
                               &c->timeouts.tcp_timeout_ns,
+                              &c->timeouts.store_stop_ns,
                               &c->restart.delay_ns,
                               &c->restart.interval_ns,
                               &c->restart.delay_max_ns,
