@@ -229,6 +229,7 @@ static bool open_or_create(struct results_database *database, const char *path, 
         return false;
     }
     results_database_check(database, sqlite3_busy_timeout(database->connection, (int)wait_ms));
+    results_database_skip_unparsed_views(database);
     results_script(database, "PRAGMA foreign_keys = ON; BEGIN IMMEDIATE");
     if (!identify(database)) {
         (void)results_database_execute(database, "ROLLBACK");

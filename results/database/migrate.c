@@ -191,6 +191,7 @@ static void from_version_10(struct results_database *database)
 
 void results_database_migrate(struct results_database *database, int64_t version)
 {
+    results_database_remove_unparsed_views(database);
     if (version == 1) {
         from_version_1(database);
     }

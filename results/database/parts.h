@@ -24,6 +24,11 @@ int results_database_summarize(struct results_database *database, int64_t point)
 int results_database_views(struct results_database *database);
 // Only drops them.
 void results_database_drop_views(struct results_database *database);
+// Call before the first query. The views of earlier versions use an operator that SQLite 3.37
+// cannot parse, which would make it reject the whole file.
+void results_database_skip_unparsed_views(struct results_database *database);
+// Within a transaction: removes the views that were skipped.
+void results_database_remove_unparsed_views(struct results_database *database);
 // Whether a file of ours of that version has its tables. Else the message says what is missing.
 bool results_database_has_tables(struct results_database *database, int64_t version);
 // The rows of table `metric`, as this program knows the metrics.

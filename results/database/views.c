@@ -140,6 +140,36 @@ void results_database_drop_views(struct results_database *database)
     results_script_text(database, &sql);
 }
 
+static bool lacks_json_operators(void)
+{
+    return sqlite3_libversion_number() < 3038000;
+}
+
+void results_database_skip_unparsed_views(struct results_database *database)
+{
+    if (lacks_json_operators()) {
+        results_script(database, "PRAGMA writable_schema = ON");
+    }
+}
+
+// DROP VIEW does not find a view that was skipped.
+void results_database_remove_unparsed_views(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    if (!lacks_json_operators()) {
+        return;
+    }
+    results_database_skip_unparsed_views(database);
+    for (size_t i = 0; i < sizeof(view_names) / sizeof(view_names[0]); i++) {
+        results_text_format(&sql,
+                            "DELETE FROM sqlite_master WHERE type = 'view' AND name = '%s'"
+                            " AND instr(sql, '->>');",
+                            view_names[i]);
+    }
+    results_script_text(database, &sql);
+}
+
 int results_database_views(struct results_database *database)
 {
     struct results_text sql;

@@ -74,8 +74,12 @@ class OldestSqlite(unittest.TestCase):
         for path in stored + sorted(TESTS.glob('compatibility/*/tuned.db.?z')):
             codec = gzip if path.suffix == '.gz' else lzma
             with self.subTest(path):
-                self.compare({'old.db': codec.decompress(path.read_bytes())},
+                old = codec.decompress(path.read_bytes())
+                self.compare({'old.db': old},
                              'recommend old.db', 'merge out.db old.db', 'sweep --hash out.db')
+                self.compare({'out.db': old, 'job.yaml': JOB.encode(),
+                              'flink.yaml': UNFIXED.encode()},
+                             'run job.yaml --db out.db', 'sweep --hash out.db')
 
 
 if __name__ == '__main__':
