@@ -202,6 +202,8 @@ class Fleet(unittest.TestCase):
                       {'Event': 'SparkListenerStageCompleted',
                        'Stage Info': {'Stage ID': stage, 'Number of Tasks': 1,
                                       'Parent IDs': list(range(stage))}}]
+            if stage == 1:
+                events.append({'Event': 'SparkListenerApplicationEnd'})
             self.write(f'jobs/spark/eventlog_v2_app-1/events_{stage + 1}_app-1',
                        ''.join(json.dumps(event) + '\n' for event in events))
         self.write('jobs/idle.csv', 'stage,index,launch_ms,finish_ms\na,0,0,9000\n'

@@ -142,7 +142,9 @@ class FirstScenario(unittest.TestCase):
 
     def test_all_three_settings_of_the_first_example_matter(self):
         self.assertIn('passes all lint rules', self.prose('lint orders.yaml'))
-        lines = self.screen('sweep orders-grid.yaml').splitlines()
+        # A slow machine adds lines of progress to the standard error.
+        lines = [line for line in self.screen('sweep orders-grid.yaml').splitlines()
+                 if not line.startswith('recoup: [')]
         self.assertLessEqual(len(lines), 40)
         self.assertEqual(lines[-1].lower(), f'result: {lines[0].lower()}')
         connection = sqlite3.connect(self.folder / 'orders-grid.db')
