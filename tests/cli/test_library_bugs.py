@@ -79,7 +79,7 @@ class PlantedBugs(unittest.TestCase):
                       'engine.snapshot-time=0 s')
 
     def test_flush_tick_lost_when_busy(self):
-        self.check('flush-tick-lost-when-busy', 'slow-flushes', 3, 'S17')
+        self.check('flush-tick-lost-when-busy', 'slow-flushes', 3, 'S9')
 
 
 class Guide(unittest.TestCase):
