@@ -207,9 +207,9 @@ class Agreement(unittest.TestCase):
         self.assertNotIn(f'{LEASE}: 2 min', self.table)
         answer = self.json('recommend', 'sweep.db')
         self.assertEqual((answer['verdict'], answer['status']), ('harmful', 'fix-first'))
-        self.assertNotIn('TUNING', [line['hazard'] for line in answer['lines']])
-        self.assertEqual(self.sql('sweep.db', 'SELECT storage FROM v_setting WHERE is_recommended'),
-                         [('hdfs',)])
+        self.assertNotIn('TUNING', [line['rule'] for line in answer['lines']])
+        chosen = "SELECT storage, verdict FROM v_setting WHERE is_recommended OR verdict = 'best'"
+        self.assertEqual(self.sql('sweep.db', chosen), [('hdfs', 'best')])
 
     def test_every_screen_names_the_same_rules_and_remedies(self):
         findings = self.many['summary']['findings']

@@ -236,7 +236,7 @@ class Requests(Case):
                              (', split-state: 99 b', 'one split per subtask'),
                              (', splits: 8, split-state: 99 b', None)):
             screen = self.screen(READERS.replace('filesystem}', f'filesystem{given}}}'), '--vary',
-                                 'min-pause=0s', '--runs', 2, command='sweep')
+                                 'min-pause=0s', '--runs', 2, '--verbose', command='sweep')
             self.assertIn(words, screen) if words else self.assertNotIn('import --split', screen)
 
 
