@@ -4,9 +4,9 @@ baseline: bug-hybrid-shuffle
 scenario: 3779a7e6ec7bb620b49ca9d76ca219cf
 scenario-file: '../../scenarios/bugs/hybrid-shuffle.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

@@ -4,9 +4,9 @@ baseline: bug-pruning-lost
 scenario: 0c4db3af946b20fe02d400b25fe4acac
 scenario-file: '../../scenarios/bugs/pruning-lost.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

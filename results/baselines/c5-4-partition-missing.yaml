@@ -4,9 +4,9 @@ baseline: c5-4-partition-missing
 scenario: 9c461434cf1d1819210f85f2c5f6f0e4
 scenario-file: '../../scenarios/upstream/c5-4-partition-missing.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

@@ -4,9 +4,9 @@ baseline: c6-3-workers-not-on-time
 scenario: e22e7860aa6f6a1d360abd4bf61a15ec
 scenario-file: '../../scenarios/upstream/c6-3-workers-not-on-time.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

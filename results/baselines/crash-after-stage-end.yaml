@@ -4,9 +4,9 @@ baseline: crash-after-stage-end
 scenario: 4338e1df2d8289cd48b4f95264c90b55
 scenario-file: '../../scenarios/crash-after-stage-end.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

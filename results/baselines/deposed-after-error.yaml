@@ -4,9 +4,9 @@ baseline: deposed-after-error
 scenario: 9c4dbcef7148d1a5cd3e8ded03cc20ec
 scenario-file: '../../scenarios/library/deposed-after-error.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

@@ -4,9 +4,9 @@ baseline: global-failure
 scenario: 7955bcc70b5b883a6b697a094c946755
 scenario-file: '../../scenarios/library/global-failure.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

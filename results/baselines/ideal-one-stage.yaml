@@ -4,9 +4,9 @@ baseline: ideal-one-stage
 scenario: 9f44e2416edeaa0580a89d4032545a80
 scenario-file: '../../scenarios/ideal/one-stage.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

@@ -4,9 +4,9 @@ baseline: ideal-since-last-flush
 scenario: 1b1087f3bd2b2471d9edf6f0471018e7
 scenario-file: '../../scenarios/ideal/since-last-flush.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

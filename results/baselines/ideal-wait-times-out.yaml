@@ -4,9 +4,9 @@ baseline: ideal-wait-times-out
 scenario: 060f74f609793bb32be1ac1196c7e587
 scenario-file: '../../scenarios/ideal/wait-times-out.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

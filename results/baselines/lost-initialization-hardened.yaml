@@ -4,9 +4,9 @@ baseline: lost-initialization-hardened
 scenario: c9c8418a89d7c4f6403207aeeaac9b0f
 scenario-file: '../../scenarios/upstream/lost-initialization-hardened.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

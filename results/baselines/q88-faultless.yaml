@@ -4,9 +4,9 @@ baseline: q88-faultless
 scenario: 6e70a911f1343cb76ca3b5a14e11600c
 scenario-file: '../../scenarios/tpcds/q88-faultless.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

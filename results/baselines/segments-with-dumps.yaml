@@ -4,9 +4,9 @@ baseline: segments-with-dumps
 scenario: 0a45902984efe5caf7b072b9c5ff93c6
 scenario-file: '../../scenarios/sweeps/validation/jobs/daly.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

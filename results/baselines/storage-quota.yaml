@@ -4,9 +4,9 @@ baseline: storage-quota
 scenario: b41b6f719d5a0c65f471246a6f52bb2f
 scenario-file: '../../scenarios/storage-quota.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

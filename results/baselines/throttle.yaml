@@ -4,9 +4,9 @@ baseline: throttle
 scenario: e5476b501c4a49965c48489631ca7e4d
 scenario-file: '../../scenarios/library/throttle.yaml'
 not-simulated: []
-recoup: '0.10.0'
+recoup: '0.11.0'
 model: 14
-source-digest: '686e74202ec13fd3'
+source-digest: '57273ae2eac98959'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
