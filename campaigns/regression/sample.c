@@ -7,7 +7,6 @@
 
 #include "campaigns/regression/check.h"
 #include "results/run/cut_off.h"
-#include "results/run/loss_causes.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
 #include "util/shell.h"
@@ -36,7 +35,7 @@ int64_t campaign_sample_value(const struct results_observation *run, enum scenar
 static bool loses_work_by(const struct results_record *record, enum model_root_cause root)
 {
     for (uint32_t i = 0; root != MODEL_ROOT_UNKNOWN && i < record->facts.n_lost; i++) {
-        if (results_loss_usual_root((enum model_cause)record->lost[i].cause) == root) {
+        if (record->lost[i].root == root) {
             return true;
         }
     }

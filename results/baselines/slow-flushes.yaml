@@ -6,7 +6,7 @@ scenario-file: '../../scenarios/library/slow-flushes.yaml'
 not-simulated: []
 recoup: '0.11.0'
 model: 14
-source-digest: '57273ae2eac98959'
+source-digest: 'e9ba8c1cf29dedda'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}

@@ -37,12 +37,6 @@ const char *results_loss_phrase(enum model_cause cause)
     return causes[cause].phrase;
 }
 
-enum model_root_cause results_loss_usual_root(enum model_cause cause)
-{
-    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
-    return model_root_cause_named(causes[cause].rule);
-}
-
 // Several options deactivate recovery; lint knows which one is set.
 static const struct hazard *deactivating_rule(const struct hazard_report *lint)
 {
@@ -103,39 +97,51 @@ static bool is_of_backlog(const struct model_result *result, enum model_cause ca
            results_backlog_share(&backlog) > 0;
 }
 
+// Returns NULL if the run alone identifies no rule.
+static const char *rule_name(const struct model_config *config, const struct model_result *result,
+                             enum model_cause cause)
+{
+    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
+    if (result->loss_roots[cause] != MODEL_ROOT_UNKNOWN) {
+        return model_root_cause_name(result->loss_roots[cause]);
+    }
+    if (may_be_of_engine(config, result, cause) || is_of_backlog(result, cause)) {
+        return NULL;
+    }
+    // The readers that waited for the node fail, or are reset when the first one has failed.
+    if ((cause == MODEL_CAUSE_TASK_FAILURE || cause == MODEL_CAUSE_DOWNSTREAM_OF_RESET) &&
+        !config->has_remote_shuffle && has_fired(config, result, loses_worker_node)) {
+        return "SILENT-HOST";
+    }
+    if (cause == MODEL_CAUSE_PARTITION_RELEASED && config->master.stops_workers &&
+        result->n_failovers > 0 && has_fired(config, result, interrupts_election)) {
+        return "ZOOKEEPER-BREAK";
+    }
+    if (cause == MODEL_CAUSE_NOT_RECORDED &&
+        config->storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
+        return "OPEN-FILE";
+    }
+    if (cause == MODEL_CAUSE_WORKER_LATE &&
+        result->jobmanager.partition_report_bytes > model_frame_bytes(config)) {
+        return "FRAME-SIZE";
+    }
+    return causes[cause].rule;
+}
+
+enum model_root_cause results_loss_root(const struct model_config *config,
+                                        const struct model_result *result, enum model_cause cause)
+{
+    return model_root_cause_named(rule_name(config, result, cause));
+}
+
 const struct hazard *results_loss_rule(const struct hazard_context *context,
                                        const struct hazard_report *lint,
                                        const struct model_result *result, enum model_cause cause)
 {
-    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
-    if (result->loss_roots[cause] != MODEL_ROOT_UNKNOWN) {
-        return hazard_of_root(result->loss_roots[cause]);
+    const char *name = rule_name(&context->scenario->config, result, cause);
+
+    if (name != NULL) {
+        return hazard_find(name);
     }
-    if (may_be_of_engine(&context->scenario->config, result, cause) ||
-        is_of_backlog(result, cause)) {
-        return NULL;
-    }
-    if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {
-        return deactivating_rule(lint);
-    }
-    // The readers that waited for the node fail, or are reset when the first one has failed.
-    if ((cause == MODEL_CAUSE_TASK_FAILURE || cause == MODEL_CAUSE_DOWNSTREAM_OF_RESET) &&
-        !context->scenario->config.has_remote_shuffle &&
-        has_fired(&context->scenario->config, result, loses_worker_node)) {
-        return hazard_find("SILENT-HOST");
-    }
-    if (cause == MODEL_CAUSE_PARTITION_RELEASED && context->scenario->config.master.stops_workers &&
-        result->n_failovers > 0 &&
-        has_fired(&context->scenario->config, result, interrupts_election)) {
-        return hazard_find("ZOOKEEPER-BREAK");
-    }
-    if (cause == MODEL_CAUSE_NOT_RECORDED &&
-        context->scenario->config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
-        return hazard_find("OPEN-FILE");
-    }
-    if (cause == MODEL_CAUSE_WORKER_LATE &&
-        result->jobmanager.partition_report_bytes > model_frame_bytes(&context->scenario->config)) {
-        return hazard_find("FRAME-SIZE");
-    }
-    return causes[cause].rule != NULL ? hazard_find(causes[cause].rule) : NULL;
+    return cause == MODEL_CAUSE_RECOVERY_DISABLED ? deactivating_rule(lint) : NULL;
 }

@@ -9,8 +9,9 @@
 
 // Returns a phrase that fits one attempt or many, such as "finished after the last snapshot".
 const char *results_loss_phrase(enum model_cause cause);
-// Returns the known issue that usually leads to a cause; MODEL_ROOT_UNKNOWN if there is none.
-enum model_root_cause results_loss_usual_root(enum model_cause cause);
+// Returns the rule of results_loss_rule as a root cause; MODEL_ROOT_UNKNOWN if it is not one.
+enum model_root_cause results_loss_root(const struct model_config *config,
+                                        const struct model_result *result, enum model_cause cause);
 // Returns the rule behind a cause, or NULL if the cause alone identifies none. The context has a
 // scenario, `lint` is its report from hazard_lint, and `result` is that of the run.
 const struct hazard *results_loss_rule(const struct hazard_context *context,

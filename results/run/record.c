@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/run/loss_causes.h"
 #include "util/allocate.h"
 
 static void add(struct results_text *bytes, const void *data, size_t size)
@@ -29,6 +30,7 @@ static void write_lost(const struct results_run *run, struct results_text *bytes
             memcpy(lost.stage, run->scenario->config.stages[i / MODEL_CAUSE_COUNT].name,
                    sizeof(lost.stage));
             lost.cause = i % MODEL_CAUSE_COUNT;
+            lost.root = results_loss_root(&run->scenario->config, r, (enum model_cause)lost.cause);
             lost.ns = r->lost[i].ns;
             lost.attempts = r->lost[i].attempts;
             add(bytes, &lost, sizeof(lost));

@@ -14,7 +14,8 @@
 
 struct results_record_lost {
     char stage[MODEL_NAME_MAX];
-    uint32_t cause; // enum model_cause
+    uint32_t cause;             // enum model_cause
+    enum model_root_cause root; // not stored in the database
     int64_t ns;
     uint64_t attempts;
 };

@@ -46,6 +46,38 @@ static void a_record_is_read_as_it_was_written(void **state)
     results_text_release(&bytes);
 }
 
+static enum model_root_cause root_of_late_reports(const struct support_run *s)
+{
+    enum model_root_cause root = MODEL_ROOT_COUNT;
+    struct results_text bytes = {0};
+    struct results_record record;
+
+    results_record_write(&s->run, &bytes);
+    assert_true(results_record_read(&record, bytes.data, bytes.size));
+    for (uint32_t i = 0; i < record.facts.n_lost; i++) {
+        if (record.lost[i].cause == MODEL_CAUSE_WORKER_LATE) {
+            root = record.lost[i].root;
+        }
+    }
+    results_record_release(&record);
+    results_text_release(&bytes);
+    return root;
+}
+
+static void a_loss_has_the_known_issue_of_its_run(void **state)
+{
+    struct support_run s;
+
+    (void)state;
+    support_run_init(&s);
+    support_lose(&s, 0, MODEL_CAUSE_WORKER_LATE, SUPPORT_S, 1);
+    assert_u64(root_of_late_reports(&s), MODEL_ROOT_WAIT_SHORT);
+    s.result.jobmanager.partition_report_bytes = UINT64_MAX;
+    assert_u64(root_of_late_reports(&s), MODEL_ROOT_FRAME_SIZE);
+    s.result.loss_roots[MODEL_CAUSE_WORKER_LATE] = MODEL_ROOT_REPORT_RACE;
+    assert_u64(root_of_late_reports(&s), MODEL_ROOT_REPORT_RACE);
+}
+
 static void cut_bytes_are_no_record(void **state)
 {
     struct support_run s;
@@ -74,6 +106,7 @@ static void states_have_names(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(a_record_is_read_as_it_was_written),
+    cmocka_unit_test(a_loss_has_the_known_issue_of_its_run),
     cmocka_unit_test(cut_bytes_are_no_record),
     cmocka_unit_test(states_have_names),
 };
