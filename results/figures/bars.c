@@ -23,6 +23,7 @@ struct bars {
     enum results_quantity quantity; // a duration unless set
     const char *title; // of the scale
     const char *about; // for those who do not see it
+    const char *empty; // explains a row without a bar; may be NULL
     uint32_t n_parts;
     const char *names[PARTS_MAX];
     uint32_t parts[PARTS_MAX];                                 // in the order in which they stand
@@ -151,6 +152,9 @@ static void draw_rows(const struct bars *b, double top, double row, double bar)
         drawing_text_cut(b->drawing, "tick", 0, y + 10, DRAWING_START, results_text_string(&label),
                          (uint32_t)(b->drawing->width / 6.2));
         draw_bar(b, point, y + 14, bar);
+        if (b->shown[i].rank <= 0 && b->empty != NULL) {
+            drawing_text(b->drawing, "note", b->left + 4, y + 25, DRAWING_START, b->empty);
+        }
         results_text_release(&label);
     }
 }
@@ -218,6 +222,7 @@ bool figure_outage(struct drawing *drawing, const struct survey *survey)
                      .survey = survey,
                      .title = "mean outage per failover of a finished job",
                      .about = "Mean outage per failover by phase, one bar per setting",
+                     .empty = "no failover in a finished run",
                      .n_parts = MODEL_PHASE_COUNT,
                      .values = phases_of};
 

@@ -187,6 +187,11 @@ class Tradeoff(unittest.TestCase):
                           " (SELECT id FROM run WHERE state = 'TIMEOUT')")
         self.assertEqual(self.chart(path, 'outage'), before)
 
+    def test_the_outage_explains_a_row_without_a_bar(self):
+        path = self.grown("state = iif(n = 0, 'TIMEOUT', state)")
+        self.assertEqual(words(self.chart(path, 'outage'), 'note'),
+                         ['no failover in a finished run'])
+
     def test_a_small_difference_looks_small(self):
         x = places(self.chart(self.grown('io_faultless_event_store_bytes = 1000 - n')), 'cx')
         self.assertLess(max(x) - min(x), 2)
