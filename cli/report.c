@@ -4,6 +4,7 @@
 #define _XOPEN_SOURCE 700
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "cli/lint_config.h"
@@ -18,9 +19,11 @@
 #include "util/nearest.h"
 #include "util/output_file.h"
 
+#define FORMAT_CHOICES "html|md|svg|csv|json"
+
 static const struct cli_option report_options[] = {
     {"o", "FILE", CLI_TEXT, false, "output file, or - for standard output (DB with .html)"},
-    {"format", "html|md|svg|csv|json", CLI_CHOICE("html|md|svg|csv|json"), false,
+    {"format", FORMAT_CHOICES, CLI_CHOICE(FORMAT_CHOICES), false,
      "HTML page, Markdown table, SVG chart or data (html)"},
     {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false,
      "write this chart as SVG (pareto)"},
@@ -74,6 +77,21 @@ static enum results_output output_kind(const char *format)
     return RESULTS_OUTPUT_HTML;
 }
 
+static void warn_of_extension(const char *path, const char *format)
+{
+    const char *dot = strrchr(util_base_name(path), '.');
+
+    if (dot == NULL || strcasecmp(dot + 1, format) == 0) {
+        return;
+    }
+    if (scenario_choice_index(FORMAT_CHOICES, dot + 1, true) >= 0) {
+        cli_complain("%s: warning: the format is %s; --format selects another", path, format);
+    } else if (scenario_choice_index("png|jpg|jpeg|gif|pdf", dot + 1, true) >= 0) {
+        cli_complain("%s: warning: the format is %s, because report cannot write %s", path, format,
+                     dot + 1);
+    }
+}
+
 static int check(struct report_command *c)
 {
     static const char *const of_svg[] = {"figure", "axis", "metric"};
@@ -103,10 +121,34 @@ static int check(struct report_command *c)
                : CLI_USAGE;
 }
 
+// The default sweep stores each timeout as a sweep of its own, which --axis selects.
+static enum survey_status read_sweep(struct report_command *c)
+{
+    const char *path = c->arguments->words[0];
+    const char *axis = cli_arguments_value(c->arguments, "axis");
+    enum survey_status status =
+        survey_read(&c->survey, path, cli_arguments_value(c->arguments, "sweep"));
+
+    if (status != SURVEY_OK || axis == NULL || survey_find_axis(&c->survey, axis) != SURVEY_NONE) {
+        return status;
+    }
+    for (uint32_t i = 0; i < c->survey.n_sensitivities; i++) {
+        if (survey_find_axis(&c->survey.sensitivities[i], axis) != SURVEY_NONE) {
+            struct results_text name = {0};
+
+            results_text_add(&name, c->survey.sensitivities[i].name);
+            survey_release(&c->survey);
+            status = survey_read(&c->survey, path, results_text_string(&name));
+            results_text_release(&name);
+            break;
+        }
+    }
+    return status;
+}
+
 static int read_database(struct report_command *c)
 {
-    enum survey_status status =
-        survey_read(&c->survey, c->arguments->words[0], cli_arguments_value(c->arguments, "sweep"));
+    enum survey_status status = read_sweep(c);
 
     if (status != SURVEY_OK) {
         cli_complain_lines(&c->survey.database.message);
@@ -129,15 +171,6 @@ static int choose_axis(struct report_command *c, struct overview_choice *choice)
     choice->axis = name != NULL ? survey_find_axis(&c->survey, name) : SURVEY_NONE;
     if (name == NULL || choice->axis != SURVEY_NONE) {
         return CLI_DONE;
-    }
-    for (uint32_t i = 0; i < c->survey.n_sensitivities; i++) {
-        const struct survey *timeout = &c->survey.sensitivities[i];
-
-        if (survey_find_axis(timeout, name) != SURVEY_NONE) {
-            cli_complain("--axis: '%s' has a sweep of its own; add --sweep %s", name,
-                         timeout->name);
-            return CLI_USAGE;
-        }
     }
     cli_nearest_init(&nearest, name);
     for (uint32_t a = 0; a < c->survey.n_axes; a++) {
@@ -217,6 +250,7 @@ static int deliver(struct report_command *c)
     if (cli_output_replace(path, "report", &c->report) != CLI_DONE) {
         return CLI_OUTSIDE;
     }
+    warn_of_extension(path, c->format);
     (void)fprintf(stderr, "Wrote %s: %llu runs of %u settings.%s\n", path,
                   (unsigned long long)c->survey.n_runs, c->survey.n_points,
                   strcmp(c->format, "html") == 0 ? " Open it in a browser." : "");

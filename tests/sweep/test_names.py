@@ -23,11 +23,24 @@ class Names(Case):
                              self.user.run(*chart, 'timeout').stdout)
         self.screen('--where', 'beat.timeout < 1 min', codes=(2,))
 
-    def test_the_chart_of_a_timeout_names_its_sweep(self):
+    def test_the_chart_of_a_timeout_selects_its_sweep(self):
         self.sweep('job.yaml', '--runs=2')
         chart = ('report', 'study.db', '--figure=axis', '--axis=heartbeat.timeout')
-        hint = self.user.run(*chart, codes=(2,)).stderr.partition('; add ')[2]
-        self.assertIn('heartbeat.timeout', self.user.run(*chart, *hint.split()).stdout)
+        name, = [row['name'] for row in self.query('SELECT name FROM sweep')
+                 if 'heartbeat' in row['name']]
+        self.assertIn('heartbeat.timeout', self.user.run(*chart).stdout)
+        self.assertEqual(self.user.run(*chart).stdout,
+                         self.user.run(*chart, '--sweep', name).stdout)
+
+    def test_a_file_name_of_another_format_gets_a_warning(self):
+        self.sweep_file({'min-pause': '1 s, 1 min'}, runs=2)
+        chart = ('report', 'study.db', '--figure=settings', '-o')
+        self.assertIn('the format is svg, because report cannot write PNG',
+                      self.user.run(*chart, 'chart.PNG').stderr)
+        self.assertIn('the format is html; --format selects another',
+                      self.user.run('report', 'study.db', '-o', 'runs.csv').stderr)
+        for name in 'chart.SVG', 'chart.1', 'chart':
+            self.assertNotIn('the format is', self.user.run(*chart, name).stderr)
 
     def test_renamed_failures_have_both_labels(self):
         for stored, asked in ('stop', 'eviction'), ('eviction', 'stop'):
