@@ -12,7 +12,8 @@ default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json
 tuned-sweep.yaml. If it has options.yaml, a sweep file of Flink options, that sweep becomes
 options.db.xz, and a default sweep with too few runs for a clear choice unclear.db.xz, each with its
 recommendation. So does conditions.yaml, a sweep file without settings, with its JSON report.
-The sweep files of SPECIAL_SWEEPS are also stored with their recommendations.
+The sweep files of SPECIAL_SWEEPS are also stored with their recommendations. So is a sweep of
+committer-job.yaml with `--vary`, as committer.db.xz.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -167,6 +168,9 @@ def main() -> None:
     for name in SPECIAL_SWEEPS:
         if os.path.exists(os.path.join(source, name + '.yaml')):
             make_recommended(options.recoup, source, folder, name, name + '.yaml', '--exit-zero')
+    if os.path.exists(os.path.join(source, 'committer-job.yaml')):
+        make_recommended(options.recoup, source, folder, 'committer', 'committer-job.yaml',
+                         '--vary', 'min-pause=5s,30s')
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value
                    for key, value in facts.items()}, stream, indent=2)

@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASE = '6b414022'  # the last commit of 0.10.0
+RELEASE = '48c8654e'  # the last commit of 0.11.0
 
 
 def git(*words):

@@ -21,9 +21,10 @@ import unittest
 NOBODY = 65534
 # Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
 TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40),
-         '0.7.0': (10, 9, 10), '0.8.0': (10, 9, 10), '0.9.0': (10, 9, 10), '0.10.0': (10, 9, 10)}
+         '0.7.0': (10, 9, 10), '0.8.0': (10, 9, 10), '0.9.0': (10, 9, 10), '0.10.0': (10, 9, 10),
+         '0.11.0': (10, 9, 10)}
 # The selection rule of each release that stored one.
-RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5, '0.9.0': 6, '0.10.0': 6}
+RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5, '0.9.0': 6, '0.10.0': 6, '0.11.0': 7}
 # Cases for what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.json',
          'test_a_sweep_of_options_keeps_its_recommendation': 'options.json',
@@ -37,6 +38,7 @@ NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.jso
          'test_an_omitted_axis_stays_omitted': 'omitted-axis.json',
          'test_an_open_issue_still_comes_first': 'open-issue.json',
          'test_each_condition_keeps_its_recommendation': 'cluster-sizes.json',
+         'test_a_pause_for_a_job_with_a_committer_stays_recommended': 'committer.json',
          'test_a_default_sweep_keeps_its_recommendation': 'tuned.json',
          'test_a_printed_sweep_file_runs': 'tuned-sweep.yaml',
          'test_fleet_tables_survive_and_accept_new_results': 'fleet.db.gz',
@@ -300,20 +302,31 @@ class Stored(unittest.TestCase):
     def test_a_harmful_value_stays_rejected(self):
         self.assert_same_tests_for_harm('harmful', ['harmful'])
 
+    def by_release(self, in_0_10, later):
+        """The same sweep files led to other tests for harm after 0.10.0."""
+        return in_0_10 if self.facts['recoup'] == '0.10.0' else later
+
     def test_a_withheld_value_stays_rejected(self):
-        self.assert_same_tests_for_harm('withheld', ['withheld', 'no-gain'])
+        self.assert_same_tests_for_harm('withheld',
+                                        self.by_release(['withheld', 'no-gain'], ['passed']))
 
     def test_a_value_without_a_gain_stays_rejected(self):
-        self.assert_same_tests_for_harm('no-gain', ['no-gain'])
+        self.assert_same_tests_for_harm('no-gain', self.by_release(['no-gain'], ['passed']))
 
     def test_an_omitted_axis_stays_omitted(self):
         self.assert_same_tests_for_harm('omitted-axis', ['passed'])
 
     def test_an_open_issue_still_comes_first(self):
-        self.assert_same_tests_for_harm('open-issue', ['passed'])
+        self.assert_same_tests_for_harm('open-issue', self.by_release(['passed'], []))
 
     def test_each_condition_keeps_its_recommendation(self):
         self.assert_same_tests_for_harm('cluster-sizes', ['passed'])
+
+    def test_a_pause_for_a_job_with_a_committer_stays_recommended(self):
+        self.assert_same_tests_for_harm('committer', ['passed'])
+        for database in 'released.db', 'upgraded.db', 'committer.db':
+            now = json.loads(self.expect(0, 'recommend', database, '--format', 'json'))
+            self.assertEqual(now['status'], 'change', database)
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
         # 0.6.0 compared each point with itself.
@@ -399,7 +412,7 @@ class Stored(unittest.TestCase):
         self.expect(0, 'check', 'tiny.yaml', '--strict')
 
     def test_statistical_baseline(self):
-        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5, 9: 6, 10: 6}[self.facts['schema']]
+        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5, 9: 6, 10: 6, 11: 6}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
         with open(self.path('guarded.yaml'), encoding='utf-8') as stream:

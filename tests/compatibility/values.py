@@ -133,7 +133,9 @@ def record(release, recoup):
             print(*(f'no JSON: {each}\n' for each in results if each not in outputs[kind]), sep='',
                   end='')
         print(*(f'not made: {name}\n' for name in MADE if name not in made), sep='', end='')
-        (HERE / release / OUTPUTS).write_bytes(lzma.compress(json.dumps(outputs).encode()))
+        # The default preset would exceed the size limit for files in the repository.
+        (HERE / release / OUTPUTS).write_bytes(
+            lzma.compress(json.dumps(outputs).encode(), preset=9 | lzma.PRESET_EXTREME))
         with tarfile.open(HERE / release / ARCHIVE, 'w:xz', preset=9) as archive:
             for name in made:
                 member = tarfile.TarInfo(name)  # without the owner and the time

@@ -19,7 +19,7 @@ static const char *const logs[] = {
     "release-0.6.0/logs/hardened", "release-0.6.0/logs/flink",      "release-0.7.0/logs/hardened",
     "release-0.7.0/logs/flink",    "release-0.8.0/logs/hardened",   "release-0.8.0/logs/flink",
     "release-0.9.0/logs/hardened", "release-0.9.0/logs/flink",      "release-0.10.0/logs/hardened",
-    "release-0.10.0/logs/flink"};
+    "release-0.10.0/logs/flink",   "release-0.11.0/logs/hardened",  "release-0.11.0/logs/flink"};
 
 static void logs_are_whole(void **state)
 {
