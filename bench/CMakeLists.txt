@@ -21,6 +21,8 @@ if(RECOUP_TESTS)
         recoup_test(bench.advise_quick IN release PYTHON advise.py --recoup ${recoup} --quick)
         recoup_test(bench.tune_quick IN release PYTHON tune.py --recoup ${recoup} --quick)
         recoup_test(bench.scale_quick IN release PYTHON scale.py --recoup ${recoup} --quick)
+        recoup_test(bench.interval_coverage_quick IN release
+            PYTHON interval_coverage.py --recoup ${recoup} --quick)
     endif()
     recoup_test(bench.fleet_quick IN release PYTHON fleet.py --recoup ${recoup} --quick)
 endif()
