@@ -324,6 +324,9 @@ void sweep_warn_of_failure(struct sweep_reader *reader, bool has_faults);
 
 // Reads `reasons`, after `fixes`.
 void sweep_read_reasons(struct sweep_reader *reader);
+// Whether a message is about the line of a fix that has a reason, and so was chosen by a rule.
+bool sweep_is_about_advice(const struct sweep_reader *reader,
+                           const struct scenario_message *message);
 
 // A number with its unit; TEXT when it is none.
 struct sweep_quantity sweep_quantity_parse(const char *text);

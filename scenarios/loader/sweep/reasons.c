@@ -13,6 +13,13 @@ static const char *canonical_key(const char *key)
     return row != NULL ? row->option.key : key;
 }
 
+static bool sets_option(const struct scenario_change *change, const char *key)
+{
+    const char *path = change->path;
+    path += strncmp(path, "config.", strlen("config.")) == 0 ? strlen("config.") : 0;
+    return strcmp(canonical_key(path), canonical_key(key)) == 0;
+}
+
 // The value that `fixes` gives an option, without secrets; or NULL.
 static const char *fixed_value(struct sweep_reader *reader, const char *key)
 {
@@ -20,9 +27,7 @@ static const char *fixed_value(struct sweep_reader *reader, const char *key)
     const char *value = NULL;
     for (uint32_t i = 0; i < reader->fixes.count; i++) {
         const struct scenario_change *change = reader->fixes.changes[i];
-        const char *path = change->path;
-        path += strncmp(path, "config.", strlen("config.")) == 0 ? strlen("config.") : 0;
-        if (strcmp(canonical_key(path), canonical_key(key)) == 0) {
+        if (sets_option(change, key)) {
             // The stored override is YAML, which may have quotes.
             const char *set =
                 change->value->kind != SCENARIO_NODE_SCALAR
@@ -119,4 +124,20 @@ void sweep_read_reasons(struct sweep_reader *reader)
             }
         }
     }
+}
+
+bool sweep_is_about_advice(const struct sweep_reader *reader,
+                           const struct scenario_message *message)
+{
+    for (uint32_t i = 0; message->file != NULL && i < reader->fixes.count; i++) {
+        const struct scenario_change *change = reader->fixes.changes[i];
+        const bool is_here = change->place.file != NULL && change->place.line == message->line &&
+                             strcmp(change->place.file->name, message->file) == 0;
+        for (uint32_t k = 0; is_here && k < reader->sweep->n_reasons; k++) {
+            if (sets_option(change, reader->sweep->reasons[k].key)) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
