@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/database/merge.h"
 
+#include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
 
@@ -97,6 +98,19 @@ static const char *const copy_decisions[] = {
     " WHERE center_point_id IN (SELECT there FROM decided)",
     "DROP TABLE temp.decided"};
 
+#define FAMILY_SQL "coalesce(" RESULTS_SWEEP_PARENT_SQL ", name)"
+
+// The answers are stored again after all files, and that can fail. Until then, a sweep that has
+// gained runs or plans must not show its earlier one.
+static const char withdraw_answers[] =
+    "WITH grown AS (SELECT point_id FROM main.run WHERE id IN (SELECT here FROM run_map)"
+    "  UNION SELECT here FROM source.plan JOIN point_map ON there = point_id"
+    "  WHERE run_key NOT IN (SELECT run_key FROM main.plan))"
+    " UPDATE main.point_role SET is_recommended = 0, status = NULL WHERE point_id IN"
+    " (SELECT point.id FROM main.point JOIN main.sweep ON sweep.id = sweep_id WHERE " FAMILY_SQL
+    "  IN (SELECT " FAMILY_SQL " FROM main.sweep JOIN main.point ON sweep_id = sweep.id"
+    "   WHERE kind = 'sweep' AND point.id IN grown))";
+
 static const char *const copy_details[] = {
     "CREATE UNIQUE INDEX temp.run_map_there ON run_map(there)",
     "INSERT INTO lost_work SELECT m.here, d.stage, d.cause, d.ns, d.attempts"
@@ -172,6 +186,7 @@ static void copy_all(struct results_database *database, struct results_merge_cou
     execute_all(database, copy_decisions, sizeof(copy_decisions) / sizeof(copy_decisions[0]));
     execute_all(database, copy_findings, sizeof(copy_findings) / sizeof(copy_findings[0]));
     copy_runs(database, counts);
+    results_script(database, withdraw_answers);
     execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]));
 }
 

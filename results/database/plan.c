@@ -13,6 +13,11 @@
 #include "results/database/source_digest.h"
 #include "util/allocate.h"
 
+// The rows of a sweep, given by id and name, and those of its sensitivity sweeps and confirmation.
+#define OF_FAMILY_SQL                                                                              \
+    " point_id IN (SELECT point.id FROM point JOIN sweep ON sweep.id = sweep_id"                   \
+    " WHERE sweep.id = ? OR " RESULTS_SWEEP_PARENT_SQL " = ?)"
+
 static const char *const state_names[RESULTS_PLAN_STATES] = {
     "", "planned", "running", "done", "finding", "crashed", "timeout", "skipped", "differs"};
 
@@ -267,6 +272,18 @@ int results_plan_set_resume_command(struct results_database *database, int64_t s
     return database->code;
 }
 
+// From now on the sweep is incomplete, however the process ends. It decides again after its runs.
+static void withdraw_answer(const struct results_plan *plan, struct results_database *database)
+{
+    static const char *const deletions[] = {"DELETE FROM point_role WHERE" OF_FAMILY_SQL,
+                                            "DELETE FROM decision WHERE" OF_FAMILY_SQL,
+                                            "DELETE FROM step WHERE" OF_FAMILY_SQL};
+
+    for (size_t i = 0; i < sizeof(deletions) / sizeof(deletions[0]); i++) {
+        RESULTS_QUERY(database, deletions[i], plan->sweep_id, plan->sweep->name);
+    }
+}
+
 static void write_all(struct results_plan *plan, struct results_database *database)
 {
     bool changed = false;
@@ -288,6 +305,7 @@ static void write_all(struct results_plan *plan, struct results_database *databa
         }
     }
     settle_rows(plan, database);
+    withdraw_answer(plan, database);
     if (plan->options.command != NULL) {
         results_plan_set_resume_command(database, plan->sweep_id, plan->options.command);
     }

@@ -65,6 +65,16 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
     results_text_release(&reason);
 }
 
+// The table of a timeout can be complete while its sweep is not, which then recommends nothing.
+static struct tradeoff_row dependent_row(const struct study *study, const struct survey *survey,
+                                         uint32_t point)
+{
+    const bool has_answer = study != NULL && !study_is_incomplete(study);
+    return has_answer || survey_predates_status(survey)
+               ? study_sensitivity_row(study, survey, point)
+               : (struct tradeoff_row){0};
+}
+
 static int store_rows(const struct survey *survey, const struct study *study)
 {
     struct results_statement s;
@@ -79,7 +89,7 @@ static int store_rows(const struct survey *survey, const struct study *study)
             store_row(&s, part, survey_point_index(part, point->id), study_row(study, i),
                       study->tradeoffs[point->condition].recommendation.status);
         } else {
-            store_row(&s, survey, i, study_sensitivity_row(study, survey, i),
+            store_row(&s, survey, i, dependent_row(study, survey, i),
                       study != NULL ? study_status(study) : RECOMMENDATION_NONE);
         }
     }

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 RECOUP = os.path.abspath(os.environ['RECOUP'])
+INCOMPLETE, IO_ERROR = 4, 7
 JOB = '''version: 1
 name: job
 config-file: flink.yaml
@@ -82,6 +83,72 @@ class Warnings(Case):
     def test_an_option_of_the_user_still_causes_one(self):
         self.write({'study.yaml': ADVISED + 'set: {config.rest.port: 8082}\n'})
         self.assertRegex(self.sweep('study.yaml').stderr, r'study\.yaml:8:.*warning: rest\.port')
+
+
+class Incomplete(Case):
+    """A trigger makes a write fail as on a full disk. Nothing is written after it, as if killed."""
+
+    def fail_on(self, event, database='study.db'):
+        self.query(f'CREATE TRIGGER full BEFORE {event}'
+                   " BEGIN SELECT RAISE(ABORT, 'database or disk is full'); END", database)
+
+    def recommended(self, database='study.db'):
+        return self.query("SELECT count(*) FROM v_setting WHERE is_recommended OR is_common"
+                          " OR status <> 'none'", database)[0][0]
+
+    def assert_withdrawn_until_resumed(self, first, second, event='INSERT ON run'):
+        self.sweep(*first)
+        self.assertGreater(self.recommended(), 0)
+        self.fail_on(event)
+        self.sweep(*second, code=IO_ERROR)
+        self.assertEqual(self.answer('recommend', 'study.db', code=INCOMPLETE)['status'], 'none')
+        self.assertEqual(self.recommended(), 0)
+        self.assertEqual(self.query('SELECT count(*) FROM decision'), [(0,)])
+        self.query('DROP TRIGGER full')
+        self.sweep(*second)
+        self.assertGreater(self.recommended(), 0)
+
+    def test_more_runs(self):
+        self.assert_withdrawn_until_resumed(['study.yaml'], ['study.yaml', '--runs', '8'])
+
+    def test_more_values(self):
+        self.write({'more.yaml': ADVISED.replace('10 s, 3 min', '10 s, 1 min, 3 min')})
+        self.assert_withdrawn_until_resumed(['study.yaml'], ['more.yaml'])
+
+    def test_the_default_sweep_with_its_timeouts(self):
+        self.assert_withdrawn_until_resumed(['job.yaml', '--runs', '4'],
+                                            ['job.yaml', '--runs', '6'])
+
+    def test_a_repetition_that_cannot_store_its_answer(self):
+        self.assert_withdrawn_until_resumed(['study.yaml'], ['study.yaml'], 'INSERT ON decision')
+
+    def test_another_sweep_keeps_its_answer(self):
+        self.write({'other.yaml': ADVISED.replace('name: study', 'name: other')})
+        self.sweep('study.yaml')
+        before = self.recommended()
+        self.fail_on('INSERT ON run')
+        self.sweep('other.yaml', code=IO_ERROR)
+        self.assertEqual(self.recommended(), before)
+
+    def test_a_merge_that_adds_runs_but_cannot_store_its_answer(self):
+        self.sweep('study.yaml', '--runs', '8')
+        self.sweep('study.yaml')
+        self.sweep('study.yaml', database='fewer.db')
+        self.assertGreater(self.recommended('fewer.db'), 0)
+        self.fail_on('INSERT ON point_role WHEN new.status IS NOT NULL', 'fewer.db')
+        self.recoup('merge', 'fewer.db', 'study.db', code=IO_ERROR)
+        self.assertEqual(self.recommended('fewer.db'), 0)
+        self.query('DROP TRIGGER full', 'fewer.db')
+        self.recoup('merge', 'fewer.db', 'study.db')
+        self.assertGreater(self.recommended('fewer.db'), 0)
+
+    def test_a_merged_extension_has_the_status_of_recommend(self):
+        self.sweep('job.yaml', '--runs', '4')
+        self.fail_on('INSERT ON run')
+        self.sweep('job.yaml', '--runs', '6', code=IO_ERROR)
+        self.recoup('merge', 'merged.db', 'study.db')
+        self.assertEqual(self.answer('recommend', 'merged.db', code=INCOMPLETE)['status'], 'none')
+        self.assertEqual(self.recommended('merged.db'), 0)
 
 
 if __name__ == '__main__':
