@@ -229,6 +229,9 @@ static int describe_results(void *context, struct survey *survey, struct study *
     code = code == 0 ? study_changes_init(&changes, study, job != NULL ? &job->context : NULL,
                                           cli_today(c->advisor.today))
                      : code;
+    if (code == 0 && changes.has_files) {
+        code = outline_store(survey, changes.context.scenario);
+    }
     if (code == 0) {
         study_print(study, &changes, &page);
         if (c->advised.advice.ruled_out[0] != '\0') {

@@ -7,6 +7,7 @@
 #define RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 
 #include "results/recommend/claims.h"
+#include "results/recommend/outline.h"
 #include "results/recommend/recommendation.h"
 #include "results/survey/harm_tests.h"
 #include "results/survey/known_issues.h"
@@ -183,13 +184,15 @@ struct tradeoff_issue {
 
 struct tradeoff_changes {        // must not be moved
     struct scenario original;    // from the user's files, if these have not changed since the sweep
-    struct survey_review stored; // otherwise from the database
-    struct sim_arena arena;      // owns keys of the plan
+    struct outline outline;      // otherwise from the database
+    struct survey_review stored; // in place of both, for a sweep without an outline
+    struct sim_arena arena;      // owns keys of the plan, and the texts of the outline
     struct hazard_context context;
     struct hazard_report plan; // the sweep's fixes, the tuned options, then exempt errors
     struct tradeoff_issue *issues; // those of the current point first
     uint32_t n_issues;
     bool has_advised; // the plan has fixes that no point has
+    bool has_files;   // the context is that of the user's files
 };
 
 // Frees the changes. Accepts zeroed ones.

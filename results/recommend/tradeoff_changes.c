@@ -154,8 +154,8 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, uint64_t axes,
 
 // --- the origin of the sweep ---------------------------------------------------------------------
 
-// The user's files give the options their places. Without them, the stored scenario serves the
-// notes.
+// The user's files give the options their places. Without them, their outline serves all else. The
+// stored scenario, which serves only the notes, is the last resort.
 static int find_context(struct tradeoff_changes *changes, const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
@@ -166,11 +166,42 @@ static int find_context(struct tradeoff_changes *changes, const struct tradeoff 
     int code = has_other_config ? SQLITE_OK : original_load(survey, &changes->original);
     if (changes->original.canonical != NULL) {
         changes->context = hazard_context_of_scenario(&changes->original);
+        changes->has_files = true;
+        return code;
+    }
+    if (code == SQLITE_OK && !has_other_config) {
+        code = outline_read(&changes->outline, survey, &changes->arena);
+    }
+    if (changes->outline.context.scenario != NULL) {
+        changes->context = changes->outline.context;
     } else if (code == SQLITE_OK && survey->current != SURVEY_NONE) {
         code = survey_review_init(&changes->stored, survey, &survey->points[survey->current]);
         changes->context = changes->stored.restored ? changes->stored.context : changes->context;
     }
     return code;
+}
+
+// A fix can derive its value from one that the outline omits, such as a folder. The plan has it.
+static void fill_placeholders(struct hazard_fix *fix, const struct hazard_report *plan)
+{
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        struct hazard_option *option = &fix->options[i];
+        const struct hazard_option *planned = hazard_plan_option(plan, option->key);
+        if (planned != NULL && strstr(option->value, "YOUR-") != NULL) {
+            memcpy(option->value, planned->value, sizeof(option->value));
+        }
+    }
+}
+
+static void detach_from_outline(struct tradeoff_changes *changes)
+{
+    for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
+        outline_remove_places(&changes->plan.findings[i].fix);
+    }
+    for (uint32_t i = 0; i < changes->n_issues; i++) {
+        outline_remove_places(&changes->issues[i].finding.fix);
+        fill_placeholders(&changes->issues[i].finding.fix, &changes->plan);
+    }
 }
 
 int study_changes_init(struct tradeoff_changes *changes, const struct study *study,
@@ -181,9 +212,11 @@ int study_changes_init(struct tradeoff_changes *changes, const struct study *stu
     *changes = (struct tradeoff_changes){.context = known != NULL ? *known
                                                                   : hazard_context_of_config(NULL)};
     sim_arena_init(&changes->arena, 0);
+    changes->has_files = known != NULL;
     int code = known == NULL ? find_context(changes, t) : SQLITE_OK;
+    const bool has_outline = changes->outline.context.scenario != NULL;
     const struct hazard_context *files =
-        known != NULL || changes->original.canonical != NULL ? &changes->context : NULL;
+        changes->has_files || has_outline ? &changes->context : NULL;
     changes->context.today = today;
     if (code == SQLITE_OK && has_fixes) {
         code = recommend_read_plan(t->survey, files, &changes->arena, &changes->plan);
@@ -200,13 +233,18 @@ int study_changes_init(struct tradeoff_changes *changes, const struct study *stu
     if (code == SQLITE_OK && has_fixes && files != NULL && t->survey->adds_current) {
         hazard_plan_add_exempt(files, &changes->plan);
     }
-    return code == SQLITE_OK ? tradeoff_find_issues(changes, t) : code;
+    code = code == SQLITE_OK ? tradeoff_find_issues(changes, t) : code;
+    if (has_outline) {
+        detach_from_outline(changes);
+    }
+    return code;
 }
 
 void tradeoff_changes_release(struct tradeoff_changes *changes)
 {
     hazard_report_release(&changes->plan);
     free(changes->issues);
+    outline_release(&changes->outline);
     survey_review_release(&changes->stored);
     scenario_release(&changes->original);
     sim_arena_release(&changes->arena);

@@ -151,5 +151,130 @@ class Incomplete(Case):
         self.assertEqual(self.recommended('merged.db'), 0)
 
 
+SECRET = 'NOTREAL'
+RECOVERY = '''high-availability.type: zookeeper
+high-availability.zookeeper.quorum: zk:2181
+high-availability.storageDir: hdfs://namenode/ha
+execution.batch.job-recovery.enabled: true
+'''
+SESSION = '''apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: shared}
+spec:
+  flinkVersion: v1_20
+  flinkConfiguration:
+    state.checkpoints.dir: s3://bucket/checkpoints
+'''
+WITH_SECRETS = f'''execution.target: yarn-application
+env.java.opts.jobmanager: -Dpassword={SECRET}
+security.ssl.internal.key-password: {SECRET}
+metrics.reporter.own.url: https://user:{SECRET}@host/{SECRET}
+own.{SECRET}: {SECRET}
+# recoup: allow NO-RESTART until 2999-01-01, the password is {SECRET}
+'''
+SCRIPT = f'''CREATE TABLE a (x INT) WITH ('connector' = 'filesystem', 'path' = 'hdfs:///a');
+CREATE TABLE b (x INT) WITH ('connector' = 'paimon', 'precommit-compact' = 'true',
+                             'password' = '{SECRET}');
+CREATE TABLE c (x INT) WITH ('connector' = 'iceberg');
+EXECUTE STATEMENT SET BEGIN
+INSERT INTO b SELECT x FROM a;
+INSERT OVERWRITE c SELECT x FROM a;
+END;
+'''
+PLACE = {'file', 'place', 'place_line', 'replaces', 'text', 'database'}
+
+
+def without_places(value):
+    if isinstance(value, dict):
+        return {key: without_places(member) for key, member in value.items() if key not in PLACE}
+    return list(map(without_places, value)) if isinstance(value, list) else value
+
+
+class Elsewhere(Case):
+    maxDiff = None
+
+    def assert_same(self, *words):
+        """Returns the answer in another folder."""
+        (self.folder / 'other').mkdir()
+        self.sweep(*words)
+        self.recoup('merge', 'merged.db', '../study.db', folder='other')
+        for command in ['report'], ['recommend', '--minimize', 'lost-work'], ['recommend']:
+            here = without_places(self.answer(*command, 'study.db'))
+            for database in '../study.db', 'merged.db':
+                there = self.answer(*command, database, folder='other')
+                self.assertEqual(without_places(there), here, command)
+        self.assertEqual({line['file'] for line in there['lines']} - {None}, set())
+        return there
+
+    def assert_shown_elsewhere(self, word):
+        for command in ['recommend', '--verbose'], ['report', '-o', '-']:
+            self.assertIn(word, self.recoup(*command, 'study.db').stdout)
+            self.assertIn(word, self.recoup(*command, '../study.db', folder='other').stdout)
+
+    def test_a_file_with_advised_fixes(self):
+        answer = self.assert_same('study.yaml')
+        self.assertIn(['client'], [line['elsewhere'] for line in answer['lines']])
+        self.assertIn('version', answer['output']['missing'])
+        self.assert_shown_elsewhere('SQL client')
+
+    def test_a_file_without_fixes(self):
+        self.write({'study.yaml': PLAIN})
+        self.assertEqual(self.assert_same('study.yaml')['status'], 'fix-first')
+
+    def test_a_file_without_the_current_value(self):
+        self.write({'study.yaml': PLAIN.replace('3 min', '1 min'), 'flink.yaml': RECOVERY})
+        self.assert_same('study.yaml')
+
+    def test_a_configuration_that_cannot_start_a_job(self):
+        self.write({'flink.yaml': 'high-availability.type: zookeeper\n'
+                                  'execution.batch.job-recovery.enabled: true\n'})
+        self.assert_same('study.yaml')
+
+    def test_the_default_sweep(self):
+        self.assert_same('job.yaml', '--runs', '4')
+
+    def test_vary_on_a_session_cluster(self):
+        self.write({'flink.yaml': SESSION})
+        answer = self.assert_same('job.yaml', '--vary', 'min-pause=10s,3min', '--runs', '6')
+        self.assertIn(True, [line['for_job'] for line in answer['lines']])
+
+    def test_the_note_on_fixed_shares(self):
+        self.write({'job.yaml': JOB.replace('filesystem', 'filesystem, assignment: fixed'),
+                    'flink.yaml': RECOVERY})
+        self.assert_same('study.yaml')
+        self.assert_shown_elsewhere('FIXED-SHARES')
+
+    def test_the_note_on_assumed_splits(self):
+        self.write({'flink.yaml': RECOVERY})
+        self.assert_same('study.yaml')
+        self.assertIn('--split-path', self.recoup('recommend', '../study.db', '--verbose',
+                                                  folder='other').stdout)
+
+    def test_recorded_durations(self):
+        self.write({'job.yaml': JOB.replace('{uniform: {from: 20 s, to: 1 min}}',
+                                            '{trace: read.csv, column: run_ms}'),
+                    'read.csv': 'run_ms\n' + ''.join(f'{20 + 5 * i}000\n' for i in range(8))})
+        self.assert_same('study.yaml')
+
+    def test_a_sql_script(self):
+        self.write({'job.yaml': JOB.replace('flink.yaml', '[flink.yaml, job.sql]'),
+                    'flink.yaml': RECOVERY, 'job.sql': SCRIPT, 'study.yaml': PLAIN})
+        self.assert_same('study.yaml')
+        self.assert_shown_elsewhere('ICEBERG-OVERWRITE')
+        self.assertNotIn(SECRET.encode(), (self.folder / 'study.db').read_bytes())
+
+    def test_no_secret_is_stored(self):
+        self.write({'flink.yaml': WITH_SECRETS})
+        self.sweep('study.yaml')
+        self.assertNotIn(SECRET.encode(), (self.folder / 'study.db').read_bytes())
+
+    def test_a_damaged_outline_is_an_error(self):
+        self.sweep('study.yaml')
+        (self.folder / 'job.yaml').unlink()
+        self.query("UPDATE sweep_advice SET content = json_set(content,"
+                   " '$.config.settings[0].block', 99) WHERE kind = 'outline'")
+        self.recoup('recommend', 'study.db', code=IO_ERROR)
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -132,7 +132,8 @@ static bool turns_on(enum rank rank)
 static bool has_option(const struct config *config, const struct config_table *table,
                        const char *option, struct config_cause *cause)
 {
-    enum rank best = table->precommit_key == option ? RANK_OWN_ON : RANK_NONE;
+    const bool is_own = table->precommit_key != NULL && strcmp(table->precommit_key, option) == 0;
+    enum rank best = is_own ? RANK_OWN_ON : RANK_NONE;
     *cause = (struct config_cause){.place = table->place};
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
