@@ -158,6 +158,9 @@ void advice_review_plan(struct advice *advice);
 void advice_review_runs(struct advice *advice);
 // Fills `duplicates`.
 void advice_weigh_duplicates(struct advice *advice);
+// Simulates the plan with and without a FileSink's compaction, if the job has such a sink.
+struct advice_duplicates advice_try_compaction(struct advice *advice,
+                                               enum scenario_failure_type failure);
 // Simulates the alternatives to the plan.
 void advice_find_alternatives(struct advice *advice);
 // Simulates only the move of the event log from an object store to HDFS.

@@ -51,6 +51,14 @@ static void measure(struct advice *advice, struct advice_duplicates *duplicates,
     }
 }
 
+static bool does_compaction_help(const struct advice_duplicates *duplicates,
+                                 enum advice_sink_row without)
+{
+    return duplicates->rows[ADVICE_SINK_COMPACT].is_known &&
+           duplicates->rows[ADVICE_SINK_COMPACT].wrong <
+               COMPACTION_SHARE_MAX * duplicates->rows[without].wrong;
+}
+
 static void weigh(struct advice *advice, struct advice_duplicates *duplicates)
 {
     const struct hazard_finding *tuning = hazard_report_find(&advice->plan, hazard_find("TUNING"));
@@ -62,12 +70,25 @@ static void weigh(struct advice *advice, struct advice_duplicates *duplicates)
         measure(advice, duplicates, ADVICE_SINK_HELD, variant);
     }
     if (can_compact(&advice->job.scenario.config)) {
-        int without = advice->with_held.n_findings > 0 ? ADVICE_SINK_HELD : ADVICE_SINK_PLAN;
         variant.compacts = true;
         measure(advice, duplicates, ADVICE_SINK_COMPACT, variant);
-        duplicates->does_compaction_help = duplicates->rows[ADVICE_SINK_COMPACT].wrong <
-                                           COMPACTION_SHARE_MAX * duplicates->rows[without].wrong;
+        duplicates->does_compaction_help = does_compaction_help(
+            duplicates, advice->with_held.n_findings > 0 ? ADVICE_SINK_HELD : ADVICE_SINK_PLAN);
     }
+}
+
+struct advice_duplicates advice_try_compaction(struct advice *advice,
+                                               enum scenario_failure_type failure)
+{
+    struct advice_duplicates duplicates = {.failure = failure};
+    struct advise_variant variant = {.plan = &advice->plan};
+    if (can_compact(&advice->job.scenario.config)) {
+        measure(advice, &duplicates, ADVICE_SINK_PLAN, variant);
+        variant.compacts = true;
+        measure(advice, &duplicates, ADVICE_SINK_COMPACT, variant);
+        duplicates.does_compaction_help = does_compaction_help(&duplicates, ADVICE_SINK_PLAN);
+    }
+    return duplicates;
 }
 
 void advice_weigh_duplicates(struct advice *advice)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A sweep has one type of failure, so its choice is compared with the current values under all
-// types that it can harm.
+// types, and in each condition for which it is printed.
 //
 //   1. If the sweep lacks the current values, each value must first show a gain over the current
 //      one. The others are left out.
@@ -14,10 +14,9 @@
 
 #include <sqlite3.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "advisor/advise/experiments/change.h"
-#include "flink/hazards/keys.h"
+#include "advisor/advise/recovery.h"
 #include "results/recommend/decision.h"
 #include "results/recommend/study.h"
 #include "results/run/rules.h"
@@ -34,16 +33,28 @@ struct guard {
 
 // --- plans ---------------------------------------------------------------------------------------
 
-// The advice's plan with the chosen values of a set of axes. To be released.
-static struct hazard_report build_plan(struct guard *g, uint64_t axes)
+// The advice's plan with the chosen values of a set of axes, and without the fix of `omitted`,
+// which may be NULL. To be released.
+static struct hazard_report build_plan(struct guard *g, uint64_t axes, const struct hazard *omitted)
 {
     struct hazard_report plan = {0};
     for (uint32_t i = 0; i < g->advice->plan.n_findings; i++) {
-        hazard_report_add(&plan, &g->advice->plan.findings[i]);
+        if (g->advice->plan.findings[i].hazard != omitted) {
+            hazard_report_add(&plan, &g->advice->plan.findings[i]);
+        }
     }
     int code = tradeoff_add_options(g->tradeoff, axes, &g->advice->job.context, &plan);
     g->code = g->code == SQLITE_OK ? code : g->code;
     return plan;
+}
+
+// A tuned snapshot pause is compared with the user's own, and not with the one that has only shown
+// that job recovery can help. If job recovery does not help with it, it must stand against that.
+static bool replaces_searched_pause(struct guard *g, const struct hazard_report *after)
+{
+    const struct hazard *search = hazard_find("SNAPSHOT-PAUSE");
+    return hazard_report_find(&g->advice->plan, search) != NULL &&
+           hazard_report_find(after, search) == NULL && !advice_recovery_loses(g->advice, after);
 }
 
 static bool fixes_known_issue(const struct advise_job *job, const struct advise_change *change)
@@ -65,22 +76,6 @@ static bool fixes_known_issue(const struct advise_job *job, const struct advise_
 }
 
 // --- comparisons ---------------------------------------------------------------------------------
-
-// Logging sooner keeps more work under every type of failure, so only its outcomes need a test.
-static bool only_logs_sooner(const struct tradeoff *t, uint64_t axes)
-{
-    const struct survey *survey = t->survey;
-    bool is_sooner = survey->fixed != SURVEY_NONE;
-    for (uint32_t a = 0; is_sooner && a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        const struct survey_setting *chosen = &survey->points[t->balanced].settings[a];
-        is_sooner = (axes & SURVEY_AXIS(a)) == 0 ||
-                    (axis->is_log_setting && chosen->n_with == 0 &&
-                     (strcmp(axis->key, KEY_BUFFER_SIZE) == 0 ||
-                      chosen->number < survey->points[survey->fixed].settings[a].number));
-    }
-    return is_sooner;
-}
 
 static enum scenario_failure_type find_swept_type(const struct guard *g)
 {
@@ -113,8 +108,10 @@ static struct survey_test begin_test(const struct guard *g, uint64_t axes)
 static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advise_change change,
                     struct survey_test *test)
 {
-    struct hazard_report before = build_plan(g, axes & ~undone);
-    struct hazard_report after = build_plan(g, axes);
+    struct hazard_report after = build_plan(g, axes, NULL);
+    change.may_lose_work = replaces_searched_pause(g, &after);
+    struct hazard_report before =
+        build_plan(g, axes & ~undone, change.may_lose_work ? hazard_find("SNAPSHOT-PAUSE") : NULL);
     change.before = &before;
     change.after = &after;
     change.needs_all_costs = fixes_known_issue(&g->advice->job, &change);
@@ -155,7 +152,7 @@ static bool lowers_cost(const struct survey_test *test)
 static bool has_gain(struct guard *g, uint64_t axes, uint32_t axis)
 {
     const unsigned types = ADVISE_ONLY(find_swept_type(g)) | ADVISE_ONLY(SCENARIO_FAILURE_NONE);
-    const struct advise_change change = {.types = types, .cost_types = types};
+    const struct advise_change change = {.types = types};
     struct survey_test test;
     const bool is_justified = compare(g, axes, SURVEY_AXIS(axis), change, &test);
     const struct claim *claims = test.effects[test.swept].claims;
@@ -199,7 +196,7 @@ static bool reject_harmful_value(struct guard *g, uint64_t axes, const struct su
             continue;
         }
         struct survey_test test;
-        const struct advise_change change = {.types = types, .cost_types = types};
+        const struct advise_change change = {.types = types, .tests_output = true};
         const bool is_justified = compare(g, axes, SURVEY_AXIS(a), change, &test);
         if (is_harmful(&test, is_justified)) {
             record(g, &test, SURVEY_TEST_HARMFUL);
@@ -211,14 +208,10 @@ static bool reject_harmful_value(struct guard *g, uint64_t axes, const struct su
 
 static void test_choice(struct guard *g, uint64_t axes)
 {
-    const bool is_sooner = only_logs_sooner(g->tradeoff, axes);
-    struct advise_change change = {.types = advise_usual_types(&g->advice->job)};
+    const struct advise_change change = {.types = advise_tested_types(&g->advice->job) |
+                                                  ADVISE_ONLY(find_swept_type(g)),
+                                         .tests_output = true};
     struct survey_test test;
-    if (!is_sooner) {
-        change.types |=
-            ADVISE_ONLY(SCENARIO_FAILURE_WORKER_NODE_LOST) | ADVISE_ONLY(find_swept_type(g));
-        change.cost_types = change.types;
-    }
     const bool is_justified = compare(g, axes, axes, change, &test);
     if (advise_harmed_types(test.effects) == 0 || !reject_harmful_value(g, axes, &test)) {
         record(g, &test,
@@ -226,11 +219,14 @@ static void test_choice(struct guard *g, uint64_t axes)
     }
 }
 
-bool advice_must_guard(const struct study *study)
+uint32_t advice_find_unguarded(const struct study *study)
 {
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    return study_status(study) == RECOMMENDATION_UNTESTED &&
-           tradeoff_option_axes(t, t->recommendation.changed_axes) != 0;
+    const uint32_t condition = study_find_untested(study);
+    if (condition == SURVEY_NONE) {
+        return SURVEY_NONE;
+    }
+    const struct tradeoff *t = &study->tradeoffs[condition];
+    return tradeoff_option_axes(t, t->recommendation.changed_axes) != 0 ? condition : SURVEY_NONE;
 }
 
 // A passed test without values records that none is a gain.
@@ -251,12 +247,13 @@ int advice_guard_choice(struct advice *advice, struct survey *survey, struct stu
 {
     struct advise_job *job = &advice->job;
     struct guard g = {.advice = advice, .survey = survey};
+    const uint32_t condition = advice_find_unguarded(study);
     const bool was_choosing = job->is_choosing;
     job->is_choosing = true;
     for (uint32_t n = 0; n <= ATTEMPTS_MAX && g.code == SQLITE_OK && job->status == ADVISE_OK &&
-                         advice_must_guard(study);
+                         condition != SURVEY_NONE && advice_find_unguarded(study) == condition;
          n++) {
-        g.tradeoff = &study->tradeoffs[study->shown];
+        g.tradeoff = &study->tradeoffs[condition];
         attempt(&g, n == ATTEMPTS_MAX);
         g.code = g.code == SQLITE_OK ? study_decide_again(study) : g.code;
     }

@@ -6,11 +6,11 @@
 
 #include "advisor/advise/advice.h"
 
-// Tests the choice of a sweep against the advice's job with its plan, and then the next best ones
-// until one passes. The tests are added to the survey, and `study` is decided again. Returns a
+// A condition under which the answer of a study has options that await this test; or SURVEY_NONE.
+uint32_t advice_find_unguarded(const struct study *study);
+// Tests the choice of that condition against the advice's job with its plan, and then the next best
+// ones until one passes. The tests are added to the survey, and `study` is decided again. Returns a
 // SQLite code; other errors go to the status of the advice's job.
 int advice_guard_choice(struct advice *advice, struct survey *survey, struct study *study);
-// Whether the answer of a study has options that await this test.
-bool advice_must_guard(const struct study *study);
 
 #endif

@@ -25,8 +25,9 @@
 // paired runs until its confidence interval excludes the limit, so "not seen" does not count as
 // safe. After 320 runs the mean decides.
 //
-// Job recovery that is already enabled is tested too, and disabled if clearly worse (recovery.c).
-// If the snapshot pause hides its gain, a better one joins the fixes before either test.
+// Job recovery that is already enabled is tested too, and disabled if it adds second commits or is
+// clearly worse (recovery.c). If the snapshot pause hides its gain, one with which it helps joins
+// the fixes before either test. Tuning then chooses the value.
 //
 // A second commit differs from the other harms in two ways. Almost any fix can cause it, by letting
 // a run continue that would have failed. So the entries that name it go first, and all others if
@@ -185,11 +186,11 @@ static void veto_fixes(struct chooser *c, enum hazard_harm harm, bool is_held)
 }
 
 // Skips the next fix that names a second commit as its harm, or else all fixes but those without
-// which the job does not start or its recovery does harm. Returns whether it skipped any.
+// which the job does not start or loses rows. Disabling job recovery goes last, because that alone
+// often prevents duplicates. Returns whether it skipped any.
 static bool hold_more(struct chooser *c)
 {
     struct hazard_finding finding;
-    bool has_skipped = false;
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         if ((hazard_at(i)->harms & HAZARD_HARM_SECOND_COMMIT) != 0 &&
             find_fix(c, &c->choice, hazard_at(i), &finding)) {
@@ -197,6 +198,8 @@ static bool hold_more(struct chooser *c)
             return true;
         }
     }
+    bool has_skipped = c->choice.snapshot_pause_ns > 0;
+    c->choice.snapshot_pause_ns = 0;
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         if (hazard->benefit != NULL && !hazard->prevents_start && !hazard->loses_rows &&
@@ -207,17 +210,17 @@ static bool hold_more(struct chooser *c)
             c->choice = advice_choice_without(c->choice, hazard);
         }
     }
+    if (!has_skipped && c->choice.disables_recovery) {
+        c->choice.disables_recovery = false;
+        return true;
+    }
     return has_skipped;
 }
 
-// Returns a type after which the choice commits rows twice, or NO_TYPE. A failure long before the
-// first commit can do so too, if a later stage needs a partition that it has destroyed. A type for
-// which the ordinary runs show that is tested over the whole job.
+// Returns a type after which the choice commits rows twice, or NO_TYPE.
 static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned types)
 {
     struct advise_job *job = &c->advice->job;
-    const struct advise_trials ordinary =
-        advice_try(c->advice, &c->choice, (types & advise_usual_types(job)) | ADVISE_ONLY(NONE));
     // That fix is never held, so the duplicates that it adds must not count against the others.
     const struct hazard *forward_edge = hazard_find("FORWARD-EDGE");
     struct advise_variant baseline = c->current;
@@ -226,17 +229,14 @@ static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned
         find_fix(c, &c->choice, forward_edge, &required)) {
         baseline.extra = &required.fix;
     }
-    struct advise_test aimed = {.baseline = baseline,
-                                .harm = ADVISE_HARM_SECOND_COMMIT,
-                                .window = advise_commit_window(job, ordinary.of[NONE])};
-    struct advise_test whole = {.baseline = baseline, .harm = ADVISE_HARM_SECOND_COMMIT};
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        bool is_missed = type == SCENARIO_FAILURE_SCENARIO || // its faults cannot be aimed
-                         advise_window_misses(job, &aimed.window, ordinary.of[type]);
-        (is_missed ? &whole : &aimed)->types |= types & ADVISE_ONLY(type);
-    }
-    enum scenario_failure_type type = advice_test(c->advice, NULL, &c->choice, whole);
-    return type != NO_TYPE ? type : advice_test(c->advice, NULL, &c->choice, aimed);
+    struct hazard_report plan = {0};
+    advice_build_plan(c->advice, &c->choice, &plan);
+    const struct advise_variant candidate = {.plan = &plan};
+    const enum scenario_failure_type type =
+        plan.n_findings > 0 ? advise_find_wrong_output(job, baseline, candidate, types).type
+                            : NO_TYPE;
+    hazard_report_release(&plan);
+    return type;
 }
 
 // Records the fixes that the choice has just lost, with the type that they are held for.
@@ -257,9 +257,7 @@ static void record_held(struct chooser *c, enum scenario_failure_type harmed)
 static void veto_second_commits(struct chooser *c)
 {
     struct advice *advice = c->advice;
-    const unsigned types =
-        (advise_usual_types(&advice->job) | ADVISE_ONLY(SCENARIO_FAILURE_WORKER_NODE_LOST)) &
-        ~ADVISE_ONLY(NONE);
+    const unsigned types = advise_tested_types(&advice->job);
     enum scenario_failure_type harmed = find_second_commit(c, types);
     const uint32_t n_withheld = advice->n_withheld;
     if (harmed == NO_TYPE) {

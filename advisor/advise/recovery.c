@@ -3,6 +3,7 @@
 
 #include "advisor/advise/choice.h"
 #include "flink/hazards/check.h"
+#include "flink/hazards/heap.h"
 
 #define CRASH SCENARIO_FAILURE_KILLED
 
@@ -26,16 +27,22 @@ static bool recovers(const struct advice *advice, const struct hazard_report *pl
     return hazard_recovers(&(struct hazard_check){.context = &context});
 }
 
+static struct hazard_finding find_removal(const struct advice *advice,
+                                          const struct hazard_report *plan)
+{
+    struct hazard_context context = advice->job.context;
+    context.applied = plan;
+    return advice_recovery_removal(&context);
+}
+
 // All other options are the same, so that their gains do not count as those of job recovery.
 static struct recovery_trials simulate(struct advice *advice, const struct hazard_report *plan)
 {
     struct recovery_trials trials = {0};
-    struct hazard_context context = advice->job.context;
     if (!recovers(advice, plan)) {
         return trials;
     }
-    context.applied = plan;
-    const struct hazard_finding removal = advice_recovery_removal(&context);
+    const struct hazard_finding removal = find_removal(advice, plan);
     struct advise_variant variant = {.plan = plan};
     trials.with = advise_simulate(&advice->job, &variant, ADVISE_ONLY(CRASH)).of[CRASH];
     variant.extra = &removal.fix;
@@ -43,10 +50,27 @@ static struct recovery_trials simulate(struct advice *advice, const struct hazar
     return trials;
 }
 
+static bool leaves_heap_to_spare(struct advice *advice, const struct advice_choice *current,
+                                 const struct advice_choice *candidate)
+{
+    const enum scenario_failure_type none = SCENARIO_FAILURE_NONE;
+    const struct advice_choice *choices[] = {current, candidate};
+    uint64_t needed_bytes[2];
+    for (size_t i = 0; i < 2; i++) {
+        const struct results_summary usual = advise_summarize(
+            &advice->job, advice_try(advice, choices[i], ADVISE_ONLY(none)).of[none]);
+        needed_bytes[i] = (uint64_t)usual.costs[RESULTS_COST_HEAP].max;
+    }
+    return hazard_heap_has_spare(needed_bytes[0], needed_bytes[1],
+                                 hazard_heap_stated_bytes(&advice->job.context));
+}
+
 // A shorter snapshot pause writes more, so it must be clearly better than the longer ones.
-static struct advice_choice find_best_pause(struct advice *advice, struct advice_choice best)
+static struct advice_choice find_best_pause(struct advice *advice,
+                                            const struct advice_choice *current)
 {
     static const int64_t pauses_s[] = {600, 180, 60, 30, 10, 2};
+    struct advice_choice best = *current;
     for (size_t i = 0; i < sizeof(pauses_s) / sizeof(pauses_s[0]); i++) {
         struct advice_choice candidate = best;
         candidate.snapshot_pause_ns = pauses_s[i] * NS_PER_S;
@@ -54,21 +78,43 @@ static struct advice_choice find_best_pause(struct advice *advice, struct advice
         const struct advise_trials after = advice_try(advice, &candidate, ADVISE_ONLY(CRASH));
         const struct results_comparison change =
             advise_compare(&advice->job, before.of[CRASH], after.of[CRASH]);
-        best = advise_is_worthwhile(&change) ? candidate : best;
+        if (advise_is_worthwhile(&change) && leaves_heap_to_spare(advice, current, &candidate)) {
+            best = candidate;
+        }
     }
     return best;
 }
 
-// Job recovery needs a gain to be enabled, but it must do harm to be disabled.
+// As for a fix, the user can accept duplicate rows.
+static bool adds_wrong_output(struct advice *advice, struct advise_variant baseline,
+                              struct advise_variant candidate)
+{
+    struct advise_job *job = &advice->job;
+    return hazard_forbids_duplicates(&job->context) &&
+           advise_find_wrong_output(job, baseline, candidate, ADVISE_ONLY(CRASH)).type == CRASH;
+}
+
+// Wrong output outweighs everything else, on either side. Apart from that, job recovery needs a
+// gain to be enabled, but it must do harm to be disabled.
 bool advice_recovery_loses(struct advice *advice, const struct hazard_report *plan)
 {
     const struct recovery_trials trials = simulate(advice, plan);
+    if (trials.with == NULL) {
+        return false;
+    }
+    const struct hazard_finding removal = find_removal(advice, plan);
+    const struct advise_variant with = {.plan = plan};
+    const struct advise_variant without = {.plan = plan, .extra = &removal.fix};
+    if (adds_wrong_output(advice, without, with)) {
+        return true;
+    }
     if (recovers(advice, NULL)) {
-        return advise_does_harm(&advice->job, ADVISE_HARM_DELAY, trials.without, trials.with);
+        return advise_does_harm(&advice->job, ADVISE_HARM_DELAY, trials.without, trials.with) &&
+               !adds_wrong_output(advice, with, without);
     }
     const struct results_comparison change =
         advise_compare(&advice->job, trials.without, trials.with);
-    return trials.with != NULL && !advise_is_worthwhile(&change);
+    return !advise_is_worthwhile(&change);
 }
 
 static bool loses(struct advice *advice, const struct advice_choice *choice)
@@ -80,17 +126,18 @@ static bool loses(struct advice *advice, const struct advice_choice *choice)
     return is_worse;
 }
 
-// The sweep would come too late, because job recovery is judged before it.
+// The sweep would come too late, because job recovery is judged before it. This value only shows
+// that job recovery can help, and stays if tuning finds none with which it does.
 void advice_choose_snapshot_pause(struct advice *advice, struct advice_choice *choice)
 {
     const struct advise_job *job = &advice->job;
     if (!job->input.tunes || !loses(advice, choice)) {
         return;
     }
-    const struct advice_choice best = find_best_pause(advice, *choice);
-    const struct advise_change change = {.types = advise_usual_types(job),
-                                         .cost_types = ADVISE_ONLY(SCENARIO_FAILURE_NONE)};
-    if (best.snapshot_pause_ns > 0 &&
+    const struct advice_choice best = find_best_pause(advice, choice);
+    const struct advise_change change = {
+        .types = advise_tested_types(job), .may_lose_work = true, .tests_output = true};
+    if (best.snapshot_pause_ns > 0 && !loses(advice, &best) &&
         advice_test_change(advice, choice, &best, change) == SCENARIO_FAILURE_COUNT) {
         *choice = best;
     }
@@ -98,8 +145,7 @@ void advice_choose_snapshot_pause(struct advice *advice, struct advice_choice *c
 
 void advice_review_recovery(struct advice *advice, struct advice_choice *choice)
 {
-    // Whoever varies settings asks about those, and most have no effect without job recovery.
-    if (recovers(advice, NULL) && advice->job.input.n_vary == 0 && loses(advice, choice)) {
+    if (recovers(advice, NULL) && loses(advice, choice)) {
         *choice = advice_choice_without(*choice, hazard_find("RECOVERY-OFF"));
         choice->disables_recovery = true;
     }

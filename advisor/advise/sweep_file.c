@@ -279,6 +279,11 @@ static void write_pauses(struct advice *advice, struct results_text *text)
     if (!rule_out(advice, 0)) {
         add_value(&values, 0, false);
     }
+    // ZERO-PAUSE rejects a shorter value under Flink, and the row of 0 s shows what it would gain.
+    while (advice->job.scenario.config.profile == RECOUP_PROFILE_FLINK_1_20 &&
+           hazard_pause_ns(step) < HAZARD_SAFE_PAUSE_MIN_NS) {
+        step++;
+    }
     while (step < HAZARD_PAUSES && rule_out(advice, hazard_pause_ns(step))) {
         step++;
     }

@@ -9,12 +9,11 @@
 #include "advisor/advise/plan.h"
 #include "advisor/advise/recovery.h"
 #include "advisor/advise/sweep_file.h"
+#include "advisor/advise/sweep_notes.h"
 #include "flink/hazards/check.h"
 #include "importers/import.h"
 #include "results/database/definition.h"
 #include "results/database/query.h"
-#include "results/recommend/losses.h"
-#include "results/recommend/text/tables.h"
 #include "util/allocate.h"
 
 // --- the job of a condition ----------------------------------------------------------------------
@@ -86,12 +85,11 @@ void advice_sweep_job_release(struct advice_sweep_job *job)
     free(job->path);
 }
 
-// Opens the job with the current settings, under the condition that the answer is about.
+// Opens the job with the current settings, under the condition of a trade-off.
 static bool open_job(struct advice_sweep_job *job, const struct advice_sweep *steps,
-                     struct survey *survey, const struct study *study)
+                     struct survey *survey, const struct tradeoff *tradeoff)
 {
-    const struct tradeoff *shown = &study->tradeoffs[study->shown];
-    const struct survey_point *center = &shown->survey->points[shown->balanced];
+    const struct survey_point *center = &tradeoff->survey->points[tradeoff->balanced];
     const struct scenario_point *point = find_point(steps->sweep, survey, center);
     const struct scenario_condition *condition = &steps->sweep->conditions[point->condition];
     // A scenario without a profile would otherwise be simulated as Flink.
@@ -129,8 +127,7 @@ static void mark_withheld(const struct advice *advice, struct hazard_context con
     }
 }
 
-// `advice` has a plan for the job, or is NULL.
-static int store_issues(const struct advice_sweep *steps, const struct advice *advice,
+int advice_store_issues(const struct advice_sweep *steps, const struct advice *advice,
                         struct survey *survey, struct study *study)
 {
     bool has_hits = false;
@@ -162,16 +159,6 @@ static int store_issues(const struct advice_sweep *steps, const struct advice *a
                                                           : survey->database.code;
 }
 
-// Stores a text for the shown condition, and releases it.
-static void store_advice(struct survey *survey, const struct study *study, const char *kind,
-                         struct results_text *content)
-{
-    RESULTS_QUERY(&survey->database, "INSERT INTO sweep_advice VALUES(?, ?, ?, ?)", survey->key,
-                  study->tradeoffs[study->shown].survey->points[0].condition_label, kind,
-                  results_text_string(content));
-    results_text_release(content);
-}
-
 // The plan passes through a sweep file, as it does when it is applied. That removes its secrets.
 static void store_plan(struct advice *advice, struct survey *survey, const struct study *study)
 {
@@ -185,7 +172,7 @@ static void store_plan(struct advice *advice, struct survey *survey, const struc
     // Otherwise the answer names each issue with its own fix.
     if (status == SCENARIO_OK) {
         results_sweep_definition(&fixed, &text);
-        store_advice(survey, study, "fixes", &text);
+        advice_store_note(survey, study, "fixes", &text);
     }
     scenario_sweep_release(&fixed);
 }
@@ -195,7 +182,7 @@ static void store_plan(struct advice *advice, struct survey *survey, const struc
 static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct study *study)
 {
     struct survey_issues issues = {0};
-    int code = store_issues(steps, steps->advice, survey, study);
+    int code = advice_store_issues(steps, steps->advice, survey, study);
     for (uint32_t c = 0; code == SQLITE_OK && issues.count == 0 && c < survey->n_conditions; c++) {
         const struct tradeoff *t = &study->tradeoffs[c];
         code =
@@ -206,12 +193,12 @@ static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct 
         return code;
     }
     struct advice_sweep_job job = {0};
-    if (open_job(&job, steps, survey, study)) {
+    if (open_job(&job, steps, survey, &study->tradeoffs[study->shown])) {
         advice_choose_plan(&job.advice);
     }
     if (code == SQLITE_OK && job.advice.job.status == ADVISE_OK) {
         store_plan(&job.advice, survey, study);
-        code = store_issues(steps, &job.advice, survey, study);
+        code = advice_store_issues(steps, &job.advice, survey, study);
     }
     close_job(&job, steps);
     return code;
@@ -221,37 +208,25 @@ static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct 
 
 static int test_for_harm(struct advice_sweep *steps, struct survey *survey, struct study *study)
 {
-    // That job already has some of the runs.
-    if (steps->advice != NULL && survey->conditions[study->shown].is_own) {
-        int code = advice_guard_choice(steps->advice, survey, study);
-        steps->status = steps->advice->job.status;
-        return code;
+    int code = SQLITE_OK;
+    bool is_open = true;
+    // A harm under one condition changes the choice under all, so a condition can come up again.
+    while (code == SQLITE_OK && steps->status == ADVISE_OK && is_open &&
+           advice_find_unguarded(study) != SURVEY_NONE) {
+        const uint32_t condition = advice_find_unguarded(study);
+        // That job already has some of the runs.
+        if (steps->advice != NULL && survey->conditions[condition].is_own) {
+            code = advice_guard_choice(steps->advice, survey, study);
+            steps->status = steps->advice->job.status;
+            continue;
+        }
+        struct advice_sweep_job job = {0};
+        is_open = open_job(&job, steps, survey, &study->tradeoffs[condition]);
+        code = is_open ? advice_guard_choice(&job.advice, survey, study) : SQLITE_OK;
+        is_open = job.advice.job.status == ADVISE_OK;
+        close_job(&job, steps);
     }
-    struct advice_sweep_job job = {0};
-    int code = open_job(&job, steps, survey, study)
-                   ? advice_guard_choice(&job.advice, survey, study)
-                   : SQLITE_OK;
-    close_job(&job, steps);
     return code;
-}
-
-// On an object store, no setting of the event log saves work, but another storage can.
-static void find_alternative(struct advice *advice, struct survey *survey,
-                             const struct study *study)
-{
-    struct results_text text = {0};
-    const struct advice_alternative *hdfs = &advice->alternatives[0];
-    const struct results_difference *lost = &hdfs->change.costs[RESULTS_COST_LOST_WORK];
-    const struct util_unit unit = sweep_find_unit(survey, SURVEY_LOST_WORK);
-    advice_try_hdfs(advice);
-    if (advice->n_alternatives == 0 || claim_of_cost(lost).state != CLAIM_BETTER) {
-        return;
-    }
-    advice_describe_hdfs(
-        hdfs, util_estimate_in(NULL, unit, lost->baseline_mean + lost->mean, RESULTS_UNKNOWN).text,
-        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text, &text);
-    results_text_format(&text, " (%zu runs).", lost->n);
-    store_advice(survey, study, "alternative", &text);
 }
 
 static bool keeps_swept_pause(const struct survey *survey, const struct study *study)
@@ -270,14 +245,14 @@ static void review_kept_pause(struct advice_sweep *steps, struct survey *survey,
                               const struct study *study)
 {
     struct advice_sweep_job job = {0};
-    const bool is_open = open_job(&job, steps, survey, study);
+    const bool is_open = open_job(&job, steps, survey, &study->tradeoffs[study->shown]);
     job.advice.job.is_choosing = true;
     if (is_open && advice_recovery_loses(&job.advice, &job.advice.plan) &&
         job.advice.job.status == ADVISE_OK) {
         struct results_text text = {0};
         results_text_add(&text, "With these values, a crash costs more than without job recovery. "
                                 "Run `recoup advise`, which also judges the delay.");
-        store_advice(survey, study, "warning", &text);
+        advice_store_note(survey, study, "warning", &text);
     }
     close_job(&job, steps);
 }
@@ -293,13 +268,10 @@ int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, str
     if (code == SQLITE_OK && steps->advice != NULL && steps->advice->with_held.n_findings > 0) {
         code = survey_note_held_fixes(survey);
     }
-    if (code == SQLITE_OK && steps->status == ADVISE_OK && advice_must_guard(study)) {
-        code = test_for_harm(steps, survey, study);
-    }
+    code = code == SQLITE_OK ? test_for_harm(steps, survey, study) : code;
     if (code == SQLITE_OK && steps->status == ADVISE_OK && steps->advice != NULL &&
-        survey->conditions[study->shown].is_own &&
-        losses_are_flat(&study->tradeoffs[study->shown])) {
-        find_alternative(steps->advice, survey, study);
+        survey->conditions[study->shown].is_own) {
+        advice_find_sweep_notes(steps->advice, survey, study);
         steps->status = steps->advice->job.status;
         code = survey->database.code;
     }

@@ -35,7 +35,11 @@ struct advice_sweep {
     enum advise_status status; // of the runs that the steps have made
 };
 
-// Takes the steps, stores their findings, and decides `study` again. If the scenario is not valid
+// Stores the known issues that hit each point, and decides `study` again. `advice` has a plan for
+// the job, or is NULL. Returns a SQLite code.
+int advice_store_issues(const struct advice_sweep *steps, const struct advice *advice,
+                        struct survey *survey, struct study *study);
+// Takes all steps, stores their findings, and decides `study` again. If the scenario is not valid
 // without the axes, nothing is tested. Returns a SQLite code.
 int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, struct study *study);
 

@@ -8,6 +8,7 @@
 #include "advisor/advise/experiments/change.h"
 #include "advisor/advise/guard.h"
 #include "advisor/advise/sweep_file.h"
+#include "advisor/advise/sweep_steps.h"
 #include "flink/hazards/check.h"
 #include "importers/import.h"
 #include "results/recommend/study.h"
@@ -48,10 +49,12 @@ static void note_withheld(struct advice *advice, const struct survey *survey,
     if (test != NULL && finding != NULL) {
         const unsigned failing = advise_types_with_outcomes(test->effects, CLAIM_WORSE);
         const unsigned harmed = failing != 0 ? failing : advise_harmed_types(test->effects);
-        advice_withhold(advice,
-                        &(struct advice_withheld){
-                            *finding, failing != 0 ? ADVISE_HARM_FAILURES : ADVISE_HARM_DELAY,
-                            (enum scenario_failure_type)__builtin_ctz(harmed), 0});
+        const enum scenario_failure_type type = (enum scenario_failure_type)__builtin_ctz(harmed);
+        const enum advise_harm harm = test->effects[type].added_wrong_share > 0
+                                          ? ADVISE_HARM_WRONG_OUTPUT
+                                      : failing != 0 ? ADVISE_HARM_FAILURES
+                                                     : ADVISE_HARM_DELAY;
+        advice_withhold(advice, &(struct advice_withheld){*finding, harm, type, 0});
     }
 }
 
@@ -67,15 +70,18 @@ static int add_choice(const struct advice *advice, const struct study *study,
 // Adds the choice of the sweep to the plan, once it has passed the test for harm.
 static int adopt(void *context, struct survey *survey, struct study *study)
 {
-    struct advice *advice = context;
+    const struct advice_sweep *steps = context;
+    struct advice *advice = steps->advice;
     struct hazard_report first_choice = {0};
-    int code = add_choice(advice, study, &first_choice);
+    int code = advice_store_issues(steps, advice, survey, study);
+    code = code == SQLITE_OK ? add_choice(advice, study, &first_choice) : code;
     code = code == SQLITE_OK ? advice_guard_choice(advice, survey, study) : code;
     if (code == SQLITE_OK && advice->job.status == ADVISE_OK && study_has_options(study)) {
         const struct tradeoff *tradeoff = &study->tradeoffs[study->shown];
-        advice->is_tuned =
-            tradeoff_is_conclusive(tradeoff) && !tradeoff_is_for_one_moment(tradeoff);
-        if (tradeoff_is_conclusive(tradeoff)) {
+        const bool has_choice =
+            tradeoff_is_conclusive(tradeoff) && tradeoff->recommendation.blocker == NULL;
+        advice->is_tuned = has_choice && !tradeoff_is_for_one_moment(tradeoff);
+        if (has_choice) {
             note_good_pauses(advice, tradeoff);
             note_best_guess(advice, tradeoff);
         }
@@ -101,8 +107,9 @@ void advice_tune(struct advice *advice)
     if (job->status == ADVISE_OK) {
         (void)scenario_or_exit(scenario_sweep_import(
             &sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario, job->input.overrides->held));
+        struct advice_sweep steps = {.sweep = &sweep, .advice = advice, .input = job->input};
         enum advise_status status =
-            job->input.sweep(job->input.execute_context, job, &sweep, adopt, advice);
+            job->input.sweep(job->input.execute_context, job, &sweep, adopt, &steps);
         // The test for harm can have failed in the meantime.
         job->status = status > job->status ? status : job->status;
     }

@@ -80,6 +80,8 @@ bool hazard_job_has_sink(const struct hazard_job *job, const struct scenario_con
 
 // The usual snapshot pauses, in ascending order from 0.
 int64_t hazard_pause_ns(uint32_t index);
+// A shorter snapshot pause can stop event logging (ZERO-PAUSE).
+#define HAZARD_SAFE_PAUSE_MIN_NS NS_PER_S
 // The JobManager heap that the job needs with any snapshot pause.
 uint64_t hazard_job_heap_bytes(const struct hazard_job *job, int64_t pause_ns);
 // Corrects the estimates by a simulation that needed more heap with this pause.

@@ -6,7 +6,8 @@
 #include "util/text.h"
 
 // The rule by which a sweep selects its setting, as in column `selection` of table `sweep`.
-#define RESULTS_SELECTION_VERSION 7u
+#define RESULTS_SELECTION_VERSION 8u
+#define RESULTS_SELECTION_VERSION_0_11 7u
 #define RESULTS_SELECTION_VERSION_0_10 6u
 #define RESULTS_SELECTION_VERSION_0_8 5u
 #define RESULTS_SELECTION_VERSION_0_7 4u

@@ -54,6 +54,22 @@ static bool is_ruled_out(const struct survey *survey, const struct survey_point 
              (survey->rejected != SURVEY_NONE && changes_timeout(survey, point))));
 }
 
+// The fix SNAPSHOT-PAUSE has only shown that job recovery can help, so its value has no advantage.
+// The user's own value is ruled out, because job recovery does not help with that.
+static void open_searched_pause(struct choice *c)
+{
+    const struct survey *survey = c->survey;
+    const uint32_t axis = tradeoff_find_searched_pause(survey);
+    if (axis == SURVEY_NONE) {
+        return;
+    }
+    c->table.open_axes = SURVEY_AXIS(axis);
+    for (uint32_t row = 0; row < c->table.n_rows; row++) {
+        c->rows[row].has_issue |=
+            c->rows[row].point->values[axis] == survey->points[survey->current].values[axis];
+    }
+}
+
 // Collects the points of an axis or of the grid. The current row has the center's other values.
 static void begin(struct choice *c, const struct tradeoff *t, uint32_t axis)
 {
@@ -64,7 +80,8 @@ static void begin(struct choice *c, const struct tradeoff *t, uint32_t axis)
     *c = (struct choice){.survey = survey,
                          .rows = util_calloc((size_t)survey->n_points + 1, sizeof(*c->rows)),
                          .slows_job = util_calloc((size_t)survey->n_points + 1, sizeof(bool))};
-    c->table = (struct decision_table){survey->axes, survey->n_axes, c->rows, 0, SURVEY_NONE};
+    c->table = (struct decision_table){
+        .axes = survey->axes, .n_axes = survey->n_axes, .rows = c->rows, .current = SURVEY_NONE};
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         if (point->n_runs == 0 || (axis != ALL_AXES && !tradeoff_is_in_table(t, axis, i))) {
@@ -85,6 +102,7 @@ static void begin(struct choice *c, const struct tradeoff *t, uint32_t axis)
             c->table.current = row;
         }
     }
+    open_searched_pause(c);
 }
 
 // The steps of a search come before its tests, so only the whole grid takes these into account. If
@@ -339,10 +357,12 @@ static void confirm(struct tradeoff *t)
     const enum results_cost cost =
         grade == TRADEOFF_MORE_DELAY ? RESULTS_COST_EFFECTIVE_DELAY : RESULTS_COST_LOST_WORK;
     const enum results_preference outcomes = results_judge_outcomes(&test);
-    bool may_stay = may_keep_current(survey);
-    bool adds_wrong_output = test.wrong.after > 0 && test.wrong.before == 0 &&
-                             fixed->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0;
-    if (adds_wrong_output || outcomes == RESULTS_CLEARLY_WORSE ||
+    const uint32_t searched = tradeoff_find_searched_pause(survey);
+    const bool replaces_search =
+        searched != SURVEY_NONE &&
+        fixed->values[searched] != survey->points[t->balanced].values[searched];
+    const bool may_stay = may_keep_current(survey) && !replaces_search;
+    if (outcomes == RESULTS_CLEARLY_WORSE ||
         (may_stay && results_prefer(&test, cost) == RESULTS_CLEARLY_WORSE)) {
         withdraw_change(t, TRADEOFF_REFUTED);
     } else if (outcomes == RESULTS_CLEARLY_BETTER || test.costs[cost].interval.high < 0) {

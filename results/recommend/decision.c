@@ -233,8 +233,10 @@ static uint32_t count_changes(const struct judge *j, uint32_t row)
     const struct survey_point *point = point_of(j, row);
     uint32_t n = 0;
     for (uint32_t a = 0; a < j->table->n_axes; a++) {
-        n += current != SURVEY_NONE ? point->values[a] != point_of(j, current)->values[a]
-                                    : !point->settings[a].is_current;
+        const bool differs = current != SURVEY_NONE
+                                 ? point->values[a] != point_of(j, current)->values[a]
+                                 : !point->settings[a].is_current;
+        n += differs && (j->table->open_axes & SURVEY_AXIS(a)) == 0 ? 1 : 0;
     }
     return n;
 }
@@ -279,7 +281,7 @@ static void find_costs(struct judge *j)
 static bool has_clear_gain(const struct judge *j, const enum tradeoff_grade *grades, uint32_t row)
 {
     const uint32_t current = j->table->current;
-    if (!is_eligible(j, current)) {
+    if (!is_eligible(j, current) || (j->table->open_axes != 0 && count_changes(j, row) == 0)) {
         return true;
     }
     const struct survey_point *before = point_of(j, current);

@@ -22,6 +22,9 @@ struct decision_table {
     const struct decision_row *rows;
     uint32_t n_rows;
     uint32_t current; // a row, or SURVEY_NONE
+    // On these axes, the current row has a value that is not the user's either. Another value then
+    // needs no clear gain, and is no further change.
+    uint64_t open_axes;
 };
 
 struct decision {

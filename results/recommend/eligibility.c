@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flink/hazards/heap.h"
+#include "flink/hazards/keys.h"
 #include "results/recommend/earlier_rules.h"
 #include "util/allocate.h"
 
@@ -22,6 +24,22 @@ bool tradeoff_are_comparable(const struct survey *survey, const struct survey_po
         }
     }
     return true;
+}
+
+uint32_t tradeoff_find_searched_pause(const struct survey *survey)
+{
+    if (!survey->has_searched_pause || survey->fixed == SURVEY_NONE ||
+        survey->current == SURVEY_NONE) {
+        return SURVEY_NONE;
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        if (axis->is_log_setting && !axis->is_condition && strcmp(axis->key, KEY_MIN_PAUSE) == 0 &&
+            survey->points[survey->fixed].values[a] != survey->points[survey->current].values[a]) {
+            return a;
+        }
+    }
+    return SURVEY_NONE;
 }
 
 // Checks one point with each value of an axis.
@@ -133,6 +151,26 @@ static bool introduces_zero_pause(const struct survey *survey, const struct surv
     return false;
 }
 
+// Without the current values, the row that needs the least takes their place.
+static bool leaves_heap_to_spare(const struct survey *survey, const struct survey_point *point)
+{
+    uint64_t before_bytes = point->heap_needed_bytes;
+    if (hazard_heap_has_spare(0, point->heap_needed_bytes, point->heap_stated_bytes) ||
+        survey_predates_one_test(survey) || survey->is_sensitivity || point->is_current) {
+        return true;
+    }
+    if (survey->fixed != SURVEY_NONE) {
+        before_bytes = survey->points[survey->fixed].heap_needed_bytes;
+    }
+    for (uint32_t i = 0; survey->fixed == SURVEY_NONE && i < survey->n_points; i++) {
+        const struct survey_point *other = &survey->points[i];
+        if (other->n_runs > 0 && other->heap_needed_bytes < before_bytes) {
+            before_bytes = other->heap_needed_bytes;
+        }
+    }
+    return hazard_heap_has_spare(before_bytes, point->heap_needed_bytes, point->heap_stated_bytes);
+}
+
 const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
                                               const struct survey_point *point)
 {
@@ -141,7 +179,7 @@ const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
             return rule_against_value(survey, point, a);
         }
     }
-    if (survey_exceeds_heap(point)) {
+    if (survey_exceeds_heap(point) || !leaves_heap_to_spare(survey, point)) {
         return hazard_find("HEAP");
     }
     return introduces_zero_pause(survey, point) ? hazard_find("ZERO-PAUSE") : NULL;

@@ -54,10 +54,11 @@ static bool describe_backlog(const struct survey_point *point, const char *value
 bool losses_describe_backlog(const struct tradeoff *t, struct results_text *text)
 {
     const struct survey_point *points = t->survey->points;
-    const uint32_t fixed = t->survey->fixed;
+    const uint32_t start =
+        t->tuning.baseline != NULL ? (uint32_t)(t->tuning.baseline - points) : t->survey->fixed;
     const char *values =
-        fixed == t->survey->current ? "the current values" : "the current values with the fixes";
-    if (fixed != SURVEY_NONE && describe_backlog(&points[fixed], values, text)) {
+        start == t->survey->current ? "the current values" : "the current values with the fixes";
+    if (start != SURVEY_NONE && describe_backlog(&points[start], values, text)) {
         return true;
     }
     return t->balanced != SURVEY_NONE &&

@@ -119,18 +119,22 @@ static enum recommendation_status find_status(const struct tradeoff *t, bool has
                : RECOMMENDATION_NONE;
 }
 
-// An issue whose fix the advice withholds does not delay a change, but its row is none to keep.
+// An issue whose fix the advice withholds can make a value look better than it is: the runs that it
+// fails can give wrong output instead. It blocks only the verdict on the values, since the fixes
+// have passed their veto. Sweeps up to 0.10.0 keep their changes.
 static int find_blocker(struct tradeoff *t)
 {
     struct sweep_recommendation *r = &t->recommendation;
-    const bool is_idle = r->changed_axes == 0 && !t->survey->has_fixes && r->best != SURVEY_NONE;
+    const bool judges_values =
+        r->best != SURVEY_NONE &&
+        (r->changed_axes != 0 ? !survey_predates_status(t->survey) : !t->survey->has_fixes);
     struct survey_issues issues;
     int code = tradeoff_read_issues(t->survey, t->balanced, &issues);
     for (uint32_t i = 0; i < issues.count && r->status != RECOMMENDATION_FIX_FIRST; i++) {
         if (!issues.list[i].is_withheld) {
             r->blocker = issues.list[i].rule;
             r->status = RECOMMENDATION_FIX_FIRST;
-        } else if (is_idle && issues.list[i].spoils_runs && r->blocker == NULL) {
+        } else if (judges_values && issues.list[i].spoils_runs && r->blocker == NULL) {
             r->blocker = issues.list[i].rule;
         }
     }
@@ -155,6 +159,16 @@ static void grade_best(struct tradeoff *t, bool has_objective)
     }
 }
 
+static void advise_fixes_alone(struct tradeoff *t)
+{
+    struct sweep_recommendation *r = &t->recommendation;
+    t->rows[r->best].grade = TRADEOFF_BEST;
+    t->verdict = TRADEOFF_KNOWN_ISSUE;
+    t->balanced = r->best = r->point = t->survey->fixed;
+    r->changed_axes = 0;
+    r->status = RECOMMENDATION_CHANGE;
+}
+
 static int decide(struct tradeoff *t, bool has_objective)
 {
     struct sweep_recommendation *r = &t->recommendation;
@@ -169,6 +183,9 @@ static int decide(struct tradeoff *t, bool has_objective)
         r->status = find_status(t, has_objective);
     } else if (has_objective) {
         r->point = SURVEY_NONE;
+    } else if (r->status != RECOMMENDATION_FIX_FIRST && t->survey->has_fixes &&
+               t->survey->fixed != SURVEY_NONE) {
+        advise_fixes_alone(t);
     } else if (!survey_predates_status(t->survey)) {
         r->changed_axes = 0;
         r->point = SURVEY_NONE;
@@ -179,6 +196,32 @@ static int decide(struct tradeoff *t, bool has_objective)
         grade_best(t, has_objective);
     }
     return code;
+}
+
+// A sweep without the current values does not tell in which direction a timeout moves.
+static bool may_shorten_timeout(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    bool shortens = false;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        shortens |= survey->axes[a].is_timeout && tradeoff_changes_axis(t, a) &&
+                    (survey->fixed == SURVEY_NONE ||
+                     survey->points[t->balanced].settings[a].number <
+                         survey->points[survey->fixed].settings[a].number);
+    }
+    return shortens;
+}
+
+// What the test of an earlier release could miss for these values, or NULL.
+static const char *find_gap_in_test(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    if (survey_predates_status(survey) && may_shorten_timeout(t)) {
+        return "the harm of a shorter timeout after a short JobManager pause";
+    }
+    const bool can_be_wrong =
+        survey->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 || survey->has_held_fixes;
+    return survey_predates_one_test(survey) && can_be_wrong ? "a rise in wrong output" : NULL;
 }
 
 int recommendation_build(struct tradeoff *t, bool has_objective)
@@ -192,6 +235,11 @@ int recommendation_build(struct tradeoff *t, bool has_objective)
                    (t->balanced != survey->current || survey->current == survey->fixed);
     int code = r->is_stored ? SQLITE_OK : decide(t, has_objective);
     r->test = r->changed_axes != 0 ? find_passed_test(t, r->changed_axes, false) : NULL;
+    r->gap = r->test != NULL ? find_gap_in_test(t) : NULL;
+    if (r->gap != NULL) {
+        r->test = NULL;
+        r->status = r->status == RECOMMENDATION_CHANGE ? RECOMMENDATION_UNTESTED : r->status;
+    }
     return code;
 }
 
@@ -208,9 +256,14 @@ bool recommendation_is_final(const struct sweep_recommendation *r)
     return r->status == RECOMMENDATION_KEEP || r->status == RECOMMENDATION_CHANGE;
 }
 
+bool recommendation_is_blocked(const struct sweep_recommendation *r)
+{
+    return r->blocker != NULL && r->status != RECOMMENDATION_CHANGE;
+}
+
 static const char *name_best(const struct sweep_recommendation *r, bool is_advised)
 {
-    if (r->best == SURVEY_NONE || r->blocker != NULL) {
+    if (r->best == SURVEY_NONE || recommendation_is_blocked(r)) {
         return NULL;
     }
     if (is_advised && r->status == RECOMMENDATION_UNTESTED) {

@@ -27,6 +27,7 @@ struct sweep_recommendation {
     bool has_fixes;
     const struct hazard *blocker;   // the known issue that spoils the balanced point; or NULL
     const struct survey_test *test; // that the changes passed under this condition; or NULL
+    const char *gap; // what the test of an earlier release could miss, so that it does not count
     bool is_stored;                 // the status, point, axes and blocker come from the database
 };
 
@@ -37,6 +38,8 @@ int recommendation_build(struct tradeoff *t, bool has_objective);
 const char *recommendation_status_name(enum recommendation_status status);
 // Whether the status is to keep or to change the values, without a reservation.
 bool recommendation_is_final(const struct sweep_recommendation *r);
+// Whether the blocker leaves nothing to recommend. Otherwise the sweep's fixes can remain.
+bool recommendation_is_blocked(const struct sweep_recommendation *r);
 // The label of a point in every table and chart, such as "recommended"; or NULL.
 const char *recommendation_label(const struct sweep_recommendation *r, uint32_t point);
 // The label of the best point's value on one axis; or NULL.

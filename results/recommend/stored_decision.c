@@ -181,8 +181,9 @@ int study_store_all(struct results_database *database, bool is_missing_only)
         struct study study = {0};
         code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
         if (code == SQLITE_OK && survey.n_runs > 0) {
-            // The rule of 0.8.0 to 0.10.0 survives only in the decisions that it stored.
-            const bool is_kept = survey_predates_status(&survey) && !selection_is_earlier(&survey);
+            // The rule of 0.8.0 to 0.11.0 survives only in the decisions that it stored.
+            const bool is_kept =
+                survey_predates_one_test(&survey) && !selection_is_earlier(&survey);
             code = is_kept ? study_read(&study, &survey) : study_decide(&study, &survey, NULL);
         }
         s.code = code == SQLITE_OK ? study_store(&survey, survey.n_runs > 0 ? &study : NULL) : code;

@@ -245,24 +245,46 @@ bool study_has_options(const struct study *study)
     return study->agrees;
 }
 
+uint32_t study_find_untested(const struct study *study)
+{
+    const enum recommendation_status status = study->tradeoffs[study->shown].recommendation.status;
+    if (!study_has_options(study) || status == RECOMMENDATION_UNTESTED) {
+        return study_has_options(study) ? study->shown : SURVEY_NONE;
+    }
+    // Without the scenario's own condition, the options are printed for all.
+    const bool is_for_all = status == RECOMMENDATION_CHANGE && study->objective == NULL &&
+                            !study->survey->conditions[study->shown].is_own;
+    for (uint32_t c = 0; is_for_all && c < study->survey->n_conditions; c++) {
+        if (study->tradeoffs[c].recommendation.status == RECOMMENDATION_UNTESTED) {
+            return c;
+        }
+    }
+    return SURVEY_NONE;
+}
+
 enum recommendation_status study_status(const struct study *study)
 {
     const enum recommendation_status status = study->tradeoffs[study->shown].recommendation.status;
+    if (study_find_untested(study) != SURVEY_NONE) {
+        return RECOMMENDATION_UNTESTED;
+    }
     return study_has_options(study) || status == RECOMMENDATION_FIX_FIRST ? status
                                                                           : RECOMMENDATION_NONE;
 }
 
 const char *study_sensitivity_label(const struct study *study)
 {
-    return study->tradeoffs[study->shown].recommendation.blocker == NULL ? "recommended"
-                                                                         : "baseline";
+    return recommendation_is_blocked(&study->tradeoffs[study->shown].recommendation)
+               ? "baseline"
+               : "recommended";
 }
 
 struct tradeoff_row study_sensitivity_row(const struct study *study, const struct survey *survey,
                                           uint32_t point)
 {
-    const bool is_spoiled = study != NULL && !survey_predates_status(survey) &&
-                            study->tradeoffs[study->shown].recommendation.blocker != NULL;
+    const bool is_spoiled =
+        study != NULL && !survey_predates_status(survey) &&
+        recommendation_is_blocked(&study->tradeoffs[study->shown].recommendation);
     return survey->is_sensitivity && !is_spoiled ? tradeoff_sensitivity_row(survey, point)
                                                  : (struct tradeoff_row){0};
 }

@@ -57,6 +57,8 @@ bool study_is_incomplete(const struct study *study);
 const struct tradeoff *study_find_one_moment(const struct study *study);
 // Whether the shown condition's options may be pasted: it is the scenario's own, or all agree.
 bool study_has_options(const struct study *study);
+// A condition for which options are printed that have passed no test under it; or SURVEY_NONE.
+uint32_t study_find_untested(const struct study *study);
 // The status of the whole answer: that of the shown condition, unless that speaks for no other.
 enum recommendation_status study_status(const struct study *study);
 // The label of the value from which a sensitivity sweep starts.
@@ -108,6 +110,8 @@ void study_describe_conditions(const struct study *study, struct results_text *t
 void study_describe_notes(const struct study *study, struct results_text *text);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
 void study_describe_staleness(const struct survey *survey, struct results_text *text);
+// Appends a sentence and a command if the fixes leave no job recovery, whose settings were swept.
+void study_describe_missing_curve(const struct study *study, struct results_text *text);
 // Appends a sentence and a command if the tuned options have passed no test for harm, or if the
 // rows lack the fixes.
 void study_describe_missing_test(const struct study *study, const struct tradeoff_changes *changes,

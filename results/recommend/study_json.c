@@ -132,7 +132,7 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *trade
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     const struct sweep_recommendation *r = &tradeoff->recommendation;
     const bool has_point =
-        r->point != SURVEY_NONE && r->blocker == NULL && status != RECOMMENDATION_NONE;
+        r->point != SURVEY_NONE && !recommendation_is_blocked(r) && status != RECOMMENDATION_NONE;
     results_json_put_string(json, "status", recommendation_status_name(status));
     results_json_put_string(json, "recommended",
                             has_point ? survey->points[r->point].stored_label : NULL);
@@ -248,7 +248,8 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
     put_lines(&json, changes);
     tradeoff_issues_json(changes, study->tradeoffs[study->shown].survey, &json);
     results_json_put_bool(&json, "is_tested_for_harm",
-                          study->tradeoffs[study->shown].recommendation.test != NULL);
+                          study->tradeoffs[study->shown].recommendation.test != NULL &&
+                              study_find_untested(study) == SURVEY_NONE);
     results_json_key(&json, "harm_tests");
     survey_tests_json(survey->tests, &json);
     hazard_verdict_json(&changes->context, &changes->plan, &json);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "results/recommend/choice.h"
+#include "results/recommend/decision.h"
 #include "results/recommend/earlier_rules.h"
 
 // --- options without an effect -------------------------------------------------------------------
@@ -187,6 +188,48 @@ static uint32_t find_fastest(const struct tradeoff *t)
     return has_overruled && survey->rejected != fastest ? t->balanced : fastest;
 }
 
+// Of the rows with clearly less lost work, a permitted one with the lowest cost came closest.
+static uint32_t find_rival(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *kept = &survey->points[t->balanced];
+    uint32_t rival = t->least;
+    double least_cost = (double)INFINITY;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        const enum tradeoff_grade grade = t->rows[i].grade;
+        const double cost =
+            decision_cost(point->all[SURVEY_LOST_WORK].mean, point->all[SURVEY_BYTES].mean,
+                          point->all[SURVEY_REQUESTS].mean, survey_distance(survey, kept, point));
+        if ((grade == TRADEOFF_MORE_IO || grade == TRADEOFF_EQUALLY_GOOD) && cost < least_cost &&
+            claims_compare_metric(kept, point, SURVEY_LOST_WORK).state == CLAIM_BETTER) {
+            rival = i;
+            least_cost = cost;
+        }
+    }
+    return rival;
+}
+
+// The fixed point with the user's own values on the changed axes. Without such a row, the current
+// point has those values too.
+static uint32_t find_start_of_tuning(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const uint32_t searched = tradeoff_find_searched_pause(survey);
+    for (uint32_t i = 0; survey->current != SURVEY_NONE && i < survey->n_points; i++) {
+        bool matches = survey->points[i].n_runs > 0;
+        for (uint32_t a = 0; matches && a < survey->n_axes; a++) {
+            const bool is_changed = tradeoff_changes_axis(t, a) || a == searched;
+            const uint32_t source = is_changed ? survey->current : survey->fixed;
+            matches = survey->points[i].values[a] == survey->points[source].values[a];
+        }
+        if (matches) {
+            return i;
+        }
+    }
+    return survey->current != SURVEY_NONE ? survey->current : survey->fixed;
+}
+
 static struct claims find_forgone(const struct tradeoff *t)
 {
     const struct survey_point *points = t->survey->points;
@@ -195,10 +238,11 @@ static struct claims find_forgone(const struct tradeoff *t)
     if (gain.of[CLAIM_DELAY].state == CLAIM_BETTER && gain.counts.added <= gain.counts.removed) {
         return gain;
     }
-    gain = claims_compare(&points[t->balanced], &points[t->least], &t->setup);
-    return t->verdict == TRADEOFF_KEEP && gain.of[CLAIM_LOST_WORK].state == CLAIM_BETTER
-               ? gain
-               : (struct claims){0};
+    if (t->verdict != TRADEOFF_KEEP) {
+        return (struct claims){0};
+    }
+    gain = claims_compare(&points[t->balanced], &points[find_rival(t)], &t->setup);
+    return gain.of[CLAIM_LOST_WORK].state == CLAIM_BETTER ? gain : (struct claims){0};
 }
 
 static bool has_compared_rows(const struct tradeoff *t)
@@ -226,8 +270,14 @@ void tradeoff_measure(struct tradeoff *t)
     if (survey->fixed != SURVEY_NONE && t->balanced != survey->fixed) {
         t->change = claims_compare(&points[survey->fixed], &points[t->balanced], &t->setup);
     }
+    if (survey->fixed != SURVEY_NONE) {
+        const uint32_t start = find_start_of_tuning(t);
+        t->tuning = start == survey->fixed
+                        ? t->change
+                        : claims_compare(&points[start], &points[t->balanced], &t->setup);
+    }
     if (survey->fixed == SURVEY_NONE && t->recommendation.test != NULL) {
-        t->change = claims_of_test(t->recommendation.test);
+        t->change = t->tuning = claims_of_test(t->recommendation.test);
     }
     if (survey->current != SURVEY_NONE && survey->fixed != SURVEY_NONE &&
         survey->current != survey->fixed && t->recommendation.has_fixes) {

@@ -76,8 +76,11 @@ struct tradeoff {
     // The members above are the decision, which is stored. The others describe it.
     struct survey_setup setup;         // of the balanced point
     struct claims change;              // from the fixed point to the balanced one, if they differ
+    // The same from the user's own values on the changed axes, where a fix has set other ones.
+    struct claims tuning;
     struct claims overall; // from the current point to the pasted one, if that has fixes
-    // If the values stay: from them to a point that is clearly better in lost work or delay.
+    // If the values stay: from them to their nearest rival, which is clearly better in lost work or
+    // delay.
     struct claims forgone;
     // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
     bool has_no_effect[SURVEY_AXES_MAX];
@@ -134,6 +137,8 @@ bool tradeoff_is_given(const struct survey_axis *axis);
 // Whether two points have the same values on all such axes.
 bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
                              const struct survey_point *b);
+// The axis of the snapshot pause if the fix SNAPSHOT-PAUSE has changed that; or SURVEY_NONE.
+uint32_t tradeoff_find_searched_pause(const struct survey *survey);
 // Checks those points of a large sweep on which the next function depends for all others. Returns
 // a SQLite code.
 int tradeoff_flag_current(const struct survey *survey);
@@ -249,7 +254,12 @@ void tradeoff_describe_harm(const struct survey_test *test, const char *lead,
 // Appends sentences on the gain and the harm of the values that a test has rejected.
 void tradeoff_describe_rejection(const struct survey *survey, const struct survey_test *test,
                                  struct results_text *text);
-// Appends a line of those for each such test.
+// Appends sentences on the bad runs that remain after a change, under the types that were not swept:
+// either those in which at most one run in 20 ends badly, or the others.
+void tradeoff_describe_remaining(const struct tradeoff *tradeoff,
+                                 const struct survey_effect *effects, bool is_rare,
+                                 struct results_text *text);
+// Appends a line as tradeoff_describe_rejection does, for each such test.
 void tradeoff_describe_tests(const struct survey *survey, struct results_text *text);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);

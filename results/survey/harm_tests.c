@@ -7,6 +7,7 @@
 #include "results/survey/parts.h"
 #include "sim/assert.h"
 
+#define PPM 1e6
 #define PPM_PER_PERCENT 1e4
 
 // The last two were stored by 0.10.0, in a sweep without the current values.
@@ -125,6 +126,10 @@ static void put_effects(struct results_json *json, const struct survey_effect *e
         results_json_put_object(json, scenario_failure_info(type)->word);
         results_json_put_u64(json, "runs", effect->runs);
         results_json_put_bool(json, "is_harm", effect->is_harm);
+        if (effect->added_wrong_share > 0) {
+            results_json_put_rounded(json, "added_wrong_output_ppm",
+                                     PPM * effect->added_wrong_share);
+        }
         put_change(json, "bad_runs", &effect->outcomes, effect->bad_before, effect->bad_after);
         for (size_t i = 0; i < MEASURES; i++) {
             const enum survey_metric metric = measures[i].metric;
@@ -233,6 +238,7 @@ static void read_change(struct survey_effect *effect, sqlite3_stmt *row)
     const char *name = results_column_text(row, 3);
     effect->runs = (uint32_t)sqlite3_column_int(row, 1);
     effect->is_harm = sqlite3_column_int(row, 2) != 0;
+    effect->added_wrong_share = column_or(row, 11, 0) / PPM;
     if (strcmp(name, "bad_runs") == 0) {
         effect->bad_before = (uint32_t)sqlite3_column_int(row, 4);
         effect->bad_after = (uint32_t)sqlite3_column_int(row, 5);
@@ -261,7 +267,8 @@ static int read_effects(struct survey *survey, const char *json, struct survey_t
         " json_extract(m.value, '$.is_identical'),"
         " json_extract(m.value, '$.change_ppm'),"
         " json_extract(m.value, '$.low_ppm'),"
-        " json_extract(m.value, '$.high_ppm')"
+        " json_extract(m.value, '$.high_ppm'),"
+        " json_extract(e.value, '$.added_wrong_output_ppm')"
         " FROM json_each(?) AS e, json_each(iif(e.type = 'object', e.value, '{}')) AS m"
         " WHERE m.type = 'object'");
     results_statement_text(&s, json);

@@ -21,6 +21,7 @@ struct survey_effect {
     uint32_t runs; // pairs; 0: this type was not compared
     bool is_harm;
     uint32_t bad_before, bad_after;
+    double added_wrong_share; // of all failures, if the test for wrong output found a harm; else 0
     struct claim outcomes;
     struct claim claims[SURVEY_METRICS]; // SURVEY_MAKESPAN is that of the fault-free run
     double before[SURVEY_METRICS], after[SURVEY_METRICS]; // means

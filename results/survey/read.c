@@ -244,6 +244,11 @@ bool survey_predates_status(const struct survey *survey)
     return survey->selection <= RESULTS_SELECTION_VERSION_0_10;
 }
 
+bool survey_predates_one_test(const struct survey *survey)
+{
+    return survey->selection <= RESULTS_SELECTION_VERSION_0_11;
+}
+
 bool survey_has_unified_rule(const struct survey *survey)
 {
     return survey->is_sweep && survey->selection > RESULTS_SELECTION_VERSION_0_8;

@@ -147,7 +147,7 @@ static bool can_stop_logging(const struct model_config *config, const char *path
     const struct scenario_option *option = option_of(path);
 
     return config->profile == RECOUP_PROFILE_FLINK_1_20 &&
-           config->options.snapshot_min_pause_ns == 0 && option != NULL &&
+           config->options.snapshot_min_pause_ns < HAZARD_SAFE_PAUSE_MIN_NS && option != NULL &&
            strcmp(option->key, KEY_MIN_PAUSE) == 0;
 }
 

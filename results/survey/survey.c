@@ -90,7 +90,9 @@ static int take_sweep(struct survey *survey, int64_t id)
         ", '$.origin.held') IS NOT NULL, source_digest,"
         " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
         ", '$.origin.fixes[0]', '$.origin.reasons[0]') <> '[null,null]',"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised')"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised'),"
+        " EXISTS(SELECT 1 FROM json_each(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.reasons')"
+        " WHERE type = 'object' AND json_extract(value, '$.rule') = 'SNAPSHOT-PAUSE')"
         " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (results_statement_row(&s)) {
@@ -115,6 +117,7 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->has_held_fixes = sqlite3_column_int(s.statement, 14) != 0;
         survey->source_digest = survey_column(survey, &s, 15);
         survey->has_fixes = sqlite3_column_int(s.statement, 16) != 0;
+        survey->has_searched_pause = sqlite3_column_int(s.statement, 18) != 0;
         survey->adds_current = survey->tuning > 0 || sqlite3_column_int(s.statement, 17) != 0;
     }
     return results_statement_release(&s);

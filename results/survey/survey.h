@@ -106,7 +106,7 @@ struct survey_setting { // a point's value on an axis, as stored
     const struct hazard *flagged; // the rule that rejects the value, or NULL
     bool is_error;                // `lint` reports that rule as an error
     bool is_current;              // the scenario has it, with the fixes; not stored up to 0.10.0
-    bool can_stop_logging;        // it is a snapshot pause of 0 s, under the profile of Flink
+    bool can_stop_logging;        // it is a snapshot pause below 1 s, under the profile of Flink
     const struct survey_with *with;
     uint32_t n_with;
 };
@@ -253,6 +253,7 @@ struct survey {
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
     bool has_fixes;             // under its key `fixes` or `reasons`
+    bool has_searched_pause;    // one is SNAPSHOT-PAUSE, which stays only if tuning finds no value
     bool adds_current;          // as in struct scenario_sweep
     bool has_held_fixes;        // that the user must decide on, and that no point has
     uint32_t tuning;     // as in struct scenario_replications
@@ -341,6 +342,8 @@ int survey_read_open(struct survey *survey, const struct results_database *datab
 bool survey_has_unified_rule(const struct survey *survey);
 // Whether this is a sweep of 0.10.0 or earlier, which stored neither a status nor known issues.
 bool survey_predates_status(const struct survey *survey);
+// Whether this is a sweep of 0.11.0 or earlier, whose test for harm could miss wrong output.
+bool survey_predates_one_test(const struct survey *survey);
 // Whether the bytes, requests and price of objectives and JSON are those of the fault-free runs.
 // Unlike the screens, they include the failure in a sweep that does not tune.
 bool survey_exports_usual_io(const struct survey *survey);
@@ -381,7 +384,8 @@ void survey_set_interrupted(struct survey *survey, bool is_interrupted);
 // Records in the survey and its database that fixes await a decision. Returns a SQLite code.
 int survey_note_held_fixes(struct survey *survey);
 // Appends what the advice has found for the condition of a survey's first point: its "fixes" as
-// JSON, or an "alternative" or a "warning" as text. Returns a SQLite code.
+// JSON, or as text an "alternative", a "remedy", a "warning" or the "remaining" and the "rare" bad
+// runs. Returns a SQLite code.
 int survey_read_advice(const struct survey *survey, const char *kind, struct results_text *text);
 void survey_release(struct survey *survey); // accepts a zeroed one
 

@@ -173,8 +173,11 @@ class Heap(Case):
         for name, memory, fits in (('a.db', [], False), ('b.db', [MEMORY + 'heap.size=4g'], True)):
             self.user.run('sweep', 'job.yaml', *vary, '--db', name, *sets(*memory))
             result = self.user.json('recommend', name)
-            self.assertEqual(result['least_lost_work']['values']['min-pause'] == '1 ms', fits)
-            self.assertEqual(result['least_lost_work']['heap_needed_bytes'] > 1024 * MIB, fits)
+            # ZERO-PAUSE rejects that value too, but only if it fits.
+            rules = self.user.sql(name, 'SELECT rule FROM point_role JOIN v_setting'
+                                        ' USING (point_id) WHERE min_pause_s < 1')
+            self.assertEqual(rules, [('ZERO-PAUSE' if fits else 'HEAP',)])
+            self.assertLess(result['least_lost_work']['heap_needed_bytes'], 1024 * MIB)
         wording.check('A snapshot pause of 1 ms needs more than the assumed heap',
                       wording.sentence(self.user.run('recommend', 'a.db').stdout, 'heap'))
         self.assertNotIn(PAUSE + ': 1 ms', words(self.user.run('recommend', 'a.db', '--minimize',

@@ -272,13 +272,13 @@ class Tables(Case):
             assert_screen_equals_sql(self, 'a.db')
 
     def test_the_current_value_stays_while_it_is_among_the_equally_good(self):
-        self.sweep(SAFE, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)
+        self.sweep(SAFE, '--vary', 'min-pause=1s,1100ms,30s,10min', '--runs', 20)
         first, *_, last = self.equally_good('min-pause')
         # At the same I/O, less lost work decides.
-        self.assertEqual((first, last, self.recommended('min-pause')), ('1 ms', '1 s', '1 ms'))
-        for current in '1 ms', last:
+        self.assertEqual((first, last, self.recommended('min-pause')), ('1 s', '1100 ms', '1 s'))
+        for current in first, last:
             options = {**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': current}
-            self.sweep(options, '--vary', 'min-pause=1ms,1s,30s,10min', '--runs', 20)
+            self.sweep(options, '--vary', 'min-pause=1s,1100ms,30s,10min', '--runs', 20)
             self.assertEqual(self.recommended('min-pause'), current)
 
     def test_a_flat_table_has_only_a_reason_that_its_runs_show(self):

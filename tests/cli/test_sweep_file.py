@@ -259,7 +259,7 @@ class SweepFile(unittest.TestCase):
         self.sweep(axes % '')
         self.assertEqual(self.column('SELECT role FROM axis ORDER BY n'),
                          ['setting', 'condition', 'setting'])
-        self.assertEqual(self.column('SELECT selection FROM sweep'), [7])
+        self.assertEqual(self.column('SELECT selection FROM sweep'), [8])
         self.assertEqual(self.labels('is_current'),
                          [f'min-pause=3min, parallelism={n}, fixes=none' for n in (8, 40)])
         self.assertEqual(self.labels('is_fixed AND is_own_condition'),
@@ -315,7 +315,7 @@ class SweepFile(unittest.TestCase):
                                      ' WHERE run_key IN (SELECT run_key FROM shard.run))')
         for merged, parts in ('a.db', ('1.db', '2.db')), ('b.db', ('2.db', '1.db')):
             self.recoup('merge', merged, *parts)
-            self.assertEqual(self.column('SELECT selection FROM sweep', merged), [7])
+            self.assertEqual(self.column('SELECT selection FROM sweep', merged), [8])
             self.assertEqual(self.column('SELECT role FROM axis', merged), ['setting'])
             self.assertEqual(self.labels('is_current', merged), ['workers=2'])
             self.assertEqual(*(self.recoup('sweep', '--hash', name).stdout

@@ -239,7 +239,7 @@ class Settings(unittest.TestCase):
 
     def test_ruled_out_values_are_shaded_with_their_reason(self):
         svg = self.chart(self.grid)
-        self.assertIn('Not 0 s: a snapshot pause of 0 s can stop event logging.',
+        self.assertIn('Not 0 s: a snapshot pause below 1 s can stop event logging.',
                       ' '.join(words(svg, 'objection')))
         shades = [[float(box.get(name)) for name in ('x', 'y', 'width', 'height')]
                   for box in elements(svg, 'shade')]

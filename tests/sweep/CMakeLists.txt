@@ -44,6 +44,16 @@ recoup_test(sweep.states IN release MERGE COST 5 PYTHON test_states.py ${rounds}
 
 recoup_test(sweep.one_answer IN release MERGE COST 30 PYTHON test_one_answer.py ${rounds})
 
+recoup_test(sweep.stored_answer IN release COST 30 PYTHON test_stored_answer.py)
+recoup_test(sweep.wrong_output IN release MERGE COST 20
+    PYTHON test_safe_answers.py WrongOutput EarlierReleases)
+recoup_test(sweep.safe_answers IN release COST 45
+    PYTHON test_safe_answers.py Costs Conditions Pause Notes)
+# A number of jobs and the first seed. Job 1 has a committer.
+recoup_test(sweep.pastes IN release MERGE COST 20 PYTHON pastes.py 2 1)
+recoup_sample(jobs 12 12 100)
+recoup_test(sweep.more_pastes IN release COST 170 PYTHON pastes.py ${jobs} 3)
+
 recoup_test(sweep.first_sweep IN release MERGE COST 15 PYTHON test_first_sweep.py)
 recoup_sample(jobs 1 3 20)
 recoup_test(sweep.first_grids IN release COST 20 PYTHON first_grids.py ${jobs})

@@ -103,16 +103,17 @@ class Harm(Case):
         self.assertEqual(pasted(self.result()), {PAUSE: '10 s'})
 
     def test_the_figures_of_a_test_appear_only_under_its_condition(self):
-        screen = self.sweep_file({'workers': '1, 4', 'min-pause': '10 s, 2 min'})
+        screen = self.sweep_file({'workers': '2, 4', 'min-pause': '10 s, 2 min'})
         result = self.result()
         self.assertEqual([each['status'] for each in result['conditions']], ['change', 'untested'])
         test, = result['harm_tests']
-        self.assertEqual(test['condition'], 'workers=1')
+        self.assertEqual(test['condition'], 'workers=2')
         lost_ns = [each['balanced']['lost_work_ns'] for each in result['conditions']]
         self.assertAlmostEqual(test['effects']['crash']['lost_work_ns']['after'] / lost_ns[0], 1,
                                delta=0.3)
         rows = [row.split() for row in re.findall(r'(?m)^Lost work \(\S+\)  (.*)', screen)]
         self.assertEqual([len(row) > 1 for row in rows], [True, False])
+        self.assertRegex(screen.splitlines()[0], r'for workers=2\.$')
 
     def run_printed_test(self, screen):
         self.assertIn('not tested for harm', unwrapped(screen))

@@ -42,23 +42,22 @@ static enum finding judge_cost(const struct results_difference *difference, doub
     return is_last || is_tolerated ? NO_HARM : OPEN;
 }
 
-static enum finding judge(const struct results_comparison *comparison,
-                          enum scenario_failure_type type, bool weighs_costs, bool is_last)
+static enum finding judge(const struct advise_change *change,
+                          const struct results_comparison *comparison,
+                          enum scenario_failure_type type, bool is_last)
 {
     static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
+    const size_t n_costs = change->may_lose_work ? 1 : 2;
     if (results_judge_outcomes(comparison) == RESULTS_CLEARLY_WORSE ||
         (type == SCENARIO_FAILURE_NONE && results_slowdown(comparison) > RESULTS_SLOWDOWN_MAX)) {
         return HARM;
-    }
-    if (!weighs_costs) {
-        return NO_HARM;
     }
     const bool has_more_bad = comparison->bad.added > comparison->bad.removed ||
                               comparison->hung.added > comparison->hung.removed;
     // The harm of a timeout grows slowly with the pause, so small rises are common there.
     const double tolerated = type == PAUSED ? RESULTS_CLEAR_SHARE : TOLERATED_SHARE;
     enum finding finding = has_more_bad && !is_last ? OPEN : NO_HARM;
-    for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
+    for (size_t i = 0; i < n_costs; i++) {
         const enum finding own = judge_cost(&comparison->costs[costs[i]], tolerated, is_last);
         finding = own > finding ? own : finding;
     }
@@ -90,26 +89,25 @@ static bool is_settled(const struct advise_change *change, const struct survey_e
            advise_types_with_outcomes(effects, CLAIM_BETTER) == 0;
 }
 
-// A change was chosen for its costs on the first blocks, which would flatter it. A test of outcomes
-// alone stays on them, because the reported figures need those runs anyway.
-static struct advise_trials simulate(struct advise_job *job, const struct advise_change *change,
-                                     const struct hazard_report *plan, uint32_t block,
-                                     unsigned types)
+// A change was chosen for its costs on the first blocks, which would flatter it.
+static struct advise_trials simulate(struct advise_job *job, const struct hazard_report *plan,
+                                     uint32_t block, unsigned types)
 {
-    const uint32_t first = change->cost_types != 0 ? ADVISE_BLOCKS_MAX : 0;
-    return advise_simulate_block(job, (struct advise_variant){.plan = plan}, first + block, types);
+    return advise_simulate_block(job, (struct advise_variant){.plan = plan},
+                                 ADVISE_BLOCKS_MAX + block, types);
 }
 
-static void compare_types(struct advise_job *job, const struct advise_change *change,
-                          struct survey_effect effects[SCENARIO_FAILURE_COUNT])
+// Returns the types in which a run with the change has wrong output.
+static unsigned compare_types(struct advise_job *job, const struct advise_change *change,
+                              struct survey_effect effects[SCENARIO_FAILURE_COUNT])
 {
     struct sample samples[SCENARIO_FAILURE_COUNT][2] = {{{0}}};
     unsigned open = change->types;
+    unsigned wrong_types = 0;
     memset(effects, 0, SCENARIO_FAILURE_COUNT * sizeof(*effects));
     for (uint32_t block = 0; open != 0 && !is_settled(change, effects); block++) {
-        const struct advise_trials after = simulate(job, change, change->after, block, open);
-        open &= change->cost_types | advise_find_suspects(job, &after, ADVISE_HARM_FAILURES);
-        const struct advise_trials before = simulate(job, change, change->before, block, open);
+        const struct advise_trials after = simulate(job, change->after, block, open);
+        const struct advise_trials before = simulate(job, change->before, block, open);
         open = job->status == ADVISE_OK ? open : 0;
         for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
             if ((open & ADVISE_ONLY(type)) == 0) {
@@ -122,8 +120,8 @@ static void compare_types(struct advise_job *job, const struct advise_change *ch
             results_compare_runs(pair[0].runs, pair[0].count, pair[1].runs, pair[1].count,
                                  &comparison);
             const enum finding finding =
-                judge(&comparison, type, (change->cost_types & ADVISE_ONLY(type)) != 0,
-                      block + 1 == ADVISE_BLOCKS_MAX);
+                judge(change, &comparison, type, block + 1 == ADVISE_BLOCKS_MAX);
+            wrong_types |= comparison.wrong.after > 0 ? ADVISE_ONLY(type) : 0;
             effects[type] = survey_effect_of(&comparison, finding == HARM);
             const struct claim *lost = &effects[type].claims[SURVEY_LOST_WORK];
             const bool may_gain = (change->gain_types & ADVISE_ONLY(type)) != 0 &&
@@ -136,6 +134,7 @@ static void compare_types(struct advise_job *job, const struct advise_change *ch
         free(samples[type][0].runs);
         free(samples[type][1].runs);
     }
+    return wrong_types;
 }
 
 // Halves a pause until no timeout expires with the change. None expires in a shorter one either.
@@ -144,8 +143,8 @@ static int64_t find_tolerated_pause_s(struct advise_job *job, const struct advis
 {
     for (; pause_s > 0; pause_s /= 2) {
         job->input.failure.pause_ns = pause_s * NS_PER_S;
-        const struct results_summary after = advise_summarize(
-            job, simulate(job, change, change->after, 0, ADVISE_ONLY(PAUSED)).of[PAUSED]);
+        const struct results_summary after =
+            advise_summarize(job, simulate(job, change->after, 0, ADVISE_ONLY(PAUSED)).of[PAUSED]);
         if (after.outcomes.bad == 0 && !(after.costs[RESULTS_COST_LOST_WORK].mean > 0)) {
             break;
         }
@@ -170,7 +169,7 @@ static int64_t find_harmful_pause_ns(struct advise_job *job, struct advise_chang
          pause_s += pause_s < EVERY_SECOND_MAX_S ? 1 : pause_s / 20) {
         struct survey_effect effects[SCENARIO_FAILURE_COUNT];
         job->input.failure.pause_ns = pause_s * NS_PER_S;
-        compare_types(job, &change, effects);
+        (void)compare_types(job, &change, effects);
         if (is_plain_harm(&effects[PAUSED])) {
             *effect = effects[PAUSED];
             return pause_s * NS_PER_S;
@@ -179,13 +178,36 @@ static int64_t find_harmful_pause_ns(struct advise_job *job, struct advise_chang
     return longest_ns;
 }
 
+// The commits can be too short for ordinary runs to meet them. Any other job needs the test only
+// where its runs have shown wrong output.
+static void test_output(struct advise_job *job, const struct advise_change *change,
+                        unsigned wrong_types, struct survey_effect *effects)
+{
+    const unsigned types =
+        hazard_job_has(&job->context.job, JOB_COMMITTER) ? change->types : wrong_types;
+    if (types == 0) {
+        return;
+    }
+    const struct advise_harm_found found =
+        advise_find_wrong_output(job, (struct advise_variant){.plan = change->before},
+                                 (struct advise_variant){.plan = change->after}, types);
+    if (found.type != SCENARIO_FAILURE_COUNT) {
+        effects[found.type].is_harm = true;
+        effects[found.type].outcomes.state = CLAIM_WORSE;
+        effects[found.type].added_wrong_share = found.added_share;
+    }
+}
+
 int64_t advise_compare_change(struct advise_job *job, const struct advise_change *change,
                               struct survey_effect effects[SCENARIO_FAILURE_COUNT])
 {
     const struct scenario_failure given = job->input.failure;
     int64_t pause_ns = scenario_failure_pause_ns(&given);
-    compare_types(job, change, effects);
-    if (change->has_timeout && (change->cost_types & ADVISE_ONLY(PAUSED)) != 0 &&
+    const unsigned wrong_types = compare_types(job, change, effects);
+    if (change->tests_output && !is_settled(change, effects)) {
+        test_output(job, change, wrong_types, effects);
+    }
+    if (change->has_timeout && (change->types & ADVISE_ONLY(PAUSED)) != 0 &&
         !is_plain_harm(&effects[PAUSED]) && !is_settled(change, effects)) {
         pause_ns = find_harmful_pause_ns(job, *change, pause_ns, &effects[PAUSED]);
         job->input.failure = given;

@@ -10,12 +10,14 @@
 struct advise_change {
     const struct hazard_report *before, *after; // plans
     unsigned types;
-    // The other types are compared only if runs end badly with the change, and only in that.
-    unsigned cost_types;
-    unsigned
-        gain_types; // these also get more runs while a gain in lost work is possible, but unclear
+    // These also get more runs while a gain in lost work is possible, but unclear.
+    unsigned gain_types;
     bool needs_all_costs; // a harm does not end the comparison
     bool has_timeout;     // JobManager pauses below the longest one are compared too
+    // Lost work is no harm, because the alternative is to do without job recovery.
+    bool may_lose_work;
+    // The test for wrong output follows. A fix needs none here, because its veto includes it.
+    bool tests_output;
 };
 
 // Compares paired runs, and adds blocks of them until each harm is clear or ruled out, up to 320

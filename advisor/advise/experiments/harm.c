@@ -129,6 +129,12 @@ static double excess_runs(const struct tally *tally, const struct advise_test *t
     return (is_aimed ? test->window.share : 1) * more / fmax(1, tally->runs) - tolerance;
 }
 
+static double added_share(const struct tally *tally, const struct advise_test *test)
+{
+    const double weight = test->window.at[0] != '\0' ? test->window.share : 1;
+    return weight * (tally->added - tally->removed) / fmax(1, tally->runs);
+}
+
 // The harm beyond its tolerance: its mean, or with `margins` of -1 and 1, its confidence interval.
 static double excess_of(const struct tally *tally, const struct advise_test *test, double margins)
 {
@@ -146,7 +152,8 @@ struct advise_trials advise_simulate_block(struct advise_job *job, struct advise
     return advise_simulate(job, &variant, types);
 }
 
-unsigned advise_find_suspects(struct advise_job *job, const struct advise_trials *trials,
+// The types whose runs have such a harm at all. The others need no baseline.
+static unsigned find_suspects(struct advise_job *job, const struct advise_trials *trials,
                               enum advise_harm harm)
 {
     unsigned types = 0;
@@ -162,10 +169,11 @@ unsigned advise_find_suspects(struct advise_job *job, const struct advise_trials
 
 // The test for wrong output takes all its blocks even if the first ones show none. It cannot be
 // skipped by connector: one drain can make even a source with snapshots read splits twice.
-enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
+static struct advise_harm_found run_test(struct advise_job *job, const struct advise_test *test)
 {
     struct tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
-    enum scenario_failure_type harmed = SCENARIO_FAILURE_COUNT;
+    const struct advise_harm_found none = {.type = SCENARIO_FAILURE_COUNT};
+    struct advise_harm_found found = none;
     // A short window cannot hold enough harm, even if every failure in it ends badly.
     unsigned open =
         test->window.at[0] == '\0' || test->window.share > SILENT_TOLERANCE ? test->types : 0;
@@ -175,7 +183,7 @@ enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct
     baseline.at = candidate.at = test->window.at[0] != '\0' ? test->window.at : NULL;
     for (uint32_t block = 0; open != 0 && largest <= 0 && job->status == ADVISE_OK; block++) {
         struct advise_trials after = advise_simulate_block(job, candidate, block, open);
-        unsigned suspect = advise_find_suspects(job, &after, test->harm);
+        unsigned suspect = find_suspects(job, &after, test->harm);
         struct advise_trials before = advise_simulate_block(job, baseline, block, suspect);
         bool is_last = block + 1 == ADVISE_BLOCKS_MAX;
         for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
@@ -188,10 +196,52 @@ enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct
             double excess = excess_of(&tallies[type], test, 0);
             if ((is_last || excess_of(&tallies[type], test, -1) > 0) && excess > largest) {
                 largest = excess;
-                harmed = type;
+                found = (struct advise_harm_found){type, added_share(&tallies[type], test)};
             }
             open &= is_last || excess_of(&tallies[type], test, 1) < 0 ? ~ADVISE_ONLY(type) : ~0u;
         }
     }
-    return job->status == ADVISE_OK ? harmed : SCENARIO_FAILURE_COUNT;
+    return job->status == ADVISE_OK ? found : none;
+}
+
+enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
+{
+    return run_test(job, test).type;
+}
+
+// Job recovery can move the commits, so the window covers those of both variants.
+static struct advise_window find_commit_window(struct advise_job *job,
+                                               const struct advise_test *test)
+{
+    const enum scenario_failure_type none = SCENARIO_FAILURE_NONE;
+    const struct advise_window before =
+        advise_commit_window(job, advise_simulate(job, &test->baseline, ADVISE_ONLY(none)).of[none]);
+    const struct advise_window after = advise_commit_window(
+        job, advise_simulate(job, &test->candidate, ADVISE_ONLY(none)).of[none]);
+    return before.from < after.from ? before : after;
+}
+
+// A failure long before the first commit can give wrong output too, if a later stage needs a
+// partition that it has destroyed. A type for which the ordinary runs show that is tested over the
+// whole job.
+struct advise_harm_found advise_find_wrong_output(struct advise_job *job,
+                                                  struct advise_variant baseline,
+                                                  struct advise_variant candidate, unsigned types)
+{
+    const struct advise_trials ordinary =
+        advise_simulate(job, &candidate, types & advise_usual_types(job));
+    struct advise_test whole = {
+        .baseline = baseline, .candidate = candidate, .harm = ADVISE_HARM_SECOND_COMMIT};
+    struct advise_test aimed = whole;
+    aimed.window = find_commit_window(job, &aimed);
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const bool is_missed = type == SCENARIO_FAILURE_SCENARIO || // its faults cannot be aimed
+                               !hazard_job_has(&job->context.job, JOB_COMMITTER) ||
+                               advise_window_misses(job, &aimed.window, ordinary.of[type]);
+        if (type != SCENARIO_FAILURE_NONE) {
+            (is_missed ? &whole : &aimed)->types |= types & ADVISE_ONLY(type);
+        }
+    }
+    const struct advise_harm_found found = run_test(job, &whole);
+    return found.type != SCENARIO_FAILURE_COUNT ? found : run_test(job, &aimed);
 }

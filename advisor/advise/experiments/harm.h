@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What counts as harm and as a gain when two trials are compared. Fixes are tested here, and tuned
-// values in change.h.
+// What counts as harm and as a gain when two trials are compared. Fixes and all wrong output are
+// tested here, and the costs of tuned values in change.h.
 #ifndef RECOUP_ADVISOR_ADVISE_EXPERIMENTS_HARM_H
 #define RECOUP_ADVISOR_ADVISE_EXPERIMENTS_HARM_H
 
@@ -34,12 +34,20 @@ struct advise_trials advise_simulate_block(struct advise_job *job, struct advise
 // type with the largest harm, or SCENARIO_FAILURE_COUNT.
 enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test);
 
+struct advise_harm_found {
+    enum scenario_failure_type type; // SCENARIO_FAILURE_COUNT: there is no harm
+    double added_share;              // of all failures of that type, in a test of outcomes
+};
+
+// The test for wrong output, which judges fixes, job recovery and tuned values alike. It aims the
+// failures at the commits, and adds runs as advise_test_harm does.
+struct advise_harm_found advise_find_wrong_output(struct advise_job *job,
+                                                  struct advise_variant baseline,
+                                                  struct advise_variant candidate, unsigned types);
+
 // Whether two trials show this harm, which is not one of wrong output.
 bool advise_does_harm(struct advise_job *job, enum advise_harm harm,
                       const struct advise_trial *baseline, const struct advise_trial *candidate);
-// The types whose runs have such a harm at all. The others need no baseline.
-unsigned advise_find_suspects(struct advise_job *job, const struct advise_trials *trials,
-                              enum advise_harm harm);
 // The largest share by which the candidate prolongs the fault-free run of a job, or 0.
 double advise_slowdown(struct advise_job *job, const struct advise_trial *baseline,
                        const struct advise_trial *candidate);

@@ -17,6 +17,11 @@ unsigned advise_usual_types(const struct advise_job *job)
            (has_own ? ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) : 0);
 }
 
+unsigned advise_tested_types(const struct advise_job *job)
+{
+    return advise_usual_types(job) | ADVISE_ONLY(SCENARIO_FAILURE_WORKER_NODE_LOST);
+}
+
 size_t advise_runs_size(uint64_t n)
 {
     return sizeof(struct advise_runs) + (size_t)n * sizeof(struct results_observation);

@@ -13,6 +13,8 @@
 #define ADVISE_ONLY(type) (1u << (type))
 // Those that are simulated even without a rate, and the run without a failure.
 unsigned advise_usual_types(const struct advise_job *job);
+// Those under which a change is tested for harm: the usual ones, and a TaskManager node loss.
+unsigned advise_tested_types(const struct advise_job *job);
 
 struct advise_trial {
     char *key; // identifies the variant

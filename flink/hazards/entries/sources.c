@@ -96,10 +96,12 @@ static bool zero_pause_applies(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
     bool is_flink = scenario == NULL || scenario->config.profile == RECOUP_PROFILE_FLINK_1_20;
+    const int64_t pause_ns = hazard_value(check, KEY_MIN_PAUSE).number;
     hazard_describe(check, KEY_MIN_PAUSE,
-                    "The current snapshot pause of 0 s can stop event logging. Prefer 1 s. "
-                    "No value rules that out, so also set the alert of WRITE-ERROR.");
-    return is_flink && hazard_recovers(check) && hazard_value(check, KEY_MIN_PAUSE).number == 0;
+                    "The current snapshot pause of %s can stop event logging. Prefer 1 s. "
+                    "No value rules that out, so also set the alert of WRITE-ERROR.",
+                    hazard_duration(pause_ns).text);
+    return is_flink && hazard_recovers(check) && pause_ns < HAZARD_SAFE_PAUSE_MIN_NS;
 }
 
 static const struct hazard zero_pause = {
@@ -107,11 +109,11 @@ static const struct hazard zero_pause = {
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_NOTE,
-    .title = "a snapshot pause of 0 s can stop event logging",
+    .title = "a snapshot pause below 1 s can stop event logging",
     .description = "A source's snapshot fails if a reader finishes before it has acknowledged an "
                    "event. Logging then stops for the rest of the job (WRITE-ERROR). This can "
                    "happen in a healthy job at any snapshot pause, but 0 s takes the most "
-                   "snapshots. Recoup does not simulate it, so tuning chooses 0 s "
+                   "snapshots. Recoup does not simulate it, so tuning chooses less than 1 s "
                    "only to prevent wrong output, and only if the scenario describes no source.",
     .evidence = "Logging stopped in 3 of 245 jobs with a snapshot pause of 0 s, and in 0 of 235 "
                 "with 1 s to 3 min. On an overloaded machine and with short files, it stopped in "

@@ -42,7 +42,8 @@ static const char *explain_no_advice(const struct tradeoff *t)
                             : "the database has only single runs";
 }
 
-// The shown condition speaks for all only if they agree.
+// The shown condition speaks for all only if they agree. A change that was tested under the
+// scenario's own condition says nothing about the others.
 static void describe_scope(const struct study *study, struct results_text *text)
 {
     const struct survey_condition *shown = &study->survey->conditions[study->shown];
@@ -53,7 +54,8 @@ static void describe_scope(const struct study *study, struct results_text *text)
         const struct sweep_recommendation *r = &study->tradeoffs[c].recommendation;
         n_best += r->best != SURVEY_NONE;
         n_alike += r->best != SURVEY_NONE && r->blocker == own->blocker &&
-                   r->changed_axes == own->changed_axes;
+                   r->changed_axes == own->changed_axes &&
+                   (r->status == own->status || !shown->is_own);
     }
     if (study->agrees && n_alike > 1 && n_alike == study->n_with_runs) {
         results_text_add(text, " for every value of ");
@@ -68,19 +70,13 @@ static void describe_scope(const struct study *study, struct results_text *text)
 // Returns its axis as a set, which is empty unless the chosen row has that value.
 static uint64_t find_fixed_pause(const struct tradeoff *t, const struct hazard_report *plan)
 {
-    const struct survey *survey = t->survey;
-    if (survey->fixed == SURVEY_NONE || t->recommendation.blocker != NULL ||
-        hazard_report_find(plan, hazard_find("SNAPSHOT-PAUSE")) == NULL) {
-        return 0;
-    }
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        if (axis->is_log_setting && !axis->is_condition && strcmp(axis->key, KEY_MIN_PAUSE) == 0 &&
-            survey->points[t->balanced].values[a] == survey->points[survey->fixed].values[a]) {
-            return SURVEY_AXIS(a);
-        }
-    }
-    return 0;
+    const uint32_t axis = tradeoff_find_searched_pause(t->survey);
+    const bool is_pasted = axis != SURVEY_NONE && !recommendation_is_blocked(&t->recommendation) &&
+                           hazard_report_find(plan, hazard_find("SNAPSHOT-PAUSE")) != NULL;
+    const struct survey_point *points = t->survey->points;
+    return is_pasted && points[t->balanced].values[axis] == points[t->survey->fixed].values[axis]
+               ? SURVEY_AXIS(axis)
+               : 0;
 }
 
 static void describe_change(const struct tradeoff *t, const struct hazard_report *plan,
@@ -180,7 +176,8 @@ void sweep_describe_action(const struct study *study, const struct tradeoff_chan
                            struct results_text *text)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const struct hazard *blocker = t->recommendation.blocker;
+    const struct hazard *blocker =
+        recommendation_is_blocked(&t->recommendation) ? t->recommendation.blocker : NULL;
     const enum recommendation_status status = study_status(study);
     if (t->verdict == TRADEOFF_HARMFUL && blocker == NULL && study_has_options(study)) {
         describe_fatal_issue(t, text);

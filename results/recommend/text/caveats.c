@@ -31,21 +31,44 @@ static void describe_differences(const struct survey *survey, uint32_t from, uin
 
 // --- why the values stay -------------------------------------------------------------------------
 
+// Percentages of a small log make a cheap gain look expensive.
+static void describe_trade(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey_estimate *kept = t->forgone.baseline->all;
+    const struct survey_estimate *rival = t->forgone.candidate->all;
+    const double saved_ns = kept[SURVEY_LOST_WORK].mean - rival[SURVEY_LOST_WORK].mean;
+    const double added_bytes = rival[SURVEY_BYTES].mean - kept[SURVEY_BYTES].mean;
+    const double added_requests = rival[SURVEY_REQUESTS].mean - kept[SURVEY_REQUESTS].mean;
+    char size[RESULTS_UNITS_SIZE];
+    results_text_format(
+        text, "the tuning rule finds %s per failure too little for ",
+        util_estimate_in(NULL, sweep_find_unit(t->survey, SURVEY_LOST_WORK), saved_ns, (double)NAN)
+            .text);
+    if (t->forgone.of[CLAIM_BYTES].state == CLAIM_WORSE) {
+        results_text_format(text, "%s more in every run",
+                            results_size(size, (uint64_t)added_bytes));
+    } else if (t->forgone.of[CLAIM_REQUESTS].state == CLAIM_WORSE) {
+        results_text_format(text, "%.0f more requests in every run", added_requests);
+    } else {
+        results_text_add(text, "a change");
+    }
+}
+
 // Appends "With min-pause 5 s, there is 20% less lost work ..., but" and why that is not advised.
 static void describe_forgone(const struct tradeoff *t, struct results_text *text)
 {
     const uint32_t point = (uint32_t)(t->forgone.candidate - t->survey->points);
-    const unsigned more_io = claims_with_state(&t->forgone, CLAIM_WORSE) & CLAIM_IO;
+    const enum tradeoff_grade grade = t->rows[point].grade;
+    const bool is_trade = (grade == TRADEOFF_EQUALLY_GOOD || grade == TRADEOFF_MORE_IO) &&
+                          t->forgone.of[CLAIM_LOST_WORK].state == CLAIM_BETTER;
     results_text_add(text, "With ");
     describe_differences(t->survey, t->balanced, point, text);
     results_text_add(text, ", there is ");
-    claims_describe_gains(&t->forgone, claims_select_gains(&t->forgone, point != t->least), text);
+    claims_describe_gains(&t->forgone,
+                          claims_select_gains(&t->forgone, point != t->least && !is_trade), text);
     results_text_add(text, ", but ");
-    if (t->rows[point].grade == TRADEOFF_EQUALLY_GOOD) {
-        results_text_add(text, "that is too little for the change and its I/O");
-    } else if (t->rows[point].grade == TRADEOFF_MORE_IO && more_io != 0) {
-        results_text_add(text, "that is too little for ");
-        claims_list(&t->forgone, more_io, text);
+    if (is_trade) {
+        describe_trade(t, text);
     } else {
         tradeoff_describe_reason(t->survey, point, t->rows[point], text);
     }
@@ -75,7 +98,12 @@ static void describe_alternative(const struct tradeoff *t, struct results_text *
 {
     const struct survey *survey = t->survey;
     const uint32_t rejected = survey->rejected;
-    if (t->forgone.candidate != NULL) {
+    if (t->recommendation.blocker != NULL && !recommendation_is_blocked(&t->recommendation)) {
+        results_text_format(text,
+                            "No tuning is recommended: %s spoils these runs, and `recoup advise` "
+                            "withholds its fix.",
+                            t->recommendation.blocker->name);
+    } else if (t->forgone.candidate != NULL) {
         describe_forgone(t, text);
     } else if (t->verdict == TRADEOFF_HARMFUL) {
         describe_dilemma(t, text);
@@ -304,46 +332,29 @@ static bool fixes_explain_failures(const struct tradeoff *t, const struct tradeo
            (changes->has_advised || survey->points[t->balanced].outcomes.bad == 0);
 }
 
-// Adds the outcomes of the value from which a sensitivity sweep starts, by failure type.
-static void add_outcomes(const struct survey *side, struct survey_effect *effects)
+static void describe_stored(const struct tradeoff *t, const char *kind, struct results_text *text)
 {
-    for (uint32_t i = 0; side->n_axes == 2 && i < side->n_points; i++) {
-        const struct survey_point *point = &side->points[i];
-        const enum scenario_failure_type type =
-            point->values[1] != SURVEY_NONE
-                ? scenario_failure_find(side->axes[1].texts[point->values[1]])
-                : SCENARIO_FAILURE_COUNT;
-        if (type != SCENARIO_FAILURE_COUNT &&
-            tradeoff_sensitivity_row(side, i).grade == TRADEOFF_RECOMMENDED) {
-            effects[type].bad_after = point->outcomes.bad;
-            effects[type].runs = point->outcomes.runs;
-        }
+    struct results_text stored = {0};
+    const int code = survey_read_advice(t->survey, kind, &stored);
+    if (code != SQLITE_OK) {
+        util_fatal(sqlite3_errstr(code));
     }
+    results_shown(text, results_text_string(&stored));
+    table_end_note(text);
+    results_text_release(&stored);
 }
 
-// The table has one type of failure. The test for harm has run the others with exactly the advised
-// options. Without tuning, the sweeps of the timeouts have.
-static void describe_remaining_failures(const struct study *study, struct results_text *text)
+// The table has one type of failure. The others have run with exactly the advised options.
+static void describe_remaining_failures(const struct tradeoff *t, bool is_rare,
+                                        struct results_text *text)
 {
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const struct survey *whole = study->survey;
-    struct survey_effect untuned[SCENARIO_FAILURE_COUNT] = {{0}};
-    const struct survey_effect *effects =
-        t->recommendation.test != NULL ? t->recommendation.test->effects : untuned;
-    const size_t start = text->size;
-    for (uint32_t k = 0; !whole->hides_sensitivities && k < whole->n_sensitivities; k++) {
-        add_outcomes(&whole->sensitivities[k], untuned);
+    const struct sweep_recommendation *r = &t->recommendation;
+    if (recommendation_is_final(r) && r->test != NULL) {
+        tradeoff_describe_remaining(t, r->test->effects, is_rare, text);
+        table_end_note(text);
+    } else if (recommendation_is_final(r)) {
+        describe_stored(t, is_rare ? "rare" : "remaining", text);
     }
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if (effects[type].bad_after > 0 && type != t->setup.failure &&
-            recommendation_is_final(&t->recommendation)) {
-            results_text_format(text, "%s%" PRIu32 " of %" PRIu32 " %s",
-                                text->size == start ? "Runs still end badly: " : ", ",
-                                effects[type].bad_after, effects[type].runs,
-                                scenario_failure_occasion(type).text);
-        }
-    }
-    results_text_add(text, text->size > start ? ". `recoup advise` has the causes.\n" : "");
 }
 
 // Wrong output and known issues come first, because no tuning makes up for them.
@@ -361,7 +372,7 @@ static void describe_risks(const struct study *study, const struct tradeoff_chan
         tradeoff_describe_failures(shown, text);
     }
     table_end_note(text);
-    describe_remaining_failures(study, text);
+    describe_remaining_failures(shown, false, text);
     tradeoff_describe_issues(changes, shown->survey, text);
     if (study->survey->has_held_fixes) {
         results_text_add(
@@ -370,22 +381,6 @@ static void describe_risks(const struct study *study, const struct tradeoff_chan
                   "both sides. To sweep with them, add this comment to the configuration: "
                   "\"# recoup: allow SINK-TWICE until YYYY-MM-DD, YOUR REASON\".\n");
     }
-}
-
-// It is about the current values, which another objective may replace.
-static void describe_stored_warning(const struct tradeoff *t, struct results_text *text)
-{
-    struct results_text stored = {0};
-    if (t->recommendation.status != RECOMMENDATION_KEEP) {
-        return;
-    }
-    const int code = survey_read_advice(t->survey, "warning", &stored);
-    if (code != SQLITE_OK) {
-        util_fatal(sqlite3_errstr(code));
-    }
-    results_shown(text, results_text_string(&stored));
-    table_end_note(text);
-    results_text_release(&stored);
 }
 
 void sweep_describe_caveats(const struct study *study, const struct tradeoff_changes *changes,
@@ -404,9 +399,18 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     table_end_note(text);
     const bool has_own_backlog = losses_describe_backlog(shown, text);
     table_end_note(text);
-    describe_stored_warning(shown, text);
-    losses_describe_flat(shown, text);
+    // It is about the current values, which another objective may replace.
+    if (shown->recommendation.status == RECOMMENDATION_KEEP) {
+        describe_stored(shown, "warning", text);
+    }
+    const size_t start = text->size;
+    study_describe_missing_curve(study, text);
+    // Without job recovery, that is why the rows are flat.
+    if (text->size == start) {
+        losses_describe_flat(shown, text);
+    }
     table_end_note(text);
+    describe_stored(shown, "remedy", text);
     describe_risks(study, changes, text);
     if (!has_own_backlog) {
         losses_describe_worst_backlog(study->survey, text);
@@ -442,6 +446,7 @@ void sweep_describe_details(const struct study *study, const struct tradeoff_cha
                             t->n_new_seeds);
     }
     describe_possible_choices(t, text);
+    describe_remaining_failures(t, true, text);
     if (fixes_explain_failures(t, changes)) {
         tradeoff_describe_failures(t, text);
         table_end_note(text);

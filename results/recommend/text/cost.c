@@ -5,7 +5,23 @@
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/print.h"
+#include "models/heap.h"
 #include "results/recommend/text/parts.h"
+
+// A smaller need fits even if the size of a split is far from the assumed one.
+#define NOTABLE_HEAP_SHARE 0.1
+
+static bool costs_heap(const struct tradeoff *t)
+{
+    const struct survey_point *before = t->tuning.baseline;
+    const struct survey_point *after = &t->survey->points[t->balanced];
+    const uint64_t limit_bytes =
+        after->heap_stated_bytes != 0 ? after->heap_stated_bytes : MODEL_HEAP_ASSUMED_BYTES;
+    const double needed_bytes = (double)after->heap_needed_bytes;
+    return needed_bytes > NOTABLE_HEAP_SHARE * (double)limit_bytes &&
+           (before == NULL ||
+            needed_bytes > (1 + RESULTS_CLEAR_SHARE) * (double)before->heap_needed_bytes);
+}
 
 static void describe_heap(const struct tradeoff *t, struct results_text *text)
 {
@@ -13,7 +29,7 @@ static void describe_heap(const struct tradeoff *t, struct results_text *text)
     const struct survey_point *balanced = &survey->points[t->balanced];
     char size[RESULTS_PAGE_WIDTH_MIN];
     if (!tradeoff_is_conclusive(t) || t->balanced == survey->fixed ||
-        balanced->heap_needed_bytes == 0) {
+        balanced->heap_needed_bytes == 0 || costs_heap(t)) {
         return;
     }
     results_text_format(
@@ -32,7 +48,7 @@ static void describe_zero_pause(const struct tradeoff *t, struct results_text *c
         if (tradeoff_changes_axis(t, a) &&
             t->survey->points[t->balanced].settings[a].can_stop_logging) {
             results_text_add(cost, cost->size > 0 ? ", and " : "");
-            results_text_add(cost, "0 s can stop event logging (ZERO-PAUSE)");
+            results_text_add(cost, "less than 1 s can stop event logging (ZERO-PAUSE)");
         }
     }
 }
@@ -40,7 +56,7 @@ static void describe_zero_pause(const struct tradeoff *t, struct results_text *c
 // Screens show the first sentence, and the next one if it has the label of a cost.
 void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text)
 {
-    const struct claims *change = &tradeoff->change;
+    const struct claims *change = &tradeoff->tuning;
     const unsigned gains = claims_select_gains(change, tradeoff_changes_timeout(tradeoff));
     struct results_text cost = {0};
     if (gains != 0) {
@@ -59,6 +75,12 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
         results_text_add(text, "The best permitted value, without a clear gain.");
     }
     claims_list(change, claims_with_state(change, CLAIM_WORSE), &cost);
+    if (costs_heap(tradeoff)) {
+        const struct survey_point *point = &tradeoff->survey->points[tradeoff->balanced];
+        results_text_format(
+            &cost, "%s%s", cost.size > 0 ? ", and " : "",
+            hazard_heap_words(point->heap_needed_bytes, point->heap_stated_bytes).text);
+    }
     describe_zero_pause(tradeoff, &cost);
     const char *lead = cost.size > 0 ? ", and " : "";
     if (tradeoff->recommendation.test != NULL) {

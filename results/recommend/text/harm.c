@@ -9,8 +9,11 @@
 #include "flink/hazards/print.h"
 #include "results/recommend/original.h"
 #include "results/recommend/text/parts.h"
+#include "scenarios/loader/vocabulary.h"
 #include "util/shell.h"
 #include "util/shown.h"
+
+#define RARE_SHARE 0.05 // of the runs of one failure type
 
 // --- known issues --------------------------------------------------------------------------------
 
@@ -80,6 +83,11 @@ static void describe_rise(const struct survey_effect *effect, struct results_tex
                  {SURVEY_DELAY, RESULTS_COST_EFFECTIVE_DELAY, "delay"},
                  {SURVEY_LOST_WORK, RESULTS_COST_LOST_WORK, "lost work"}};
     const char *separator = "";
+    if (effect->added_wrong_share > 0) {
+        results_text_format(text, "wrong output in another %.1f%% of the runs",
+                            100 * effect->added_wrong_share);
+        return;
+    }
     if (effect->outcomes.state == CLAIM_WORSE) {
         results_text_format(
             text, "runs end worse (%" PRIu32 " of %" PRIu32 " badly, instead of %" PRIu32 ")",
@@ -164,6 +172,24 @@ void tradeoff_describe_rejection(const struct survey *survey, const struct surve
     results_text_char(text, '.');
 }
 
+void tradeoff_describe_remaining(const struct tradeoff *tradeoff,
+                                 const struct survey_effect *effects, bool is_rare,
+                                 struct results_text *text)
+{
+    const char *lead = is_rare ? "A few runs still end badly: " : "Runs still end badly: ";
+    const size_t start = text->size;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const bool is_frequent = effects[type].bad_after > RARE_SHARE * effects[type].runs;
+        if (effects[type].bad_after > 0 && type != tradeoff->setup.failure &&
+            is_frequent != is_rare) {
+            results_text_format(text, "%s%" PRIu32 " of %" PRIu32 " %s",
+                                text->size == start ? lead : ", ", effects[type].bad_after,
+                                effects[type].runs, scenario_failure_occasion(type).text);
+        }
+    }
+    results_text_add(text, text->size > start ? ". `recoup advise` has the causes." : "");
+}
+
 void tradeoff_describe_tests(const struct survey *survey, struct results_text *text)
 {
     bool names_pause = false;
@@ -184,10 +210,16 @@ void tradeoff_describe_tests(const struct survey *survey, struct results_text *t
     }
 }
 
-// A sweep tests only its own choice, so any other one needs a sweep of just its values.
+// A sweep tests only its own choice, so any other one needs a sweep of just its values. The
+// database of an earlier release takes no further runs.
 static void describe_test_command(const struct tradeoff *t, struct results_text *text)
 {
     const struct survey *survey = t->survey;
+    if (survey_has_tests(survey) && survey_predates_one_test(survey) && !survey->is_selection &&
+        t->verdict != TRADEOFF_CHOSEN) {
+        results_shown(text, survey->tests->command);
+        return;
+    }
     if (survey_has_tests(survey) && survey->tests->count == 0 && !survey->is_selection &&
         t->verdict != TRADEOFF_CHOSEN) {
         results_shown(text, survey->tests->command);
@@ -229,6 +261,40 @@ static void describe_sweep_with_fixes(const struct survey *survey, struct result
     }
 }
 
+// The default sweep has asked for no curve in particular.
+void study_describe_missing_curve(const struct study *study, struct results_text *text)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct survey *survey = t->survey;
+    if (!survey->adds_current || t->setup.recovers || survey->has_steps) {
+        return;
+    }
+    struct results_text flags = {0};
+    bool varies_recovery = false;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        struct results_text vary = {0};
+        if (axis->is_log_setting) {
+            results_text_format(&vary, "%s=", scenario_option_short_name(axis->path));
+            for (uint32_t v = 0; v < axis->n_values; v++) {
+                results_text_format(&vary, "%s%s", v > 0 ? "," : "",
+                                    survey_stored_value(survey, a, v));
+            }
+            results_text_add(&flags, " --vary ");
+            results_shell_word(&flags, results_text_string(&vary));
+        }
+        varies_recovery |= axis->key != NULL && strcmp(axis->key, KEY_RECOVERY) == 0;
+        results_text_release(&vary);
+    }
+    if (flags.size > 0 && !varies_recovery) {
+        results_text_add(text, "These rows have no job recovery. For the curve with it, run: ");
+        original_command(survey, "sweep", text);
+        results_shown(text, results_text_string(&flags));
+        results_text_add(text, " --vary " KEY_RECOVERY "=true");
+    }
+    results_text_release(&flags);
+}
+
 void study_describe_missing_test(const struct study *study, const struct tradeoff_changes *changes,
                                  struct results_text *text)
 {
@@ -237,10 +303,17 @@ void study_describe_missing_test(const struct study *study, const struct tradeof
     if (changes->has_advised) {
         describe_sweep_with_fixes(t->survey, text);
     }
-    if (r->changed_axes == 0 || r->test != NULL || !study_has_options(study)) {
+    if (r->changed_axes == 0 || !study_has_options(study) ||
+        (r->test != NULL && study_find_untested(study) == SURVEY_NONE)) {
         return;
     }
-    results_text_add(text, "These values were not tested for harm under other failures. ");
+    if (r->gap != NULL) {
+        results_text_format(text, "An earlier release tested these values, and could miss %s. ",
+                            r->gap);
+    } else {
+        results_text_format(text, "These values were not tested for harm under %s. ",
+                            r->test != NULL ? "every condition" : "other failures");
+    }
     if (tradeoff_option_axes(t, r->changed_axes) == 0) {
         results_text_add(text,
                          "A sweep tests only options, so use `recoup bless` and `recoup check`.");

@@ -143,9 +143,15 @@ static void note_rule(const struct hazard *rule, const struct survey_point *poin
     if (rule == NULL || strstr(results_text_string(notes), rule->name) != NULL) {
         return;
     }
+    const bool is_heap = rule == hazard_find("HEAP");
+    const bool lacks_spare =
+        is_heap && !survey_exceeds_heap(point) &&
+        !hazard_heap_has_spare(0, point->heap_needed_bytes, point->heap_stated_bytes);
     table_begin_sentence(notes);
-    results_text_format(notes, "Avoid: %s (%s).", rule->title, rule->name);
-    if (rule == hazard_find("HEAP") && survey_exceeds_heap(point)) {
+    results_text_format(notes, "Avoid: %s (%s).",
+                        lacks_spare ? "a change should leave half of the heap free" : rule->title,
+                        rule->name);
+    if (lacks_spare || (is_heap && survey_exceeds_heap(point))) {
         results_text_format(
             notes, " The first such row needs %s.",
             hazard_heap_words(point->heap_needed_bytes, point->heap_stated_bytes).text);

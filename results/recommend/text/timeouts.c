@@ -151,7 +151,7 @@ static enum scenario_failure_type failure_of(const struct survey *survey,
 // A row has no room for outcomes, so all values must have the same.
 static bool fits_one_row(const struct table_builder *b, const struct survey *survey)
 {
-    bool fits = !b->style->verbose && b->tradeoff->recommendation.blocker == NULL &&
+    bool fits = !b->style->verbose && !recommendation_is_blocked(&b->tradeoff->recommendation) &&
                 !survey->lacks_runs && survey->n_axes == 2 && survey->axes[0].is_timeout &&
                 survey->axes[0].numeric && strcmp(survey->current_value, survey->fixed_value) == 0;
     for (uint32_t i = 0; fits && i < survey->n_points; i++) {

@@ -110,7 +110,8 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
     if (balanced->outcomes.bad == 0) {
         return;
     }
-    if (tradeoff->balanced != survey->current && tradeoff_is_conclusive(tradeoff)) {
+    if (tradeoff->balanced != survey->current && tradeoff_is_conclusive(tradeoff) &&
+        !recommendation_is_blocked(&tradeoff->recommendation)) {
         table_begin_sentence(text);
         results_text_add(text, "With the chosen setting, ");
         results_outcomes_explain(&balanced->outcomes, text);

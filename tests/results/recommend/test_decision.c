@@ -95,8 +95,11 @@ static void generate(struct example *e, uint64_t seed)
         generate_runs(e, row, noise, can_fail);
     }
     const uint32_t current = below(e, n_rows + 1);
-    e->table = (struct decision_table){e->axes, AXES, e->rows, n_rows,
-                                       current < n_rows ? current : SURVEY_NONE};
+    e->table = (struct decision_table){.axes = e->axes,
+                                       .n_axes = AXES,
+                                       .rows = e->rows,
+                                       .n_rows = n_rows,
+                                       .current = current < n_rows ? current : SURVEY_NONE};
 }
 
 // --- the properties ------------------------------------------------------------------------------
@@ -280,7 +283,7 @@ static bool replaces_current(double current_bytes, double lost_share, double byt
     struct decision d;
     generate(&e, 0);
     e.axes[0].is_timeout = false;
-    e.table = (struct decision_table){e.axes, 1, e.rows, 2, 0};
+    e.table = (struct decision_table){.axes = e.axes, .n_axes = 1, .rows = e.rows, .n_rows = 2};
     for (uint32_t row = 0; row < 2; row++) {
         e.rows[row].has_issue = false;
         e.points[row].n_runs = RUNS_MAX;

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/advise/sweep_notes.h"
+
+#include "results/database/query.h"
+#include "results/recommend/losses.h"
+#include "results/recommend/text/tables.h"
+
+void advice_store_note(struct survey *survey, const struct study *study, const char *kind,
+                       struct results_text *content)
+{
+    RESULTS_QUERY(&survey->database, "INSERT INTO sweep_advice VALUES(?, ?, ?, ?)", survey->key,
+                  study->tradeoffs[study->shown].survey->points[0].condition_label, kind,
+                  results_text_string(content));
+    results_text_release(content);
+}
+
+// The sweep has one type of failure, and the fixes need not prevent the bad runs of the others.
+static void count_remaining_failures(struct advice *advice, struct survey *survey,
+                                     const struct study *study)
+{
+    struct advise_job *job = &advice->job;
+    const struct advise_variant fixed = {.plan = &advice->plan};
+    struct survey_effect effects[SCENARIO_FAILURE_COUNT] = {{0}};
+    struct results_text text = {0};
+    job->is_choosing = true;
+    const struct advise_trials trials = advise_simulate(job, &fixed, advise_usual_types(job));
+    job->is_choosing = false;
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_outcomes outcomes = advise_summarize(job, trials.of[type]).outcomes;
+        effects[type] = (struct survey_effect){.runs = outcomes.runs, .bad_after = outcomes.bad};
+    }
+    tradeoff_describe_remaining(&study->tradeoffs[study->shown], effects, false, &text);
+    advice_store_note(survey, study, "remaining", &text);
+    tradeoff_describe_remaining(&study->tradeoffs[study->shown], effects, true, &text);
+    advice_store_note(survey, study, "rare", &text);
+}
+
+// On an object store, no setting of the event log saves work, but another storage can.
+static void find_alternative(struct advice *advice, struct survey *survey,
+                             const struct study *study)
+{
+    struct results_text text = {0};
+    const struct advice_alternative *hdfs = &advice->alternatives[0];
+    const struct results_difference *lost = &hdfs->change.costs[RESULTS_COST_LOST_WORK];
+    const struct util_unit unit = sweep_find_unit(survey, SURVEY_LOST_WORK);
+    advice_try_hdfs(advice);
+    if (advice->n_alternatives == 0 || claim_of_cost(lost).state != CLAIM_BETTER) {
+        return;
+    }
+    advice_describe_hdfs(
+        hdfs, util_estimate_in(NULL, unit, lost->baseline_mean + lost->mean, RESULTS_UNKNOWN).text,
+        util_estimate(NULL, unit, lost->baseline_mean, RESULTS_UNKNOWN).text, &text);
+    results_text_format(&text, " (%zu runs).", lost->n);
+    advice_store_note(survey, study, "alternative", &text);
+}
+
+// No option can remove the wrong output that remains, but a change of the job's code may.
+static void find_remedy(struct advice *advice, struct survey *survey, const struct study *study)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const enum scenario_failure_type type =
+        claims_find_scope(&t->survey->points[t->balanced], &t->setup);
+    const struct advice_duplicates duplicates = advice_try_compaction(advice, type);
+    struct results_text text = {0};
+    if (!duplicates.does_compaction_help) {
+        return;
+    }
+    const double remaining = duplicates.rows[ADVICE_SINK_COMPACT].wrong;
+    results_text_format(&text,
+                        "%.1f%% of the runs duplicate rows %s (SINK-TWICE). Call enableCompact on "
+                        "the FileSink's builder, which ",
+                        100 * duplicates.rows[ADVICE_SINK_PLAN].wrong,
+                        scenario_failure_occasion(type).text);
+    // The runs cannot show that a window of seconds is safe.
+    if (remaining > 0) {
+        results_text_format(&text, "lowers that to %.1f%%.", 100 * remaining);
+    } else {
+        results_text_add(&text, "makes that rare.");
+    }
+    advice_store_note(survey, study, "remedy", &text);
+}
+
+void advice_find_sweep_notes(struct advice *advice, struct survey *survey,
+                             const struct study *study)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct sweep_recommendation *r = &t->recommendation;
+    const struct survey *own = t->survey;
+    if (losses_are_flat(t)) {
+        find_alternative(advice, survey, study);
+    }
+    // The test for harm has counted them if there are tuned values.
+    if (recommendation_is_final(r) && r->test == NULL) {
+        count_remaining_failures(advice, survey, study);
+    }
+    if (r->changed_axes == 0 && own->fixed != SURVEY_NONE && !study_is_incomplete(study) &&
+        own->points[own->fixed].outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0) {
+        find_remedy(advice, survey, study);
+    }
+}

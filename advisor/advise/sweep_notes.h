@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The notes of a sweep's answer that need runs of their own. They decide nothing, and are stored
+// with the sweep.
+#ifndef RECOUP_ADVISOR_ADVISE_SWEEP_NOTES_H
+#define RECOUP_ADVISOR_ADVISE_SWEEP_NOTES_H
+
+#include "advisor/advise/advice.h"
+#include "results/recommend/study.h"
+
+// Stores a text for the shown condition, as survey_read_advice reads it, and releases the text.
+// Errors go to the survey's database.
+void advice_store_note(struct survey *survey, const struct study *study, const char *kind,
+                       struct results_text *content);
+// Simulates and stores the notes. The shown condition must be that of the advice's job.
+void advice_find_sweep_notes(struct advice *advice, struct survey *survey,
+                             const struct study *study);
+
+#endif
