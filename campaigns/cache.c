@@ -166,14 +166,22 @@ static void read_entry(const struct entry *entry, struct model_result *r)
     }
 }
 
+static bool serves(const struct entry *entry, const struct model_tracked *options)
+{
+    uint32_t relevant = entry->result.used_options;
+    if (options->values[MODEL_OPTION_WORKER_WAIT] > entry->result.sufficient_wait_ns) {
+        relevant &= ~MODEL_OPTION_BIT(MODEL_OPTION_WORKER_WAIT);
+    }
+    return model_tracked_agree(&entry->options, options, relevant);
+}
+
 bool campaign_cache_find(const struct campaign_cache *cache, struct model_digest key,
                          const struct model_tracked *options, struct model_result *result)
 {
     uint32_t offset = cache != NULL ? atomic_load(&cache->buckets[key.low % cache->n_buckets]) : 0;
     while (offset != 0) {
         const struct entry *entry = (const void *)((const unsigned char *)cache + offset);
-        if (model_digest_equals(entry->key, key) &&
-            model_tracked_agree(&entry->options, options, entry->result.used_options)) {
+        if (model_digest_equals(entry->key, key) && serves(entry, options)) {
             read_entry(entry, result);
             return true;
         }

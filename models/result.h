@@ -204,6 +204,8 @@ struct model_result {
     uint64_t findings_total;
 
     uint32_t used_options;       // the tracked ones (tracked.h); no part of the fingerprint
+    // Every recovery timeout above this gives the same run. INT64_MAX if that is not known.
+    int64_t sufficient_wait_ns;
     uint64_t memory_bytes;       // of the run's arena
     uint64_t system_allocations; // made while the run was under way, after set-up
 };

@@ -19,6 +19,7 @@ struct study {
     uint64_t number, draws; // of the scenario
     int64_t expected_ns;
     uint64_t requests, simulations, continued, recalled;
+    bool has_failover;  // the last separate run
     uint32_t effective; // options that have changed a result
     uint32_t shared;    // options across which a whole run was shared
 };
@@ -56,6 +57,7 @@ static void run_separately(struct study *s, const struct scenario *scenario,
     if (scenario->config.n_faults > 0) {
         assert_int_equal(model_run_beside(&scenario->config, &options, &s->arena, &result), 0);
     }
+    s->has_failover = result.n_failovers > 0;
     assert_int_equal(campaign_evaluate(&run, &result, faultless_ns, &verdict), 0);
     results_record_write(&run, record);
     scenario_verdict_release(&verdict);
@@ -223,8 +225,42 @@ static void shared_runs_equal_separate_runs(void **state)
     campaign_cache_destroy(s.cache);
 }
 
+// The generated faults include pauses, which leave a zombie, and every fourth profile is hardened.
+static void a_short_wait_serves_longer_timeouts(void **state)
+{
+    static const int64_t timeouts_ms[] = {30000, 120000, 3000, 10000, 300, 1000, 3600000};
+    enum { TIMEOUTS = sizeof(timeouts_ms) / sizeof(timeouts_ms[0]) };
+    struct study s = {0};
+    uint64_t shared = 0;
+    (void)state;
+    sim_arena_init(&s.arena, 0);
+    for (; s.number < 2 * SCENARIOS; s.number++) {
+        struct scenario base;
+        struct scenario variants[TIMEOUTS];
+        load(&s, &base);
+        // A second failover would rule out sharing.
+        if (base.config.n_faults > 1 && s.number % 3 > 0) {
+            base.config.n_faults = 1;
+        }
+        campaign_trunk_init(&s.trunk,
+                            &(struct campaign_trunk_options){.invariants = MODEL_INVARIANTS_ON});
+        for (size_t i = 0; i < TIMEOUTS; i++) {
+            const uint64_t before = s.trunk.n_simulations;
+            memcpy(&variants[i], &base, sizeof(base));
+            variants[i].config.options.worker_recovery_timeout_ns = timeouts_ms[i] * NS_PER_MS;
+            (void)compare(&s, &variants[i]);
+            shared += s.trunk.n_simulations == before && s.has_failover ? 1 : 0;
+        }
+        campaign_trunk_release(&s.trunk);
+        scenario_release(&base);
+    }
+    assert_in_range(shared, SCENARIOS / 4, UINT32_MAX);
+    sim_arena_release(&s.arena);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(shared_runs_equal_separate_runs)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(shared_runs_equal_separate_runs),
+                                       cmocka_unit_test(a_short_wait_serves_longer_timeouts)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
