@@ -10,6 +10,9 @@
 #define TOLERATED_SHARE 0.10
 // Above this length, each JobManager pause is a twentieth longer than the last one, and not 1 s.
 #define EVERY_SECOND_MAX_S 60
+// Of the screening of each length: its pairs, and the rise of a mean that calls for the full test.
+#define SCREEN_RUNS 10u
+#define SCREEN_SHARE 0.01
 #define PAUSED SCENARIO_FAILURE_PAUSED
 
 struct sample { // the runs of one side and one type, over the blocks so far
@@ -158,17 +161,42 @@ static bool is_plain_harm(const struct survey_effect *effect)
     return effect->is_harm && effect->outcomes.state != CLAIM_BETTER;
 }
 
+// A few pairs show whether a length needs the full test. Neighbouring lengths take turns with their
+// seeds, so that a harm which extends over several lengths meets as many seeds as the full test.
+static bool may_do_harm(struct advise_job *job, const struct advise_change *change, uint32_t turn)
+{
+    static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
+    const uint32_t block = 2 * ADVISE_BLOCKS_MAX + turn % (ADVISE_RUNS / SCREEN_RUNS);
+    const struct advise_sample sample = {SCREEN_RUNS, job->input.choice_seed};
+    const struct advise_variant before = {.plan = change->before, .sample = sample};
+    const struct advise_variant after = {.plan = change->after, .sample = sample};
+    const struct advise_trials without =
+        advise_simulate_block(job, before, block, ADVISE_ONLY(PAUSED));
+    const struct advise_trials with = advise_simulate_block(job, after, block, ADVISE_ONLY(PAUSED));
+    const struct results_comparison seen = advise_compare(job, without.of[PAUSED], with.of[PAUSED]);
+    bool is_suspect = seen.bad.added > 0 || seen.hung.added > 0 || seen.wrong.added > 0;
+    for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
+        const struct results_difference *cost = &seen.costs[costs[i]];
+        is_suspect |= cost->mean > SCREEN_SHARE * fabs(cost->baseline_mean);
+    }
+    return is_suspect;
+}
+
 // Returns the shortest harmful pause, with its effect, or else the longest pause. Bisection would
 // miss it: a heartbeat timeout of 30 s can add lost work from 22 to 26 s, and save some at 30 s.
 static int64_t find_harmful_pause_ns(struct advise_job *job, struct advise_change change,
                                      int64_t longest_ns, struct survey_effect *effect)
 {
+    uint32_t turn = 0;
     change.types = ADVISE_ONLY(PAUSED);
     for (int64_t pause_s = find_tolerated_pause_s(job, &change, longest_ns / NS_PER_S) + 1;
          pause_s <= (longest_ns - 1) / NS_PER_S;
          pause_s += pause_s < EVERY_SECOND_MAX_S ? 1 : pause_s / 20) {
         struct survey_effect effects[SCENARIO_FAILURE_COUNT];
         job->input.failure.pause_ns = pause_s * NS_PER_S;
+        if (!may_do_harm(job, &change, turn++)) {
+            continue;
+        }
         (void)compare_types(job, &change, effects);
         if (is_plain_harm(&effects[PAUSED])) {
             *effect = effects[PAUSED];
