@@ -93,7 +93,8 @@ static bool worker_start(void *context, void **out)
         .omits_fingerprints = e->many->omits_fingerprints,
         .version = e->many->version,
         .memory_bytes = e->memory_bytes,
-        .cache = e->many->cache};
+        .cache = e->many->cache,
+        .simulations = e->many->simulations};
 
     campaign_trunk_init(&worker->trunk, &options);
     worker->expected_ns = util_calloc(e->many->n_cases, sizeof(*worker->expected_ns));

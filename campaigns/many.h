@@ -54,6 +54,7 @@ struct campaign_many {
     const char *version;
     // Of the runs of other campaigns; may be NULL. Usual runs then have no fingerprints.
     struct campaign_cache *cache;
+    struct campaign_counter *simulations; // may be NULL
     struct campaign_many_run *runs; // case * n_seeds + seed
     uint64_t ended;                 // runs that have ended, well or not
     char message[256];              // after OUTSIDE: what to do

@@ -146,6 +146,7 @@ static int simulate_twin(const struct run *run, const struct model_config *confi
     campaign_trunk_forget(trunk);
     trunk->prefix.expected_ns = *run->request->expected_ns;
     trunk->n_simulations++;
+    campaign_counter_increment(trunk->options.simulations);
     int error = model_run(config, &options, &trunk->arena, twin);
     if (error != 0) {
         return error;
@@ -189,6 +190,7 @@ static int simulate_faults(const struct run *run, struct model_result *result)
     options.prefix = &trunk->prefix;
     trunk->prefix.branches = saves;
     trunk->n_simulations++;
+    campaign_counter_increment(trunk->options.simulations);
     trunk->n_continued += trunk->prefix.world != NULL ? 1 : 0;
     int error = model_run_beside(config, &options, &trunk->arena, result);
     trunk->prefix.branches = false;

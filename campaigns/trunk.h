@@ -10,6 +10,7 @@
 #define RECOUP_CAMPAIGNS_TRUNK_H
 
 #include "campaigns/cache.h"
+#include "campaigns/counter.h"
 #include "models/run.h"
 #include "results/run/record.h"
 
@@ -26,6 +27,7 @@ struct campaign_trunk_options {
     const char *version;
     uint64_t memory_bytes;        // that a run may take; 0: no limit
     struct campaign_cache *cache; // shared with other processes and campaigns; may be NULL
+    struct campaign_counter *simulations; // likewise
 };
 
 struct campaign_request {

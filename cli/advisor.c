@@ -11,6 +11,9 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
 {
     struct cli_advisor *c = context;
 
+    if (c->trials != NULL) {
+        cli_trials_save_if_due(c->trials);
+    }
     c->code = cli_many_execute(&c->shared, campaign, 0);
     for (uint32_t i = 0; c->code == CLI_DONE && i < campaign->n_cases; i++) {
         c->code = cli_many_judge(campaign, i, false) == CLI_OUTSIDE ? CLI_OUTSIDE : CLI_DONE;
@@ -65,6 +68,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .chooses_failure = cli_arguments_value(advisor->shared.arguments, "failure") == NULL,
         .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
         .tunes = tunes,
+        .stored = advisor->trials != NULL ? &advisor->trials->stored : NULL,
         .version = RECOUP_VERSION,
         .execute = execute,
         .sweep = run_sweep,

@@ -7,11 +7,13 @@
 #include "advisor/advise/advice.h"
 #include "cli/lint_config.h"
 #include "cli/many.h"
+#include "cli/trials.h"
 
 #define CLI_ADVISOR_RUNS 40u // the default for one job
 
 struct cli_advisor {
     struct cli_many shared;
+    struct cli_trials *trials; // borrowed; NULL unless the command keeps them
     int code; // of the last campaign
     char today[CLI_DATE_SIZE];
 };

@@ -122,6 +122,7 @@ int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint
     enum campaign_many_result result;
     int code;
 
+    campaign->simulations = many->simulations;
     result = campaign_many_execute(campaign, first, many->workers, &events);
     cli_many_close_line(many);
     many->made += campaign->ended;

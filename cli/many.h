@@ -27,6 +27,7 @@ struct cli_many {
     bool drained;   // a signal came before all runs were made; some were
     bool waiting;   // it was said that what runs is waited for
     uint64_t made;  // runs, by all calls of cli_many_execute
+    struct campaign_counter *simulations; // borrowed; may be NULL
     const char *counted; // "runs"
     int64_t said_ns;
 };

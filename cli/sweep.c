@@ -6,7 +6,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "advisor/advise/sweep_file.h"
 #include "advisor/advise/sweep_steps.h"
 #include "campaigns/pool/pool.h"
 #include "cli/output.h"
@@ -57,6 +59,7 @@ struct sweep_command {
     struct scenario_sweep sweep;
     struct scenario_where where;
     struct cli_sweeper sweeper;
+    struct cli_trials trials;
     struct results_text default_database;
     struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
@@ -206,10 +209,12 @@ static int conclude(struct sweep_command *c, struct survey *survey, struct study
                                  .advice = advice_of_sweep(&c->advised, &c->sweep),
                                  .input = cli_advisor_input(&c->advisor),
                                  .command = results_text_string(&command)};
+    cli_trials_attach(&c->trials, &survey->database);
     int code = advice_conclude_sweep(&steps, survey, study);
+    cli_trials_detach(&c->trials);
     c->advised.advice.job.status = steps.status;
     results_text_release(&command);
-    return code;
+    return code != 0 ? code : survey->database.code;
 }
 
 static int describe_results(void *context, struct survey *survey, struct study *study)
@@ -263,12 +268,12 @@ static void describe_next_steps(struct sweep_command *c, int code)
 }
 
 // "job.db" for "jobs/job.yaml", then "job-2.db" and so on.
-static void name_database(struct sweep_command *c, uint32_t attempt)
+static const char *name_database(struct sweep_command *c, uint32_t attempt)
 {
     const char *path = c->arguments->words[0];
     const char *name = util_base_name(path);
     size_t length = strcmp(path, "-") != 0 ? strcspn(name, ".") : 0;
-    struct campaign_sweep_options *options = &c->sweeper.options;
+    const struct campaign_sweep_options *options = &c->sweeper.options;
     struct results_text *text = &c->default_database;
 
     results_text_clear(text);
@@ -280,7 +285,47 @@ static void name_database(struct sweep_command *c, uint32_t attempt)
         results_text_format(text, "-%" PRIu32, attempt);
     }
     results_text_add(text, ".db");
-    options->database = results_text_string(text);
+    return results_text_string(text);
+}
+
+// Whether a database accepts the sweep is known only after the fixes are chosen. One that has no
+// sweep of its name does, and any other must not be changed yet.
+static const char *find_new_database(void *context)
+{
+    struct sweep_command *c = context;
+    const char *given = c->sweeper.options.database;
+    const char *name = c->sweep.name != NULL ? c->sweep.name
+                                             : advice_sweep_name(&c->advised.advice.job);
+
+    if (given != NULL) {
+        return results_trials_fit_into(given, name) ? given : NULL;
+    }
+    for (uint32_t attempt = 1; attempt <= DEFAULT_DATABASES_MAX; attempt++) {
+        if (results_trials_fit_into(name_database(c, attempt), name)) {
+            return results_text_string(&c->default_database);
+        }
+    }
+    return NULL;
+}
+
+static void read_trials(struct sweep_command *c)
+{
+    const char *given = c->sweeper.options.database;
+
+    if (given != NULL) {
+        results_trials_read(&c->trials.stored, given);
+    }
+    for (uint32_t attempt = 1; given == NULL && attempt <= DEFAULT_DATABASES_MAX &&
+                               access(name_database(c, attempt), F_OK) == 0;
+         attempt++) {
+        results_trials_read(&c->trials.stored, results_text_string(&c->default_database));
+    }
+    c->advisor.trials = &c->trials;
+    if (cli_arguments_value(c->arguments, "print-sweep") == NULL &&
+        cli_arguments_value(c->arguments, "dry-run") == NULL) {
+        c->trials.find_path = find_new_database;
+        c->trials.context = c;
+    }
 }
 
 static bool run_into_database(struct sweep_command *c)
@@ -300,7 +345,7 @@ static bool run_with_default_database(struct sweep_command *c)
     struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
 
     for (uint32_t attempt = 1;; attempt++) {
-        name_database(c, attempt);
+        c->sweeper.options.database = name_database(c, attempt);
         bool succeeded = run_into_database(c);
 
         if (succeeded && attempt > 1) {
@@ -333,6 +378,11 @@ static int run(struct sweep_command *c)
     }
     int code = cli_worse(judge(c), cli_advisor_check(&c->advisor, &c->advised.advice.job));
 
+    // The count depends on how the processes have shared their runs, so it is no result.
+    if (c->advisor.shared.simulations != NULL) {
+        cli_complain("simulated %" PRIu64 " runs in all, including fault-free runs and tests",
+                     campaign_counter_read(c->advisor.shared.simulations));
+    }
     describe_next_steps(c, code);
     code = cli_worse(code, cli_output_page(&c->screen));
     if (outcome->drained) {
@@ -352,7 +402,9 @@ static int sweep_all(struct sweep_command *c)
     int code = parse_options(c);
 
     if (code == CLI_DONE) {
+        read_trials(c);
         code = cli_sweep_load(&c->advisor, &c->advised, &c->sweep);
+        cli_trials_save(&c->trials);
     }
     if (code != CLI_DONE || cli_arguments_value(c->arguments, "print-sweep") != NULL) {
         return code;
@@ -384,9 +436,14 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     memset(&c, 0, sizeof(c));
     c.arguments = arguments;
     code = cli_many_init(&c.advisor.shared, program, arguments, CLI_ADVISOR_RUNS);
+    if (code == CLI_DONE && cli_arguments_value(arguments, "verbose") != NULL) {
+        c.advisor.shared.simulations = campaign_counter_create();
+    }
     if (code == CLI_DONE) {
         code = sweep_all(&c);
     }
+    cli_trials_release(&c.trials, cli_signals_came(&c.advisor.shared.signals));
+    campaign_counter_destroy(c.advisor.shared.simulations);
     campaign_sweep_outcome_release(&c.sweeper.outcome);
     results_text_release(&c.default_database);
     results_text_release(&c.kept);

@@ -54,6 +54,7 @@ bool cli_sweeper_run(struct cli_sweeper *sweeper)
 {
     sweeper->shared->said_ns = campaign_clock_ns();
     sweeper->options.cache = sweeper->job != NULL ? sweeper->job->cache : NULL;
+    sweeper->options.simulations = sweeper->shared->simulations;
     campaign_sweep_outcome_release(&sweeper->outcome);
     bool succeeded = campaign_sweep_run(&sweeper->options, &sweeper->outcome);
     cli_many_close_line(sweeper->shared);

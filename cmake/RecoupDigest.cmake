@@ -12,7 +12,8 @@ if(CMAKE_SCRIPT_MODE_FILE)
         # These start the runs and turn them into stored values.
         campaigns/cache
         campaigns/experiment campaigns/many campaigns/single campaigns/trunk campaigns/sweep/work
-        results/run/columns results/run/cost results/run/record)
+        results/run/columns results/run/cost results/run/cut_off results/run/record
+        results/statistics/observation results/database/trials)
     set(names "")
     foreach(pattern IN LISTS patterns)
         file(GLOB_RECURSE found RELATIVE "${SOURCE}" "${SOURCE}/${pattern}.[ch]")

@@ -394,6 +394,11 @@ static void write_given_axis(const struct advice *advice, const char *vary,
     results_text_release(&path);
 }
 
+const char *advice_sweep_name(const struct advise_job *job)
+{
+    return job->scenario.name[0] != '\0' ? job->scenario.name : "job";
+}
+
 void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
                         struct results_text *text)
 {
@@ -412,8 +417,7 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
                         scenario_failure_info(job->input.failure.type)->phrase,
                         advice->ruled_out[0] != '\0' ? " " : "", advice->ruled_out);
     // Without quotes, YAML would take a name such as "null" for something else.
-    results_text_format(text, "version: 1\nname: \"%s\"\nabout: ",
-                        job->scenario.name[0] != '\0' ? job->scenario.name : "job");
+    results_text_format(text, "version: 1\nname: \"%s\"\nabout: ", advice_sweep_name(job));
     util_yaml_scalar(text, results_text_string(&about));
     results_text_add(text, "\nscenario: ");
     util_yaml_scalar(text, path);

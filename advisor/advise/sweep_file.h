@@ -8,6 +8,8 @@
 
 #define ADVICE_SWEEP_NAME "<default sweep>" // of its file, in messages
 
+// The name of a job's default sweep.
+const char *advice_sweep_name(const struct advise_job *job);
 // Appends the sweep file for the job, the axes and the plan of the advice. `path` is how the file
 // refers to the job. With `has_timeouts`, the default axes are followed by a sensitivity sweep of
 // each timeout. Errors go to the status of the advice's job.

@@ -7,6 +7,7 @@
 #define RECOUP_CAMPAIGNS_SWEEP_SWEEP_H
 
 #include "campaigns/cache.h"
+#include "campaigns/counter.h"
 #include "results/database/plan.h"
 #include "results/recommend/study.h"
 #include "util/page.h"
@@ -33,6 +34,7 @@ struct campaign_sweep_options {
     // decide again. Returns a SQLite code. May be NULL.
     int (*finished)(void *context, struct survey *survey, struct study *study);
     struct campaign_cache *cache; // of the runs that the caller has made; may be NULL
+    struct campaign_counter *simulations; // may be NULL
     void *context;
 };
 

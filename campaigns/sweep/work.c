@@ -53,7 +53,8 @@ bool sweep_work_start(void *context, void **out)
         .omits_fingerprints = campaign->options->database == NULL,
         .version = campaign->options->version,
         .memory_bytes = campaign->memory_bytes,
-        .cache = campaign->options->cache};
+        .cache = campaign->options->cache,
+        .simulations = campaign->options->simulations};
 
     // The lock is the parent's: it must end with the parent.
     if (campaign->lock >= 0) {

@@ -184,6 +184,15 @@ static void from_version_10(struct results_database *database)
         "  json_extract(value, '$.effects'), key"
         " FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.tests')"
         " WHERE type = 'object';");
+    results_script_text(database, &sql);
+}
+
+// Version 11 kept no trials.
+static void from_version_11(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    results_schema_trials(&sql);
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     results_script_text(database, &sql);
@@ -221,6 +230,9 @@ void results_database_migrate(struct results_database *database, int64_t version
     }
     if (version <= 10) {
         from_version_10(database);
+    }
+    if (version <= 11) {
+        from_version_11(database);
     }
     results_database_metrics(database);
     results_database_views(database);

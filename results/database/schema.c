@@ -282,6 +282,12 @@ void results_schema_recommendations(struct results_text *sql)
                           "ALTER TABLE decision ADD COLUMN blocker TEXT;\n");
 }
 
+void results_schema_trials(struct results_text *sql)
+{
+    results_text_add(sql, "CREATE TABLE trial(trial_key TEXT PRIMARY KEY, runs BLOB NOT NULL)"
+                          "  STRICT;\n");
+}
+
 // `is_usual` is survey_exports_usual_io.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -389,4 +395,5 @@ void results_schema(struct results_text *sql)
     results_schema_digests(sql);
     results_schema_claims(sql);
     results_schema_recommendations(sql);
+    results_schema_trials(sql);
 }

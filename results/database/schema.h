@@ -36,6 +36,8 @@ void results_schema_digests(struct results_text *sql);
 void results_schema_claims(struct results_text *sql);
 // The stored recommendation, and what it rests on besides the runs.
 void results_schema_recommendations(struct results_text *sql);
+// Appends the table that version 12 added; see trials.h.
+void results_schema_trials(struct results_text *sql);
 // The view v_setting. `columns` are the expressions of the axes, each after a comma.
 void results_schema_settings(struct results_text *sql, const char *columns);
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/run/cut_off.h"
 #include "results/run/many.h"
 #include "util/allocate.h"
 #include "util/sort.h"
@@ -38,26 +37,6 @@ void results_spread_of(const int64_t *values, const uint32_t *positions, size_t 
     sample.positions = positions;
     results_sample_spread(&sample, spread);
     results_sample_release(&sample);
-}
-
-struct results_observation results_observe(const struct results_record *record, uint64_t seed)
-{
-    struct results_observation run = {.seed = seed,
-                                      .position = record->position,
-                                      .outcome = results_record_outcome(record),
-                                      .cause = record->facts.diagnosis.root,
-                                      .first_commit_ns = record->facts.first_commit_ns};
-
-    for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
-        run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
-    }
-    // A failed job seems short, and the outage of a hung one lasts until the time limit.
-    if (run.outcome == MODEL_OUTCOME_FAILED || run.outcome == MODEL_OUTCOME_HUNG) {
-        run.has_cost[RESULTS_COST_MAKESPAN] = false;
-        run.has_cost[RESULTS_COST_OUTAGE] = false;
-        run.is_cut_early = results_record_is_cut_early(record);
-    }
-    return run;
 }
 
 bool results_misses_deadline(const struct results_observation *run, int64_t deadline_ns)

@@ -295,8 +295,8 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
     }
 }
 
-bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
-                    const struct advise_request *request, struct campaign_many *campaign)
+bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
+                     const struct advise_request *request, struct campaign_many *campaign)
 {
     struct campaign_trial *trials = util_calloc(request->n_failures, sizeof(*trials));
     struct hazard_overrides sets = {0};
@@ -330,9 +330,23 @@ bool advise_job_run(struct advise_job *job, const struct advise_variant *variant
     if (ok) {
         campaign->cache = request->sequences == NULL ? job->cache : NULL; // those never repeat
         campaign->omits_fingerprints = !job->input.stores_records;
-        job->status = job->input.execute(job->input.execute_context, campaign);
     }
     hazard_overrides_release(&sets);
     free(trials);
     return ok;
+}
+
+void advise_job_execute(struct advise_job *job, struct campaign_many *campaign)
+{
+    job->status = job->input.execute(job->input.execute_context, campaign);
+}
+
+bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
+                    const struct advise_request *request, struct campaign_many *campaign)
+{
+    const bool is_loaded = advise_job_load(job, variant, request, campaign);
+    if (is_loaded) {
+        advise_job_execute(job, campaign);
+    }
+    return is_loaded;
 }

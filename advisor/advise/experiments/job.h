@@ -7,6 +7,7 @@
 #include "advisor/advise/experiments/rates.h"
 #include "campaigns/experiment.h"
 #include "flink/hazards/catalogue.h"
+#include "results/database/trials.h"
 #include "results/survey/survey.h"
 #include "scenarios/loader/sweep/sweep.h"
 
@@ -42,6 +43,7 @@ struct advise_input { // everything is borrowed
     bool needs_only_plan; // and not the effect of each failure type
     bool stores_records; // a database will take them from all trials, so they need fingerprints
     bool keeps_profile; // a hardened scenario is not replaced by Flink
+    struct results_trials *stored; // trials to reuse and to add to; may be NULL
     const char *version;
     // Makes all runs of a campaign.
     enum advise_status (*execute)(void *context, struct campaign_many *campaign);
@@ -137,8 +139,13 @@ struct advise_request {
     bool checks_invariants;
 };
 
-// Simulates a variant with each failure of a request, as the cases of a campaign. Returns whether
-// the campaign was started. It must be released in any case.
+// Loads a variant with each failure of a request, as the cases of a campaign. Returns whether that
+// has succeeded. The campaign must be released in any case.
+bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
+                     const struct advise_request *request, struct campaign_many *campaign);
+// Makes the runs of such a campaign. Errors go to the job's status.
+void advise_job_execute(struct advise_job *job, struct campaign_many *campaign);
+// Does both. Returns whether the campaign was started.
 bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
                     const struct advise_request *request, struct campaign_many *campaign);
 // The seeds of a variant's trials.

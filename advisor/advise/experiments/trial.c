@@ -79,6 +79,51 @@ static void keep_records(struct campaign_many *campaign, uint32_t index, struct 
     }
 }
 
+static void find_stored_key(const struct campaign_many *campaign, uint32_t index,
+                            const struct advise_trial *trial, char key[RESULTS_KEY_SIZE])
+{
+    results_trial_key(campaign->cases[index].scenario.canonical,
+                      scenario_failure_info(trial->type)->word, campaign->n_seeds, key);
+}
+
+// The cases of a campaign share most of their work, so either all of them are restored or none.
+static bool restore_runs(struct advise_job *job, const struct campaign_many *campaign,
+                         struct advise_trial *const *trials)
+{
+    bool is_complete = job->input.stored != NULL;
+    for (uint32_t i = 0; is_complete && i < campaign->n_cases; i++) {
+        struct advise_runs *runs = trials[i]->jobs[0];
+        char key[RESULTS_KEY_SIZE];
+        find_stored_key(campaign, i, trials[i], key);
+        is_complete = results_trials_find(job->input.stored, key, runs->runs, campaign->n_seeds);
+        runs->n = campaign->n_seeds;
+    }
+    return is_complete;
+}
+
+static void make_runs(struct advise_job *job, const struct advise_variant *variant,
+                      struct campaign_many *campaign, struct advise_trial *const *trials)
+{
+    advise_job_execute(job, campaign);
+    for (uint32_t i = 0; i < campaign->n_cases; i++) {
+        struct advise_runs *runs = trials[i]->jobs[0];
+        runs->n = campaign_experiment_observe(campaign, i, runs->runs);
+        if (job->input.stored != NULL && runs->n == campaign->n_seeds) {
+            char key[RESULTS_KEY_SIZE];
+            find_stored_key(campaign, i, trials[i], key);
+            results_trials_add(job->input.stored, key, runs->runs, campaign->n_seeds);
+        }
+        // The advice reads lost work, disk use and faults.
+        if (variant->at == NULL &&
+            (trials[i]->type == SCENARIO_FAILURE_KILLED ||
+             trials[i]->type == SCENARIO_FAILURE_SCENARIO ||
+             (trials[i]->type == SCENARIO_FAILURE_NONE && variant->set != NULL) ||
+             trials[i]->type == SCENARIO_FAILURE_WORKER_LOST)) {
+            keep_records(campaign, i, trials[i]);
+        }
+    }
+}
+
 static void simulate_job(struct advise_job *job, const struct advise_variant *variant,
                          struct advise_trial *const *trials, uint32_t n)
 {
@@ -90,18 +135,12 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
     }
     const struct advise_request request = {
         .failures = failures, .n_failures = n, .usual = variant->usual};
-    bool has_runs = advise_job_run(job, variant, &request, &campaign);
-    for (uint32_t i = 0; has_runs && i < n; i++) {
-        struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
-        runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
-        trials[i]->jobs[0] = runs;
-        // The advice reads lost work, disk use and faults.
-        if (variant->at == NULL &&
-            (trials[i]->type == SCENARIO_FAILURE_KILLED ||
-             trials[i]->type == SCENARIO_FAILURE_SCENARIO ||
-             (trials[i]->type == SCENARIO_FAILURE_NONE && variant->set != NULL) ||
-             trials[i]->type == SCENARIO_FAILURE_WORKER_LOST)) {
-            keep_records(&campaign, i, trials[i]);
+    if (advise_job_load(job, variant, &request, &campaign)) {
+        for (uint32_t i = 0; i < n; i++) {
+            trials[i]->jobs[0] = util_calloc(1, advise_runs_size(campaign.n_seeds));
+        }
+        if (!restore_runs(job, &campaign, trials)) {
+            make_runs(job, variant, &campaign, trials);
         }
     }
     campaign_many_release(&campaign);

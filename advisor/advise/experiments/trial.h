@@ -21,7 +21,7 @@ struct advise_trial {
     enum scenario_failure_type type;
     struct advise_runs **jobs; // NULL entries: not simulated
     const struct advise_trial *usual; // the variant's earlier trial without a failure, or NULL
-    // The record of each run of a single job, or NULL. Crashes always have them.
+    // The record of each run of a single job, or NULL. Simulated crashes always have them.
     struct results_record *records;
     enum recoup_durable_at durable_at; // of its storage; with the records
     struct advise_trial *next;
