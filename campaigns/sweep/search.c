@@ -35,7 +35,7 @@ static uint32_t point_of(const struct sweep_campaign *campaign, const struct sur
 static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
 {
     struct survey survey;
-    int code = survey_read_open(&survey, &campaign->database, campaign->plan.sweep_id);
+    int code = survey_read_alone(&survey, &campaign->database, campaign->plan.sweep_id);
     for (uint32_t c = 0; code == SQLITE_OK && c < survey.n_conditions; c++) {
         const struct survey *part = survey.conditions[c].survey;
         struct tradeoff_path path;

@@ -210,8 +210,8 @@ static enum survey_status survey_open(struct survey *survey, const char *path)
     return SURVEY_OK;
 }
 
-static int read_open(struct survey *survey, const struct results_database *database,
-                     int64_t sweep_id)
+int survey_read_alone(struct survey *survey, const struct results_database *database,
+                      int64_t sweep_id)
 {
     *survey =
         (struct survey){.is_borrowed = true,
@@ -243,9 +243,9 @@ static int read_sensitivities(struct survey *survey)
         } else if (survey->n_sensitivities < SCENARIO_SWEEP_SENSITIVITIES_MAX) {
             next = &survey->sensitivities[survey->n_sensitivities++];
         }
-        s.code = next == NULL
-                     ? SQLITE_TOOBIG
-                     : read_open(next, &survey->database, sqlite3_column_int64(s.statement, 0));
+        s.code = next == NULL ? SQLITE_TOOBIG
+                              : survey_read_alone(next, &survey->database,
+                                                  sqlite3_column_int64(s.statement, 0));
     }
     for (uint32_t c = 0; c < survey->n_conditions; c++) {
         survey->conditions[c].survey->confirmation = survey->confirmation;
@@ -256,7 +256,7 @@ static int read_sensitivities(struct survey *survey)
 int survey_read_open(struct survey *survey, const struct results_database *database,
                      int64_t sweep_id)
 {
-    int code = read_open(survey, database, sweep_id);
+    int code = survey_read_alone(survey, database, sweep_id);
 
     return code == SQLITE_OK && survey->tuning > 0 ? read_sensitivities(survey) : code;
 }

@@ -338,6 +338,9 @@ enum survey_status survey_read_one(struct survey *survey, const char *path, cons
 // have no runs. Returns a SQLite code. To be released in all cases.
 int survey_read_open(struct survey *survey, const struct results_database *database,
                      int64_t sweep_id);
+// The same without its sensitivity sweeps and its confirmation, which take most of the time.
+int survey_read_alone(struct survey *survey, const struct results_database *database,
+                      int64_t sweep_id);
 // Whether this is a sweep whose rule does not depend on `tuning`, as it did up to 0.8.0.
 bool survey_has_unified_rule(const struct survey *survey);
 // Whether this is a sweep of 0.10.0 or earlier, which stored neither a status nor known issues.
