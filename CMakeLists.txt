@@ -74,11 +74,13 @@ if(NOT RECOUP_LIBRARY_ONLY)
     foreach(folder importers flink inspect results campaigns advisor cli packaging)
         add_subdirectory(${folder})
     endforeach()
-    # The loader, the importers and flink/ are not listed, because -O1 slows them by over 5%.
-    recoup_reduce_optimization(
-        scenarios_sweep scenarios_print inspect results_run results_statistics
-        results_database results_survey results_figures results_recommend results_report
-        results_play results_web results_what_if campaigns advisor recoup_cli)
+    recoup_reduce_optimization(-O1
+        scenarios scenarios_sweep flink flink_hazards importers inspect results_run
+        results_statistics results_database results_survey results_figures campaigns)
+    # These only decide and print. The functions that they call do the work.
+    recoup_reduce_optimization(-O0
+        scenarios_print results_recommend results_report results_play results_web results_what_if
+        advisor recoup_cli)
 endif()
 if(RECOUP_TESTS)
     enable_testing()

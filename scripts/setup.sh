@@ -7,6 +7,8 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P)
 jobs=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
 # Keeps the path of the checkout out of ccache's keys, so that clones share their objects.
 export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
+# On a miss, ccache then reads the compiler's list of headers instead of preprocessing again.
+export CCACHE_DEPEND=1
 trap 'echo "Interrupted. Run the same command to continue." >&2; exit 130' INT
 trap 'exit 143' TERM
 
