@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// M/M/1 at a load of 0.8 on the kernel, with the calls that the models use: events per second with
-// exponential draws and the fingerprint on, against the same model on the plain binary heap without
-// and with the fingerprint. It also prints the mean time in the system as a check (5 s in theory),
-// and the time of the draws alone.
+// M/M/1 at a load of 0.8 with exponential draws, on the kernel and on a plain binary heap. Each runs
+// with the fingerprint, as in a stored run, and without, as in the trials of the advice. It also
+// prints the mean time in the system as a check (5 s in theory), and the time of the draws alone.
 #define _POSIX_C_SOURCE 200809L
 
 #include "bench/bench.h"
@@ -12,7 +11,7 @@
 #include "sim/queue.h"
 
 enum { ARRIVAL, DEPARTURE };
-enum candidate { QUEUE, HEAP, HEAP_FINGERPRINT, CANDIDATES };
+enum candidate { QUEUE, QUEUE_ALONE, HEAP, HEAP_FINGERPRINT, CANDIDATES };
 enum { STREAM_BETWEEN = 1, STREAM_SERVICE = 2 };
 
 struct mm1 {
@@ -31,10 +30,15 @@ struct mm1 {
     double sojourn_ns;
 };
 
+static inline bool uses_heap(enum candidate by)
+{
+    return by == HEAP || by == HEAP_FINGERPRINT;
+}
+
 // The candidate is constant where this is inlined.
 static inline void schedule(struct mm1 *m, enum candidate by, int64_t time_ns, uint32_t kind)
 {
-    if (by == HEAP || by == HEAP_FINGERPRINT) {
+    if (uses_heap(by)) {
         struct sim_event event = {time_ns, m->sequence, kind, 0, 0};
 
         m->sequence += (uint64_t)1 << SIM_ORDER_SEQUENCE_SHIFT;
@@ -86,8 +90,8 @@ static inline void loop(struct mm1 *m, enum candidate by)
     struct sim_event event;
 
     schedule(m, by, 0, ARRIVAL);
-    while (by == QUEUE ? sim_queue_pop(&m->queue, &event) : sim_heap_pop(&m->heap, &event)) {
-        if (by != HEAP) {
+    while (uses_heap(by) ? sim_heap_pop(&m->heap, &event) : sim_queue_pop(&m->queue, &event)) {
+        if (by == QUEUE || by == HEAP_FINGERPRINT) {
             sim_fingerprint_event(&m->fingerprint, &event);
         }
         handle(m, by, &event);
@@ -114,6 +118,8 @@ static double run(struct mm1 *m, enum candidate by, uint32_t customers)
     start_ns = bench_cpu_ns();
     if (by == QUEUE) {
         loop(m, QUEUE);
+    } else if (by == QUEUE_ALONE) {
+        loop(m, QUEUE_ALONE);
     } else if (by == HEAP) {
         loop(m, HEAP);
     } else {
@@ -139,12 +145,11 @@ static double draws(struct mm1 *m, uint32_t customers)
 static void print(double ns[CANDIDATES][BENCH_ROUNDS_MAX],
                   double ratios[CANDIDATES][BENCH_ROUNDS_MAX], double *draw_ns, uint32_t rounds)
 {
-    printf(" \"mevents_per_s\": %.2f, \"heap_mevents_per_s\": %.2f, \"times_heap\": %.2f, "
-           "\"times_heap_fingerprint\": %.2f,\n "
-           "\"ns_per_event\": %.1f, \"ns_per_draw_alone\": %.1f,",
-           1e3 / bench_median(ns[QUEUE], rounds), 1e3 / bench_median(ns[HEAP], rounds),
-           bench_median(ratios[HEAP], rounds), bench_median(ratios[HEAP_FINGERPRINT], rounds),
-           bench_median(ns[QUEUE], rounds),
+    printf(" \"mevents_per_s\": %.2f, \"times_heap\": %.2f,\n",
+           1e3 / bench_median(ns[QUEUE], rounds), bench_median(ratios[HEAP_FINGERPRINT], rounds));
+    printf(" \"without_fingerprint\": {\"mevents_per_s\": %.2f, \"times_heap\": %.2f},\n",
+           1e3 / bench_median(ns[QUEUE_ALONE], rounds), bench_median(ratios[HEAP], rounds));
+    printf(" \"ns_per_event\": %.1f, \"ns_per_draw_alone\": %.1f,", bench_median(ns[QUEUE], rounds),
            bench_median(draw_ns, rounds));
 }
 
@@ -167,7 +172,7 @@ int main(int argc, char **argv)
     for (uint32_t i = 0; i < rounds; i++) {
         for (int by = 0; by < CANDIDATES; by++) {
             ns[by][i] = run(m, (enum candidate)by, customers);
-            ratios[by][i] = ns[by][i] / ns[QUEUE][i];
+            ratios[by][i] = ns[by][i] / ns[by == HEAP ? QUEUE_ALONE : QUEUE][i];
             sojourn_ns[by] = m->sojourn_ns;
             // The same draws and the same order give the same sum, to the last bit.
             bench_require(memcmp(&sojourn_ns[by], &sojourn_ns[QUEUE], sizeof(double)) == 0,
