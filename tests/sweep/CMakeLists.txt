@@ -44,6 +44,8 @@ recoup_test(sweep.states IN release MERGE COST 5 PYTHON test_states.py ${rounds}
 
 recoup_test(sweep.one_answer IN release MERGE COST 30 PYTHON test_one_answer.py ${rounds})
 
+recoup_test(sweep.effort IN release MERGE COST 15 PYTHON test_effort.py Limits Stored)
+recoup_test(sweep.killed_choice IN release COST 20 PYTHON test_effort.py Killed)
 recoup_test(sweep.stored_answer IN release COST 30 PYTHON test_stored_answer.py)
 recoup_test(sweep.wrong_output IN release MERGE COST 20
     PYTHON test_safe_answers.py WrongOutput EarlierReleases)
