@@ -122,9 +122,7 @@ bool results_trials_find(struct results_trials *trials, const char *key,
         is_valid = decode_run(bytes + i * RUN_BYTES, &runs[i]);
     }
     free(bytes);
-    if (is_valid && !trial->is_used) {
-        trial->is_used = trial->is_pending = true;
-    }
+    trial->is_used |= is_valid;
     return is_valid;
 }
 

@@ -36,9 +36,9 @@ void results_trials_release(struct results_trials *trials);
 void results_trials_read(struct results_trials *trials, const char *path);
 // Whether a file is missing or empty, or a database of this version without a sweep of this name.
 bool results_trials_fit_into(const char *path, const char *sweep);
-// Whether a trial that was added or found awaits its writing.
+// Whether a trial awaits its writing. One that is added does.
 bool results_trials_are_pending(const struct results_trials *trials);
-// Makes all those pending again, for another database.
+// Makes all trials pending that were added or found, for another database.
 void results_trials_rewind(struct results_trials *trials);
 // Writes the pending trials, all or none. An error goes to the database's code (query.h).
 void results_trials_write(struct results_trials *trials, struct results_database *database);
