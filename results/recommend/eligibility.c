@@ -179,10 +179,13 @@ const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
             return rule_against_value(survey, point, a);
         }
     }
-    if (survey_exceeds_heap(point) || !leaves_heap_to_spare(survey, point)) {
+    if (survey_exceeds_heap(point)) {
         return hazard_find("HEAP");
     }
-    return introduces_zero_pause(survey, point) ? hazard_find("ZERO-PAUSE") : NULL;
+    if (introduces_zero_pause(survey, point)) {
+        return hazard_find("ZERO-PAUSE");
+    }
+    return leaves_heap_to_spare(survey, point) ? NULL : hazard_find("HEAP");
 }
 
 // Frequent large snapshots slow every run down, which neither lost work nor delay shows.
