@@ -265,7 +265,13 @@ static void follow_option(struct hazard_overrides *overrides, const struct scena
     }
     const struct scenario_storage_scheme *scheme =
         strcmp(key, KEY_STORAGE_DIR) == 0 ? scenario_storage_scheme_of(option->value) : NULL;
-    if (scheme != NULL && (scenario == NULL || scenario->config.storage.kind != scheme->kind)) {
+    // An earlier fix can have replaced the scenario's storage.
+    bool may_differ = scenario == NULL ||
+                      (scheme != NULL && scenario->config.storage.kind != scheme->kind);
+    for (uint32_t i = 0; i < overrides->n_sets; i++) {
+        may_differ |= strncmp(overrides->sets[i], "storage=", strlen("storage=")) == 0;
+    }
+    if (scheme != NULL && may_differ) {
         hazard_overrides_add(overrides, "storage=%s", scheme->written);
     }
 }

@@ -242,6 +242,12 @@ class Notes(Case):
         self.assertEqual(self.result()['harm_tests'], [])
         self.assertRegex(screen, r'Runs still end badly: [^.]*40 of 40 after a TaskManager loss')
 
+    def test_hdfs_is_tried_after_a_fix_has_moved_the_log_to_s3(self):
+        self.user.write('flink.yaml', 'execution.target: yarn-application\ns3.endpoint: s3.test\n')
+        screen = unwrapped(self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=10'))
+        self.assertTrue(pasted(self.result())['high-availability.storageDir'].startswith('s3:'))
+        self.assertIn('With the event log on HDFS', screen)
+
 
 class EarlierReleases(Case):
     def check_untested(self, stored, gap):
