@@ -22,7 +22,7 @@ recoup_sample(classes Conditions "" "")
 recoup_test(sweep.conditions IN sanitized release MERGE COST 25 WORDING
     PYTHON test_conditions.py ${classes})
 recoup_sample(sweeps 6 15 60)
-recoup_test(sweep.conditions_property IN release MERGE COST 15 PYTHON conditions_property.py ${sweeps})
+recoup_test(sweep.conditions_property IN release COST 35 PYTHON conditions_property.py ${sweeps})
 recoup_test(sweep.decisions IN release MERGE COST 25 WORDING PYTHON test_decisions.py)
 
 recoup_test(sweep.choice IN release MERGE COST 5 PYTHON test_choice.py)
