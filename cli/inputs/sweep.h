@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The argument of `recoup sweep`: a sweep file, or a job that gets the default sweep.
-#ifndef RECOUP_CLI_SWEEP_INPUT_H
-#define RECOUP_CLI_SWEEP_INPUT_H
+#ifndef RECOUP_CLI_INPUTS_SWEEP_H
+#define RECOUP_CLI_INPUTS_SWEEP_H
 
 #include "advisor/advise/sweep_steps.h"
 #include "cli/advisor.h"

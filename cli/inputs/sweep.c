@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
-#include "cli/sweep_input.h"
+#include "cli/inputs/sweep.h"
 
 #include <stdio.h>
 #include <stdlib.h>
