@@ -247,7 +247,7 @@ def parse_arguments() -> argparse.Namespace:
     given = parser.parse_args()
     if given.quick:
         given.jobs, given.blocks, given.draws = ['small'], 2, 5
-    for names, known in (given.jobs, JOBS), (given.methods, METHODS):
+    for names, known in (given.jobs, list(JOBS)), (given.methods, list(METHODS)):
         if not set(names) <= set(known):
             parser.error(f'expected some of {", ".join(known)}, but found {", ".join(names)}')
     if given.blocks < 2 or any(runs < STRATA or runs % STRATA for runs in given.runs):

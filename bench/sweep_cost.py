@@ -32,7 +32,7 @@ def measure_cpu_s(folder: pathlib.Path, *command: str) -> float:
     # A job without its fixes fails in some runs.
     if process.returncode not in (0, 1):
         raise SystemExit(f'{" ".join(command)}: exit code {process.returncode}')
-    return usage.ru_utime + usage.ru_stime
+    return float(usage.ru_utime + usage.ru_stime)
 
 
 def measure_sweep(recoup: str, folder: pathlib.Path, name: str, is_quick: bool) -> dict[str, float]:
@@ -47,10 +47,14 @@ def measure_sweep(recoup: str, folder: pathlib.Path, name: str, is_quick: bool) 
             'repeated_share': measure_cpu_s(folder, *sweep) / first_s}
 
 
+def make_absolute(path: str) -> str:
+    return os.path.abspath(path)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=(__doc__ or '').split('\n', maxsplit=1)[0])
-    parser.add_argument('--recoup', required=True, type=os.path.abspath)
-    parser.add_argument('--beside', type=os.path.abspath)
+    parser.add_argument('--recoup', required=True, type=make_absolute)
+    parser.add_argument('--beside', type=make_absolute)
     parser.add_argument('--rounds', type=int, default=3)
     parser.add_argument('--quick', action='store_true')
     given = parser.parse_args()
