@@ -280,6 +280,7 @@ class SweepFile(unittest.TestCase):
                 'DROP VIEW v_pareto; DROP TABLE point_origin; DROP TABLE axis_with;'
                 'DROP VIEW v_setting; DROP TABLE decision; DROP TABLE step;'
                 'DROP TABLE harm_test; DROP TABLE known_issue; DROP TABLE sweep_advice;'
+                'DROP TABLE trial;'
                 + ''.join(f'ALTER TABLE point_role DROP COLUMN {column};' for column in (
                     'lost_change_low_percent', 'lost_change_high_percent', 'verdict', 'rule',
                     'reason', 'is_common', 'judged_runs', 'lost_change_state', 'is_on_front',
