@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// M/M/1 at a load of 0.8 with exponential draws, on the kernel and on a plain binary heap. Each runs
-// with the fingerprint, as in a stored run, and without, as in the trials of the advice. It also
-// prints the mean time in the system as a check (5 s in theory), and the time of the draws alone.
+// M/M/1 at a load of 0.8 with exponential draws, on the kernel and on a plain binary heap. Each
+// runs with the fingerprint, as in a stored run, and without, as in the trials of the advice. It
+// also prints the mean time in the system as a check (5 s in theory), and the time of the draws.
 #define _POSIX_C_SOURCE 200809L
 
 #include "bench/bench.h"

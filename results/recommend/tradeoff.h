@@ -254,8 +254,8 @@ void tradeoff_describe_harm(const struct survey_test *test, const char *lead,
 // Appends sentences on the gain and the harm of the values that a test has rejected.
 void tradeoff_describe_rejection(const struct survey *survey, const struct survey_test *test,
                                  struct results_text *text);
-// Appends sentences on the bad runs that remain after a change, under the types that were not swept:
-// either those in which at most one run in 20 ends badly, or the others.
+// Appends sentences on the bad runs that remain after a change, under the types that were not
+// swept: either those in which at most one run in 20 ends badly, or the others.
 void tradeoff_describe_remaining(const struct tradeoff *tradeoff,
                                  const struct survey_effect *effects, bool is_rare,
                                  struct results_text *text);

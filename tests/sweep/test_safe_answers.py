@@ -238,7 +238,8 @@ class Notes(Case):
         self.user.write('job.yaml', self.user.read('job.yaml').replace(
             'inputs: [{from: read}]}', 'inputs: [{from: read}]}\n' + file_sink(24)))
         self.user.write('job.yaml', self.user.read('job.yaml') + 'profile: flink-2.3\n')
-        screen = unwrapped(self.sweep('job.yaml', '--vary=buffer-size=2mb', '--runs=4', '--verbose'))
+        screen = unwrapped(
+            self.sweep('job.yaml', '--vary=buffer-size=2mb', '--runs=4', '--verbose'))
         self.assertEqual(self.result()['harm_tests'], [])
         self.assertRegex(screen, r'Runs still end badly: [^.]*40 of 40 after a TaskManager loss')
 

@@ -214,8 +214,8 @@ static struct advise_window find_commit_window(struct advise_job *job,
                                                const struct advise_test *test)
 {
     const enum scenario_failure_type none = SCENARIO_FAILURE_NONE;
-    const struct advise_window before =
-        advise_commit_window(job, advise_simulate(job, &test->baseline, ADVISE_ONLY(none)).of[none]);
+    const struct advise_window before = advise_commit_window(
+        job, advise_simulate(job, &test->baseline, ADVISE_ONLY(none)).of[none]);
     const struct advise_window after = advise_commit_window(
         job, advise_simulate(job, &test->candidate, ADVISE_ONLY(none)).of[none]);
     return before.from < after.from ? before : after;
