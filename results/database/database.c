@@ -219,6 +219,20 @@ static bool identify(struct results_database *database)
     return results_database_has_tables(database, version);
 }
 
+// SQLite reads the missing end of a page as zeros, and would write to the damaged file. Only a
+// write-ahead log can complete that page.
+static bool is_truncated(struct results_database *database)
+{
+    struct stat file;
+    const int64_t page_bytes = RESULTS_QUERY(database, "PRAGMA page_size");
+    const char *path = sqlite3_db_filename(database->connection, "main");
+
+    if (database->code != SQLITE_OK || stat(path, &file) != 0 || file.st_size % page_bytes == 0) {
+        return false;
+    }
+    return stat(sqlite3_filename_wal(path), &file) != 0 || file.st_size == 0;
+}
+
 static bool open_or_create(struct results_database *database, const char *path, uint32_t wait_ms)
 {
     int code =
@@ -231,6 +245,7 @@ static bool open_or_create(struct results_database *database, const char *path, 
     results_database_check(database, sqlite3_busy_timeout(database->connection, (int)wait_ms));
     results_database_skip_unparsed_views(database);
     results_script(database, "PRAGMA foreign_keys = ON; BEGIN IMMEDIATE");
+    results_database_check(database, is_truncated(database) ? SQLITE_CORRUPT : SQLITE_OK);
     if (!identify(database)) {
         (void)results_database_execute(database, "ROLLBACK");
         return false;
