@@ -265,9 +265,9 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
     struct results_text *reason = &database->reason;
 
     results_text_format(reason,
-                        "the database has a sweep '%s' with %" PRId64 " points that this file "
+                        "the database has a sweep '%s' with %" PRId64 " point%s that this file "
                         "no longer has: ",
-                        sweep->name, held->points);
+                        sweep->name, held->points, held->points == 1 ? "" : "s");
     if (held->seed != sweep->seed) {
         results_text_format(reason, "its seed changed from %" PRIu64 " to %" PRIu64, held->seed,
                             sweep->seed);

@@ -203,7 +203,7 @@ class Runs(SweepCase):
 
     def test_all_runs_stand_in_the_database(self):
         done = self.sweep(words=['100 ms   ', '24 as expected', 'recoup report a.db'])
-        self.assertEqual(done.stderr, '')
+        self.assertRegex(done.stderr, r'^recoup: simulated \d+ runs in all.*\n$')
         self.assertNotIn(NO_FAILOVER, done.stdout)
         self.assertEqual(self.states(), {'done': 24})
         self.assertEqual(self.ask('SELECT count(*), count(DISTINCT point_id), count(DISTINCT seed),'
@@ -334,7 +334,7 @@ class Growing(SweepCase):
         self.sweep()
         before = self.hash()
         self.sweep_file(values='100 ms, 1 s')
-        self.sweep(code=2, words=['1 points that this file no longer has', 'values were removed',
+        self.sweep(code=2, words=['1 point that this file no longer has', 'values were removed',
                                   'another database or sweep name'])
         self.sweep_file(more='sobol: {points: 2, axes: [{path: storage.append, name: io,'
                         ' from: 1 ms, to: 2 ms}]}')
