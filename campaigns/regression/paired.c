@@ -512,9 +512,11 @@ static bool disables_recovery(const struct campaign_paired *paired)
 {
     const struct campaign_paired_type *crash = &paired->types[SCENARIO_FAILURE_KILLED];
 
+    // The advice suppresses RECOVERY-OFF when it disables job recovery. The runs then decide.
     if (!paired->sample->scenario->config.options.recovery_enabled) {
-        return campaign_paired_cost(crash, SCENARIO_MEASURE_BYTES)->baseline_mean > 0 ||
-               campaign_paired_cost(crash, SCENARIO_MEASURE_REQUESTS)->baseline_mean > 0;
+        return !paired->sample->allows_no_recovery &&
+               (campaign_paired_cost(crash, SCENARIO_MEASURE_BYTES)->baseline_mean > 0 ||
+                campaign_paired_cost(crash, SCENARIO_MEASURE_REQUESTS)->baseline_mean > 0);
     }
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
         if (campaign_sample_value(&crash->after[i], SCENARIO_MEASURE_RECOVERED) > 0) {

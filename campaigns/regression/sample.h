@@ -41,6 +41,7 @@ struct campaign_sample {
     struct results_observation *runs[SCENARIO_FAILURE_COUNT];
     // The comment that allows SINK-TWICE, and one that is incomplete or has expired; or NULL.
     const struct config_allowance *allowance, *expired_allowance;
+    bool allows_no_recovery;            // a comment suppresses RECOVERY-OFF
     const struct campaign_own_run *own; // the caller sets it before a baseline is written
 };
 
