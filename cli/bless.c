@@ -44,6 +44,7 @@ struct bless_command {
     uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX];
     struct sim_arena arena;
     uint32_t counts[CAMPAIGN_BLESS_INTERRUPTED + 1]; // by status
+    bool has_single_seeds;                           // a baseline that was written
     char today[CLI_DATE_SIZE];
 };
 
@@ -159,6 +160,8 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
     } else {
         status = campaign_bless_one(&c->bless, item, &text);
         cli_many_close_line(&c->progress);
+        c->has_single_seeds |=
+            status == CAMPAIGN_BLESS_WRITTEN && c->bless.runs == 0 && item->baseline.n_crashes == 0;
     }
     campaign_check_unload(item);
     c->counts[status]++;
@@ -201,6 +204,10 @@ static int bless_all(struct bless_command *c)
 
     cli_screen_open(&total, NULL);
     name_skipped(&c->check, &total.text);
+    if (c->has_single_seeds) {
+        results_text_add(&total.text, "Single seeds cannot judge a change of Flink's options. "
+                                      "For that, add --runs 200.\n");
+    }
     results_text_format(&total.text, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " rejected",
                         c->counts[CAMPAIGN_BLESS_WRITTEN],
                         c->bless.dry_run ? "would be accepted" : "accepted",

@@ -293,6 +293,7 @@ static void worker_work(void *context, void *worker, uint64_t number, struct cam
     campaign_reply_u32(reply, item->report.status);
     campaign_reply_u32(reply, item->report.code);
     campaign_reply_u32(reply, item->report.has_untested_bound);
+    campaign_reply_u32(reply, item->report.is_unclear);
     campaign_reply_text(reply, results_text_string(&item->report.details));
     campaign_reply_text(reply, results_text_string(&item->report.json));
     campaign_reply_u32(reply, item->report.drift != NULL);
@@ -374,6 +375,7 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
         item->report.status = (enum campaign_check_status)campaign_reader_u32(&reader);
         item->report.code = campaign_reader_u32(&reader);
         item->report.has_untested_bound = campaign_reader_u32(&reader) != 0;
+        item->report.is_unclear = campaign_reader_u32(&reader) != 0;
         take_text(&reader, &item->report.details);
         take_text(&reader, &item->report.json);
         take_drift(&reader, &item->report.drift);

@@ -34,7 +34,7 @@ struct campaign_check_report {
     enum campaign_check_status status;
     uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
     bool has_untested_bound;
-    bool is_unclear;             // as in struct campaign_paired
+    bool is_unclear;             // the runs can neither show nor rule out a regression
     struct results_text details; // lines: what is wrong, or worth knowing
     struct results_text json;    // one object
     // Of a statistical baseline: the tables in Markdown, and the bytes of `details` that they

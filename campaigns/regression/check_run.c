@@ -317,16 +317,11 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     if (compare && code != CAMPAIGN_CODE_BUG &&
         (compared.fails || (compared.seed_known && !compared.equal))) {
         tell_bless(check, item,
-                   compared.fails ? "accept: "
-                                  : "passed; to update the "
-                                    "baseline: ",
+                   compared.fails || compared.scenario_changed ? "accept: "
+                                                               : "passed; to update the baseline: ",
                    0);
     }
-    if (compare && code == CAMPAIGN_CODE_DONE && compared.scenario_changed && !compared.equal &&
-        item->baseline.n_runs == 1) {
-        results_text_add(details, "One seed cannot show that the change is safe.\n");
-        tell_bless(check, item, "cover all failure types: ", CAMPAIGN_SAMPLE_RUNS_ADVISED);
-    }
+    item->report.is_unclear |= compare && compared.scenario_changed;
     run_json(&trail, code, compare ? &compared : NULL, json);
     results_trail_release(&trail);
     return code;
@@ -354,6 +349,21 @@ static uint32_t tell_not_loaded(struct campaign_check_item *item)
                : tell_messages(&item->scenario, &item->report.details);
 }
 
+// Such a baseline has only a digest of the scenario, so any change may be one of a Flink option.
+// The reason comes first, because the small differences that follow look reassuring.
+static void tell_unclear(const struct campaign_check *check, struct campaign_check_item *item)
+{
+    struct results_text differences = item->report.details;
+
+    item->report.details = (struct results_text){0};
+    results_text_add(&item->report.details,
+                     "the scenario changed, and single seeds cannot show that the change is safe\n");
+    tell_bless(check, item, "undo the change, record this baseline, and check again: ",
+               CAMPAIGN_SAMPLE_RUNS_ADVISED);
+    results_text_add(&item->report.details, results_text_string(&differences));
+    results_text_release(&differences);
+}
+
 static uint32_t check_runs(const struct campaign_check *check, struct campaign_check_item *item,
                            struct sim_arena *arena, struct results_json *json)
 {
@@ -374,8 +384,15 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
         results_text_add(&item->report.details, " does not exist\n");
         code = worse(code, CAMPAIGN_CODE_FAILED);
     }
+    if (item->report.is_unclear && code == CAMPAIGN_CODE_DONE) {
+        tell_unclear(check, item);
+    }
     // Behind what fails: a CI system shows the first line of a failure as its reason.
     results_text_add(&item->report.details, results_text_string(&warnings));
+    if (item->has_baseline && check->options.extended_runs > 0) {
+        tell_bless(check, item, "warning: --extend needs a statistical baseline; record one: ",
+                   check->options.extended_runs);
+    }
     results_text_release(&warnings);
     return code;
 }
