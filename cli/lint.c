@@ -159,20 +159,24 @@ static bool lint_condition(struct cli_lint_files *files, const struct scenario_s
     return fails_strict;
 }
 
-// Returns whether the scenario's own condition fails --strict. Another one can be bad on purpose.
-static bool lint_conditions(struct cli_lint_files *files, const struct scenario_sweep *sweep)
+// Returns whether the sweep fails --strict. A condition other than the scenario's own can be bad on
+// purpose, so without that one, all must fail. `n_failing` receives the number of those that do.
+static bool lint_conditions(struct cli_lint_files *files, const struct scenario_sweep *sweep,
+                            uint32_t *n_failing)
 {
     uint32_t next = 0; // conditions are numbered in the order of their first points
-    bool fails_strict = false;
+    bool does_own_fail = false;
 
     for (uint32_t i = 0; i < sweep->n_points && next < sweep->n_conditions; i++) {
         if (sweep->points[i].condition == next) {
-            fails_strict |=
-                lint_condition(files, sweep, &sweep->points[i]) && next == sweep->own_condition;
+            const bool fails = lint_condition(files, sweep, &sweep->points[i]);
+
+            *n_failing += fails ? 1 : 0;
+            does_own_fail |= fails && next == sweep->own_condition;
             next++;
         }
     }
-    return fails_strict;
+    return does_own_fail || (next > 0 && *n_failing == next);
 }
 
 static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_files *files,
@@ -185,9 +189,14 @@ static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_fil
     print_errors(files, sweep.errors, sweep.n_errors, sweep.errors_cut);
     cli_lint_complain(files, sweep.warnings, sweep.n_warnings, "warning");
     int code = error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+    uint32_t n_failing = 0;
 
-    if (code == CLI_DONE && lint_conditions(files, &sweep) && is_strict) {
+    if (code == CLI_DONE && lint_conditions(files, &sweep, &n_failing) && is_strict) {
         code = CLI_FAILED;
+    } else if (n_failing > 0 && is_strict) {
+        cli_complain("%s: --strict passes, because these findings are for %u of %u conditions, and "
+                     "not for the scenario's own",
+                     path, (unsigned)n_failing, (unsigned)sweep.n_conditions);
     }
     scenario_sweep_release(&sweep);
     return code;
