@@ -125,11 +125,14 @@ void hazard_finding_json(const struct hazard_context *context, const struct haza
     results_json_put_i64(json, "line", finding->line);
     results_json_put_string(json, "title", hazard->title);
     results_json_put_string(json, "sentence", finding->message);
-    hazard_fix_json(context, &finding->fix, "lines", json);
+    // As in the text, the remedy takes the place of options that would break another rule.
+    static const struct hazard_fix none = {0};
+    const struct hazard_fix *fix = hazard->is_manual ? &none : &finding->fix;
+    hazard_fix_json(context, fix, "lines", json);
     hazard_fix_json(context, &finding->alternative, "alternative", json);
     results_json_put_string(json, "remedy",
                             finding->remedy != NULL ? finding->remedy : hazard->remedy);
-    results_json_put_string(json, "cost", finding->fix.cost);
+    results_json_put_string(json, "cost", fix->cost);
     if (finding->held_by != NULL) {
         results_json_put_string(json, "held_by", finding->held_by->name);
     }

@@ -164,8 +164,7 @@ class Heap(Case):
         self.assertRegex(finding['message'], r'needs 1\.\d+ GiB of JobManager heap \(1 GiB assumed')
         self.assertEqual(finding['lines'], [])
         finding = self.findings('job.yaml', *sets(MEMORY + 'heap.size=2g'))['SINK-TWICE']
-        self.assertIn(PAUSE + ': 0 s', str(finding['lines']))
-        self.assertRegex(finding['cost'], r'needs 1\.\d+ GiB of JobManager heap \(2 GiB')
+        self.assertNotIn('JobManager heap', finding['message'])
 
     def test_tuning_recommends_only_what_fits(self):
         self.user.write('job.yaml', JOB.replace('commits: true, ', ''))
