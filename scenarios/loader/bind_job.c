@@ -119,10 +119,15 @@ static void bind_input(struct scenario_loader *loader, const struct names *names
     char part[24];
     (void)snprintf(part, sizeof(part), "inputs.%" PRIu32, *n);
     const char *item_path = scenario_key_path(loader, path, part);
+    // A stage's name is short for {from: NAME}.
+    struct scenario_node named = *item;
+    const struct scenario_node map = {
+        .kind = SCENARIO_NODE_MAP, .place = item->place, .first = &named, .count = 1};
     if (item->kind == SCENARIO_NODE_SCALAR) {
-        scenario_error(loader, item->place, "an input must be a map; write inputs: [{from: %s}]",
-                       scenario_quote(loader, item->text));
-        return;
+        named.key = "from";
+        named.key_place = item->place;
+        named.next = NULL;
+        item = &map;
     }
     if (!scenario_bind_keys(loader, SCENARIO_SECTION_INPUT, item, item_path)) {
         return;
@@ -389,7 +394,9 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
         (void)bind_boolean(loader, SCENARIO_SECTION_SOURCE, "batch-snapshot", given, path,
                            &stage->coordinator.batch_snapshot);
     } else {
-        scenario_error(loader, map->place, "a source needs 'batch-snapshot' or 'connector'");
+        scenario_error(loader, map->place,
+                       "a source needs 'batch-snapshot' or 'connector', as in connector: "
+                       "filesystem");
     }
     const struct scenario_node *pruned = scenario_node_find(map, "pruned");
     if (stage->source.kept_nano != 0 && pruned != NULL && !stage->source.is_pruned) {

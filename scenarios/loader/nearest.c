@@ -30,7 +30,7 @@ const char *scenario_word_of_flink(const char *text)
         {"jobmanager", "master"},      {"jobmaster", "master"},
         {"taskmanager", "worker"},     {"taskmanagers", "workers"},
         {"taskexecutor", "worker"},    {"taskslots", "slots"},
-        {"numberoftaskslots", "slots"}};
+        {"numberoftaskslots", "slots"}, {"deployment", "preset"}};
     for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
         if (same_word(text, words[i][0])) {
             return words[i][1];

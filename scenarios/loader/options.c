@@ -217,7 +217,7 @@ static const struct scenario_option rows[] = {
      "Duration of every later attempt, if that differs. Not for a source that pulls its splits.",
      NULL},
     {SCENARIO_SECTION_STAGE, "inputs", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "The stages whose output this one reads.", NULL},
+     "The stages whose output this one reads. A name alone is short for {from: NAME}.", NULL},
     {SCENARIO_SECTION_STAGE, "source", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The stage's source, which includes a coordinator.", NULL},
     {SCENARIO_SECTION_STAGE, "coordinator", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,

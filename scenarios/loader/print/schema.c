@@ -97,8 +97,12 @@ static void print_reference(FILE *out, const struct scenario_option *row)
     if (row->type == SCENARIO_LIST && below == SCENARIO_SECTION_COUNT) {
         fputs("\"type\": \"array\", \"items\": {\"type\": \"string\"}", out);
     } else if (row->type == SCENARIO_LIST) {
+        // An input can be just the name of a stage.
+        const bool takes_name = below == SCENARIO_SECTION_INPUT;
         fputs("\"type\": \"array\", \"items\": ", out);
+        fputs(takes_name ? "{\"anyOf\": [{\"type\": [\"string\", \"number\"]}, " : "", out);
         section_reference(out, below);
+        fputs(takes_name ? "]}" : "", out);
     } else {
         fputs("\"allOf\": [", out);
         section_reference(out, below);
