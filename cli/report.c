@@ -24,9 +24,9 @@
 static const struct cli_option report_options[] = {
     {"o", "FILE", CLI_TEXT, false, "output file, or - for standard output (DB with .html)"},
     {"format", FORMAT_CHOICES, CLI_CHOICE(FORMAT_CHOICES), false,
-     "HTML page, Markdown table, SVG chart or data (html)"},
+     "HTML page, Markdown table, SVG chart or data (the extension of -o, or html)"},
     {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false,
-     "write this chart as SVG (pareto)"},
+     "write this chart as SVG (settings for -o FILE.svg; pareto for --format svg)"},
     {"axis", "NAME", CLI_TEXT, false,
      "axis of the axis and heat charts (the one with the largest "
      "effect)"},
@@ -38,7 +38,7 @@ static const struct cli_option report_options[] = {
 struct report_command {
     const struct cli_program *program;
     const struct cli_arguments *arguments;
-    const char *format;
+    const char *format, *figure;
     struct results_text path; // of the report; "-": standard output
     struct survey survey;
     struct overview overview;
@@ -77,29 +77,73 @@ static enum results_output output_kind(const char *format)
     return RESULTS_OUTPUT_HTML;
 }
 
+// The extension of a path without its dot, or "".
+static const char *extension_of(const char *path)
+{
+    const char *dot = path != NULL ? strrchr(util_base_name(path), '.') : NULL;
+
+    return dot != NULL ? dot + 1 : "";
+}
+
+static bool is_picture(const char *extension)
+{
+    return scenario_choice_index("png|jpg|jpeg|gif|pdf", extension, true) >= 0;
+}
+
 static void warn_of_extension(const char *path, const char *format)
 {
-    const char *dot = strrchr(util_base_name(path), '.');
+    const char *extension = extension_of(path);
 
-    if (dot == NULL || strcasecmp(dot + 1, format) == 0) {
+    if (strcasecmp(extension, format) == 0) {
         return;
     }
-    if (scenario_choice_index(FORMAT_CHOICES, dot + 1, true) >= 0) {
+    if (scenario_choice_index(FORMAT_CHOICES, extension, true) >= 0) {
         cli_complain("%s: warning: the format is %s; --format selects another", path, format);
-    } else if (scenario_choice_index("png|jpg|jpeg|gif|pdf", dot + 1, true) >= 0) {
+    } else if (is_picture(extension)) {
         cli_complain("%s: warning: the format is %s, because report cannot write %s", path, format,
-                     dot + 1);
+                     extension);
     }
+}
+
+// --format decides, then --figure, then the extension of -o.
+static int choose_format(struct report_command *c)
+{
+    static const char *const formats[] = {"html", "md", "svg", "csv", "json"};
+    const char *output = cli_arguments_value(c->arguments, "o");
+    const char *extension = extension_of(output);
+
+    c->format = cli_arguments_value(c->arguments, "format");
+    c->figure = cli_arguments_value(c->arguments, "figure");
+    if (c->format != NULL) {
+        c->figure = c->figure != NULL ? c->figure : "pareto";
+        return CLI_DONE;
+    }
+    if (is_picture(extension)) {
+        cli_complain("-o: report cannot write %s; end the name in .svg for a chart, or in .html",
+                     extension);
+        return CLI_USAGE;
+    }
+    c->format = c->figure != NULL ? "svg" : "html";
+    for (size_t i = 0; c->figure == NULL && i < sizeof(formats) / sizeof(formats[0]); i++) {
+        c->format = strcasecmp(extension, formats[i]) == 0 ? formats[i] : c->format;
+    }
+    if (c->figure == NULL) {
+        const bool has_axis = cli_arguments_value(c->arguments, "axis") != NULL ||
+                              cli_arguments_value(c->arguments, "metric") != NULL;
+
+        c->figure = has_axis ? "axis" : "settings";
+    }
+    return CLI_DONE;
 }
 
 static int check(struct report_command *c)
 {
     static const char *const of_svg[] = {"figure", "axis", "metric"};
     const char *output = cli_arguments_value(c->arguments, "o");
-    const char *format = cli_arguments_value(c->arguments, "format");
 
-    c->format = cli_arguments_value(c->arguments, "figure") != NULL ? "svg" : "html";
-    c->format = format != NULL ? format : c->format;
+    if (choose_format(c) != CLI_DONE) {
+        return CLI_USAGE;
+    }
     for (size_t i = 0; i < sizeof(of_svg) / sizeof(of_svg[0]); i++) {
         if (cli_arguments_value(c->arguments, of_svg[i]) != NULL && strcmp(c->format, "svg") != 0) {
             cli_complain("--%s requires --format svg", of_svg[i]);
@@ -129,7 +173,13 @@ static enum survey_status read_sweep(struct report_command *c)
     enum survey_status status =
         survey_read(&c->survey, path, cli_arguments_value(c->arguments, "sweep"));
 
-    if (status != SURVEY_OK || axis == NULL || survey_find_axis(&c->survey, axis) != SURVEY_NONE) {
+    if (status != SURVEY_OK || axis == NULL) {
+        return status;
+    }
+    // The main sweep can have an axis of that name with only the value of a fix.
+    const uint32_t own = survey_find_axis(&c->survey, axis);
+
+    if (own != SURVEY_NONE && c->survey.axes[own].n_values > 1) {
         return status;
     }
     for (uint32_t i = 0; i < c->survey.n_sensitivities; i++) {
@@ -176,6 +226,13 @@ static int choose_axis(struct report_command *c, struct overview_choice *choice)
     for (uint32_t a = 0; a < c->survey.n_axes; a++) {
         cli_nearest_offer(&nearest, c->survey.axes[a].name);
     }
+    for (uint32_t i = 0; i < c->survey.n_sensitivities; i++) {
+        const struct survey *timeout = &c->survey.sensitivities[i];
+
+        if (timeout->n_axes > 0) {
+            cli_nearest_offer(&nearest, survey_axis_title(&timeout->axes[0]));
+        }
+    }
     cli_complain("--axis: the sweep has no axis '%s'%s%s%s", name,
                  nearest.best != NULL ? "; did you mean '" : "",
                  nearest.best != NULL ? nearest.best : "", nearest.best != NULL ? "'?" : "");
@@ -184,13 +241,12 @@ static int choose_axis(struct report_command *c, struct overview_choice *choice)
 
 static int make_figure(struct report_command *c)
 {
-    const char *name = cli_arguments_value(c->arguments, "figure");
     struct overview_choice choice = {.figure = OVERVIEW_PARETO};
     uint32_t figure = 0;
     const char *why = "";
 
-    while (name != NULL && figure < OVERVIEW_FIGURES &&
-           strcmp(overview_figure_name((enum overview_figure)figure), name) != 0) {
+    while (figure < OVERVIEW_FIGURES &&
+           strcmp(overview_figure_name((enum overview_figure)figure), c->figure) != 0) {
         figure++;
     }
     choice.figure = (enum overview_figure)figure;
@@ -251,8 +307,11 @@ static int deliver(struct report_command *c)
         return CLI_OUTSIDE;
     }
     warn_of_extension(path, c->format);
-    (void)fprintf(stderr, "Wrote %s: %llu runs of %u settings.%s\n", path,
-                  (unsigned long long)c->survey.n_runs, c->survey.n_points,
+    // Data has only the runs of the sweep itself.
+    const bool is_data = strcmp(c->format, "csv") == 0 || strcmp(c->format, "json") == 0;
+    const uint64_t runs = is_data ? c->survey.n_runs : survey_count_runs(&c->survey).runs;
+
+    (void)fprintf(stderr, "Wrote %s: %llu runs.%s\n", path, (unsigned long long)runs,
                   strcmp(c->format, "html") == 0 ? " Open it in a browser." : "");
     return cli_signals_exit(&signals);
 }
@@ -302,6 +361,6 @@ const struct cli_command cli_report = {
     .examples = "recoup sweep sweeps/flush-interval --db flush.db  # create a database\n"
                 "recoup report flush.db  # write flush.html\n"
                 "recoup report flush.db --format md  # print a table for a pull request\n"
-                "recoup report flush.db --figure settings -o chart.svg  # draw the main chart\n",
+                "recoup report flush.db -o chart.svg  # draw the main chart\n",
     .execute = report_execute,
 };

@@ -12,8 +12,8 @@
 
 bool figure_is_condition(const struct survey *survey, uint32_t axis)
 {
-    return axis != SURVEY_NONE && survey->n_conditions > 1 && survey->axes[axis].is_condition &&
-           survey->axes[axis].n_values > 1;
+    return axis != SURVEY_NONE && (survey->n_conditions > 1 || survey->is_sensitivity) &&
+           survey->axes[axis].is_condition && survey->axes[axis].n_values > 1;
 }
 
 bool figure_is_alike(const struct survey *survey, uint32_t a, uint32_t b, uint32_t axis,
@@ -38,20 +38,23 @@ static uint32_t count_other_conditions(const struct survey *survey, uint32_t axi
 }
 
 // Lists a point for each combination of the conditions on the other axes. `found` has room for all
-// conditions. Returns their number, or 0 for a sample, whose combinations do not repeat.
+// points. Returns their number, or 0 for a sample, whose combinations do not repeat.
 static uint32_t list_combinations(const struct figure_focus *focus, uint32_t axis, uint32_t other,
                                   uint32_t *found)
 {
     const struct survey *survey = focus->survey;
     bool spans = figure_is_condition(survey, axis) || figure_is_condition(survey, other);
+    // A sensitivity sweep decides nothing, so its failure types are not split into conditions.
+    const bool is_split = !survey->is_sensitivity;
     uint32_t n = 0;
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        bool is_new = focus->centers[c] != SURVEY_NONE;
-        for (uint32_t i = 0; is_new && spans && i < n; i++) {
-            is_new = !figure_is_alike(survey, found[i], focus->centers[c], axis, other);
+    for (uint32_t c = 0; c < (is_split ? survey->n_conditions : survey->n_points); c++) {
+        const uint32_t point = is_split ? focus->centers[c] : c;
+        bool is_new = point != SURVEY_NONE;
+        for (uint32_t i = 0; is_new && (spans || !is_split) && i < n; i++) {
+            is_new = !figure_is_alike(survey, found[i], point, axis, other);
         }
         if (is_new) {
-            found[n++] = focus->centers[c];
+            found[n++] = point;
         }
         if (spans && n > SEARCHED_MAX) {
             return 0;
@@ -66,7 +69,7 @@ bool figure_must_pool(const struct figure_focus *focus, uint32_t axis, uint32_t 
     if (count_other_conditions(focus->survey, axis, other) == 0) {
         return false;
     }
-    uint32_t *found = util_calloc(focus->survey->n_conditions, sizeof(*found));
+    uint32_t *found = util_calloc(focus->survey->n_points, sizeof(*found));
     uint32_t n = list_combinations(focus, axis, other, found);
     free(found);
     return n == 0;
@@ -101,7 +104,7 @@ void figure_lines_init(struct figure_lines *lines, const struct figure_focus *fo
     const struct survey *survey = focus->survey;
     *lines = (struct figure_lines){.focus = focus, .survey = survey, .axis = axis};
     if (count_other_conditions(survey, axis, SURVEY_NONE) > 0) {
-        uint32_t *found = util_calloc(survey->n_conditions, sizeof(*found));
+        uint32_t *found = util_calloc(survey->n_points, sizeof(*found));
         lines->n_all = list_combinations(focus, axis, SURVEY_NONE, found);
         lines->is_pooled = lines->n_all == 0;
         lines->are_conditions = lines->n_all > 0;

@@ -253,7 +253,7 @@ bool figure_settings(struct drawing *drawing, const struct settings_chart *chart
     results_text_bytes(&note, chart->caption.data, chart->caption.size);
     results_text_format(
         &note, "Grey lines change by at most 5%%.%s%s",
-        layout.has_interval ? " Whiskers: 95% CI of the paired difference from the current value."
+        layout.has_interval ? " Whiskers: 95% CI of the paired difference from your own value."
                              : "",
         layout.has_extreme ? " A triangle at the top is beyond the scale." : "");
     noted.note = results_text_string(&note);

@@ -183,7 +183,9 @@ static bool draw_interval(struct plot *plot, uint32_t line)
         return false;
     }
     const uint32_t place = find_rival(plot, line);
-    if (place == SURVEY_NONE || !(value_at(plot, line, place) <= plot->row->high)) {
+    // The interval of a difference from a value beyond the scale would dwarf the panel.
+    if (place == SURVEY_NONE || !(value_at(plot, line, place) <= plot->row->high) ||
+        !(value_at(plot, line, own->current) <= plot->row->high)) {
         return false;
     }
     const struct results_difference difference = survey_compare_metric(

@@ -124,8 +124,9 @@ static void about(struct html *page)
     add(page, "<dl>\n");
     fact(page, "Description", survey->about);
     axis_facts(page);
+    const struct survey_totals totals = survey_count_runs(survey);
     (void)snprintf(line, sizeof(line), "%" PRIu64 ", of which %" PRIu64 " had a failover",
-                   survey->n_runs, survey->n_failover_runs);
+                   totals.runs, totals.failover_runs);
     fact(page, "Runs", line);
     fact(page, "Recoup", survey->versions);
     fact(page, "Build", survey->builds);

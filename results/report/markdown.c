@@ -111,8 +111,8 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
     results_text_add(&lines, survey->about);
     overview_lines(OVERVIEW_MARKDOWN, "", "\n\n", &lines, text);
     overview_diagnostics(overview, &lines);
-    results_text_format(&lines, "%" PRIu64 " runs, simulated with Recoup %s.", survey->n_runs,
-                        survey->versions);
+    results_text_format(&lines, "%" PRIu64 " runs, simulated with Recoup %s.",
+                        survey_count_runs(survey).runs, survey->versions);
     overview_lines(OVERVIEW_MARKDOWN, "- ", "\n", &lines, text);
     overview_command(survey, &survey->points[overview->focus.center], overview->program, &lines);
     if (is_plain(results_text_string(&lines))) {

@@ -12,6 +12,7 @@
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/survey/parts.h"
+#include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/names.h"
@@ -333,7 +334,27 @@ const char *survey_axis_title(const struct survey_axis *axis)
         strcmp(last + 1, axis->name) == 0) {
         return axis->path + (util_starts_with(axis->path, "config.") ? strlen("config.") : 0);
     }
+    // Nor does the parameter of a distribution.
+    const char *parameters = "mean|median|sigma|from|to|shape|scale|alpha";
+    if (last != NULL && strcmp(last + 1, axis->name) == 0 &&
+        scenario_choice_index(parameters, axis->name, false) >= 0) {
+        return strchr(axis->path, '.') + 1;
+    }
     return results_axis_title(axis->name, axis->path);
+}
+
+struct survey_totals survey_count_runs(const struct survey *survey)
+{
+    struct survey_totals totals = {survey->n_runs, survey->n_failover_runs};
+
+    for (uint32_t i = 0; i <= survey->n_sensitivities; i++) {
+        const struct survey *part =
+            i < survey->n_sensitivities ? &survey->sensitivities[i] : survey->confirmation;
+
+        totals.runs += part != NULL ? part->n_runs : 0;
+        totals.failover_runs += part != NULL ? part->n_failover_runs : 0;
+    }
+    return totals;
 }
 
 uint32_t survey_find_axis(const struct survey *survey, const char *name)
@@ -345,7 +366,8 @@ uint32_t survey_find_axis(const struct survey *survey, const char *name)
         if (strcmp(survey->axes[a].name, name) == 0) {
             return a;
         }
-        if (scenario_path_is_called(survey->axes[a].path, name)) {
+        if (scenario_path_is_called(survey->axes[a].path, name) ||
+            strcmp(survey_axis_title(&survey->axes[a]), name) == 0) {
             found = a;
             n_paths++;
         }

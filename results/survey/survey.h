@@ -140,6 +140,7 @@ struct survey_point {
     uint32_t n_findings; // runs with findings
     uint32_t n_bugs;     // runs with findings that no policy explains
     uint32_t n_unmet;    // runs whose expectations were not met
+    bool states_expectations; // its scenario has `expect`; otherwise a run only has to finish
     struct results_outcomes outcomes;
     bool lacks_heap_model;                      // in any run; see survey_measures
     const struct results_violation *violations; // most frequent first
@@ -479,6 +480,13 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
 // Means over different failure times cannot be ranked. After a close choice, which doubles the runs
 // of its points, only the points with more runs than this are compared.
 uint32_t survey_count_too_few_runs(const struct survey *survey, bool among_sound);
+
+struct survey_totals {
+    uint64_t runs, failover_runs;
+};
+
+// Counts the runs of a sweep together with those of its sensitivity sweeps and its confirmation.
+struct survey_totals survey_count_runs(const struct survey *survey);
 
 // The axis with this name, or the only one with this title or path; otherwise SURVEY_NONE.
 uint32_t survey_find_axis(const struct survey *survey, const char *name);
