@@ -23,6 +23,7 @@ struct printer {
     struct results_text *instruction, *code; // of the snippet that is being written
     hazard_part_sink *sink;
     void *sink_context;
+    bool is_brief; // a comment has only the rule and the cost
 };
 
 // Passes on the snippet if it has any code, and starts the next one.
@@ -238,13 +239,37 @@ static void print_first_sentence(const char *sentences, struct results_text *tex
                        end != NULL ? (size_t)(end + 1 - sentences) : strlen(sentences));
 }
 
+static void print_checks(const char *cost, struct results_text *text)
+{
+    for (const char *at = strstr(cost, HAZARD_CHECK_LEAD); at != NULL;
+         at = strstr(at + 1, HAZARD_CHECK_LEAD)) {
+        results_text_char(text, '\n');
+        print_first_sentence(at, text);
+    }
+}
+
+static void print_cost(const char *cost, struct results_text *text)
+{
+    bool is_name =
+        strncmp(cost, "Flink", strlen("Flink")) == 0 || (cost[1] >= 'A' && cost[1] <= 'Z');
+    results_text_format(text, HAZARD_COST_LABEL "%c",
+                        is_name ? cost[0] : tolower((unsigned char)cost[0]));
+    print_first_sentence(cost + 1, text);
+}
+
+// A sweep measures the benefit of its choice, and begins the cost with it.
+static bool has_benefit_in_cost(const struct hazard_finding *finding)
+{
+    return finding->hazard->benefit == NULL ||
+           (finding->hazard == hazard_find("TUNING") && finding->fix.cost[0] != '\0');
+}
+
 void hazard_print_purpose(const struct hazard_finding *finding, struct results_text *text)
 {
     const struct hazard *hazard = finding->hazard;
     const char *cost = finding->fix.cost;
     const char *rest = strstr(cost, ". ");
-    // A sweep measures the benefit of its choice, and begins the cost with it.
-    if (hazard->benefit == NULL || (hazard == hazard_find("TUNING") && cost[0] != '\0')) {
+    if (has_benefit_in_cost(finding)) {
         print_first_sentence(cost, text);
         cost = rest != NULL && strncmp(rest + 2, HAZARD_COST_LABEL, strlen(HAZARD_COST_LABEL)) == 0
                    ? rest + 2 + strlen(HAZARD_COST_LABEL)
@@ -253,11 +278,8 @@ void hazard_print_purpose(const struct hazard_finding *finding, struct results_t
         results_text_add(text, hazard->benefit);
     }
     if (cost[0] != '\0') {
-        bool is_name =
-            strncmp(cost, "Flink", strlen("Flink")) == 0 || (cost[1] >= 'A' && cost[1] <= 'Z');
-        results_text_format(text, "\n" HAZARD_COST_LABEL "%c",
-                            is_name ? cost[0] : tolower((unsigned char)cost[0]));
-        print_first_sentence(cost + 1, text);
+        results_text_char(text, '\n');
+        print_cost(cost, text);
     }
     // The benefit does not explain that option.
     if (rest != NULL && strstr(rest, HAZARD_SHORT_FLUSH_COST) != NULL) {
@@ -267,24 +289,19 @@ void hazard_print_purpose(const struct hazard_finding *finding, struct results_t
         results_text_add(text, " " HAZARD_STOP_LIMIT);
     }
     results_text_format(text, "%s(%s)", text->size > 0 ? " " : "", hazard->name);
-    for (const char *at = strstr(cost, HAZARD_CHECK_LEAD); at != NULL;
-         at = strstr(at + 1, HAZARD_CHECK_LEAD)) {
-        results_text_char(text, '\n');
-        print_first_sentence(at, text);
-    }
+    print_checks(cost, text);
 }
 
-void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
-                          struct results_text *text)
+// Wraps at the line feeds too, unless all fits into one line or `keeps_breaks` is false.
+static void print_as_comment(struct results_text *purpose, uint32_t indent, bool keeps_breaks,
+                             struct results_text *text)
 {
-    struct results_text purpose = {0};
     size_t column = COMMENT_COLUMNS;
-    hazard_print_purpose(finding, &purpose);
-    bool fits_one_line = indent + strlen("# ") + purpose.size <= COMMENT_COLUMNS;
-    const char *first = results_text_string(&purpose);
+    bool breaks = keeps_breaks && indent + strlen("# ") + purpose->size > COMMENT_COLUMNS;
+    const char *first = results_text_string(purpose);
     for (const char *word = first; *word != '\0';) {
         size_t size = strcspn(word, SEPARATORS);
-        if (column + 1 + size > COMMENT_COLUMNS || (word[-1] != ' ' && !fits_one_line)) {
+        if (column + 1 + size > COMMENT_COLUMNS || (word[-1] != ' ' && breaks)) {
             results_text_add(text, word > first ? "\n" : "");
             results_text_repeat(text, " ", indent);
             results_text_char(text, '#');
@@ -299,6 +316,29 @@ void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
         word += size + strspn(word + size, SEPARATORS);
     }
     results_text_char(text, '\n');
+}
+
+void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
+                          struct results_text *text)
+{
+    struct results_text purpose = {0};
+    hazard_print_purpose(finding, &purpose);
+    print_as_comment(&purpose, indent, true, text);
+    results_text_release(&purpose);
+}
+
+static void print_comment(const struct printer *p, const struct hazard_finding *finding,
+                          uint32_t indent)
+{
+    struct results_text purpose = {0};
+    if (p->is_brief && !has_benefit_in_cost(finding) && finding->fix.cost[0] != '\0') {
+        results_text_format(&purpose, "%s fix. ", finding->hazard->name);
+        print_cost(finding->fix.cost, &purpose);
+        print_checks(finding->fix.cost + 1, &purpose);
+    } else {
+        hazard_print_purpose(finding, &purpose);
+    }
+    print_as_comment(&purpose, indent, !p->is_brief, p->code);
     results_text_release(&purpose);
 }
 
@@ -404,7 +444,7 @@ static void print_additions(const struct printer *p, const struct config_block *
     for (struct cursor at = {0}; next_option(p->plan, &at);) {
         if (adds_to(&at, block)) {
             if (at.option == commented_option(p, at.finding)) {
-                hazard_print_comment(at.finding, form->indent, p->code);
+                print_comment(p, at.finding, form->indent);
             }
             print_line(p, form->layout == CONFIG_LAYOUT_VARIABLE ? 0 : form->indent, at.text);
         }
@@ -504,7 +544,7 @@ static bool print_elsewhere(const struct printer *p, unsigned process, bool for_
             strcmp(at.option->key, previous) != 0) {
             previous = at.option->key;
             if (for_job && at.option == commented_option(p, at.finding)) {
-                hazard_print_comment(at.finding, 0, p->code);
+                print_comment(p, at.finding, 0);
             }
             (void)config_line(NULL, at.option->key, at.option->value, at.text, sizeof(at.text));
             print_line(p, 0, at.text);
@@ -634,12 +674,12 @@ static void print_reasons(const struct printer *p)
     }
 }
 
-void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
-                             hazard_part_sink *sink, void *sink_context)
+static void describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                             bool is_brief, hazard_part_sink *sink, void *sink_context)
 {
     struct results_text instruction = {0};
     struct results_text code = {0};
-    const struct printer p = {context, plan, &instruction, &code, sink, sink_context};
+    const struct printer p = {context, plan, &instruction, &code, sink, sink_context, is_brief};
     bool has_placeholder = false;
     // Replacements come first, because additions would shift their line numbers.
     for (struct cursor at = {0}; next_option(plan, &at);) {
@@ -673,6 +713,12 @@ void hazard_describe_changes(const struct hazard_context *context, const struct 
     print_reasons(&p);
     results_text_release(&instruction);
     results_text_release(&code);
+}
+
+void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                             hazard_part_sink *sink, void *sink_context)
+{
+    describe_changes(context, plan, false, sink, sink_context);
 }
 
 // --- for a terminal ------------------------------------------------------------------------------
@@ -711,4 +757,11 @@ void hazard_print_changes(const struct hazard_context *context, const struct haz
 {
     struct terminal terminal = {.page = page};
     hazard_describe_changes(context, plan, print_part, &terminal);
+}
+
+void hazard_print_brief_changes(const struct hazard_context *context,
+                                const struct hazard_report *plan, struct results_page *page)
+{
+    struct terminal terminal = {.page = page};
+    describe_changes(context, plan, !page->style.verbose, print_part, &terminal);
 }

@@ -241,10 +241,17 @@ static void describe_sinks(const struct model_config *config, struct hazard_job 
 static void describe_properties(const struct model_config *config, struct hazard_job *job)
 {
     bool is_recorded = false;
+    bool is_parallel = false;
+    bool has_spread = false;
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        is_recorded = is_recorded || config->stages[i].recorded_parallelism != 0;
-        describe_stage(config, &config->stages[i], job);
+        const struct model_stage *stage = &config->stages[i];
+        is_recorded = is_recorded || stage->recorded_parallelism != 0;
+        is_parallel = is_parallel || stage->parallelism != 1;
+        has_spread =
+            has_spread || stage->duration.kind != SIM_LAW_CONSTANT || stage->variation_nano != 0;
+        describe_stage(config, stage, job);
     }
+    add_if(job, JOB_EQUAL_DURATIONS, is_parallel && !has_spread);
     add_if(job, JOB_CACHE, config->caches_result);
     add_if(job, JOB_CHANGING_NAME, config->changes_name);
     add_if(job, JOB_UNRECORDED_STAGES, !is_recorded);

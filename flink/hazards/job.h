@@ -40,6 +40,7 @@ enum hazard_property {
     JOB_STATED_OVERWRITE,   // by the scenario, and not by a script
     JOB_UNKNOWN_WRITE_MODE, // a sink may overwrite files
     JOB_PUBLICATION,
+    JOB_EQUAL_DURATIONS, // in every stage, and some stage has several subtasks
     JOB_PROPERTY_COUNT
 };
 

@@ -144,7 +144,8 @@ void hazard_print_notes(const struct hazard_context *context, struct results_tex
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         struct hazard_finding finding;
-        if (hazard_test(context, hazard, &finding) && hazard_finding_is_always_shown(&finding)) {
+        if (hazard != hazard_find("EQUAL-DURATIONS") && hazard_test(context, hazard, &finding) &&
+            hazard_finding_is_always_shown(&finding)) {
             results_text_format(text, "%s (%s) ", finding.message, hazard->name);
         }
     }

@@ -41,7 +41,7 @@ void hazard_print_incomplete(const char *missing, struct results_text *text);
 // Appends a sentence and a space for each way in which a recovery is known to lose or duplicate
 // rows with these settings.
 void hazard_print_output_risks(const struct hazard_context *context, struct results_text *text);
-// The same for each note that `is_always_shown`.
+// The same for each note that `is_always_shown`, except EQUAL-DURATIONS, which explains a curve.
 void hazard_print_notes(const struct hazard_context *context, struct results_text *text);
 // Appends a sentence on a comment that suppresses the finding for a false reason, if there is one.
 void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text);
@@ -68,6 +68,9 @@ void hazard_describe_changes(const struct hazard_context *context, const struct 
 // A fix that disables job recovery gets a comment that suppresses RECOVERY-OFF.
 void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
                           struct results_page *page);
+// The same, but unless the page is verbose, the comment of a fix has only its rule and its cost.
+void hazard_print_brief_changes(const struct hazard_context *context,
+                                const struct hazard_report *plan, struct results_page *page);
 // Writes that comment, valid for a year, and returns the rule that it suppresses. Returns NULL if
 // the finding gets none, or if the file cannot contain comments.
 const struct hazard *hazard_suppression_text(const struct hazard_context *context,

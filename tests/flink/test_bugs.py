@@ -28,7 +28,7 @@ NOT_BUGS = {
     'a connector or plugin': '''
         ICEBERG-OVERWRITE KAFKA-OFFSETS KAFKA-TIMEOUT PRECOMMIT-COMPACT REMOTE-SHUFFLE SINK-TWICE
         SOURCE-RESTART''',
-    'the scenario': 'FIXED-SHARES',
+    'the scenario': 'EQUAL-DURATIONS FIXED-SHARES',
     'a trigger of WRITE-ERROR': 'ZERO-PAUSE',
 }
 

@@ -517,8 +517,8 @@ static const struct hazard zookeeper_break = {
                 "a restart of 10 s. The fix also helped in a pause (see TIMEOUTS). "
                 "On YARN, one restart lost all work without the fix, and one lost none with it.",
     .remedy = "Set " KEY_TOLERATE " to true.",
-    .cost = "A disconnected JobManager acts as the leader until its session expires, possibly at "
-            "the same time as its successor.",
+    .cost = "Two JobManagers can lead at the same time. A disconnected one acts as the leader "
+            "until its session expires.",
     .side_effects = "None while ZooKeeper is reachable.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set preset=standalone-zookeeper --fault '{at: "
                "50%, restart: zookeeper, for: 2 s}'",

@@ -127,10 +127,10 @@ static const struct hazard zero_pause = {
 };
 
 // A value from a base or from --set has no line in this file, and gets the first.
-static uint32_t assignment_line(const struct scenario *scenario, const struct model_stage *stage)
+static uint32_t find_line(const struct scenario *scenario, const struct model_stage *stage,
+                          const char *path)
 {
-    const struct scenario_value *value =
-        scenario_find_stage_value(scenario, stage, "source.assignment");
+    const struct scenario_value *value = scenario_find_stage_value(scenario, stage, path);
     const size_t length = strlen(scenario->path);
     const char *place = value != NULL ? value->origin_detail : NULL;
     const bool is_here =
@@ -142,12 +142,13 @@ static bool fixed_shares_applies(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
     hazard_describe(check, KEY_MIN_PAUSE,
-                    "A file source has `assignment: fixed`, but Flink's pulls its splits. The "
-                    "simulation can then overstate the gain of a short snapshot pause.");
+                    "A file source has `assignment: fixed`, but Flink's pulls its splits. That "
+                    "can overstate the gain of a short snapshot pause.");
     for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_stages; i++) {
         if (hazard_has_fixed_file_shares(&scenario->config.stages[i])) {
             check->finding->path = scenario->path;
-            check->finding->line = assignment_line(scenario, &scenario->config.stages[i]);
+            check->finding->line =
+                find_line(scenario, &scenario->config.stages[i], "source.assignment");
             break;
         }
     }
@@ -174,5 +175,35 @@ static const struct hazard fixed_shares = {
     .applies = fixed_shares_applies,
 };
 
-const struct hazard *const hazards_of_sources[] = {&pruning_lost, &hybrid_source, &cache_hang,
-                                                   &zero_pause,   &fixed_shares,  NULL};
+static bool equal_durations_apply(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    hazard_describe(check, KEY_MIN_PAUSE,
+                    "Subtasks with equal durations finish together, which hides the effect of the "
+                    "snapshot pause. Give them a spread, as in "
+                    "`duration: {lognormal: {median: 4 min, sigma: 0.3}}`.");
+    if (scenario != NULL && scenario->config.n_stages > 0) {
+        check->finding->path = scenario->path;
+        check->finding->line = find_line(scenario, &scenario->config.stages[0], "duration");
+    }
+    return hazard_job_has(&check->context->job, JOB_EQUAL_DURATIONS) && hazard_recovers(check);
+}
+
+static const struct hazard equal_durations = {
+    .name = "EQUAL-DURATIONS",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_IS_OWN,
+    .severity = HAZARD_NOTE,
+    .title = "equal durations hide the effect of the snapshot pause",
+    .description = "Flink takes a snapshot only when a subtask finishes. If all subtasks of a "
+                   "stage have one duration, each wave of them finishes at once. Its first "
+                   "subtask triggers the snapshot, and the others wait for the next wave, however "
+                   "short the snapshot pause is. Real subtasks differ in their durations.",
+    .evidence = "Simulated. A `sigma` of 0.1 is enough to restore the effect.",
+    .remedy = "Use a distribution, or the durations that `recoup import` takes from a real run.",
+    .is_always_shown = true,
+    .applies = equal_durations_apply,
+};
+
+const struct hazard *const hazards_of_sources[] = {
+    &pruning_lost, &hybrid_source, &cache_hang, &zero_pause, &fixed_shares, &equal_durations, NULL};
