@@ -186,8 +186,7 @@ static void describe_gain(struct headline *h, uint32_t n)
     const enum scenario_failure_type cheaper = find_cheaper_type(advice);
     const bool is_crash = cheaper == SCENARIO_FAILURE_KILLED;
     int i = find_total(advice, true);
-    results_text_format(&h->text, n == 1 ? "the change below " : "the %" PRIu32 " changes below ",
-                        n);
+    results_text_add(&h->text, n == 1 ? "the change below " : "the changes below ");
     if (fixes_unsimulated_source(advice)) {
         results_text_format(&h->text, "prevent%s duplicate rows from a table of the SQL script",
                             n == 1 ? "s" : "");
