@@ -23,6 +23,7 @@ static const struct cli_exit_code exit_codes[] = {
      "A check failed.",
      {("`run`, `sweep` of a sweep file: a run failed the scenario's expectations. With `--runs`, "
        "the worst run counts."),
+      "`sweep --strict`: the runs do not show that the recommended row meets the expectations.",
       "`lint`: a Flink configuration has an error.",
       "`check`: a scenario failed, or it or its baseline is invalid.",
       "`bless`: a scenario was rejected.",

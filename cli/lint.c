@@ -194,8 +194,8 @@ static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_fil
     if (code == CLI_DONE && lint_conditions(files, &sweep, &n_failing) && is_strict) {
         code = CLI_FAILED;
     } else if (n_failing > 0 && is_strict) {
-        cli_complain("%s: --strict passes, because these findings are for %u of %u conditions, and "
-                     "not for the scenario's own",
+        cli_complain("%s: --strict passes, because these findings are for %u of %u conditions; it "
+                     "fails for all of them, or for a scenario as it is written",
                      path, (unsigned)n_failing, (unsigned)sweep.n_conditions);
     }
     scenario_sweep_release(&sweep);

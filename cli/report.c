@@ -309,10 +309,13 @@ static int deliver(struct report_command *c)
     warn_of_extension(path, c->format);
     // Data has only the runs of the sweep itself.
     const bool is_data = strcmp(c->format, "csv") == 0 || strcmp(c->format, "json") == 0;
-    const uint64_t runs = is_data ? c->survey.n_runs : survey_count_runs(&c->survey).runs;
+    const uint64_t all = survey_count_runs(&c->survey).runs;
+    const uint64_t runs = is_data ? c->survey.n_runs : all;
+    const char *hint = strcmp(c->format, "html") == 0 ? " Open it in a browser."
+                       : runs < all ? " For the runs of a timeout, add --sweep."
+                                    : "";
 
-    (void)fprintf(stderr, "Wrote %s: %llu runs.%s\n", path, (unsigned long long)runs,
-                  strcmp(c->format, "html") == 0 ? " Open it in a browser." : "");
+    (void)fprintf(stderr, "Wrote %s: %llu runs.%s\n", path, (unsigned long long)runs, hint);
     return cli_signals_exit(&signals);
 }
 

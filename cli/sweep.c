@@ -15,7 +15,7 @@
 #include "cli/output.h"
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
-#include "results/recommend/study.h"
+#include "results/recommend/expectations.h"
 #include "util/names.h"
 #include "util/shell.h"
 
@@ -44,6 +44,7 @@ static const struct cli_option sweep_options[] = {
     {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
      "retry runs that ended in STATE"},
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
+    {"strict", NULL, CLI_FLAG, false, "exit with 1 unless the recommended row meets `expect`"},
     {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
     {"verbose", NULL, CLI_FLAG, false,
      "also show all tables, reasons, assumptions and counts of runs"},
@@ -64,7 +65,8 @@ struct sweep_command {
     struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
     struct results_text screen, closing;
-    bool misses_bound; // some point
+    bool misses_bound;                    // some point
+    enum expectations_state expectations; // of the answer
 };
 
 // --- what was asked for --------------------------------------------------------------------------
@@ -109,6 +111,11 @@ static int parse_options(struct sweep_command *c)
 
     c->sweeper.options.database = cli_arguments_value(c->arguments, "db");
     if (cli_output_files(c->arguments, &file, 1) != CLI_DONE) {
+        return CLI_USAGE;
+    }
+    if (cli_arguments_value(c->arguments, "strict") != NULL &&
+        cli_arguments_value(c->arguments, "exit-zero") != NULL) {
+        cli_complain("--strict and --exit-zero cannot be combined; choose one");
         return CLI_USAGE;
     }
     if (retry != NULL) {
@@ -199,6 +206,22 @@ static int judge(const struct sweep_command *c)
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
+// A guard must not pass what it has not checked. The screen reports a miss.
+static int judge_strictly(const struct sweep_command *c)
+{
+    if (cli_arguments_value(c->arguments, "strict") == NULL ||
+        c->expectations == EXPECTATIONS_MET) {
+        return CLI_DONE;
+    }
+    if (c->expectations != EXPECTATIONS_MISSED) {
+        cli_complain(c->expectations == EXPECTATIONS_UNTESTED || c->closing.size == 0
+                         ? "--strict fails, because these runs cannot test all of `expect`"
+                         : "--strict fails, because the scenario has no `expect`; add one, as in "
+                           "expect: {lost-work: {at-most: 2 h}}");
+    }
+    return CLI_FAILED;
+}
+
 static int conclude(struct sweep_command *c, struct survey *survey, struct study *study)
 {
     struct results_text command = {0};
@@ -229,6 +252,7 @@ static int describe_results(void *context, struct survey *survey, struct study *
     for (uint32_t i = 0; i < survey->n_points; i++) {
         c->misses_bound = c->misses_bound || survey_misses_bound(&survey->points[i]);
     }
+    c->expectations = expectations_judge(study);
     cli_style(&style, c->arguments);
     results_page_init(&page, &c->screen, &style);
     code = code == 0 ? study_changes_init(&changes, study, job != NULL ? &job->context : NULL,
@@ -385,6 +409,7 @@ static int run(struct sweep_command *c)
     }
     describe_next_steps(c, code);
     code = cli_worse(code, cli_output_page(&c->screen));
+    code = cli_worse(code, judge_strictly(c));
     if (outcome->drained) {
         cli_complain("interrupted after %" PRIu64 " runs, with %s%" PRIu64 " left; run the same "
                      "command again to resume",
@@ -394,6 +419,17 @@ static int run(struct sweep_command *c)
                                                                               : code;
     }
     return code;
+}
+
+// Scripts rely on the number of runs that earlier releases made, so it is explained, not changed.
+static void explain_doubled_runs(const struct sweep_command *c)
+{
+    const struct scenario_replications *r = &c->sweep.replications;
+
+    if (cli_arguments_value(c->arguments, "runs") != NULL && r->at_least == 2 * r->tuning) {
+        cli_complain("each row gets %" PRIu32 " runs, because --vary and tune double --runs",
+                     r->at_least);
+    }
 }
 
 static int sweep_all(struct sweep_command *c)
@@ -413,6 +449,7 @@ static int sweep_all(struct sweep_command *c)
     if (code != CLI_DONE) {
         return code;
     }
+    explain_doubled_runs(c);
     return cli_arguments_value(c->arguments, "dry-run") != NULL ? look(c) : run(c);
 }
 

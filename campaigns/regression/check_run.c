@@ -357,7 +357,7 @@ static void tell_unclear(const struct campaign_check *check, struct campaign_che
 
     item->report.details = (struct results_text){0};
     results_text_add(&item->report.details,
-                     "the scenario changed, and single seeds cannot show that the change is safe\n");
+                     "the scenario changed, and single seeds cannot show that this is safe\n");
     tell_bless(check, item, "undo the change, record this baseline, and check again: ",
                CAMPAIGN_SAMPLE_RUNS_ADVISED);
     results_text_add(&item->report.details, results_text_string(&differences));

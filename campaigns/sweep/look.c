@@ -260,9 +260,8 @@ static void say_replications(const struct scenario_replications *r, struct resul
     char width[RESULTS_UNITS_SIZE];
 
     if (r->tuning > 0) {
-        results_text_format(text, "Runs per point: %" PRIu32 ", %s\n", r->tuning,
-                            r->is_stepwise ? "and as many new seeds to confirm the choice"
-                                           : "and as many to confirm");
+        results_text_format(text, "Runs per point: %" PRIu32 "%s\n", r->at_least,
+                            r->is_stepwise ? ", and as many new seeds to confirm the choice" : "");
         return;
     }
     if (!r->until) {

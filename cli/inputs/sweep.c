@@ -67,7 +67,7 @@ static int print_vary_messages(const struct scenario_sweep *sweep, int status, c
     int code = print_messages(&shown, status);
     if (sweep->n_errors > 0 && strstr(errors[0].text, "; expected one of version") != NULL) {
         cli_complain("--vary takes an option or a path, such as cluster.workers or "
-                     "faults.NAME.every.exponential.mean; for all paths, use recoup lint --verbose");
+                     "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
     }
     free(errors);
     free(warnings);

@@ -8,7 +8,6 @@
 #include "flink/hazards/check.h"
 #include "results/run/loss_causes.h"
 #include "util/allocate.h"
-#include "util/names.h"
 #include "util/shown.h"
 
 static enum loss_group group_of(enum model_cause cause)
@@ -144,57 +143,88 @@ static enum model_cause find_main_cause(const struct survey_point *point)
     return main;
 }
 
-static void describe_alternative(const struct survey *survey, struct results_text *text)
+// The hardened profile closes its files more often.
+static bool is_in_open_file(const struct tradeoff *t, enum model_cause cause)
 {
-    const char *hint = "To try the event log on HDFS, sweep with --set storage=hdfs.";
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        // The axis would override that.
-        hint = util_starts_with(survey->axes[a].path, "storage")
-                   ? "On HDFS, every flush is durable."
-                   : hint;
+    return cause == MODEL_CAUSE_NOT_RECORDED && t->setup.is_durable_at_close && t->setup.is_flink;
+}
+
+const char *losses_explain_setting(const struct tradeoff *t, uint32_t axis)
+{
+    const bool is_pause = axis == find_pause_axis(t->survey);
+    const struct survey_point *point =
+        is_pause ? find_shortest_pause(t) : &t->survey->points[tradeoff_center(t, axis)];
+    const enum model_cause cause = find_main_cause(point);
+    if (is_in_open_file(t, cause)) {
+        return "On this storage, only a stage's end is durable.";
     }
-    struct results_text stored = {0};
-    const int code = survey_read_advice(survey, "alternative", &stored);
+    if (is_pause && cause == MODEL_CAUSE_COORDINATOR_UNSUPPORTED) {
+        return "A source or operator has no snapshots, so its stage restarts.";
+    }
+    if (cause == MODEL_CAUSE_RUNNING_AT_CRASH) {
+        return "Nearly all lost work was still running.";
+    }
+    const double least_ns = RESULTS_CLEAR_SHARE * point->all[SURVEY_LOST_WORK].mean;
+    return !is_pause && point->causes[MODEL_CAUSE_NOT_RECORDED] < least_ns
+               ? "Little lost work was waiting in the buffer."
+               : NULL;
+}
+
+// Only a remedy that was simulated, and has helped, is stored.
+static bool read_remedy(const struct survey *survey, struct results_text *remedy)
+{
+    const int code = survey_read_advice(survey, "alternative", remedy);
     if (code != SQLITE_OK) {
         util_fatal(sqlite3_errstr(code));
     }
-    results_shown(text, stored.size > 0 ? results_text_string(&stored) : hint);
-    results_text_release(&stored);
+    return remedy->size > 0;
 }
 
-void losses_describe_flat(const struct tradeoff *t, struct results_text *text)
+static void describe_main_cause(const struct tradeoff *t, struct results_text *remedy,
+                                struct results_text *text)
 {
-    static const char *const ways_out[MODEL_CAUSE_COUNT] = {
-        [MODEL_CAUSE_RUNNING_AT_CRASH] = "Only shorter subtasks can save that.",
-        [MODEL_CAUSE_NOT_SNAPSHOTTED] = "Try shorter snapshot pauses.",
-        [MODEL_CAUSE_NOT_RECORDED] = "Try other flush intervals and buffer sizes.",
-        [MODEL_CAUSE_WORKER_LATE] = "Try a longer recovery timeout.",
-        [MODEL_CAUSE_COORDINATOR_UNSUPPORTED] = "For remedies, see `recoup help SOURCE-RESTART`."};
-    if (!losses_are_flat(t)) {
-        return;
-    }
     const struct survey_point *point = find_shortest_pause(t);
     const enum model_cause cause = find_main_cause(point);
     const double percent = 100 * point->causes[cause] / point->all[SURVEY_LOST_WORK].mean;
-    // The hardened profile closes its files more often.
-    const bool is_in_open_file =
-        cause == MODEL_CAUSE_NOT_RECORDED && t->setup.is_durable_at_close && t->setup.is_flink;
     results_text_add(text, find_pause_axis(t->survey) != SURVEY_NONE
                                ? "The snapshot pause hardly changes the lost work"
                                : "The swept values hardly change the lost work");
-    if (is_in_open_file) {
+    if (is_in_open_file(t, cause)) {
         results_text_add(text, " on ");
         results_shown(text, t->setup.storage);
         results_text_format(
-            text, ", where only a stage's end is durable: %.0f%% of it was not yet stored. ",
+            text, ", where only a stage's end is durable: %.0f%% of it was not yet stored.",
             percent);
-        describe_alternative(t->survey, text);
-    } else if (results_backlog_matters(&point->backlog)) {
-        // The note on the backlog has the way out.
-        results_text_format(text, ": %.0f%% of it was %s.", percent, results_loss_phrase(cause));
     } else {
-        results_text_format(text, ": %.0f%% of it was %s. %s", percent, results_loss_phrase(cause),
-                            ways_out[cause] != NULL ? ways_out[cause]
-                                                    : "For remedies, use `recoup advise`.");
+        results_text_format(text, ": %.0f%% of it was %s.", percent, results_loss_phrase(cause));
     }
+    if (remedy->size > 0) {
+        results_text_char(text, ' ');
+        results_shown(text, results_text_string(remedy));
+    } else if (cause == MODEL_CAUSE_COORDINATOR_UNSUPPORTED) {
+        results_text_add(text, " See `recoup help SOURCE-RESTART`.");
+    }
+}
+
+void losses_describe_flat(const struct tradeoff *t, const struct hazard_context *context,
+                          struct results_text *text)
+{
+    const uint32_t pause = find_pause_axis(t->survey);
+    const struct hazard *rule = hazard_find("EQUAL-DURATIONS");
+    struct hazard_finding finding;
+    struct results_text remedy = {0};
+    // The default sweep has asked for no curve, and its answer says that there is no job recovery.
+    if (t->survey->has_steps && !t->setup.recovers) {
+        return;
+    }
+    const bool has_remedy = read_remedy(t->survey, &remedy);
+    // With equal durations, the causes of the loss point to the storage or the pause, although
+    // changing those would not help. Some pauses still differ, so the curve need not be flat.
+    if (!has_remedy && pause != SURVEY_NONE && context->scenario != NULL &&
+        hazard_test(context, rule, &finding)) {
+        results_text_format(text, "%s (%s)", finding.message, rule->name);
+    } else if (losses_are_flat(t)) {
+        describe_main_cause(t, &remedy, text);
+    }
+    results_text_release(&remedy);
 }

@@ -14,8 +14,12 @@ const char *loss_group_name(enum loss_group group);
 double loss_group_ns(const struct survey_point *point, enum loss_group group);
 // Whether the snapshot pause, or else every swept setting, leaves the lost work within 5%.
 bool losses_are_flat(const struct tradeoff *t);
-// If so, appends sentences with the reason and the way out.
-void losses_describe_flat(const struct tradeoff *t, struct results_text *text);
+// If so, or if equal durations hide its effect, appends the reason, and a remedy if one was
+// simulated and has helped. `context` is that of the sweep's changes.
+void losses_describe_flat(const struct tradeoff *t, const struct hazard_context *context,
+                          struct results_text *text);
+// A sentence on why a setting of the event log saves no work, or NULL if the runs do not show that.
+const char *losses_explain_setting(const struct tradeoff *t, uint32_t axis);
 // Appends sentences if slow storage loses work with the current or the chosen values. Returns
 // whether it does.
 bool losses_describe_backlog(const struct tradeoff *t, struct results_text *text);

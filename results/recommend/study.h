@@ -106,6 +106,9 @@ void study_validity_json(const struct survey *survey, struct results_json *json)
 void study_describe_moment(const struct study *study, struct results_text *text);
 // Appends lines on the conditions other than the shown one, or on the members of a pooled one.
 void study_describe_conditions(const struct study *study, struct results_text *text);
+// Appends `lead` and the clear gains of a recommended change, never without its clear costs.
+// Appends nothing if there is no such gain.
+void study_describe_gain(const struct study *study, const char *lead, struct results_text *text);
 // Appends sentences on what the tables do not show, such as why no options are printed.
 void study_describe_notes(const struct study *study, struct results_text *text);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
@@ -119,7 +122,7 @@ void study_describe_missing_test(const struct study *study, const struct tradeof
 // Prints the same as a paragraph.
 void study_print_missing_test(const struct study *study, const struct tradeoff_changes *changes,
                               struct results_page *page);
-// Appends the last lines of the screen, which repeat the action.
+// Appends the last lines of the screen, which repeat the action with its gain and cost.
 void study_print_closing(const struct study *study, const struct tradeoff_changes *changes,
                          struct results_page *page);
 // Appends the screen up to those lines.

@@ -297,11 +297,36 @@ uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff)
                                                                             : tradeoff->balanced;
 }
 
+uint64_t tradeoff_fixed_log_axes(const struct tradeoff *tradeoff)
+{
+    const struct survey *survey = tradeoff->survey;
+    uint64_t axes = 0;
+    if (survey->current == SURVEY_NONE || survey->fixed == SURVEY_NONE) {
+        return 0;
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const uint32_t value = survey->points[survey->fixed].values[a];
+        if (survey->axes[a].is_log_setting && value != survey->points[survey->current].values[a] &&
+            value == survey->points[tradeoff->balanced].values[a]) {
+            axes |= SURVEY_AXIS(a);
+        }
+    }
+    return axes;
+}
+
 uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis)
 {
     const struct survey *survey = tradeoff->survey;
     return survey->is_stepwise && survey->fixed != SURVEY_NONE ? tradeoff->path.centers[axis]
                                                                : tradeoff->balanced;
+}
+
+bool tradeoff_rejects_value(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)
+{
+    const struct hazard *rule = tradeoff->rows[point].rule;
+    return rule != NULL && tradeoff_is_in_table(tradeoff, axis, point) &&
+           (rule != tradeoff->rows[tradeoff_center(tradeoff, axis)].rule ||
+            rule == tradeoff->survey->points[point].settings[axis].flagged);
 }
 
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)

@@ -109,6 +109,8 @@ uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point);
 // Whether a point has runs, and differs from that center at most in the axis.
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);
+// Whether a point is in that table, and a rule rejects it for its value on the axis.
+bool tradeoff_rejects_value(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);
 // The row of a point of a sensitivity sweep, on which the sweep file has decided.
 struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point);
 // Whether the balanced setting needs the user to change the value of this axis.
@@ -117,6 +119,8 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
 uint64_t tradeoff_option_axes(const struct tradeoff *tradeoff, uint64_t axes);
 // The test that has found the answer to an objective harmful, or NULL.
 const struct survey_test *tradeoff_failed_test(const struct tradeoff *tradeoff);
+// The settings of the event log whose balanced value comes from a fix, as a set of axes.
+uint64_t tradeoff_fixed_log_axes(const struct tradeoff *tradeoff);
 // Whether the balanced setting changes any timeout.
 bool tradeoff_changes_timeout(const struct tradeoff *tradeoff);
 

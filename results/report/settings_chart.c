@@ -190,8 +190,11 @@ static void add_marks(struct settings_builder *b, const struct source *source,
         add_mark(b, column, lines[i].recommended, shares_choice ? NULL : lines[i].name,
                  keeps ? "keep" : labels[i]);
     }
+    // "Current" is the job as written, which has its own bar if the points have fixes.
+    const struct survey *shown = b->study->tradeoffs[b->study->shown].survey;
+    const char *word = shown->fixed != shown->current ? "unchanged" : "current";
     for (uint32_t i = 0; !keeps && i < (shares_current ? 1 : column->n_lines); i++) {
-        add_mark(b, column, lines[i].current, shares_current ? NULL : lines[i].name, "current");
+        add_mark(b, column, lines[i].current, shares_current ? NULL : lines[i].name, word);
     }
 }
 
@@ -405,8 +408,11 @@ int settings_chart_init(struct settings_chart *chart, const struct study *study,
         add_axis(&b, axis);
     }
     for (uint32_t i = 0; !survey->hides_sensitivities && i < survey->n_sensitivities; i++) {
-        if (survey->sensitivities[i].n_axes > 0) {
-            add_sensitivity(&b, &survey->sensitivities[i]);
+        const struct survey *timeout = &survey->sensitivities[i];
+        // The default sweep tries timeouts unasked. Those that stay have a table and an axis chart.
+        if (timeout->n_axes > 0 &&
+            (!survey->is_stepwise || strcmp(timeout->current_value, timeout->fixed_value) != 0)) {
+            add_sensitivity(&b, timeout);
         }
     }
     // A user who has chosen the settings gets a column for each.

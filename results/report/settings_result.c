@@ -8,30 +8,6 @@
 
 // --- the answer ----------------------------------------------------------------------------------
 
-// Only clear changes are named, and a gain never without its cost.
-static void describe_gain(const struct tradeoff *t, struct results_text *text)
-{
-    const struct claims *claims = t->overall.baseline != NULL ? &t->overall : &t->change;
-    const unsigned gains = claims_select_gains(claims, false);
-    const unsigned costs = claims_with_state(claims, CLAIM_WORSE);
-    if (gains == 0) {
-        return;
-    }
-    results_text_add(text, "Result: ");
-    // In one list, the counts of the runs would run into the next percentage.
-    const unsigned amounts = gains & ~CLAIM_ONLY(CLAIM_OUTCOMES);
-    claims_describe_gains(claims, amounts != 0 ? amounts : gains, text);
-    if (amounts != 0 && amounts != gains) {
-        results_text_add(text, ", and ");
-        claims_list(claims, CLAIM_ONLY(CLAIM_OUTCOMES), text);
-    }
-    if (costs != 0) {
-        results_text_add(text, ", for ");
-        claims_list(claims, costs, text);
-    }
-    results_text_add(text, ".\n");
-}
-
 static void add_bars(struct settings_chart *chart, const struct tradeoff *t)
 {
     if (t->overall.baseline == NULL) {
@@ -55,11 +31,12 @@ void settings_state_result(struct settings_builder *builder, const struct tradeo
     builder->chart->title = settings_keep(builder, &title);
 
     struct results_text findings = {0};
+    study_describe_gain(study, "Result: ", &findings);
+    results_text_add(&findings, findings.size > 0 ? "\n" : "");
     if (status == RECOMMENDATION_CHANGE || status == RECOMMENDATION_UNTESTED) {
-        describe_gain(t, &findings);
         add_bars(builder->chart, t);
     }
-    losses_describe_flat(t, &findings);
+    losses_describe_flat(t, &changes->context, &findings);
 
     struct results_text subtitle = {0};
     if (study->survey->n_conditions > 1 && (findings.size > 0 || builder->chart->n_bars > 0)) {

@@ -338,7 +338,9 @@ const char *survey_axis_title(const struct survey_axis *axis)
     const char *parameters = "mean|median|sigma|from|to|shape|scale|alpha";
     if (last != NULL && strcmp(last + 1, axis->name) == 0 &&
         scenario_choice_index(parameters, axis->name, false) >= 0) {
-        return strchr(axis->path, '.') + 1;
+        const char *rest = strchr(axis->path, '.') + 1;
+
+        return *rest >= '0' && *rest <= '9' ? axis->path : rest;
     }
     return results_axis_title(axis->name, axis->path);
 }

@@ -141,6 +141,7 @@ struct survey_point {
     uint32_t n_bugs;     // runs with findings that no policy explains
     uint32_t n_unmet;    // runs whose expectations were not met
     bool states_expectations; // its scenario has `expect`; otherwise a run only has to finish
+    bool has_unmeasured_expectation; // on a metric that its runs lack, which counts as met
     struct results_outcomes outcomes;
     bool lacks_heap_model;                      // in any run; see survey_measures
     const struct results_violation *violations; // most frequent first

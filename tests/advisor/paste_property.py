@@ -19,7 +19,7 @@ import tempfile
 
 import formats
 import wording
-from user import User, plan_of
+from user import User, plan_of, without_comments
 
 TYPES = ('killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none')
 RUNS = 40
@@ -152,7 +152,9 @@ def check_one_plan(user, arguments, compares_json):
                user.run('sweep', *arguments, '--db', 'plan.db', codes=(0, 1)).stdout,
                user.run('recommend', 'plan.db', codes=(0, 1)).stdout]
     advised, swept, stored = ('\n'.join(plan_of(screen)).splitlines() for screen in screens)
-    assert advised == swept, f'sweep prints another plan: {difference(advised, swept)}'
+    # A sweep has shorter comments.
+    wanted, found = (without_comments('\n'.join(plan)).splitlines() for plan in (advised, swept))
+    assert wanted == found, f'sweep prints another plan: {difference(wanted, found)}'
     assert swept == stored, f'recommend prints another plan: {difference(swept, stored)}'
     assert swept or 'below' not in screens[0].split('\n\n')[0], 'found no plan on the screens'
     if not compares_json:

@@ -93,7 +93,8 @@ class Choice(unittest.TestCase):
         screens = ''
         for number, archive in enumerate(archives):
             database = f'{number}.db'
-            screens += self.user.run('sweep', archive, '--runs', '20', '--db', database).stdout
+            screens += self.user.run('sweep', archive, '--runs', '20', '--db', database,
+                                     '--verbose').stdout
             result = self.user.json('recommend', database)
             # A current value that stays for lack of evidence is not among the good ones.
             if all(row['verdict'] != 'best-guess' for row in result['rows']):
@@ -107,9 +108,8 @@ class Choice(unittest.TestCase):
 
     def test_the_screen_of_a_long_job_explains_its_figures(self):
         shutil.copytree(CASES / 'first-use/study', self.user.folder, dirs_exist_ok=True)
-        screen = self.user.run('sweep', 'long.yaml', '--runs', '6').stdout
-        self.assertIn('source.assignment',
-                      self.user.run('recommend', 'long.db', '--verbose').stdout)
+        screen = self.user.run('sweep', 'long.yaml', '--runs', '6', '--verbose').stdout
+        self.assertIn('source.assignment', screen)
         wording.check('The notes name linked options, and how late the failed runs fail',
                       wording.sentence(screen, 'also sets', 'only after'))
         # The assumption does not depend on the size of the job.

@@ -69,7 +69,7 @@ class OwnJobs(Case):
     def test_the_sweep_of_the_jobs_of_the_blind_sweep(self):
         for name in sample(('tolls', 'sensors'), 1):
             job = (f'{name}.yaml', '--config', f'{name}-3min.yaml')
-            screen = self.user.run('sweep', *job, '--db', f'{name}.db').stdout
+            screen = self.user.run('sweep', *job, '--db', f'{name}.db', '--verbose').stdout
             assert_screen_equals_sql(self, f'{name}.db')
             self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *job).stdout))
             self.assert_saves_work(f'{name}.db', 50, 90)

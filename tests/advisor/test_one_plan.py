@@ -33,11 +33,12 @@ class OnePlan(Case):
         job = ('job.yaml', '--config', config, '--runs', runs, *more)
         advised = plan_of(self.user.run('advise', *job).stdout)
         self.assertTrue(advised)
-        self.assertEqual(plan_of(self.user.run('sweep', *job, '--db', 'a.db').stdout), advised)
+        swept = plan_of(self.user.run('sweep', *job, '--db', 'a.db', '--verbose').stdout)
+        self.assertEqual(swept, advised)
         return '\n'.join(advised)
 
     def stored(self):
-        return '\n'.join(plan_of(self.user.run('recommend', 'a.db').stdout))
+        return '\n'.join(plan_of(self.user.run('recommend', 'a.db', '--verbose').stdout))
 
     def test_values_and_costs_for_a_long_pause(self):
         self.user.write('job.yaml', LONG_TASKS)
@@ -81,7 +82,7 @@ class OnePlan(Case):
         self.assertIn('storageDir: s3://YOUR-BUCKET/flink-ha', plan)
         self.assertEqual(self.stored(), plan)
         (self.user.folder / name).unlink()
-        self.assertIn('quorum: YOUR-VALUE', self.stored())
+        self.assertIn('quorum: YOUR-ZOOKEEPER:2181', self.stored())
 
     def test_an_option_that_two_rules_set_has_one_value_and_one_cost(self):
         self.user.write('job.yaml', JOB.replace('5 min', '1 min'))
@@ -97,7 +98,7 @@ class OnePlan(Case):
                              'min-pause=1min', '--print-sweep').stdout
         self.user.write('s.yaml', text.replace('initial-timeout: 10 s', 'initial-timeout: 20 s'))
         self.assertRegex(self.user.run('sweep', 's.yaml').stdout,
-                         r'\(REG-TWICE\)\ncluster.registration.initial-timeout: 20 s')
+                         r'REG-TWICE.*\ncluster.registration.initial-timeout: 20 s')
         for old, new, message in (
                 ('  config.cluster.registration.initial-timeout: 10 s\n', '', 'remove it here too'),
                 ('for: taskmanager', 'for: everyone', 'expected any of jobmanager'),

@@ -147,7 +147,8 @@ class RecoveryGain(Case):
         self.assertEqual({line['rule'] for line in result['lines']}, {'STOP'})
         self.assertIn(limit, result['lines'][0]['cost'])
         advised = self.user.run('advise', 'job.yaml', '--no-tune').stdout
-        swept = self.user.run('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=2').stdout
+        swept = self.user.run('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=2',
+                              '--verbose').stdout
         self.assertIn('the delay after a graceful shutdown from', unwrapped(advised))
         for screen in advised, swept:
             self.assertIn(limit, unwrapped(screen.replace('#', '')))

@@ -71,7 +71,7 @@ class RestartDelay(unittest.TestCase):
         self.assertEqual(self.options(), {})
 
     def test_the_tables_show_the_delay_and_why_a_better_row_was_not_chosen(self):
-        screen = self.user.run('sweep', 'job.yaml').stdout
+        screen = self.user.run('sweep', 'job.yaml', '--verbose').stdout
         rows = self.user.sql('job.db', 'SELECT restart_delay_s, is_current, is_recommended,'
                              " delay_min FROM v_setting WHERE failure = 'taskmanager-loss'"
                              ' AND restart_delay_s ORDER BY 1')

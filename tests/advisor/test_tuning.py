@@ -152,7 +152,8 @@ class Tuning(unittest.TestCase):
         screen = user.run('sweep', 'job.yaml').stdout
         wording.check('The current settings fail because of K8S-RACE', wording.headline(screen))
         wording.check('The notes say why the buffer size has no effect',
-                      wording.sentence(screen, 'buffer-size:', 'in the buffer'))
+                      wording.sentence(user.run('recommend', 'job.db', '--verbose').stdout,
+                                       'in the buffer'))
         self.assertEqual(re.sub('For charts.*\n', '', screen),
                          user.run('recommend', 'job.db').stdout)
         result = user.json('recommend', 'job.db')
@@ -314,7 +315,7 @@ expect: {lost-work: {at-most: 1 s}}
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
                              '--config', EXAMPLES / 'hdfs.yaml', '--runs', 10,
                              '--vary', 'min-pause=2h')
-        self.assertIn('(WORKER-TIMER)', done.stdout)
+        self.assertIn('# WORKER-TIMER fix.', done.stdout)
         self.assertNotIn(PAUSE, options(self.user.json('recommend', 'nightly-etl.db')))
         self.assertIn('nightly-etl.json: warning: the given configuration replaces', done.stderr)
         self.assertNotIn('<default sweep>', done.stderr)

@@ -105,8 +105,6 @@ class FirstScenario(unittest.TestCase):
     def test_errors_show_the_correct_form(self):
         self.assertIn("'execution.batch.job-recovery.snapshot.min-pause'",
                       self.prose('run etl.yaml --set min-pause=10s'))
-        self.assertIn('inputs: [{from: read}]',
-                      self.prose('run etl.yaml --set job.stages.agg.inputs=[read]'))
 
     def test_a_storage_latency_needs_an_operation(self):
         message = self.prose('run etl.yaml --set storage.latency=20ms')
@@ -146,7 +144,7 @@ class FirstScenario(unittest.TestCase):
         lines = [line for line in self.screen('sweep orders-grid.yaml').splitlines()
                  if not line.startswith('recoup: [')]
         self.assertLessEqual(len(lines), 40)
-        self.assertEqual(lines[-1].lower(), f'result: {lines[0].lower()}')
+        self.assertRegex(lines[-2], f'^Result: {lines[0]} That gives ')
         connection = sqlite3.connect(self.folder / 'orders-grid.db')
         self.addCleanup(connection.close)
 

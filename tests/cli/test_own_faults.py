@@ -71,7 +71,7 @@ class FailureType(Case):
             self.sweep('job.yaml', '--vary', 'min-pause=1ms,30s', '--seed', seed)
             wrong = self.sql('out.db', "SELECT is_recommended, sum(job_outcome = 'wrong-output') "
                                        'FROM v_setting JOIN run USING (point_id) GROUP BY point_id')
-            self.assertIn((1, 0), wrong)
+            self.assertEqual([n for is_recommended, n in wrong if is_recommended and n], [])
             self.assertGreater(max(n for _, n in wrong), 0)
 
     def test_a_replaced_fault_is_named(self):

@@ -156,7 +156,7 @@ class Routes(Workspace):
         self.recoup('merge', 'merged.db', 'job.db')
         self.assertEqual(self.decision('merged.db'), expected)
         is_recommended = any(verdict == 'recommended' for _, verdict, _ in rows)
-        self.assertEqual(bool(re.search(f'{pause} (current, )?recommended', screen)),
+        self.assertEqual(bool(re.search(f'{pause} (current, |unchanged, )?recommended', screen)),
                          is_recommended, screen)
         # Only `sweep JOB` tests its choice under other failures.
         if not any(verdict == 'overruled' for _, verdict, _ in rows):

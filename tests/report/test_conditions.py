@@ -138,11 +138,12 @@ class Conditions(unittest.TestCase):
 
     def test_the_report_has_every_line_of_recommend(self):
         path = self.sizes()
-        lines = with_units_in_headings(self.call('recommend', path)).splitlines()
+        screen = self.call('recommend', path).split('\nResult:')[0]
+        lines = with_units_in_headings(screen).splitlines()
         self.assertGreater(len(lines), 20)
         for report in Page(self.page(path)).text(), self.call('report', path, '--format', 'md'):
             for line in lines:
-                self.assertIn(re.sub(r'^Result:|\W', '', line),
+                self.assertIn(re.sub(r'\W', '', line),
                               re.sub(r'\W', '', html.unescape(report)))
 
     def test_many_conditions(self):

@@ -450,7 +450,10 @@ class Report(unittest.TestCase):
 
     def assert_agrees_with_recommend(self, path):
         """Every line of the terminal's answer is in the page and in the Markdown."""
-        lines = with_units_in_headings(self.call('recommend', path).stdout.decode()).splitlines()
+        screen = self.call('recommend', path).stdout.decode().split('\nResult:')[0]
+        # The default sweep's screen shortens these parts.
+        screen = re.sub(r'(?m)^(Timeout  (.+\n)+|\S+: Stays at .*|.* fix\. Cost: .*)', '', screen)
+        lines = with_units_in_headings(screen).splitlines()
         self.assertGreater(len(lines), 10)
         markdown = self.call('report', path, '--format', 'md').stdout.decode()
         # The two failure types of a timeout's table are looked for separately.
@@ -461,7 +464,7 @@ class Report(unittest.TestCase):
         rows = [line for line in lines if not re.search('Failed +Lost  |^ {20}', line)]
         for report, expected in (self.page(path)[0].text(), lines), (html.unescape(markdown), rows):
             for line in expected:
-                self.assertIn(re.sub(r'^Why|^Result:|\W', '', line), re.sub(r'\W', '', report))
+                self.assertIn(re.sub(r'^Why|\W', '', line), re.sub(r'\W', '', report))
 
     def test_little_io_of_jobs_that_never_end_is_no_bargain(self):
         path = self.grown('unfinished.db', 2, 12, ('min-pause',))

@@ -148,15 +148,15 @@ class Settings(unittest.TestCase):
                              AND a.text != b.text) <= 1""")
                 self.assertEqual(self.assert_points_are_in_sql(path), {row[0] for row in expected})
 
-    def test_a_default_sweep_has_both_sides_of_each_timeout(self):
-        self.call('sweep', 'job.yaml', '--runs', '4', '--db', 'default.db')
+    def test_a_default_sweep_has_both_sides_of_each_timeout_that_changes(self):
+        self.call('sweep', 'job.yaml', '--runs', '4', '--db', 'default.db', '--set',
+                  'config.high-availability.type=kubernetes', '--set', 'preset=kubernetes')
         path = self.folder / 'default.db'
         points = self.assert_points_are_in_sql(path)
         timeouts = sql(path, "SELECT id, label FROM point WHERE label LIKE '%failure=%'")
         self.assertGreater(len(timeouts), 8)
-        idle = ' '.join(words(self.chart(path), 'idle'))
         for point, label in timeouts:
-            self.assertNotEqual(point in points, label.partition('=')[0] in idle, label)
+            self.assertEqual(point in points, label.startswith('lease-duration'), label)
         self.assertIn('JobManager crash', words(self.chart(path), 'key'))
 
     def test_the_title_is_the_answer_with_its_gain(self):

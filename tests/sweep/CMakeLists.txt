@@ -56,6 +56,8 @@ recoup_test(sweep.pastes IN release MERGE COST 20 PYTHON pastes.py 2 1)
 recoup_sample(jobs 12 12 100)
 recoup_test(sweep.more_pastes IN release COST 170 PYTHON pastes.py ${jobs} 3)
 
+recoup_test(sweep.guards IN release MERGE COST 5 PYTHON test_first_hour.py Guards Inputs)
+recoup_test(sweep.screens IN quick release COST 20 PYTHON test_first_hour.py Screens Causes)
 recoup_test(sweep.first_sweep IN release MERGE COST 15 PYTHON test_first_sweep.py)
 recoup_sample(jobs 1 3 20)
 recoup_test(sweep.first_grids IN release COST 20 PYTHON first_grids.py ${jobs})

@@ -294,7 +294,7 @@ class Studies(Case):
         flags = '--config', 'sink-config.yaml', '--runs', '10'
         screen = self.user.run('sweep', 'sink.yaml', *flags).stdout
         self.assertNotRegex(screen, 'recommended, avoid')
-        self.assertRegex(screen, r'\n30 s +\d')
+        self.assertRegex(self.user.run('recommend', 'sink.db', '--verbose').stdout, r'\n30 s +\d')
         again = self.user.run('recommend', 'sink.db').stdout
         self.assertEqual(wording.headline(again), wording.headline(screen))
         wording.check("Some fixes await the user's decision", wording.headline(screen))

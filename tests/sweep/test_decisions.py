@@ -98,7 +98,7 @@ class DefaultSweep(unittest.TestCase):
 
     def test_a_configuration_has_one_figure(self):
         tables = self.user.run('recommend', 'short.db', '--verbose').stdout
-        current = re.findall(r'^\S+ \S+ current\D*0/40 +(\S+) +- ', tables, re.MULTILINE)
+        current = re.findall(r'^\S+ \S+ unchanged\D*0/40 +(\S+) +- ', tables, re.MULTILINE)
         self.assertEqual(len(current), 3, self.printed)
         self.assertEqual(len(set(current)), 1, self.printed)
         self.assertEqual(self.user.sql('short.db', 'SELECT DISTINCT runs FROM v_setting'), [(40,)])

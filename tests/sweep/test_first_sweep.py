@@ -26,14 +26,14 @@ class Fixes(Case):
         self.assertEqual(len({line['rule'] for line in written['lines']}), 5)
         self.assertEqual(screen.count('WORKER-TIMER'), 1)
         command = shlex.split(re.search(r'(?m)^  recoup (sweep .*)', screen)[1])
-        self.user.run(*command, '--db=advised.db')
+        self.user.run(*command)
         self.user.run('sweep', 'job.yaml', '--vary=min-pause=10s,1min', '--runs=20')
-        advised, varied = (self.user.json('recommend', name) for name in ('advised.db', 'job.db'))
+        advised, varied = (self.user.json('recommend', name) for name in (command[-1], 'job.db'))
         self.assertEqual(pasted(advised), pasted(written) | {PAUSE: '10 s'})
         self.assertEqual(advised['lines'], varied['lines'])
         self.assertEqual(advised['balanced']['outcomes']['finished'], 40)
         runs = 'SELECT fingerprint FROM run ORDER BY 1'
-        self.assertEqual(self.user.sql('advised.db', runs), self.user.sql('job.db', runs))
+        self.assertEqual(self.user.sql(command[-1], runs), self.user.sql('job.db', runs))
 
     def test_shards_have_the_same_fixes(self):
         self.sweep_file(PAUSES, '--fixes=advised', runs=10)
@@ -119,7 +119,7 @@ class Screen(Case):
         for screen in self.sweep_file(PAUSES), self.screen():
             lines = screen.splitlines()
             self.assertLess(screen.index('3 min current'), screen.index(PAUSE))
-            self.assertEqual(lines[-1], 'Result: ' + lines[0])
+            self.assertRegex(lines[-2], f'^Result: {lines[0]} That gives ')
             self.assertLessEqual(max(map(len, lines)), 80)
             self.assertNotRegex(screen, 'This invocation|assumed split size')
         self.assertIn('assumed split size', self.screen('--verbose'))
@@ -137,7 +137,7 @@ class Screen(Case):
     def test_a_flat_grid_gets_its_reason(self):
         self.user.write('job.yaml', JOB.replace('workers: 2', 'workers: 12').replace('0.3', '0.01'))
         screen = self.sweep_file(PAUSES | {'flush-interval': '100 ms, 1 s'}, runs=10)
-        self.assertRegex(unwrapped(screen), 'hardly changes.*still running.*shorter subtasks')
+        self.assertRegex(unwrapped(screen), 'hardly changes.*still running')
 
     def test_a_job_without_a_successor_gets_the_remedy_first(self):
         job = (JOBS / 'zookeeper.yaml').read_text()

@@ -139,16 +139,19 @@ class DefaultSweep(Case):
                             ' WHERE sweep = ?', f'job/{name}')
         current = {point['failure']: point for point in select(points, name, kept)}
         self.assertTrue(current and all(point['is_current'] for point in current.values()))
-        self.assertFalse(any(point['failed'] for point in points), 'one row hides failed runs')
+        self.assertFalse(any(point['failed'] for point in current.values()))
+        for value, failure in re.findall(r'(\d+ \w+): fails \((.*?)\)', costs):
+            failed = {point['failure']: point['failed'] for point in select(points, name, value)}
+            self.assertGreater(failed[FAILURES[failure]], 0)
         for value, percent, failure in re.findall(r'(\d+ \w+): ([+-]\d+)% \((.*?)\)', costs):
             delays = {point['failure']: point['delay_min'] for point in select(points, name, value)}
             ratio = delays[FAILURES[failure]] / current[FAILURES[failure]]['delay_min']
             self.assertAlmostEqual(int(percent), 100 * (ratio - 1), delta=0.51)
 
-    def test_a_timeout_that_stays_takes_one_row(self):
+    def test_a_timeout_takes_one_row(self):
         screen = self.sweep('job.yaml', '--runs', 10)
         verbose = self.screen('--verbose')
-        table = re.search(r'(?m)^Timeout +Keep .*\n((?:\S.*\n)+)', screen)
+        table = re.search(r'(?m)^Timeout +Use .*\n((?:\S.*\n)+)', screen)
         self.assertIsNotNone(table, screen)
         self.assertRegex(table[1], r'recovery-timeout .*\+\d+%')
         rows = split_table(table[1])
@@ -158,9 +161,6 @@ class DefaultSweep(Case):
         for name in ['buffer-size', *(row[0] for row in rows)]:
             self.assertNotRegex(screen, rf'(?m)^{name} +Failed')
             self.assertRegex(verbose, rf'(?m)^{name} +Failed')
-        failed_runs = re.compile(r' [1-9]\d*/10 ')
-        self.assertRegex(verbose, failed_runs)
-        self.assertCountEqual(failed_runs.findall(screen), failed_runs.findall(verbose))
 
     def test_timeouts_are_not_both_kept_and_set(self):
         self.user.write('flink.yaml', UNFIXED)

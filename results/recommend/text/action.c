@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "flink/hazards/keys.h"
+#include "results/recommend/expectations.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/parts.h"
+#include "results/recommend/trend.h"
 #include "util/shown.h"
 
 // A finding without options only suppresses a rule.
@@ -92,8 +94,12 @@ static void describe_change(const struct tradeoff *t, const struct hazard_report
         const char *verb = recovery == NULL                       ? "Apply"
                            : strcmp(recovery->value, "true") == 0 ? "Enable job recovery with"
                                                                   : "Disable job recovery with";
-        results_text_format(text, "%s %" PRIu32 " fix%s%s", verb, n_fixes, n_fixes == 1 ? "" : "es",
-                            has_tuning ? ", and set " : "");
+        results_text_format(text, "%s %" PRIu32 " fix%s", verb, n_fixes, n_fixes == 1 ? "" : "es");
+        // The table shows the I/O of such a setting, which would otherwise have no cause.
+        const uint64_t fixed_axes = tradeoff_fixed_log_axes(t) & ~axes;
+        results_text_add(text, fixed_axes != 0 ? ", including " : "");
+        table_describe_values(t->survey, t->balanced, fixed_axes, " ", text);
+        results_text_add(text, has_tuning ? ", and set " : "");
     } else {
         results_text_add(text, has_tuning ? "Set " : "Apply the `fixes` of the sweep file");
     }
@@ -147,31 +153,6 @@ static void describe_fatal_issue(const struct tradeoff *t, struct results_text *
     }
 }
 
-// Two conditions without a setting are a question of their own.
-static void compare_conditions(const struct study *study, struct results_text *text)
-{
-    const struct tradeoff *own = &study->tradeoffs[study->shown];
-    const struct tradeoff *other = &study->tradeoffs[1 - study->shown];
-    const struct claims claims = claims_compare(&own->survey->points[own->balanced],
-                                                &other->survey->points[other->balanced], NULL);
-    const unsigned clear =
-        (claims_with_state(&claims, CLAIM_BETTER) | claims_with_state(&claims, CLAIM_WORSE)) &
-        ~CLAIM_IO;
-    results_text_add(text, "Compared with ");
-    results_shown(text, study->survey->conditions[study->shown].label);
-    results_text_add(text, ", ");
-    results_shown(text, study->survey->conditions[1 - study->shown].label);
-    results_text_add(text, clear != 0 ? " has " : " has no clear difference in lost work or delay");
-    claims_list(&claims, clear, text);
-}
-
-static bool has_only_two_conditions(const struct study *study)
-{
-    return study->survey->n_conditions == 2 && !study_varies_a_setting(study->survey) &&
-           study->tradeoffs[0].verdict == TRADEOFF_NO_CHOICE &&
-           study->tradeoffs[1].verdict == TRADEOFF_NO_CHOICE;
-}
-
 void sweep_describe_action(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text)
 {
@@ -182,8 +163,8 @@ void sweep_describe_action(const struct study *study, const struct tradeoff_chan
     if (t->verdict == TRADEOFF_HARMFUL && blocker == NULL && study_has_options(study)) {
         describe_fatal_issue(t, text);
     }
-    if (status == RECOMMENDATION_NONE && has_only_two_conditions(study)) {
-        compare_conditions(study, text);
+    if (trend_is_the_answer(study)) {
+        trend_describe(study, text);
     } else if (status == RECOMMENDATION_NONE) {
         describe_no_advice(study, text);
     } else if (blocker == hazard_find("RECOVERY-OFF")) {
@@ -205,13 +186,18 @@ void sweep_describe_action(const struct study *study, const struct tradeoff_chan
                      status == RECOMMENDATION_UNTESTED ? ", but test that for harm first." : ".");
 }
 
-void sweep_describe_closing(const struct study *study, const struct tradeoff_changes *changes,
-                            struct results_text *text)
+void study_print_closing(const struct study *study, const struct tradeoff_changes *changes,
+                         struct results_page *page)
 {
+    struct results_text text = {0};
+    results_text_add(&text, "Result: ");
     if (changes->has_advised) {
-        describe_change(&study->tradeoffs[study->shown], &changes->plan, text);
-        results_text_add(text, " before you tune.");
+        describe_change(&study->tradeoffs[study->shown], &changes->plan, &text);
+        results_text_add(&text, " before you tune.");
     } else {
-        sweep_describe_action(study, changes, text);
+        sweep_describe_action(study, changes, &text);
+        study_describe_gain(study, " That gives ", &text);
     }
+    expectations_describe_miss(study, &text);
+    results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
 }

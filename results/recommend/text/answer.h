@@ -31,9 +31,6 @@ void sweep_answer_print(struct sweep_answer *answer, const struct survey *survey
 // Appends the action.
 void sweep_describe_action(const struct study *study, const struct tradeoff_changes *changes,
                            struct results_text *text);
-// Appends it again, for the end of a screen.
-void sweep_describe_closing(const struct study *study, const struct tradeoff_changes *changes,
-                            struct results_text *text);
 // Makes the tables of the answer. To be released with sweep_tables_release.
 void sweep_comparison_init(struct sweep_tables *tables, const struct study *study);
 // Appends a line for each note that qualifies the answer, the most important first.

@@ -6,6 +6,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/earlier_rules.h"
+#include "results/recommend/expectations.h"
 #include "results/recommend/losses.h"
 #include "results/recommend/original.h"
 #include "results/recommend/text/answer.h"
@@ -177,25 +178,6 @@ void tradeoff_describe_guesses(const struct tradeoff *t, struct results_text *te
     }
 }
 
-static void describe_possible_choices(const struct tradeoff *t, struct results_text *text)
-{
-    const struct survey *survey = t->survey;
-    size_t start = text->size;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        uint32_t low = 0;
-        uint32_t high = 0;
-        if (tradeoff_find_possible_choices(t, a, &low, &high) && low < high) {
-            results_text_add(text, text->size == start ? "Values of " : ", and of ");
-            results_shown(text, survey_axis_title(&survey->axes[a]));
-            results_text_add(text, " from ");
-            results_shown(text, survey->axes[a].texts[low]);
-            results_text_add(text, " to ");
-            results_shown(text, survey->axes[a].texts[high]);
-        }
-    }
-    results_text_add(text, text->size > start ? " are too close to rank.\n" : "");
-}
-
 static void describe_certainty(const struct tradeoff *t, struct results_text *text)
 {
     const struct survey *survey = t->survey;
@@ -328,7 +310,8 @@ static bool fixes_explain_failures(const struct tradeoff *t, const struct tradeo
             explained += own->causes.runs[root];
         }
     }
-    return explained >= own->bad && own->counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0 &&
+    return (explained >= own->bad || survey->has_steps) &&
+           own->counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0 &&
            (changes->has_advised || survey->points[t->balanced].outcomes.bad == 0);
 }
 
@@ -394,7 +377,8 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
         results_text_add(text, "Run it again to resume it, or merge its shards.");
     }
     table_end_note(text);
-    // A missed bound decides the exit code, so it must be among the few notes that are shown.
+    // A missed expectation can decide the exit code, so it must be among the first notes.
+    expectations_describe_miss(study, text);
     study_describe_bounds(study, text);
     table_end_note(text);
     const bool has_own_backlog = losses_describe_backlog(shown, text);
@@ -407,7 +391,7 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     study_describe_missing_curve(study, text);
     // Without job recovery, that is why the rows are flat.
     if (text->size == start) {
-        losses_describe_flat(shown, text);
+        losses_describe_flat(shown, &changes->context, text);
     }
     table_end_note(text);
     describe_stored(shown, "remedy", text);
@@ -445,7 +429,6 @@ void sweep_describe_details(const struct study *study, const struct tradeoff_cha
         results_text_format(text, "A test with %" PRIu32 " new seeds confirmed a gain.\n",
                             t->n_new_seeds);
     }
-    describe_possible_choices(t, text);
     describe_remaining_failures(t, true, text);
     if (fixes_explain_failures(t, changes)) {
         tradeoff_describe_failures(t, text);

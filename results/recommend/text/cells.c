@@ -116,11 +116,13 @@ void table_add_label(struct util_table *cells, const char *value, struct results
     results_text_release(&label);
 }
 
-void table_describe_marks(bool is_current, const char *choice, struct results_text *text)
+void table_describe_marks(const char *origin, const char *choice, struct results_text *text)
 {
-    results_text_add(text, is_current ? " current" : "");
+    if (origin != NULL) {
+        results_text_format(text, " %s", origin);
+    }
     if (choice != NULL) {
-        results_text_format(text, "%s %s", is_current ? "," : "", choice);
+        results_text_format(text, "%s %s", origin != NULL ? "," : "", choice);
     }
 }
 

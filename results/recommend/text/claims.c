@@ -75,3 +75,27 @@ void claims_describe_gains(const struct claims *claims, unsigned metrics, struct
     }
     claims_list(claims, metrics & CLAIM_IO, text);
 }
+
+void study_describe_gain(const struct study *study, const char *lead, struct results_text *text)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const enum recommendation_status status = study_status(study);
+    const struct claims *claims = t->overall.baseline != NULL ? &t->overall : &t->change;
+    const unsigned gains = claims_select_gains(claims, false);
+    const unsigned costs = claims_with_state(claims, CLAIM_WORSE);
+    if (gains == 0 || (status != RECOMMENDATION_CHANGE && status != RECOMMENDATION_UNTESTED)) {
+        return;
+    }
+    results_text_add(text, lead);
+    // In one list, the counts of the runs would run into the next percentage.
+    const unsigned others = gains & ~CLAIM_ONLY(CLAIM_OUTCOMES);
+    const unsigned first = (others & ~CLAIM_IO) != 0 ? others : gains;
+    claims_describe_gains(claims, first, text);
+    if (first != gains) {
+        results_text_add(text, ", and ");
+        claims_list(claims, CLAIM_ONLY(CLAIM_OUTCOMES), text);
+    }
+    results_text_add(text, costs != 0 ? ", for " : "");
+    claims_list(claims, costs, text);
+    results_text_char(text, '.');
+}

@@ -51,18 +51,18 @@ static void describe_marks(const struct table_builder *b, const struct tradeoff 
     const struct survey *survey = t->survey;
     bool has_both = survey->fixed != survey->current && survey->current != SURVEY_NONE &&
                     survey->fixed != SURVEY_NONE;
-    bool is_current = point == survey->current;
+    const char *origin = point == survey->current ? "current" : NULL;
     if (b->study->has_choice) {
         const struct sweep_recommendation *r = &t->recommendation;
         const char *reservation = r->blocker != NULL                     ? r->blocker->name
                                   : r->status == RECOMMENDATION_UNTESTED ? "untested"
                                                                          : NULL;
-        table_describe_marks(is_current && tradeoff_is_conclusive(t), reservation, text);
+        table_describe_marks(tradeoff_is_conclusive(t) ? origin : NULL, reservation, text);
         return;
     }
-    table_describe_marks(is_current && survey->points[point].has_own_condition,
+    table_describe_marks(survey->points[point].has_own_condition ? origin : NULL,
                          recommendation_label(&t->recommendation, point), text);
-    results_text_add(text, has_both && !is_current ? ", with fixes" : "");
+    results_text_add(text, has_both && origin == NULL ? ", with fixes" : "");
 }
 
 static void add_row(const struct table_builder *b, const struct columns *columns,

@@ -3,6 +3,7 @@
 // What stands between a sweep's best values and the options to paste: known issues, and the tests
 // for harm.
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "flink/hazards/check.h"
@@ -10,6 +11,7 @@
 #include "results/recommend/original.h"
 #include "results/recommend/text/parts.h"
 #include "scenarios/loader/vocabulary.h"
+#include "util/allocate.h"
 #include "util/shell.h"
 #include "util/shown.h"
 
@@ -255,7 +257,11 @@ static void describe_sweep_with_fixes(const struct survey *survey, struct result
     results_text_add(text, "The rows lack these fixes. To sweep with them, run: ");
     if (takes_fixes) {
         results_shown(text, survey->tests->command);
-        results_text_add(text, " --fixes advised");
+        // The rows with the fixes cannot join those without them.
+        char *other = util_format("%s-fixes.db", survey->name);
+        results_text_add(text, " --fixes advised --db ");
+        results_shell_file(text, other);
+        free(other);
     } else {
         original_command(survey, "sweep", text);
     }

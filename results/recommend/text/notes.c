@@ -8,6 +8,7 @@
 #include "flink/hazards/keys.h"
 #include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
+#include "results/recommend/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/names.h"
 #include "util/shown.h"
@@ -178,6 +179,12 @@ void table_describe_conditions(const struct table_builder *b, enum sweep_table_k
                                struct results_text *text)
 {
     const struct survey *survey = b->study->survey;
+    // The table of the answer names the failure.
+    if (table_is_short(b) && survey->n_replaced_faults == 1 && b->setup.n_faults == 1 &&
+        b->setup.moment[0] == '\0' && !b->setup.has_lower_bounds) {
+        results_text_add(text, "Random failure times replace the scenario's fault.");
+        return;
+    }
     results_text_add(text, "Simulated: ");
     describe_failure(b, text);
     if (b->setup.storage[0] != '\0' && !varies(survey, "storage") &&
@@ -210,14 +217,15 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
     const struct survey *survey = b->survey;
     bool has_other_runs = false;
     const struct study_objective *objective = b->study->objective;
-    if (kind == SWEEP_TABLE_GRID && survey->fixed != survey->current) {
+    // Without a choice, the label of each row tells whether it has the fixes.
+    if (survey->fixed != survey->current && b->study->has_choice &&
+        (kind == SWEEP_TABLE_GRID || kind == SWEEP_TABLE_CHANGES)) {
         table_begin_sentence(text);
-        results_text_add(text, "These cells have the fixes.");
+        results_text_format(text, "These %s have the fixes.",
+                            kind == SWEEP_TABLE_GRID ? "cells" : "rows");
     }
-    if (kind == SWEEP_TABLE_CHANGES && (!b->is_brief || survey->fixed != survey->current)) {
+    if (kind == SWEEP_TABLE_CHANGES && (!b->is_brief || !b->study->has_choice)) {
         table_begin_sentence(text);
-        results_text_add(text,
-                         survey->fixed != survey->current ? "These rows have the fixes. " : "");
         if (objective != NULL && objective->name != NULL) {
             results_text_add(text, "The objective is ");
             results_shown(text, objective->name);
@@ -240,42 +248,6 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
     }
 }
 
-void table_losses_add(struct table_losses *losses, struct row row)
-{
-    for (uint32_t i = 0; i < row.n; i++, losses->n_points++) {
-        const struct survey_point *point = &row.survey->points[row.points[i]];
-        double lost_ns = point->all[SURVEY_LOST_WORK].mean;
-        for (int cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
-            double share = lost_ns > 0 ? point->causes[cause] / lost_ns : 0;
-            losses->least[cause] = losses->n_points > 0 ? fmin(losses->least[cause], share) : share;
-            losses->most[cause] = fmax(losses->most[cause], share);
-        }
-    }
-}
-
-// Why a setting of the event log saves no work, or NULL if the runs do not show that.
-static const char *find_log_reason(const struct table_builder *b, bool is_pause,
-                                   const struct table_losses *losses)
-{
-    const double share = RESULTS_CLEAR_SHARE;
-    // The hardened profile closes its files more often.
-    if (b->setup.is_durable_at_close && strcmp(b->center->profile, "hardened") != 0 &&
-        losses->least[MODEL_CAUSE_NOT_RECORDED] >= share) {
-        return "On this storage, only a stage's end is durable.";
-    }
-    // With a long pause, the same work counts as not snapshotted.
-    if (losses->most[MODEL_CAUSE_COORDINATOR_UNSUPPORTED] >= share && is_pause) {
-        return "A source or operator has no snapshots, so its stage restarts.";
-    }
-    if (losses->least[MODEL_CAUSE_RUNNING_AT_CRASH] >= 1 - share) {
-        return "Nearly all lost work was still running.";
-    }
-    if (!is_pause && losses->most[MODEL_CAUSE_NOT_RECORDED] < share) {
-        return "Little lost work was waiting in the buffer.";
-    }
-    return NULL;
-}
-
 void table_note_no_effect(const struct table_builder *b, uint32_t a, struct results_text *text)
 {
     const struct survey_axis *axis = &b->survey->axes[a];
@@ -283,7 +255,10 @@ void table_note_no_effect(const struct table_builder *b, uint32_t a, struct resu
     uint32_t high = 0;
     for (uint32_t i = 0; i < b->survey->n_points; i++) {
         const uint32_t value = b->survey->points[i].values[a];
-        if (tradeoff_is_in_grid(b->survey, i) && value != SURVEY_NONE) {
+        // A short screen does not name the rejected values, so its range must not invite them.
+        const bool is_named = !table_is_short(b) || (tradeoff_is_in_table(b->tradeoff, a, i) &&
+                                                     !tradeoff_rejects_value(b->tradeoff, a, i));
+        if (tradeoff_is_in_grid(b->survey, i) && value != SURVEY_NONE && is_named) {
             low = value < low ? value : low;
             high = value > high ? value : high;
         }
@@ -299,9 +274,9 @@ void table_note_no_effect(const struct table_builder *b, uint32_t a, struct resu
     results_text_char(text, '.');
 }
 
-void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
-                        const struct table_losses *losses, struct results_text *text)
+void table_explain_flat(struct table_builder *b, uint32_t a, struct results_text *text)
 {
+    const struct survey_axis *axis = &b->survey->axes[a];
     const struct survey_setup *c = &b->setup;
     bool is_wait = is_option(axis, KEY_WORKER_WAIT);
     bool is_for_recovery = axis->is_log_setting || is_wait;
@@ -311,9 +286,9 @@ void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
     } else if (is_for_recovery && b->center->n_failover == 0) {
         reason = "No JobManager failed.";
     } else if (axis->is_log_setting) {
-        reason = find_log_reason(b, is_option(axis, KEY_MIN_PAUSE), losses);
+        reason = losses_explain_setting(b->tradeoff, a);
     } else if (is_wait && c->failure == SCENARIO_FAILURE_KILLED && c->n_faults == 1 &&
-               losses->most[MODEL_CAUSE_WORKER_LATE] <= 0) {
+               b->center->causes[MODEL_CAUSE_WORKER_LATE] <= 0) {
         reason = "No TaskManager reported late.";
     } else if (c->is_flink && strstr(axis->path, "recoup.") != NULL) {
         reason = "If this policy builds on the profile hardened, add --set profile=hardened.";

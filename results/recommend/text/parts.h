@@ -14,12 +14,6 @@ struct row { // the points that a row stands for
     uint32_t n;
 };
 
-// By cause: the least and the largest share of the lost work in any point of a table.
-struct table_losses {
-    uint32_t n_points;
-    double least[MODEL_CAUSE_COUNT], most[MODEL_CAUSE_COUNT];
-};
-
 struct table_builder {
     const struct study *study;
     // Of the condition whose tables are being made:
@@ -53,8 +47,8 @@ struct sweep_table *table_begin_with(struct table_builder *b, uint32_t n_labels,
 void table_discard(struct sweep_tables *tables);
 // Adds a user's text and `rest`, which can be NULL, as one cell, and releases `rest`.
 void table_add_label(struct util_table *cells, const char *value, struct results_text *rest);
-// Appends " current", the name of the choice unless that is NULL, or both.
-void table_describe_marks(bool is_current, const char *choice, struct results_text *text);
+// Appends the marks of a row, such as " current, recommended". Either can be NULL.
+void table_describe_marks(const char *origin, const char *choice, struct results_text *text);
 // The heading of the runs with a bad outcome. It is "Failed" only if none has wrong output, because
 // on every screen a failed run is one that did not finish.
 const char *table_outcome_heading(const struct table_builder *b);
@@ -81,6 +75,9 @@ enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct 
 
 // Whether the answer has a table for each condition, and not only for the shown one.
 bool table_answers_all_conditions(const struct study *study);
+// Whether this is the screen of a stepwise sweep, whose values Recoup has chosen. It leaves most
+// of them to --verbose and the report.
+bool table_is_short(const struct table_builder *b);
 // Adds the tables of the builder's condition.
 void table_add_settings(struct table_builder *b);
 // Adds a table with a cell for each point, which are sorted by their values and differ in at least
@@ -91,7 +88,7 @@ bool table_add_grid(struct table_builder *b, struct row points, const uint32_t *
 bool table_is_grouped(const struct survey_axis *axis);
 // Adds the table with the rows of all conditions, or only the shown one if there are too many.
 struct sweep_table *table_add_conditions(struct table_builder *b);
-// Adds a table for each sensitivity sweep, or one row for a timeout that stays.
+// Adds a table for each sensitivity sweep, or on a brief screen one row for each timeout.
 void table_add_sensitivities(struct table_builder *b);
 
 // --- sentences (notes.c, with.c) --------------------------------------------------------
@@ -117,13 +114,10 @@ void table_describe_conditions(const struct table_builder *b, enum sweep_table_k
 // Appends sentences on the columns and rows of the tables of settings.
 void table_describe_columns(const struct table_builder *b, enum sweep_table_kind kind,
                             struct results_text *text);
-// Accounts for the points of a row.
-void table_losses_add(struct table_losses *losses, struct row row);
 // Appends a sentence that an axis has no effect, or a small one.
 void table_note_no_effect(const struct table_builder *b, uint32_t axis, struct results_text *text);
 // Appends why an axis does not change the lost work, if the causes of that show a new reason.
-void table_explain_flat(struct table_builder *b, const struct survey_axis *axis,
-                        const struct table_losses *losses, struct results_text *text);
+void table_explain_flat(struct table_builder *b, uint32_t axis, struct results_text *text);
 // Appends the values of the settings that a table does not vary, as in "With min-pause 3 min:".
 // `varied` is its axis, or SURVEY_NONE to name the settings of the event log.
 void table_describe_other_settings(const struct table_builder *b, const struct survey_point *point,

@@ -186,9 +186,6 @@ static void print_cells(const struct sweep_table *table, const size_t *breaks,
     size_t n = strlen(cells->alignment);
     struct results_text line = {0};
     uint32_t end = 0; // of the current column
-    if (n == 0) {
-        return;
-    }
     for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
         const char *cell = cells->cells.data + at + (i < n ? breaks[i] : 0);
         uint32_t c = (uint32_t)(i++ % n);
@@ -219,11 +216,8 @@ static void print_cells(const struct sweep_table *table, const size_t *breaks,
     results_text_release(&line);
 }
 
-void table_print_lines(const char *bullet, const char *lines, struct results_page *page)
+static void print_paragraphs(const char *bullet, const char *lines, struct results_page *page)
 {
-    if (*lines != '\0' && page->text->size > 0) {
-        results_page_line(page);
-    }
     for (; *lines != '\0'; lines = strchr(lines, '\n') + 1) {
         const char *end = strchr(lines, '\n');
         const char *lead = strstr(lines, COMMAND_LEAD);
@@ -235,6 +229,14 @@ void table_print_lines(const char *bullet, const char *lines, struct results_pag
             results_text_format(page->text, "  %.*s\n", (int)(end - command), command);
         }
     }
+}
+
+void table_print_lines(const char *bullet, const char *lines, struct results_page *page)
+{
+    if (*lines != '\0' && page->text->size > 0) {
+        results_page_line(page);
+    }
+    print_paragraphs(bullet, lines, page);
 }
 
 void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
@@ -250,8 +252,10 @@ void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
         if (table->others.size > 0) {
             results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&table->others));
         }
-        narrow_labels(table, &page->style, breaks);
-        print_broken_headings(&table->cells, breaks, page);
+        if (table->cells.cells.size > 0) {
+            narrow_labels(table, &page->style, breaks);
+            print_broken_headings(&table->cells, breaks, page);
+        }
         if (table->sides[0][0] != '\0' || table->sides[1][0] != '\0') {
             print_sides(table, page);
         }
@@ -259,6 +263,6 @@ void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
         if (table->notes.size > 0) {
             results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(&table->notes));
         }
-        table_print_lines("", results_text_string(&table->lines), page);
+        print_paragraphs("", results_text_string(&table->lines), page);
     }
 }

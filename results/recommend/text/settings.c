@@ -3,9 +3,11 @@
 // The tables that compare the settings of one condition.
 #include <inttypes.h>
 #include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "flink/hazards/heap.h"
+#include "flink/hazards/keys.h"
 #include "results/recommend/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
@@ -13,6 +15,7 @@
 
 #define GRID_POINTS_MAX 30u
 #define FAILING_POINTS_MAX 5u
+#define SHORT_ROWS_MAX 5u
 #define WARNINGS_MAX 160u // bytes, after which the note names no further value
 
 // --- points and axes -----------------------------------------------------------------------------
@@ -195,9 +198,12 @@ static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, s
     const struct sweep_recommendation *r = &b->tradeoff->recommendation;
     bool is_recommended = r->best != SURVEY_NONE && !tradeoff_is_given(axis) &&
                           axis->unused == NULL && group_of(axis, b->center->values[a]) == group;
-    table_describe_marks(row.n == 1 && (first->is_current || first->is_fixed) &&
-                             survey->current != SURVEY_NONE &&
-                             group_of(axis, survey->points[survey->current].values[a]) == group,
+    const bool is_unchanged =
+        row.n == 1 && (first->is_current || first->is_fixed || survey->is_stepwise) &&
+        survey->current != SURVEY_NONE &&
+        group_of(axis, survey->points[survey->current].values[a]) == group;
+    // "Current" is the job as written.
+    table_describe_marks(!is_unchanged ? NULL : first->is_current ? "current" : "unchanged",
                          is_recommended ? recommendation_label(r, r->best) : NULL, &rest);
     // The choice of an earlier step has the verdict of a later one, which is about another setting.
     if (!is_recommended || !survey->is_stepwise || first == b->center) {
@@ -221,13 +227,10 @@ static void note_rejected_values(struct table_builder *b, uint32_t a, struct res
 {
     const struct survey_axis *axis = &b->survey->axes[a];
     const struct hazard *rules[SURVEY_GROUPS_MAX + 1] = {NULL};
-    const struct hazard *shared = b->tradeoff->rows[tradeoff_center(b->tradeoff, a)].rule;
     for (uint32_t i = 0; i < b->survey->n_points; i++) {
-        const struct survey_point *point = &b->survey->points[i];
-        const struct hazard *rule = b->tradeoff->rows[i].rule;
-        if (tradeoff_is_in_table(b->tradeoff, a, i) && point->values[a] != SURVEY_NONE &&
-            (rule != shared || rule == point->settings[a].flagged)) {
-            rules[point->values[a]] = rule;
+        const uint32_t value = b->survey->points[i].values[a];
+        if (value != SURVEY_NONE && tradeoff_rejects_value(b->tradeoff, a, i)) {
+            rules[value] = b->tradeoff->rows[i].rule;
         }
     }
     for (uint32_t v = 0; v < axis->n_values; v++) {
@@ -242,12 +245,25 @@ static void note_rejected_values(struct table_builder *b, uint32_t a, struct res
     }
 }
 
+// A short table has the user's own value, the chosen one, and its permitted neighbours.
+static bool is_skipped(const struct table_builder *b, uint32_t a, uint32_t point)
+{
+    const struct survey *survey = b->survey;
+    const uint32_t value = survey->points[point].values[a];
+    if (!table_is_short(b) || survey->axes[a].n_values <= SHORT_ROWS_MAX ||
+        survey->current == SURVEY_NONE ||
+        value == survey->points[survey->current].values[a]) {
+        return false;
+    }
+    const int distance = abs((int)value - (int)b->center->values[a]);
+    return distance > 1 || (distance == 1 && tradeoff_rejects_value(b->tradeoff, a, point));
+}
+
 // Appends the notes on an axis. Adds its rows to `table`, unless that is NULL.
 static void add_axis(struct table_builder *b, uint32_t a, struct sweep_table *table,
                      struct results_text *notes)
 {
     const struct survey_axis *axis = &b->survey->axes[a];
-    struct table_losses losses = {0};
     uint32_t n_groups = axis->n_groups > 0 ? axis->n_groups : axis->n_values;
     if (b->effects[a] <= EFFECT_SMALL) {
         table_note_no_effect(b, a, notes);
@@ -257,14 +273,11 @@ static void add_axis(struct table_builder *b, uint32_t a, struct sweep_table *ta
         if (row.n == 0) {
             continue;
         }
-        if (tradeoff_is_in_grid(b->survey, row.points[0])) {
-            table_losses_add(&losses, row);
-        }
         if (!b->is_omitted[a]) {
             table_note_slow_failures(b, row, group_text(axis, g), notes);
             note_failures(b, a, g, row);
         }
-        if (table != NULL) {
+        if (table != NULL && !is_skipped(b, a, row.points[0])) {
             add_value_row(b, a, g, row, table);
         }
     }
@@ -276,7 +289,7 @@ static void add_axis(struct table_builder *b, uint32_t a, struct sweep_table *ta
     const bool is_explained = b->is_brief && axis->is_log_setting && b->condition == SURVEY_NONE &&
                               losses_are_flat(b->tradeoff);
     if (b->effects[a] <= EFFECT_IO && has_room && !is_explained) {
-        table_explain_flat(b, axis, &losses, notes);
+        table_explain_flat(b, a, notes);
     }
     if (has_room) {
         table_note_other_side(b, axis, notes);
@@ -302,12 +315,31 @@ static void add_axis_table(struct table_builder *b, uint32_t a)
     results_text_release(&notes);
 }
 
+static void summarize_axis(const struct table_builder *b, uint32_t a, struct results_text *text)
+{
+    const struct survey_axis *axis = &b->survey->axes[a];
+    const bool is_fixed = (tradeoff_fixed_log_axes(b->tradeoff) & SURVEY_AXIS(a)) != 0;
+    if (b->effects[a] <= EFFECT_SMALL && !is_fixed) {
+        table_note_no_effect(b, a, text);
+        return;
+    }
+    results_text_add(text, is_fixed ? "A fix sets " : "Stays at ");
+    results_shown(text, axis->texts[b->center->values[a]]);
+    results_text_add(text, is_fixed && strcmp(axis->key, KEY_FLUSH_INTERVAL) == 0
+                               ? ", which keeps hangs after a failover rare."
+                               : ". For the other values, add --verbose.");
+}
+
 // A setting without a table of its own has its notes on a line below the last table.
 static void add_axis_line(struct table_builder *b, uint32_t a)
 {
     struct results_text *lines = &b->out->tables[b->out->n - 1].lines;
     struct results_text notes = {0};
-    add_axis(b, a, NULL, &notes);
+    if (table_is_short(b)) {
+        summarize_axis(b, a, &notes);
+    } else {
+        add_axis(b, a, NULL, &notes);
+    }
     if (notes.size > 0) {
         results_shown(lines, survey_axis_title(&b->survey->axes[a]));
         results_text_format(lines, ": %s\n", results_text_string(&notes));
@@ -367,7 +399,7 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
         struct results_text rest = {0};
         char value[RESULTS_UNITS_SIZE];
         table_describe_marks(
-            b->selected[i] == survey->current,
+            b->selected[i] == survey->current ? "current" : NULL,
             survey->n_axes > 0 || survey->n_points > 1
                 ? recommendation_label(&b->tradeoff->recommendation, b->selected[i])
                 : NULL,
@@ -422,14 +454,18 @@ static void add_failing_points(struct table_builder *b, const uint32_t *axes, ui
 static bool can_omit(const struct table_builder *b, uint32_t axis)
 {
     const struct survey *survey = b->survey;
+    const char *key = survey->axes[axis].key;
+    const bool is_minor = table_is_short(b) && survey->axes[axis].is_log_setting &&
+                          (strcmp(key, KEY_MIN_PAUSE) != 0 || b->effects[axis] <= EFFECT_IO ||
+                           losses_are_flat(b->tradeoff));
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const bool is_named =
-            i == survey->fixed || b->tradeoff->rows[i].grade == TRADEOFF_BEST_GUESS;
+            i == survey->fixed || (b->tradeoff->rows[i].grade == TRADEOFF_BEST_GUESS && !is_minor);
         if (is_named && survey->points[i].values[axis] != b->center->values[axis]) {
             return false;
         }
     }
-    return b->effects[axis] <= EFFECT_SMALL && survey->axes[axis].unused == NULL &&
+    return (b->effects[axis] <= EFFECT_SMALL || is_minor) && survey->axes[axis].unused == NULL &&
            survey->axes[axis].n_values <= SURVEY_GROUPS_MAX && !b->style->verbose &&
            b->study->objective == NULL;
 }
@@ -472,7 +508,12 @@ static bool add_whole(struct table_builder *b, const uint32_t *axes, uint32_t n_
     if (n_axes > 1 && n > GRID_POINTS_MAX) {
         return false;
     }
-    (void)add_points(b, n, axes, n_axes);
+    // The answer has the only row, so this table holds just the sentences on the settings.
+    if (n_axes == 0 && table_is_short(b) && n == 1) {
+        (void)table_begin_with(b, 1, 0, SWEEP_TABLE_COSTS);
+    } else {
+        (void)add_points(b, n, axes, n_axes);
+    }
     return true;
 }
 
@@ -484,7 +525,7 @@ void table_add_settings(struct table_builder *b)
     for (uint32_t c = 0; c < n_axes; c++) {
         (is_whole ? add_axis_line : add_axis_table)(b, axes[c]);
     }
-    if (!is_whole) {
+    if (!is_whole && !table_is_short(b)) {
         add_failing_points(b, axes, n_axes);
     }
     for (uint32_t a = 0; a < b->survey->n_axes; a++) {

@@ -180,12 +180,14 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     sweep_tables_print(&tables, page);
     sweep_tables_release(&tables);
     for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
-        if (changes->plan.findings[i].warning != NULL) {
+        const char *warning = changes->plan.findings[i].warning;
+        // An advised fix has passed the test for wrong output, so nothing is left to decide.
+        if (warning != NULL && strcmp(warning, HAZARD_DUPLICATES_DECISION) != 0) {
             results_page_line(page);
-            results_page_wrap(page, "", 0, RESULTS_YELLOW, changes->plan.findings[i].warning);
+            results_page_wrap(page, "", 0, RESULTS_YELLOW, warning);
         }
     }
-    hazard_print_changes(&changes->context, &changes->plan, page);
+    hazard_print_brief_changes(&changes->context, &changes->plan, page);
     study_print_missing_test(study, changes, page);
     if (page->style.verbose || study_has_often_idle_fault(survey)) {
         study_describe_idle_faults(survey, &text);
@@ -198,12 +200,4 @@ void study_print(const struct study *study, const struct tradeoff_changes *chang
     if (page->style.verbose || !survey->adds_current) {
         print_violations(survey_unpooled(survey), page);
     }
-}
-
-void study_print_closing(const struct study *study, const struct tradeoff_changes *changes,
-                         struct results_page *page)
-{
-    struct results_text text = {0};
-    sweep_describe_closing(study, changes, &text);
-    results_page_paragraph(page, "Result:", sizeof("Result:"), RESULTS_BOLD, &text);
 }

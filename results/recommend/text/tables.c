@@ -32,6 +32,11 @@ bool table_answers_all_conditions(const struct study *study)
            study->n_with_runs <= SWEEP_FEW_CONDITIONS;
 }
 
+bool table_is_short(const struct table_builder *b)
+{
+    return b->is_brief && b->survey->is_stepwise && b->study->objective == NULL;
+}
+
 static void enter_condition(struct table_builder *b, uint32_t condition, bool is_one_of_several)
 {
     b->tradeoff = &b->study->tradeoffs[condition];

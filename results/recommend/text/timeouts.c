@@ -3,11 +3,9 @@
 // The tables of the sensitivity sweeps, which show a timeout under two types of failure.
 #include <sqlite3.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "results/recommend/text/parts.h"
-#include "util/allocate.h"
 #include "util/shown.h"
 
 // Names a side by its failure type, or else by its value.
@@ -58,33 +56,26 @@ static const struct survey_point *find_recommended(const struct survey *survey,
     return NULL;
 }
 
-// A reader wonders why a value was not chosen if it is better under any failure.
-static bool has_gain(struct row row)
-{
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct survey_point *point = &row.survey->points[row.points[i]];
-        const struct survey_point *own = find_recommended(row.survey, point);
-        const struct claims claims =
-            own != NULL ? claims_compare(own, point, NULL) : (struct claims){0};
-        if ((claims_with_state(&claims, CLAIM_BETTER) & ~CLAIM_IO) != 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void note_reason(const struct table_builder *b, struct row row, const char *value,
-                        struct results_text *text)
+static void note_reason(struct row row, const char *value, struct results_text *text)
 {
     const struct tradeoff_row verdict = tradeoff_sensitivity_row(row.survey, row.points[0]);
-    bool is_shown = b->style->verbose || has_gain(row);
-    if (is_shown && verdict.grade == TRADEOFF_NOT_ADVISED) {
+    if (verdict.grade == TRADEOFF_NOT_ADVISED) {
         table_begin_sentence(text);
         results_shown(text, value);
         results_text_add(text, " was not chosen: ");
         tradeoff_describe_reason(row.survey, row.points[0], verdict, text);
         results_text_char(text, '.');
     }
+}
+
+// "Current" is the job as written.
+static const char *name_own_value(const struct table_builder *b, const struct survey *survey)
+{
+    if (b->survey->fixed == b->survey->current) {
+        return "current";
+    }
+    return strcmp(survey->current_value, survey->fixed_value) == 0 ? "unchanged"
+                                                                   : "with the other fixes";
 }
 
 // Two failure types go side by side. Rows average over any other axes.
@@ -113,9 +104,10 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
         const char *stored = survey->points[row.points[0]].settings[0].text;
         bool is_own = tradeoff_sensitivity_row(survey, row.points[0]).grade == TRADEOFF_RECOMMENDED;
         own = is_own ? &survey->points[row.points[0]] : own;
-        table_describe_marks(strcmp(stored, survey->current_value) == 0,
+        table_describe_marks(strcmp(stored, survey->current_value) == 0 ? name_own_value(b, survey)
+                                                                        : NULL,
                              is_own ? study_sensitivity_label(b->study) : NULL, &marks);
-        note_reason(b, row, survey->axes[0].texts[v], &table->notes);
+        note_reason(row, survey->axes[0].texts[v], &table->notes);
         table_add_label(&table->cells, survey->axes[0].texts[v], &marks);
         if (!has_sides) {
             table_add_costs(b, row, table);
@@ -140,7 +132,7 @@ static void add_sensitivity(struct table_builder *b, const struct survey *survey
     results_text_release(&failures);
 }
 
-// --- timeouts that stay --------------------------------------------------------------------------
+// --- one row for each timeout --------------------------------------------------------------------
 
 static enum scenario_failure_type failure_of(const struct survey *survey,
                                              const struct survey_point *point)
@@ -148,18 +140,14 @@ static enum scenario_failure_type failure_of(const struct survey *survey,
     return scenario_failure_find(survey->axes[1].texts[point->values[1]]);
 }
 
-// A row has no room for outcomes, so all values must have the same.
 static bool fits_one_row(const struct table_builder *b, const struct survey *survey)
 {
-    bool fits = !b->style->verbose && !recommendation_is_blocked(&b->tradeoff->recommendation) &&
-                !survey->lacks_runs && survey->n_axes == 2 && survey->axes[0].is_timeout &&
-                survey->axes[0].numeric && strcmp(survey->current_value, survey->fixed_value) == 0;
+    bool fits = b->is_brief && !survey->lacks_runs && survey->n_axes == 2 &&
+                survey->axes[0].is_timeout && survey->axes[0].numeric;
     for (uint32_t i = 0; fits && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        const struct survey_point *own = find_recommended(survey, point);
-        fits =
-            own != NULL && failure_of(survey, point) != SCENARIO_FAILURE_COUNT &&
-            memcmp(own->outcomes.counts, point->outcomes.counts, sizeof(own->outcomes.counts)) == 0;
+        fits = find_recommended(survey, point) != NULL &&
+               failure_of(survey, point) != SCENARIO_FAILURE_COUNT;
     }
     return fits;
 }
@@ -182,68 +170,46 @@ static int rank(const struct claim *claim)
     return ranks[claim->state];
 }
 
-// Adds the change in delay that a value causes, under the failure with the most harm, or else
-// with the largest gain.
-static void add_cost(const struct table_builder *b, const struct survey *survey, uint32_t value,
-                     struct sweep_table *table)
+// Adds the failure under which a value fails more runs. Otherwise adds its change in delay, under
+// the failure with the most harm, or else with the largest gain.
+static void add_cost(struct row row, const char *value, struct sweep_table *table)
 {
     static const char *const words[] = {[CLAIM_UNKNOWN] = "too few runs",
                                         [CLAIM_SAME] = "within 5%",
                                         [CLAIM_UNCLEAR] = "no clear change"};
-    const struct row row = select_side(b, survey, value, SURVEY_NONE);
-    enum scenario_failure_type failure = SCENARIO_FAILURE_NONE;
+    const char *failure = NULL;
+    const char *fatal = NULL;
     struct claim worst = claim_unknown();
     struct results_text cost = {0};
     for (uint32_t i = 0; i < row.n; i++) {
-        const struct survey_point *point = &survey->points[row.points[i]];
-        const struct claim delay =
-            claims_compare_metric(find_recommended(survey, point), point, SURVEY_DELAY);
-        if (i == 0 || results_rank(rank(&delay), fabs(delay.change.value), rank(&worst),
+        const struct survey_point *point = &row.survey->points[row.points[i]];
+        const struct claims claims =
+            claims_compare(find_recommended(row.survey, point), point, NULL);
+        const struct claim *delay = &claims.of[CLAIM_DELAY];
+        const char *name = abbreviate(failure_of(row.survey, point));
+        fatal = claims.of[CLAIM_OUTCOMES].state == CLAIM_WORSE ? name : fatal;
+        if (i == 0 || results_rank(rank(delay), fabs(delay->change.value), rank(&worst),
                                    fabs(worst.change.value)) > 0) {
-            worst = delay;
-            failure = failure_of(survey, point);
+            worst = *delay;
+            failure = name;
         }
     }
-    if (!claim_is_clear(&worst)) {
+    if (fatal != NULL) {
+        results_text_format(&cost, ": fails (%s)", fatal);
+    } else if (!claim_is_clear(&worst)) {
         results_text_format(&cost, ": %s", words[worst.state]);
+    } else if (worst.state == CLAIM_BETTER) {
+        results_text_format(&cost, ": %+.0f%%, not chosen", worst.change.value);
     } else if (isfinite(worst.change.interval.high)) {
-        results_text_format(&cost, ": %+.0f%% (%s)", worst.change.value, abbreviate(failure));
+        results_text_format(&cost, ": %+.0f%% (%s)", worst.change.value, failure);
     } else {
-        results_text_format(&cost, ": more (%s)", abbreviate(failure));
+        results_text_format(&cost, ": more (%s)", failure);
     }
-    table_add_label(&table->cells, survey->axes[0].texts[value], &cost);
-    if (has_gain(row)) {
-        char *name =
-            util_format("%s %s", survey_axis_title(&survey->axes[0]), survey->axes[0].texts[value]);
-        note_reason(b, row, name, &table->notes);
-        free(name);
-    }
-}
-
-// Several timeouts share a failure type, and with it the runs of their current values.
-static void note_bad_runs(const struct survey *survey, struct row own, struct sweep_table *table)
-{
-    for (uint32_t i = 0; i < own.n; i++) {
-        const struct survey_point *point = &survey->points[own.points[i]];
-        struct results_text sentence = {0};
-        if (point->outcomes.bad == 0) {
-            continue;
-        }
-        results_text_add(&sentence, "With the kept values, ");
-        results_outcomes_explain(&point->outcomes, &sentence);
-        results_text_format(&sentence, " %s.",
-                            scenario_failure_occasion(failure_of(survey, point)).text);
-        if (strstr(results_text_string(&table->notes), results_text_string(&sentence)) == NULL) {
-            table_begin_sentence(&table->notes);
-            results_text_add(&table->notes, results_text_string(&sentence));
-            results_outcomes_merge(&table->outcomes, &point->outcomes);
-        }
-        results_text_release(&sentence);
-    }
+    table_add_label(&table->cells, value, &cost);
 }
 
 static void add_timeout_row(const struct table_builder *b, const struct survey *survey,
-                            struct sweep_table *table)
+                            struct sweep_table *table, struct survey_effect *effects)
 {
     const struct survey_axis *axis = &survey->axes[0];
     const uint32_t own = find_recommended(survey, &survey->points[0])->values[0];
@@ -252,34 +218,47 @@ static void add_timeout_row(const struct table_builder *b, const struct survey *
     table_add_label(&table->cells, axis->texts[own], NULL);
     for (size_t i = 0; i < 2; i++) {
         if (ends[i] != own) {
-            add_cost(b, survey, ends[i], table);
+            add_cost(select_side(b, survey, ends[i], SURVEY_NONE), axis->texts[ends[i]], table);
         } else {
             util_table_add(&table->cells, "not run");
         }
     }
-    note_bad_runs(survey, select_side(b, survey, own, SURVEY_NONE), table);
+    for (const struct survey_point *p = survey->points; p < survey->points + survey->n_points;
+         p++) {
+        if (p->values[0] == own) {
+            effects[failure_of(survey, p)] =
+                (struct survey_effect){.runs = p->outcomes.runs, .bad_after = p->outcomes.bad};
+        }
+    }
 }
 
-static void add_kept_timeouts(struct table_builder *b)
+static void add_timeout_rows(struct table_builder *b)
 {
-    static const char *const headings[] = {"Timeout", "Keep", "Delay if shorter",
-                                           "Delay if longer"};
+    const bool is_final = recommendation_is_final(&b->tradeoff->recommendation);
+    const char *const headings[] = {"Timeout", is_final ? "Use" : "Value", "Delay if shorter",
+                                    "Delay if longer"};
     const uint32_t n_columns = sizeof(headings) / sizeof(headings[0]);
     const struct survey *whole = b->study->survey;
     struct sweep_table *table = table_begin_with(b, n_columns, 0, SWEEP_TABLE_TIMEOUTS);
+    struct survey_effect effects[SCENARIO_FAILURE_COUNT] = {{0}};
     bool has_row = false;
     for (uint32_t c = 0; c < n_columns; c++) {
         util_table_add(&table->cells, headings[c]);
     }
-    results_text_add(
-        &table->notes,
-        "JM: JobManager. TM: TaskManager. Dependent timeouts change too; see --verbose.");
     for (uint32_t i = 0; !whole->hides_sensitivities && i < whole->n_sensitivities; i++) {
         if (fits_one_row(b, &whole->sensitivities[i])) {
-            add_timeout_row(b, &whole->sensitivities[i], table);
+            add_timeout_row(b, &whole->sensitivities[i], table, effects);
             has_row = true;
         }
     }
+    // The notes of a final answer have the runs that still end badly.
+    if (!is_final) {
+        tradeoff_describe_remaining(b->tradeoff, effects, false, &table->notes);
+        table_begin_sentence(&table->notes);
+    }
+    results_text_add(
+        &table->notes,
+        "JM: JobManager. TM: TaskManager. For the reasons and all rows, add --verbose.");
     if (!has_row) {
         table_discard(b->out);
     }
@@ -297,19 +276,18 @@ void table_add_sensitivities(struct table_builder *b)
         }
     }
     const bool has_means = b->out->n > first;
-    add_kept_timeouts(b);
-    if (b->out->n > first) {
-        bool has_fixes = b->survey->fixed != b->survey->current;
-        bool has_margins = has_means && !b->omits_margins[b->out->tables[first].kind];
-        results_text_format(&b->out->tables[first].caption,
-                            "The following runs start from %s%s%s.%s",
-                            has_fixes ? "the fixes" : "your settings",
-                            b->tradeoff->balanced != b->survey->fixed ? ", before tuning" : "",
-                            whole->n_conditions > 1 ? ", under the scenario's own conditions" : "",
-                            has_margins ? " Means with 95% CI." : "");
+    struct sweep_table *table = &b->out->tables[first];
+    add_timeout_rows(b);
+    if (has_means || (b->out->n > first && whole->n_conditions > 1)) {
+        results_text_format(
+            &table->caption, "The following runs start from %s%s%s.%s",
+            b->survey->fixed != b->survey->current ? "the fixes" : "your settings",
+            b->tradeoff->balanced != b->survey->fixed ? ", before tuning" : "",
+            whole->n_conditions > 1 ? ", under the scenario's own conditions" : "",
+            has_means && !b->omits_margins[table->kind] ? " Means with 95% CI." : "");
     }
     if (has_means && b->survey->fixed != SURVEY_NONE) {
         table_describe_other_settings(b, &b->survey->points[b->survey->fixed], SURVEY_NONE,
-                                      &b->out->tables[first].others);
+                                      &table->others);
     }
 }

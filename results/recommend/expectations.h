@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Whether the answer of a sweep meets the `expect` of its scenario. A sweep tries bad values on
+// purpose, so only the row that the answer leads to counts, in each condition.
+#ifndef RECOUP_RESULTS_RECOMMEND_EXPECTATIONS_H
+#define RECOUP_RESULTS_RECOMMEND_EXPECTATIONS_H
+
+#include "results/recommend/study.h"
+
+enum expectations_state { // in ascending order of severity
+    EXPECTATIONS_NOT_STATED,
+    EXPECTATIONS_MET,
+    EXPECTATIONS_UNTESTED, // the runs are too few for a bound, lack its metric, or are incomplete
+    EXPECTATIONS_MISSED
+};
+
+// The worst state of any condition.
+enum expectations_state expectations_judge(const struct study *study);
+// Appends a sentence on the first condition that misses them, if there is one.
+void expectations_describe_miss(const struct study *study, struct results_text *text);
+
+#endif
