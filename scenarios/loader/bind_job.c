@@ -148,7 +148,7 @@ static void bind_inputs(struct scenario_loader *loader, const struct names *name
 {
     if (list->kind != SCENARIO_NODE_LIST) {
         scenario_error(loader, list->place,
-                       "inputs must be a list of {from: STAGE, exchange: ...}, found %s",
+                       "inputs must be a list of stages or of {from: STAGE, ...}, found %s",
                        scenario_node_kind_text(list));
         return;
     }
