@@ -24,9 +24,9 @@
 static const struct cli_option report_options[] = {
     {"o", "FILE", CLI_TEXT, false, "output file, or - for standard output (DB with .html)"},
     {"format", FORMAT_CHOICES, CLI_CHOICE(FORMAT_CHOICES), false,
-     "HTML page, Markdown table, SVG chart or data (the extension of -o, or html)"},
+     "page, Markdown table, chart or data (the extension of -o, or html)"},
     {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false,
-     "write this chart as SVG (settings for -o FILE.svg; pareto for --format svg)"},
+     "chart to write as SVG (settings for -o FILE.svg, otherwise pareto)"},
     {"axis", "NAME", CLI_TEXT, false,
      "axis of the axis and heat charts (the one with the largest "
      "effect)"},
