@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "results/recommend/text/parts.h"
+#include "sim/assert.h"
 
 #define GAP 2u    // between columns
 #define WIDTH 80u // that tables may use even on a narrower terminal
@@ -186,6 +187,7 @@ static void print_cells(const struct sweep_table *table, const size_t *breaks,
     size_t n = strlen(cells->alignment);
     struct results_text line = {0};
     uint32_t end = 0; // of the current column
+    SIM_ALWAYS(n > 0);
     for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
         const char *cell = cells->cells.data + at + (i < n ? breaks[i] : 0);
         uint32_t c = (uint32_t)(i++ % n);
