@@ -38,7 +38,7 @@ NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.jso
          'test_an_omitted_axis_stays_omitted': 'omitted-axis.json',
          'test_an_open_issue_still_comes_first': 'open-issue.json',
          'test_each_condition_keeps_its_recommendation': 'cluster-sizes.json',
-         'test_a_pause_for_a_job_with_a_committer_stays_recommended': 'committer.json',
+         'test_a_pause_for_a_job_with_a_committer_needs_a_new_test': 'committer.json',
          'test_a_default_sweep_keeps_its_recommendation': 'tuned.json',
          'test_a_printed_sweep_file_runs': 'tuned-sweep.yaml',
          'test_fleet_tables_survive_and_accept_new_results': 'fleet.db.gz',
@@ -322,11 +322,11 @@ class Stored(unittest.TestCase):
     def test_each_condition_keeps_its_recommendation(self):
         self.assert_same_tests_for_harm('cluster-sizes', ['passed'])
 
-    def test_a_pause_for_a_job_with_a_committer_stays_recommended(self):
+    def test_a_pause_for_a_job_with_a_committer_needs_a_new_test(self):
         self.assert_same_tests_for_harm('committer', ['passed'])
         for database in 'released.db', 'upgraded.db', 'committer.db':
             now = json.loads(self.expect(0, 'recommend', database, '--format', 'json'))
-            self.assertEqual(now['status'], 'change', database)
+            self.assertEqual(now['status'], 'untested', database)
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
         # 0.6.0 compared each point with itself.
@@ -373,7 +373,7 @@ class Stored(unittest.TestCase):
 
     def test_a_printed_sweep_file_runs(self):
         self.expect(0, 'sweep', 'tuned-sweep.yaml', '--db', 'new.db',
-                    words=['heartbeat.timeout', '(K8S-RACE)', 'min-pause'])
+                    words=['heartbeat.timeout', 'K8S-RACE', 'min-pause'])
         points = 'SELECT DISTINCT sweep, point FROM v_run ORDER BY 1, 2'
         self.assertEqual(self.ask(points, 'new.db'), self.ask(points, 'tuned.db'))
 
