@@ -58,7 +58,7 @@ class Digest(Case):
 
     def test_only_the_simulated_sources_count(self):
         for name in ('recovery', 'sim', 'models', 'scenarios/loader', 'scenarios/config', 'util',
-                     'campaigns', 'results/run'):
+                     'campaigns', 'results/run', 'results/statistics', 'results/database'):
             shutil.copytree(ROOT / name, self.folder / name)
         self.assertEqual(self.compute(), self.digest)
         os.utime(self.folder / 'd.c', (1, 1))

@@ -27,7 +27,9 @@ class Errors(Case):
 
     def dump(self):
         with contextlib.closing(sqlite3.connect(self.path)) as connection:
-            return sorted(connection.iterdump())  # merge always creates the views again
+            # Trials have transactions of their own, and merge always creates the views again.
+            return sorted(line for line in connection.iterdump()
+                          if not line.startswith('INSERT INTO "trial"'))
 
     def start(self, words, **options):
         return subprocess.Popen([RECOUP, *map(str, words)], cwd=self.folder, text=True,

@@ -53,7 +53,9 @@ class OutputCase(Case):
         return self.user.json('lint', 'job.yaml', *(f'--set={each}' for each in changes))
 
     def findings(self, *changes):
-        return {each['rule']: each for each in self.lint(*changes)['advice']}
+        # The jobs have constant durations, which have nothing to do with their output.
+        return {each['rule']: each for each in self.lint(*changes)['advice']
+                if each['rule'] != 'EQUAL-DURATIONS'}
 
     def strict(self):
         """The exit codes of `lint --strict` with and without the job."""

@@ -3,6 +3,8 @@
 // Logs and recordings that each release wrote (tests/host/release/job.c, two masters of each
 // profile): every later build opens, verifies, recovers and replays them whole.
 #define _XOPEN_SOURCE 700
+#include <string.h>
+
 #include "recovery/recorder.h"
 #include "inspect/recover.h"
 #include "inspect/verify.h"
@@ -35,7 +37,8 @@ static void logs_are_whole(void **state)
         snprintf(folder, sizeof folder, LOGS "%s", logs[p]);
         results_text_init(&message);
         assert_i64(results_store_files_open(&files, folder, RESULTS_STORE_AUTO, &message), 0);
-        assert_u64(files.n_files, 3);
+        // Since 0.11.0, the hardened profile writes the same records into fewer files.
+        assert_u64(files.n_files, strcmp(logs[p], "release-0.11.0/logs/hardened") == 0 ? 2 : 3);
         assert_i64(results_store_verify(&verification, &files, NULL, &message),
                    RESULTS_STORE_INTACT);
         assert_u64(verification.records, p % 2 == 0 ? 11 : 9);

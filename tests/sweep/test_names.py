@@ -36,9 +36,9 @@ class Names(Case):
         self.sweep_file({'min-pause': '1 s, 1 min'}, runs=2)
         chart = ('report', 'study.db', '--figure=settings', '-o')
         self.assertIn('the format is svg, because report cannot write PNG',
-                      self.user.run(*chart, 'chart.PNG').stderr)
+                      self.user.run(*chart, 'chart.PNG', '--format=svg').stderr)
         self.assertIn('the format is html; --format selects another',
-                      self.user.run('report', 'study.db', '-o', 'runs.csv').stderr)
+                      self.user.run('report', 'study.db', '--format=html', '-o', 'a.csv').stderr)
         for name in 'chart.SVG', 'chart.1', 'chart':
             self.assertNotIn('the format is', self.user.run(*chart, name).stderr)
 
