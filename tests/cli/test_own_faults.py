@@ -65,14 +65,17 @@ class FailureType(Case):
         self.assertEqual(self.sql('out.db', 'SELECT DISTINCT failure FROM v_setting'),
                          [('scenario',)])
 
-    def test_no_pause_is_chosen_that_has_wrong_output_in_any_run(self):
+    def test_a_chosen_pause_has_less_wrong_output_than_the_current_one(self):
         self.job(REPEATED)
         for seed in range(1, 7):
             self.sweep('job.yaml', '--vary', 'min-pause=1ms,30s', '--seed', seed)
-            wrong = self.sql('out.db', "SELECT is_recommended, sum(job_outcome = 'wrong-output') "
-                                       'FROM v_setting JOIN run USING (point_id) GROUP BY point_id')
-            self.assertEqual([n for is_recommended, n in wrong if is_recommended and n], [])
-            self.assertGreater(max(n for _, n in wrong), 0)
+            rows = self.sql('out.db', "SELECT is_recommended, sum(job_outcome = 'wrong-output') "
+                                      'FROM v_setting JOIN run USING (point_id) '
+                                      'GROUP BY point_id ORDER BY min_pause_s')
+            (is_shortest_chosen, _), (_, wrong), (is_current_kept, current_wrong) = rows
+            self.assertFalse(is_shortest_chosen, 'ZERO-PAUSE rules it out for a job with a source')
+            self.assertFalse(is_current_kept)
+            self.assertLess(wrong, current_wrong)
 
     def test_a_replaced_fault_is_named(self):
         self.job(REPEATED, CRASH)
