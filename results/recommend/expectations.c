@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "sim/assert.h"
 #include "util/shown.h"
 
 static enum expectations_state judge_point(const struct survey_point *point)
@@ -19,7 +20,8 @@ static enum expectations_state judge_point(const struct survey_point *point)
     return has_gap ? EXPECTATIONS_UNTESTED : EXPECTATIONS_MET;
 }
 
-// Without a recommendation, the user stays with the current values.
+// Without a recommendation, the user stays with the current values. Returns NULL if the sweep has
+// no row with those.
 static const struct survey_point *find_answer(const struct study *study, uint32_t condition)
 {
     const struct tradeoff *t = &study->tradeoffs[condition];
@@ -27,17 +29,31 @@ static const struct survey_point *find_answer(const struct study *study, uint32_
     if (t->recommendation.point != SURVEY_NONE) {
         return &survey->points[t->recommendation.point];
     }
-    const bool has_current =
-        survey->current != SURVEY_NONE && survey->points[survey->current].n_runs > 0;
-    return &survey->points[has_current ? survey->current : tradeoff_pasted_point(t)];
+    if (survey->current != SURVEY_NONE && survey->points[survey->current].n_runs > 0) {
+        return &survey->points[survey->current];
+    }
+    return study->has_choice ? NULL : &survey->points[t->balanced];
+}
+
+static enum expectations_state judge_condition(const struct study *study, uint32_t condition)
+{
+    if (!study_has_runs(study, condition)) {
+        return EXPECTATIONS_NOT_STATED;
+    }
+    const struct tradeoff *t = &study->tradeoffs[condition];
+    const struct survey_point *answer = find_answer(study, condition);
+    if (answer != NULL) {
+        return judge_point(answer);
+    }
+    return t->survey->points[t->balanced].states_expectations ? EXPECTATIONS_UNTESTED
+                                                              : EXPECTATIONS_NOT_STATED;
 }
 
 enum expectations_state expectations_judge(const struct study *study)
 {
     enum expectations_state worst = EXPECTATIONS_NOT_STATED;
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        const enum expectations_state state =
-            study_has_runs(study, c) ? judge_point(find_answer(study, c)) : EXPECTATIONS_NOT_STATED;
+        const enum expectations_state state = judge_condition(study, c);
         worst = state > worst ? state : worst;
     }
     const bool lacks_runs = study_is_incomplete(study) || study->survey->lacks_runs;
@@ -48,6 +64,7 @@ static void describe_point(const struct study *study, uint32_t condition, struct
 {
     const struct tradeoff *t = &study->tradeoffs[condition];
     const struct survey_point *point = find_answer(study, condition);
+    SIM_ALWAYS(point != NULL);
     const char *label = study->survey->conditions[condition].label;
     results_text_add(text, "With ");
     if (recommendation_is_final(&t->recommendation) && t->recommendation.point != SURVEY_NONE) {
@@ -72,7 +89,7 @@ void expectations_describe_miss(const struct study *study, struct results_text *
     // The action is about the shown condition, so that comes first.
     for (uint32_t i = 0; i < n; i++) {
         const uint32_t c = (study->shown + i) % n;
-        if (study_has_runs(study, c) && judge_point(find_answer(study, c)) == EXPECTATIONS_MISSED) {
+        if (judge_condition(study, c) == EXPECTATIONS_MISSED) {
             results_text_add(text, text->size > 0 && text->data[text->size - 1] != '\n' ? " " : "");
             describe_point(study, c, text);
             return;

@@ -10,7 +10,7 @@
 enum expectations_state { // in ascending order of severity
     EXPECTATIONS_NOT_STATED,
     EXPECTATIONS_MET,
-    EXPECTATIONS_UNTESTED, // the runs are too few for a bound, lack its metric, or are incomplete
+    EXPECTATIONS_UNTESTED, // the answer has no row, or its runs cannot test a bound
     EXPECTATIONS_MISSED
 };
 

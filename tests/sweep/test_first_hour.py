@@ -64,6 +64,13 @@ class Guards(Case):
         done = self.user.run('sweep', 'grid.yaml', '--strict', '--db=off.db', codes=(1,))
         self.assertIn('cannot test all of `expect`', done.stderr)
 
+    def test_strict_does_not_judge_kept_values_by_another_row(self):
+        self.user.write('job.yaml', JOB + 'expect: {lost-work: {at-most: 100 h}}\n')
+        self.user.write('grid.yaml', GRID.replace('10 s, 3 min', '10 min, 15 min'))
+        done = self.user.run('sweep', 'grid.yaml', '--strict', codes=(1,))
+        self.assertTrue(done.stdout.startswith('Keep the current values'), done.stdout)
+        self.assertIn('cannot test all of `expect`', done.stderr)
+
     def test_single_seeds_cannot_judge_a_changed_option(self):
         self.user.write('job.yaml', JOB + 'faults: [{at: 5 s, kill: jobmanager}]\n')
         self.assertIn('add --runs 200', self.user.run('bless', 'job.yaml', '--why=First').stdout)
