@@ -325,9 +325,12 @@ static void summarize_axis(const struct table_builder *b, uint32_t a, struct res
     }
     results_text_add(text, is_fixed ? "A fix sets " : "Stays at ");
     results_shown(text, axis->texts[b->center->values[a]]);
-    results_text_add(text, is_fixed && strcmp(axis->key, KEY_FLUSH_INTERVAL) == 0
-                               ? ", which keeps hangs after a failover rare."
-                               : ". For the other values, add --verbose.");
+    // The fixes of a sweep file can also lengthen the interval.
+    const bool flushes_sooner =
+        is_fixed && strcmp(axis->key, KEY_FLUSH_INTERVAL) == 0 &&
+        b->center->values[a] < b->survey->points[b->survey->current].values[a];
+    results_text_add(text, flushes_sooner ? ", which keeps hangs after a failover rare."
+                                          : ". For the other values, add --verbose.");
 }
 
 // A setting without a table of its own has its notes on a line below the last table.
