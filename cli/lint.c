@@ -195,7 +195,7 @@ static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_fil
         code = CLI_FAILED;
     } else if (n_failing > 0 && is_strict) {
         cli_complain("%s: --strict passes, because these findings are for %u of %u conditions; it "
-                     "fails for all of them, or for a scenario as it is written",
+                     "fails only if all conditions fail, or the scenario's own",
                      path, (unsigned)n_failing, (unsigned)sweep.n_conditions);
     }
     scenario_sweep_release(&sweep);
