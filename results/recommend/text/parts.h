@@ -75,8 +75,7 @@ enum sweep_table_kind table_kind_of(const struct table_builder *b, const struct 
 
 // Whether the answer has a table for each condition, and not only for the shown one.
 bool table_answers_all_conditions(const struct study *study);
-// Whether this is the screen of a stepwise sweep, whose values Recoup has chosen. It leaves most
-// of them to --verbose and the report.
+// Whether this is the screen of a stepwise sweep, which leaves most rows to --verbose.
 bool table_is_short(const struct table_builder *b);
 // Adds the tables of the builder's condition.
 void table_add_settings(struct table_builder *b);
