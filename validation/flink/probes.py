@@ -13,11 +13,13 @@ import concurrent.futures
 import contextlib
 import dataclasses
 import json
+import os
 import pathlib
 import re
 import secrets
 import shutil
 import signal
+import subprocess
 import sys
 import threading
 import time
@@ -64,6 +66,7 @@ class Probe:
     application: bool = False
     fixed_id: bool = False
     snapshot_pause: str = '0 s'
+    stall_s: float | None = None  # the fault is SIGTERM; the storage stalls for so long after it
 
 
 def all_probes() -> dict[str, Probe]:
@@ -82,6 +85,11 @@ def all_probes() -> dict[str, Probe]:
     for name in ('plain-crash', 'compact-crash'):
         probes[f'{name}-default-pause'] = dataclasses.replace(probes[name], snapshot_pause='3 min')
     probes['commit-crash-at-once'] = Probe('slow-compact', 'jobmanager', committed, 4, wait_s=0)
+    for flink, suffix in (('2.3.0', ''), ('1.20.5', '-1.20')):
+        for stall_s in (0, 2, 60):
+            probes[f'stop-stall-{stall_s}s{suffix}'] = Probe(
+                'plain', 'jobmanager', 'format.* RUNNING to FINISHED', 4, wait_s=2, flink=flink,
+                stall_s=stall_s)
     return probes | {job: Probe(job) for job in ('plain', 'compact', 'cost')}
 
 
@@ -99,6 +107,13 @@ class ProbeCluster(Processes):
                         'execution.batch.job-recovery.snapshot.min-pause': probe.snapshot_pause}
         if probe.fixed_id:
             self.config['$internal.pipeline.job-id'] = secrets.token_hex(16)
+        self.stall = work / 'stall'
+        if probe.stall_s is not None:
+            self.config['high-availability.storageDir'] = f'store://{work}/ha'
+
+    def jvm_options(self, name: str) -> list[str]:
+        return [*super().jvm_options(name), f'-Drecoup.store.stall={self.stall}',
+                '-Dlog4j.shutdownHookEnabled=false']  # otherwise the log ends at SIGTERM
 
     def start(self) -> None:
         if not self.probe.application:
@@ -191,6 +206,27 @@ def inject(cluster: ProbeCluster) -> tuple[int, Result]:
     return at_ms, state
 
 
+def terminate(cluster: ProbeCluster) -> Result:
+    """Stalls the storage after the sources, and later sends SIGTERM to the JobManager."""
+    probe, master = cluster.probe, cluster.masters[0]
+    assert probe.stall_s is not None
+    cluster.await_lines('Source.* RUNNING to FINISHED', 4)
+    time.sleep(3)  # their events are flushed
+    if probe.stall_s > 0:
+        cluster.stall.touch()
+    cluster.await_lines(probe.after, probe.count)
+    time.sleep(probe.wait_s)
+    load, at_ms = os.getloadavg()[0], now_ms()
+    master.send(signal.SIGTERM)
+    with contextlib.suppress(subprocess.TimeoutExpired):
+        master.popen.wait(probe.stall_s)
+    cluster.stall.unlink(missing_ok=True)
+    code = master.popen.wait(LIMIT_S)
+    exit_s = (now_ms() - at_ms) / 1000
+    cluster.start_master()
+    return {'load': round(load, 1), 'exit_code': code, 'exit_s': exit_s}
+
+
 def head(vertex: str) -> str:
     return vertex.partition(' -> ')[0]
 
@@ -218,7 +254,9 @@ def fault_run(cluster: ProbeCluster, result: Result) -> None:
         cluster.start()
         if not probe.application:
             cluster.submit_job(probe.job)
-    if probe.victim:
+    if probe.stall_s is not None:
+        result['at_fault'] = terminate(cluster)
+    elif probe.victim:
         killed_ms, result['at_fault'] = inject(cluster)
     end = cluster.await_lines(ENDED)
     result |= {'state': cluster.find(ENDED)[0][1][1], 'failures': root_causes(cluster),

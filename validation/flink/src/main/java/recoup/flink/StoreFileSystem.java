@@ -2,6 +2,7 @@
 package recoup.flink;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -19,7 +20,7 @@ import org.apache.flink.core.fs.local.LocalFileSystem;
  * recoup.store.request-ms is the time of each request, recoup.store.read-ms that of opening an
  * event file, recoup.store.shown-at is when the bytes of an event file are there for others
  * (write, flush or close), recoup.store.fail=OPERATION:N lets the Nth append, flush, create or
- * close of event files fail.
+ * close of event files fail. These operations wait while the file recoup.store.stall exists.
  */
 public final class StoreFileSystem extends LocalFileSystem {
     private static final long REQUEST_MILLIS = Long.getLong("recoup.store.request-ms", 0);
@@ -27,6 +28,8 @@ public final class StoreFileSystem extends LocalFileSystem {
     private static final String SHOWN_AT = System.getProperty("recoup.store.shown-at", "write");
     private static final String[] FAIL =
             System.getProperty("recoup.store.fail", "none:0").split(":");
+    private static final File STALL = new File(System.getProperty("recoup.store.stall", ""));
+    private static final long STALL_POLL_MILLIS = 20;
     private static final int FAILS_AT = Integer.parseInt(FAIL[1]);
     private static final AtomicInteger UNTIL_FAILURE = new AtomicInteger(FAILS_AT);
     private static final AtomicInteger MASTERS_LOST = new AtomicInteger();
@@ -67,7 +70,10 @@ public final class StoreFileSystem extends LocalFileSystem {
         }
     }
 
-    private static void failIfDue(String operation) throws IOException {
+    private static void injectFaults(String operation) throws IOException {
+        while (STALL.exists()) {
+            request(STALL_POLL_MILLIS);
+        }
         if (FAIL[0].equals(operation) && UNTIL_FAILURE.decrementAndGet() == 0) {
             throw new IOException("this " + operation + " fails on purpose");
         }
@@ -97,7 +103,7 @@ public final class StoreFileSystem extends LocalFileSystem {
         if (!isEventFile(path)) {
             return super.create(path, mode);
         }
-        failIfDue("create");
+        injectFaults("create");
         return new EventFile(path, SHOWN_AT.equals("close") ? null : super.create(path, mode));
     }
 
@@ -143,7 +149,7 @@ public final class StoreFileSystem extends LocalFileSystem {
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
-            failIfDue("append");
+            injectFaults("append");
             held.write(bytes, from, length);
             size += length;
             if (SHOWN_AT.equals("write")) {
@@ -153,7 +159,7 @@ public final class StoreFileSystem extends LocalFileSystem {
 
         @Override
         public void flush() throws IOException {
-            failIfDue("flush");
+            injectFaults("flush");
             if (file != null) {
                 show();
             }
@@ -166,7 +172,7 @@ public final class StoreFileSystem extends LocalFileSystem {
 
         @Override
         public void close() throws IOException {
-            failIfDue("close");
+            injectFaults("close");
             if (file == null && !isCutOff()) {
                 file = LocalFileSystem.getSharedInstance().create(
                         new Path("file", null, path.getPath()), WriteMode.NO_OVERWRITE);
