@@ -5,18 +5,19 @@ scenario: 95f891e966d0735b8af04c0e093255a1
 scenario-file: '../../scenarios/bugs/stop.yaml'
 not-simulated: []
 recoup: '0.11.0'
-model: 14
-source-digest: 'e9ba8c1cf29dedda'
+model: 15
+source-digest: 'f5883b1150b11a91'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
+  - {recoup: '0.11.0', why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 41
-    fingerprint: 02b1d2d992e945a74353297f8aa36333
+    fingerprint: 4a36d2cb00709d445fe1fb9c608498ee
     layers:
-      F1: 46a8bb2b5a0ed2d0e364dd76e8adbe16
+      F1: 0a58d50818339314ece0d3215e7d3875
       F2: 4c8f90ed300b25bf17e18448dacd1b4d
       F3: 8d482ee73ce75ddcbeea59a68d4df31a
       F4: 5095fc072959a9ed04d16352afe7c563
@@ -24,7 +25,7 @@ runs:
       F6: 2ffc54beb4d0a168baf7403d89c0752e
     spacing: 16
     points: [
-      0f672e9c4dcb11ad, f49375273c60f114]
+      0f672e9c4dcb11ad, aeef2d013c60f114]
 metrics:
   events: {values: [41], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [66721688019], better: lower, tolerance: 1%, gate: true}

@@ -5,11 +5,12 @@ scenario: 4870855e46bccc212d1624b0a8b90a32
 scenario-file: '../../scenarios/upstream/c5-5-everything-finished.yaml'
 not-simulated: []
 recoup: '0.11.0'
-model: 14
-source-digest: 'e9ba8c1cf29dedda'
+model: 15
+source-digest: 'f5883b1150b11a91'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
+  - {recoup: '0.11.0', why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.'}
 runs:
   - seed: 1
     state: FINISHED

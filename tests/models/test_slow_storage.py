@@ -104,11 +104,19 @@ class Backlog(Case):
             log = self.log('storage.flush=2 s', f'buffer-size={size}')
             self.assertAlmostEqual(log['flushes'], (61 + 10) / 2, delta=1)
 
-    def test_a_shutdown_waits_10_s_for_the_backlog(self):
+    def test_a_shutdown_waits_5_s_for_the_backlog(self):
         slow = 'storage.bandwidth=1000 b/s'
-        self.assertEqual(self.shutdown_s(slow), 10)
+        self.assertEqual(self.shutdown_s(slow), 5)
         self.assertEqual(self.shutdown_s(slow, grace_s=4), 4)
         self.assertGreater(self.shutdown_s('storage.flush=15 s', 'profile=hardened'), 10)
+
+    def test_a_shutdown_that_the_jvm_halts_keeps_the_partitions_like_a_crash(self):
+        def reruns(stall_s):
+            faults = f'{{at: 48 s, freeze: storage, for: {stall_s} s}}, {self.SHUTDOWN % 30}'
+            return self.simulate(faults, 'ha=zookeeper')['job']['tasks_rerun']
+
+        self.assertEqual(reruns(stall_s=6), 50)
+        self.assertAlmostEqual(reruns(stall_s=9), 3, delta=1)
 
     def test_a_shutdown_needs_only_the_running_flush_and_one_more(self):
         self.assertAlmostEqual(self.shutdown_s('storage.flush=2 s'), 3, delta=1)
