@@ -153,6 +153,14 @@ struct recoup__group {
     int64_t opened_ns;
 };
 
+// What syncs and closes have stored, and how long they took.
+struct recoup__transfers {
+    uint64_t pending_bytes; // appended to the open file since the last one
+    uint64_t last_bytes;    // 0: the speed of the storage is unknown
+    int64_t last_ns;
+    int64_t shortest_ns;
+};
+
 struct recoup__writer {
     struct recoup__buffer buffer;
     struct recoup__format format;
@@ -197,6 +205,7 @@ struct recoup__writer {
     struct recoup__group group;
     int64_t issued_ns;                            // of the operation under way
     int64_t duration_ns[RECOUP_ACTION_CLOSE + 1]; // of the last operation of each type
+    struct recoup__transfers transfers;
 
     bool linger;  // a stage end waits for what belongs to it
     bool linger_close;
@@ -290,6 +299,7 @@ struct recoup__store {
     bool replays_version_6;  // likewise
     bool replays_version_7;  // likewise
     bool replays_version_8;  // likewise
+    bool replays_version_9;  // likewise
     bool drops_late_waits;   // see struct recoup__store_config
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call

@@ -122,5 +122,26 @@ class Backlog(Case):
         self.assertAlmostEqual(self.shutdown_s('storage.flush=2 s'), 3, delta=1)
 
 
+class Compaction(Case):
+    """Under hardened, the 257th file begins a compaction of about 2.6 MB."""
+
+    SETS = ('profile=hardened', 'job.stages.map.parallelism=600', 'engine.payload=10 kb')
+
+    def test_finishes_become_durable_while_a_slow_link_uploads_the_state(self):
+        # One close of the whole state would take about 130 s.
+        for crash_s in range(300, 421, 30):
+            result = self.simulate(f'{{at: {crash_s} s, kill: jobmanager}}', *self.SETS,
+                                   'storage={profile: s3, bandwidth: 20 kb/s}')
+            self.assertGreater(result['failovers'][0]['finished_recovered'], crash_s - 75)
+
+    def test_a_fast_storage_does_not_get_a_file_for_every_part(self):
+        def creates(payload):
+            result = self.simulate('', *self.SETS, f'engine.payload={payload}',
+                                   'storage={profile: s3}')
+            return result['io']['event_store']['files']
+
+        self.assertLessEqual(creates('10 kb'), creates('100 b') + 4)
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)

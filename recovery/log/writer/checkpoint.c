@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "recovery/log/fence.h"
+#include "recovery/log/writer/writer.h"
 
 #define PARTS_PER_RECORD 256u        // a step writes at most 256 KiB of the state
 #define COMPACTIONS_PER_RECORD 1024u // a log below 64 KiB is not worth a checkpoint
@@ -100,6 +101,7 @@ void recoup__checkpoint_start(struct recoup__store *store, int64_t now_ns, bool 
         recoup__writer_control(store, now_ns, &record, 0);
     }
     if (rearms) {
+        writer->transfers.last_bytes = 0; // the error may have been a timeout of a large commit
         write_gap(store, now_ns);
     }
 }
@@ -340,6 +342,19 @@ void recoup__checkpoint_taken(struct recoup__store *store, uint64_t bytes)
         || (waiting <= share(store) / 2 && waiting + writer->checkpoint_need <= share(store))) {
         writer->checkpoint_need = 0;
     }
+}
+
+// An object store can accept appends at once, and transfer all bytes in the close. A whole
+// checkpoint would then precede the next event, and could outlast the host's timeout. Each part
+// costs requests, so a fast storage gets few. Where a flush is durable, each full buffer is a part.
+bool recoup__checkpoint_is_part_complete(const struct recoup__store *store)
+{
+    const struct recoup__writer *writer = &store->writer;
+    uint64_t bytes = writer->transfers.pending_bytes + writer->buffer.used;
+
+    return writer->checkpoint == RECOUP__CHECKPOINT_STREAM && bytes >= part_bytes(store) &&
+           store->storage.durable_at != RECOUP_DURABLE_AT_FLUSH &&
+           recoup__commit_would_be_slow(writer, bytes) && !store->replays_version_9;
 }
 
 // Where a listing may not show a successor's claim, nothing is removed before the job ends.

@@ -8,6 +8,10 @@
 
 #define APPEND_TO_COMMIT_RATIO 8 // see is_too_long()
 
+// See recoup__commit_would_be_slow().
+#define SLOW_COMMIT_NS INT64_C(10000000000)
+#define SLOW_COMMIT_LATENCIES 4
+
 void recoup__commit_now(struct recoup__store *store)
 {
     enum recoup__commit commit = store->writer.group.commit;
@@ -76,4 +80,40 @@ bool recoup__commit_is_due(struct recoup__store *store)
     }
     return writer->complete >= writer->group.last || !recoup__front_is_ready(store) ||
            is_too_long(store);
+}
+
+void recoup__commit_note_transfer(struct recoup__writer *writer, int64_t duration_ns)
+{
+    struct recoup__transfers *transfers = &writer->transfers;
+
+    RECOUP_ASSERT(duration_ns >= 0);
+    if (transfers->pending_bytes == 0) {
+        return;
+    }
+    transfers->last_bytes = transfers->pending_bytes;
+    transfers->last_ns = duration_ns;
+    transfers->pending_bytes = 0;
+    if (duration_ns < transfers->shortest_ns) {
+        transfers->shortest_ns = duration_ns;
+    }
+}
+
+// The last transfer gives a lower bound of the bandwidth, because its time includes the latency.
+bool recoup__commit_would_be_slow(const struct recoup__writer *writer, uint64_t bytes)
+{
+    const struct recoup__transfers *transfers = &writer->transfers;
+    int64_t limit_ns = SLOW_COMMIT_NS;
+
+    if (transfers->last_bytes == 0) {
+        return true;
+    }
+    if (transfers->last_ns == 0) {
+        return false;
+    }
+    // If even the smallest commit is slow, more commits would only multiply that latency.
+    if (transfers->shortest_ns > limit_ns / SLOW_COMMIT_LATENCIES &&
+        transfers->shortest_ns < INT64_MAX / SLOW_COMMIT_LATENCIES) {
+        limit_ns = transfers->shortest_ns * SLOW_COMMIT_LATENCIES;
+    }
+    return bytes / transfers->last_bytes >= (uint64_t)(limit_ns / transfers->last_ns);
 }

@@ -44,6 +44,7 @@ void recoup__writer_created(struct recoup__store *store, int64_t now_ns)
     writer->file_open = true;
     writer->file_ns = now_ns;
     writer->file_bytes = 0;
+    writer->transfers.pending_bytes = 0;
     writer->unflushed = false;
     writer->unsynced = false;
     writer->created++;
@@ -73,6 +74,7 @@ static void appended(struct recoup__store *store)
     writer->appends++;
     writer->bytes_appended += store->io.size;
     writer->file_bytes += store->io.size;
+    writer->transfers.pending_bytes += store->io.size;
     writer->log_bytes += store->io.size;
     RECOUP_ASSERT(store->io.event_last >= writer->appended);
     writer->appended = store->io.event_last;
@@ -177,6 +179,9 @@ static void succeeded(struct recoup__store *store, int64_t now_ns)
 
     RECOUP_ASSERT(store->io.type >= RECOUP_ACTION_CREATE && store->io.type <= RECOUP_ACTION_CLOSE);
     writer->duration_ns[store->io.type] = now_ns - writer->issued_ns;
+    if (store->io.type == RECOUP_ACTION_SYNC || store->io.type == RECOUP_ACTION_CLOSE) {
+        recoup__commit_note_transfer(writer, now_ns - writer->issued_ns);
+    }
     if (store->io.type == RECOUP_ACTION_CREATE) {
         recoup__writer_created(store, now_ns);
     } else if (store->io.type == RECOUP_ACTION_APPEND) {

@@ -104,6 +104,7 @@ void recoup__front_finish(struct recoup__store *store, struct recoup__wait *wait
     writer->complete = task->sequence;
     if ((flags & RECOUP__WRITE_STATE) != 0) {
         recoup__checkpoint_taken(store, task->size);
+        flags |= recoup__checkpoint_is_part_complete(store) ? RECOUP__WRITE_DURABLE : 0;
     }
     if (wait != NULL) {
         flags |= wait->state == RECOUP__WAIT_COMPLETE ? RECOUP__TASK_POINT : 0;

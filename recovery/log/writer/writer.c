@@ -42,6 +42,7 @@ int recoup__writer_init(struct recoup__store *store)
     writer->checkpoint_retry_ns = RECOUP_NEVER;
     writer->oldest_ns = RECOUP_NEVER;
     writer->tick_ns = RECOUP_NEVER;
+    writer->transfers.shortest_ns = RECOUP_NEVER;
     writer->backoff_ns = RECOUP__BACKOFF_FIRST_NS;
     RECOUP_ASSERT(writer->queue.n == 0);
     if (recoup__writer_reserve_preface(store) != 0) {

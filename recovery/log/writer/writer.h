@@ -40,6 +40,14 @@ void recoup__commit_full_buffer(struct recoup__store *store);
 bool recoup__commit_is_due(struct recoup__store *store);
 // Ends the open group, and makes its operations pending.
 void recoup__commit_now(struct recoup__store *store);
+// A sync or close has succeeded after `duration_ns`.
+void recoup__commit_note_transfer(struct recoup__writer *writer, int64_t duration_ns);
+// Whether the next sync or close, with `bytes`, would delay other records for too long.
+bool recoup__commit_would_be_slow(const struct recoup__writer *writer, uint64_t bytes);
+
+// checkpoint.c
+// Whether the checkpoint's records so far must be committed before it continues.
+bool recoup__checkpoint_is_part_complete(const struct recoup__store *store);
 
 // request.c
 void recoup__request_flush(struct recoup__writer *writer);
