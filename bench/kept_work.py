@@ -3,9 +3,11 @@
 """Compares librecoup with earlier releases, scenario by scenario.
 
 Generates scenarios with the profile hardened, in which JobManagers crash and snapshots can be
-large, slow or fail. A third have a slow storage. Runs each with every program, and compares lost
-work, bytes written and the partitions that a TaskManager holds. A result is an exception if it is
-over twice that of an older program, beyond a small absolute amount.
+large, slow or fail. A third have a slow storage. Further scenarios compact a large state within a
+stage. Runs each with every program, and compares lost work, bytes written, the partitions that a
+TaskManager holds and the requests to a fast storage. A result is an exception if it is over twice
+that of an older program, beyond a small absolute amount. --strict allows only 10% more lost work
+and 5% more requests.
 
 A crash just before or after a recovery point makes a large difference by chance. Each exception is
 therefore repeated with other seeds and crash times, and counts only if its mean is one too.
@@ -14,6 +16,7 @@ Exit codes: 0 every exception is by chance or a listed trade; 1 another one rema
 """
 import argparse
 import copy
+import functools
 import json
 import os
 import random
@@ -31,8 +34,6 @@ Result = dict[str, float]
 NS_PER_S = 1e9
 KIB = 1 << 10
 PARTITION_BYTES = 1 << 20
-FACTOR = 2
-MARGINS = {'lost slot-s': 300, 'KiB written': 64, 'partitions held': 8}
 REPETITIONS = 10
 NEW, OLD = 0, 1
 CHANCE, TRADE = 'chance', 'trade'
@@ -40,6 +41,22 @@ CHANCE, TRADE = 'chance', 'trade'
 COMMITS = {'hdfs': 'flush', 's3': 'close', 'posix': 'sync'}
 SNAPSHOT_TIMES = ['50 ms', '50 ms', '200 ms', '1 s', '2 s', '5 s', '15 s', '40 s',
                   {'mixture': [[0.6, '2 s'], [0.4, '90 s']]}]
+
+
+class Limit(NamedTuple):
+    """By how much a result may exceed that of an older program."""
+    metric: str
+    factor: float
+    margin: float
+
+    def is_exceeded(self, new: float, old: float) -> bool:
+        return new > self.factor * old + self.margin
+
+
+LIMITS = [Limit('lost slot-s', 2, 300), Limit('KiB written', 2, 64),
+          Limit('partitions held', 2, 8), Limit('requests, fast storage', 2, 20)]
+STRICT_LIMITS = [Limit('lost slot-s', 1.1, 0), *LIMITS[1:3],
+                 Limit('requests, fast storage', 1.05, 0)]
 
 
 class Trade(NamedTuple):
@@ -149,6 +166,24 @@ def draw_scenario(seed: int) -> Scenario:
         'storage': draw_storage(draw), 'engine': engine, 'faults': faults}
 
 
+def compacting_scenario(seed: int) -> Scenario:
+    """A stage of 1,500 subtasks writes over 256 files, so megabytes of state are compacted."""
+    storages = [{'profile': 's3', 'bandwidth': '30 kb/s'}, {'profile': 's3'},
+                {'profile': 's3', 'close': '12 s'}, {'profile': 'posix', 'bandwidth': '30 kb/s'}]
+    stages = [{'name': 'scan', 'parallelism': 1500, 'output': '1 mb',
+               'duration': {'uniform': {'from': '20 s', 'to': '60 s'}}},
+              {'name': 'sum', 'parallelism': 4, 'duration': '10 s', 'inputs': [{'from': 'scan'}]}]
+    return {
+        'version': 1, 'name': f'compacting-{seed}', 'seed': seed, 'profile': 'hardened',
+        'preset': 'yarn-zookeeper',
+        'config': {'execution.batch.job-recovery.enabled': True,
+                   'execution.batch.job-recovery.snapshot.min-pause': '1 s',
+                   'taskmanager.registration.timeout': '2 h'},
+        'job': {'stages': stages}, 'cluster': {'workers': 10, 'slots': 4},
+        'storage': storages[seed % len(storages)], 'engine': {'payload': '6 kb'},
+        'faults': draw_crashes(random.Random(seed), 1)}
+
+
 def repeat(scenario: Scenario, repetition: int) -> Scenario:
     draw = random.Random(f'{scenario["seed"]}/{repetition}')
     others = [fault for fault in scenario['faults'] if 'kill' not in fault]
@@ -157,7 +192,7 @@ def repeat(scenario: Scenario, repetition: int) -> Scenario:
                        'faults': crashes + others}
 
 
-def run(program: str, file: Path) -> Result:
+def run(program: str, scenario: Scenario, file: Path) -> Result:
     done = subprocess.run([program, 'run', str(file), '--format', 'json'],
                           capture_output=True, text=True, check=False)
     # A job that fails exits with 1, and has a result.
@@ -165,9 +200,11 @@ def run(program: str, file: Path) -> Result:
         print(f'{program} exits with {done.returncode} for {file}. {done.stderr}', file=sys.stderr)
         sys.exit(2)
     result = json.loads(done.stdout)
+    is_fast = scenario == with_fast_storage(scenario)
     return {'lost slot-s': result['job']['lost_work_ns'] / NS_PER_S,
             'KiB written': result['io']['event_store']['bytes'] / KIB,
-            'partitions held': result['taskmanager']['shuffle_peak_bytes'] / PARTITION_BYTES}
+            'partitions held': result['taskmanager']['shuffle_peak_bytes'] / PARTITION_BYTES,
+            'requests, fast storage': result['io']['server_requests'] if is_fast else 0}
 
 
 def run_all(program: str, scenarios: list[Scenario], folder: Path) -> list[Result]:
@@ -175,11 +212,7 @@ def run_all(program: str, scenarios: list[Scenario], folder: Path) -> list[Resul
     for file, scenario in zip(files, scenarios, strict=True):
         file.write_text(json.dumps(scenario, indent=1))
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        return list(pool.map(lambda file: run(program, file), files))
-
-
-def is_exception(metric: str, new: float, old: float) -> bool:
-    return new > FACTOR * old + MARGINS[metric]
+        return list(pool.map(functools.partial(run, program), scenarios, files))
 
 
 def mean(results: list[Result], metric: str) -> float:
@@ -191,38 +224,40 @@ def version_of(program: str) -> str:
                           check=True).stdout.split()[1]
 
 
-def judge(programs: tuple[str, str], scenario: Scenario, metric: str, trade: Trade | None,
+def judge(programs: tuple[str, str], scenario: Scenario, limit: Limit, trade: Trade | None,
           folder: Path) -> str:
     """Returns CHANCE, TRADE, or the description of an exception that remains."""
+    metric = limit.metric
     repetitions = [repeat(scenario, repetition) for repetition in range(REPETITIONS)]
     new, old = (mean(run_all(program, repetitions, folder), metric) for program in programs)
-    if not is_exception(metric, new, old):
+    if not limit.is_exceeded(new, old):
         return CHANCE
     if trade is not None:
         controls = [trade.control(one) | {'name': one['name'] + '-control'} for one in repetitions]
         means = [new, old]
         means[trade.program] = mean(run_all(programs[trade.program], controls, folder), metric)
-        if not is_exception(metric, *means):
+        if not limit.is_exceeded(*means):
             return TRADE
     return f'{folder / scenario["name"]}.yaml: a mean of {new:.0f} {metric} instead of {old:.0f}'
 
 
 def compare(programs: tuple[str, str], scenarios: list[Scenario], new: list[Result],
-            folder: Path) -> list[str]:
+            limits: list[Limit], folder: Path) -> list[str]:
     """Prints a table, and returns the exceptions that remain."""
     old = run_all(programs[OLD], scenarios, folder)
     version = version_of(programs[OLD])
     remaining = []
-    print(f'\n| Against {version} | Mean | Mean before | Under half | Over twice | By chance '
+    print(f'\n| Against {version} | Mean | Mean before | Better | Worse | By chance '
           '| Trade |\n|---|--:|--:|--:|--:|--:|--:|')
-    for metric in MARGINS:
+    for limit in limits:
+        metric = limit.metric
         pairs = [(a[metric], b[metric]) for a, b in zip(new, old, strict=True)]
-        verdicts = [judge(programs, scenario, metric, TRADES.get((version, metric)), folder)
+        verdicts = [judge(programs, scenario, limit, TRADES.get((version, metric)), folder)
                     for scenario, pair in zip(scenarios, pairs, strict=True)
-                    if is_exception(metric, *pair)]
+                    if limit.is_exceeded(*pair)]
         remaining += [f'{text} with {version}' for text in verdicts if text not in (CHANCE, TRADE)]
         print(f'| {metric} | {mean(new, metric):.0f} | {mean(old, metric):.0f} '
-              f'| {sum(is_exception(metric, b, a) for a, b in pairs)} | {len(verdicts)} '
+              f'| {sum(limit.is_exceeded(b, a) for a, b in pairs)} | {len(verdicts)} '
               f'| {verdicts.count(CHANCE)} | {verdicts.count(TRADE)} |', flush=True)
     for (older, metric), trade in TRADES.items():
         if older == version:
@@ -238,12 +273,15 @@ def main() -> int:
     parser.add_argument('old', nargs='+', help='the programs of earlier releases')
     parser.add_argument('--count', type=int, default=2000)
     parser.add_argument('--seed', type=int, default=1, help='of the first scenario')
+    parser.add_argument('--strict', action='store_true', help='for a small change of librecoup')
     arguments = parser.parse_args()
+    limits = STRICT_LIMITS if arguments.strict else LIMITS
     arguments.folder.mkdir()
     scenarios = [draw_scenario(arguments.seed + i) for i in range(arguments.count)]
+    scenarios += [compacting_scenario(arguments.seed + i) for i in range(arguments.count // 25)]
     new = run_all(arguments.new, scenarios, arguments.folder)
-    remaining = [text for old in arguments.old
-                 for text in compare((arguments.new, old), scenarios, new, arguments.folder)]
+    remaining = [text for old in arguments.old for text
+                 in compare((arguments.new, old), scenarios, new, limits, arguments.folder)]
     print(f'\n{len(remaining)} exceptions remain in {len(scenarios)} scenarios.', *remaining,
           sep='\n')
     return 1 if remaining else 0
