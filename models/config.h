@@ -349,7 +349,8 @@ enum model_fault_trigger {
     MODEL_TRIGGER_EVERY,
     MODEL_TRIGGER_WHEN, // a stage's finished subtasks first reach ceil(share n)
     MODEL_TRIGGER_DURING, // the n-th step of librecoup that leaves it in an activity
-    MODEL_TRIGGER_ON    // the n-th store operation of a kind
+    MODEL_TRIGGER_ON,   // the n-th store operation of a kind
+    MODEL_TRIGGER_AT_TIMES // `at`: each time of a list, which never decreases
 };
 enum model_activity {
     MODEL_ACTIVITY_CHECKPOINT,
@@ -373,7 +374,7 @@ struct model_fault {
     struct sim_law length;
     int64_t factor_nano; // slow: at least 1
     enum model_fault_trigger trigger;
-    struct sim_law law;       // AT: ns; AT_SHARE: 1e-9 of the makespan; EVERY: ns
+    struct sim_law law;       // AT_SHARE: 1e-9 of the makespan; AT, AT_TIMES, EVERY: ns
     uint32_t stage;           // WHEN
     int64_t share_nano;       // WHEN: 500000000 is 50 %
     enum model_storage_op op; // ON, or with `selects_op`
@@ -397,6 +398,12 @@ static inline bool model_fault_follows_event(const struct model_fault *fault)
 {
     return fault->trigger == MODEL_TRIGGER_WHEN || fault->trigger == MODEL_TRIGGER_DURING ||
            fault->trigger == MODEL_TRIGGER_ON;
+}
+
+// Whether the fault can be injected several times, apart from once per worker.
+static inline bool model_fault_repeats(const struct model_fault *fault)
+{
+    return fault->trigger == MODEL_TRIGGER_EVERY || fault->trigger == MODEL_TRIGGER_AT_TIMES;
 }
 
 // Whether the fault fails single operations from the nth on, instead of having a duration.

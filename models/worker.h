@@ -81,6 +81,9 @@ struct model_workers {
     // until its death is noticed: the master's view.
     uint32_t *slot_attempt;
     uint32_t n_alive;
+    struct {
+        uint64_t restart, reconnect, exit_notice;
+    } rows;                         // the next value, if that key of the cluster is a list
     uint32_t freezes;               // so far
     int64_t last_thaw_ns;           // no worker is frozen after that
     uint64_t peak_held_bytes;       // of any one worker

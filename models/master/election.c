@@ -91,7 +91,7 @@ static int64_t detection_ns(struct model_world *w)
     }
     if (ha->kind == MODEL_HA_FIXED) {
         return world_sample(w, &ha->detect, MODEL_STREAM_DETECT, 0, w->election.incarnation,
-                            w->election.incarnation);
+                            w->election.incarnation - 1);
     }
     if (ha->kind == MODEL_HA_KUBERNETES) {
         return claim_ns(w, world_option(w, MODEL_OPTION_LEASE_DURATION), ha->retry_period_ns);
@@ -219,10 +219,10 @@ static bool contender_at(struct model_world *w, int64_t *at_ns)
     }
     *at_ns = e->died_ns + (e->node_lost ? 0 : e->backoff_ns) +
              world_sample(w, e->node_lost ? &master->replace : &master->restart,
-                          MODEL_STREAM_MASTER_RESTART, 0, e->incarnation, e->incarnation);
+                          MODEL_STREAM_MASTER_RESTART, 0, e->incarnation, e->incarnation - 1);
     if (w->config->ha.kind != MODEL_HA_FIXED) { // its process starts while the claim still holds
         *at_ns += world_sample(w, &master->boot, MODEL_STREAM_MASTER_RESTART, 1, e->incarnation,
-                               e->incarnation);
+                               e->incarnation - 1);
     }
     SIM_ASSERT(*at_ns >= e->died_ns);
     return true;
@@ -434,8 +434,9 @@ void election_granted(struct model_world *w)
     e->suspended = e->node_lost = e->stops_workers = e->got_sigterm = e->is_evicted = false;
     e->granted_ns = w->now_ns;
     outage_enter(w, MODEL_PHASE_START);
+    // The first value of a list belongs to the first failover, whose leader is the second.
     start_ns = world_sample(w, &w->config->master.start, MODEL_STREAM_MASTER_START, 0,
-                            e->incarnation, e->incarnation);
+                            e->incarnation, e->incarnation - 2);
     start_ns += w->config->preparation_ns;
     storage_load_job(w, jar_ns);
     // A process that cannot list the storage exits before it does anything else.

@@ -288,15 +288,15 @@ static int64_t answer_ns(struct model_world *w, uint32_t worker)
 
     if (cluster->reconnect_given) {
         return world_sample(w, &cluster->reconnect, MODEL_STREAM_RECONNECT, worker,
-                            self->reconnects++, worker);
+                            self->reconnects++, w->workers.rows.reconnect++);
     }
     if (!cluster->answers_by_load) {
         return worker_latency_to_master(w, worker);
     }
     bool busy =
         !world_happens(w, SIM_LAW_NANO - estimates->busy_master_nano, MODEL_STREAM_LOAD, 0, n);
-    each_ns =
-        world_sample(w, busy ? &estimates->busy_reply : &answer_idle, MODEL_STREAM_LOAD, 1, n, 0);
+    each_ns = world_sample(w, busy ? &estimates->busy_reply : &answer_idle, MODEL_STREAM_LOAD, 1, n,
+                           n > 1 ? n - 2 : 0); // one value of a list per failover
     struct sim_law half = {.kind = SIM_LAW_UNIFORM, .a = 500, .b = 1000};
     share = world_sample(w, &half, MODEL_STREAM_RECONNECT, worker, self->reconnects++, worker);
     uint32_t workers = busy && cluster->workers > estimates->busy_workers ? estimates->busy_workers
@@ -622,7 +622,7 @@ void worker_death_unnoticed(struct model_world *w, uint32_t worker, enum model_w
     if (end == MODEL_WORKER_CRASHES && w->config->cluster.reports_exits) {
         int64_t reported_ns =
             w->now_ns + world_sample(w, &w->config->cluster.exit_notice, MODEL_STREAM_EXIT_NOTICE,
-                                     worker, self->deaths, worker);
+                                     worker, self->deaths, w->workers.rows.exit_notice++);
         noticed_ns = reported_ns < noticed_ns ? reported_ns : noticed_ns;
     }
     world_push(w, noticed_ns, MODEL_EVENT_WORKER_DEAD_NOTICED, worker, self->registrations);

@@ -315,7 +315,7 @@ static void replace(struct model_world *w, uint32_t worker, int64_t after_ns)
     SIM_ASSERT(!worker_of(w, worker)->alive);
     if (!cluster->restart_never) {
         after_ns += world_sample(w, &cluster->restart, MODEL_STREAM_WORKER_RESTART, worker,
-                                 worker_of(w, worker)->deaths - 1, worker);
+                                 worker_of(w, worker)->deaths - 1, w->workers.rows.restart++);
         world_push(w, w->now_ns + after_ns, MODEL_EVENT_WORKER_BACK, worker, 0);
     }
 }

@@ -258,7 +258,8 @@ static bool has_fixed_failure_time(const struct model_config *config)
         bool is_timed =
             fault->trigger == MODEL_TRIGGER_AT || fault->trigger == MODEL_TRIGGER_AT_SHARE;
 
-        is_fixed = is_fixed && is_timed && fault->law.kind == SIM_LAW_CONSTANT;
+        is_fixed = is_fixed && (fault->law.kind == SIM_LAW_TRACE ||
+                                (is_timed && fault->law.kind == SIM_LAW_CONSTANT));
     }
     return is_fixed;
 }

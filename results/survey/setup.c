@@ -14,6 +14,7 @@
 
 #define FAULTS "faults."
 #define UNORDERED_FAULTS_MODEL_MIN 10u // earlier sweeps keep the type of their first fault
+#define LISTED_TIMES_MODEL_MIN 15u     // earlier sweeps used only the first time of a list
 #define WINDOW_SHARE_MAX 0.25          // of the job's duration
 #define WINDOW_FAILURES_MIN 5          // fewer are often close to each other by chance
 
@@ -55,7 +56,13 @@ static bool strikes(const struct stored_line *line, const char *process)
            !util_starts_with(key_of(line), ".when.");
 }
 
-static struct faults find_faults(const char *lines)
+// Whether a resolved value is `values` or `trace`, which is the same in every run.
+static bool is_list(const char *value)
+{
+    return util_starts_with(value, "{values: ") || util_starts_with(value, "{trace: ");
+}
+
+static struct faults find_faults(const char *lines, bool has_listed_times)
 {
     struct faults faults = {0};
     const char *previous = "";
@@ -69,7 +76,9 @@ static struct faults find_faults(const char *lines)
             (void)snprintf(faults.of_master, sizeof(faults.of_master), "%.*s", size, line.path);
             faults.n_of_master++;
         }
-        faults.has_repeated |= util_starts_with(key, ".every ");
+        faults.has_repeated |= util_starts_with(key, ".every ") ||
+                               (has_listed_times && util_starts_with(key, ".at ") &&
+                                is_list(line.value));
     }
     return faults;
 }
@@ -112,7 +121,8 @@ static enum scenario_failure_type selected_type(const struct survey *survey,
 static void read_failure(const struct survey *survey, const struct survey_point *point,
                          const char *lines, struct survey_setup *setup)
 {
-    const struct faults faults = find_faults(lines);
+    const bool has_listed_times = survey->model >= LISTED_TIMES_MODEL_MIN;
+    const struct faults faults = find_faults(lines, has_listed_times);
     const char *fault = faults.first;
     char interval[2];
     setup->n_faults = faults.n;
@@ -127,11 +137,26 @@ static void read_failure(const struct survey *survey, const struct survey_point 
     }
     (void)get(lines, fault, "for", setup->pause, sizeof(setup->pause));
     (void)get(lines, fault, "at", setup->failure_time, sizeof(setup->failure_time));
+    setup->repeats |= has_listed_times && is_list(setup->failure_time);
     if (setup->failure_time[0] == '{') {
         setup->failure_time[0] = '\0';
     }
     if (setup->pause[0] == '{') {
         (void)snprintf(setup->pause, sizeof(setup->pause), "random length");
+    }
+}
+
+// Appends a trigger that is a list. Its digest tells it from other lists, whatever the file's name.
+static void add_list(const char *lines, const char *fault, const char *key,
+                     struct results_text *triggers)
+{
+    enum { DIGEST_DIGITS = 16 };
+    char path[MODEL_NAME_MAX + 32];
+    struct stored_line line;
+    (void)snprintf(path, sizeof(path), "%s%s", fault, key);
+    if (stored_find(lines, path, &line) && line.value_size > DIGEST_DIGITS) {
+        results_text_format(triggers, "%slist of %s %.*s", triggers->size > 0 ? ", " : "", key,
+                            DIGEST_DIGITS, line.value + line.value_size - DIGEST_DIGITS - 1);
     }
 }
 
@@ -151,6 +176,10 @@ static bool list_triggers(const char *lines, const char *process, struct results
                        line.path);
         for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
             if (!get(lines, fault, keys[k], value, sizeof(value))) {
+                continue;
+            }
+            if (is_list(value)) {
+                add_list(lines, fault, keys[k], triggers);
                 continue;
             }
             if (strcmp(value, SCENARIO_FAILURE_RANDOM_TIME) == 0 ||

@@ -113,6 +113,7 @@ void scenario_record_unkeyed(struct scenario_loader *loader, const char *path, c
     // Most values are defaults, which are public.
     bool is_secret = node->origin != SCENARIO_DEFAULT && scenario_path_is_secret(path);
     record->value = is_secret ? "***" : without_credentials(loader, value);
+    record->loadable = NULL;
     record->origin = node->origin;
     record->origin_detail = origin_detail(loader, node);
     record->source = node->note != NULL ? node->note->source : NULL;

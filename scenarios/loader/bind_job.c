@@ -557,6 +557,10 @@ void scenario_bind_job(struct scenario_loader *loader, const struct scenario_nod
         return;  // a missing job is reported by its row
     }
     scenario_bind_section(loader, SCENARIO_SECTION_JOB, map, "job", &loader->draft);
+    const struct scenario_node *delay = scenario_node_find(map, "scheduling-delay");
+    if (delay != NULL) {
+        scenario_law_warn_of_list(loader, delay, &loader->draft.config.scheduling_delay);
+    }
     const struct scenario_node *list = scenario_node_find(map, "stages");
     if (list != NULL) {
         bind_stages(loader, list);

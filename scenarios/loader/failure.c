@@ -200,7 +200,7 @@ bool scenario_has_many_failures(const struct scenario *scenario)
     for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
         const struct model_fault *fault = &scenario->config.faults[i];
         if (scenario_failure_replaces(fault)) {
-            n += fault->trigger == MODEL_TRIGGER_EVERY ? 2 : 1;
+            n += model_fault_repeats(fault) ? 2 : 1;
         }
     }
     return n > 1;
@@ -249,8 +249,9 @@ static uint32_t append_members(const struct scenario *scenario, const char *pref
             const char *key = value->path + length;
             // A fault or a stage can be called "worker" too.
             const bool is_name = strcmp(key, "name") == 0 || strcmp(key, "stage") == 0;
+            const char *loadable = value->loadable != NULL ? value->loadable : value->value;
             results_text_format(text, "%s%s: %s", n++ > 0 ? ", " : "", key,
-                                is_name ? value->value : flink_process_name(value->value));
+                                is_name ? loadable : flink_process_name(loadable));
         }
     }
     return n;

@@ -3,9 +3,11 @@
 // Laws: `12 s`, `{lognormal: {median: 12 s, sigma: 0.4}}`, quantiles, traces and mixtures.
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
+#include "util/names.h"
 
 static const struct scenario_law_syntax syntaxes[SCENARIO_LAW_SYNTAXES] = {
     {"exponential", SIM_LAW_EXPONENTIAL, "mean", NULL, false, "exponential, by its mean"},
@@ -218,6 +220,9 @@ static bool parse_values(struct scenario_loader *loader, const struct scenario_n
                                 &value)) {
             return false;
         }
+        if (out->decrease == NULL && n > 0 && value < points[n - 1].value) {
+            out->decrease = &item->place;
+        }
         for (uint32_t left = repetitions(loader, item); left > 0; left--) {
             points[n++].value = value;
             digest = scenario_digest_add(digest, value);
@@ -274,6 +279,7 @@ static bool parse_trace(struct scenario_loader *loader, const struct scenario_no
     out->law.kind = SIM_LAW_TRACE;
     out->law.count = trace->count;
     out->law.points = trace->points;
+    out->decrease = trace->decrease;
     // The content belongs to the identity of a scenario, not only the name of the file.
     out->text = scenario_print(&loader->memory,
                                "{trace: %s, column: %s, rows: %" PRIu32 ", digest: %016" PRIx64 "}",
@@ -428,6 +434,28 @@ bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_no
     return good;
 }
 
+bool scenario_law_has_list(const struct sim_law *law, uint32_t count)
+{
+    const bool is_mixture = law->kind == SIM_LAW_MIXTURE;
+    const struct sim_law *parts = is_mixture ? law->parts : law;
+    for (uint32_t i = 0; i < (is_mixture ? law->count : 1); i++) {
+        if (parts[i].kind == SIM_LAW_TRACE && parts[i].count >= count) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void scenario_law_warn_of_list(struct scenario_loader *loader, const struct scenario_node *node,
+                               const struct sim_law *law)
+{
+    if (scenario_law_has_list(law, 2)) {
+        scenario_warning(loader, node->place,
+                         "this is sampled once per run, so only the first value of the list is "
+                         "used; to choose at random, write quantiles or a mixture of constants");
+    }
+}
+
 // --- text ----------------------------------------------------------------------------------------
 
 static void value_text(int64_t value, enum scenario_law_unit unit, char text[SCENARIO_UNITS_TEXT])
@@ -510,6 +538,52 @@ const char *scenario_law_text(struct scenario_loader *loader, const struct sim_l
         scenario_units_decimal_text(law->weights_nano[i], weight);
         scenario_buffer_print(&loader->memory, &text, "%s[%s, %s]", i == 0 ? "{mixture: [" : ", ",
                               weight, plain_text(loader, &law->parts[i], unit));
+    }
+    scenario_buffer_append(&loader->memory, &text, "]}", 2);
+    return text.text;
+}
+
+// A scenario, its base and a sweep each resolve relative paths from their own folder.
+static const char *absolute_path(struct scenario_loader *loader, const char *path)
+{
+    char *from_root = util_relative_path("/", path);
+    const char *absolute =
+        from_root != NULL ? scenario_print(&loader->memory, "/%s", from_root) : path;
+    free(from_root);
+    return absolute;
+}
+
+// The loadable text of every law but a mixture.
+static const char *plain_loadable(struct scenario_loader *loader, const struct scenario_node *node)
+{
+    const struct scenario_trace_use *use = loader->trace_uses;
+    while (use != NULL && use->node != node) {
+        use = use->next;
+    }
+    if (use == NULL) {
+        return scenario_node_text(loader, node);
+    }
+    const struct scenario_node path = {.kind = SCENARIO_NODE_SCALAR,
+                                       .text = absolute_path(loader, use->column->file)};
+    const struct scenario_node *unit = scenario_node_find(node, "unit");
+    return scenario_print(&loader->memory, "{trace: %s, column: %s%s%s}",
+                          scenario_node_text(loader, &path),
+                          scenario_node_text(loader, scenario_node_find(node, "column")),
+                          unit != NULL ? ", unit: " : "",
+                          unit != NULL ? scenario_node_text(loader, unit) : "");
+}
+
+const char *scenario_law_loadable(struct scenario_loader *loader, const struct scenario_node *node)
+{
+    const struct scenario_node *mixture = scenario_node_find(node, "mixture");
+    if (mixture == NULL) {
+        return plain_loadable(loader, node);
+    }
+    struct scenario_buffer text = {0};
+    for (const struct scenario_node *item = mixture->first; item != NULL; item = item->next) {
+        scenario_buffer_print(&loader->memory, &text, "%s[%s, %s]",
+                              item == mixture->first ? "{mixture: [" : ", ", item->first->text,
+                              plain_loadable(loader, item->last));
     }
     scenario_buffer_append(&loader->memory, &text, "]}", 2);
     return text.text;

@@ -88,6 +88,7 @@ struct scenario_trace_column {  // a column of a CSV file, read once
     const struct sim_law_point *points;
     uint32_t count;
     uint64_t digest;
+    const struct scenario_place *decrease; // see struct scenario_law
     struct scenario_trace_column *next;
 };
 
@@ -387,11 +388,20 @@ struct scenario_law {
     struct sim_law law;
     enum scenario_law_unit unit;
     const char *text;        // canonical
+    // The first value of a list that is less than its predecessor, or NULL.
+    const struct scenario_place *decrease;
 };
 // Types `node` as a law of `unit`. With SCENARIO_LAW_SHARE either a share or a duration may stand
 // there, and `out->unit` says which. False after an error, which is reported.
 bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_node *node,
                         enum scenario_law_unit unit, struct scenario_law *out);
+// Whether the law, or a part of its mixture, is a list of at least `count` values.
+bool scenario_law_has_list(const struct sim_law *law, uint32_t count);
+// Warns if a law that is sampled only once per run has a list. `node` has been parsed into `law`.
+void scenario_law_warn_of_list(struct scenario_loader *loader, const struct scenario_node *node,
+                               const struct sim_law *law);
+// The parsed `node` as the value of an override or of a sweep, in any folder.
+const char *scenario_law_loadable(struct scenario_loader *loader, const struct scenario_node *node);
 const char *scenario_law_text(struct scenario_loader *loader, const struct sim_law *law,
                               enum scenario_law_unit unit);
 // Types one scalar in `unit`; false after an error.

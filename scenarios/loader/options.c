@@ -595,7 +595,9 @@ static const struct scenario_option rows[] = {
      "Name in results and overrides. The default is fault-<index>.", NULL},
     {SCENARIO_SECTION_FAULT, "at", SCENARIO_SPECIAL,
      "duration, percentage or a distribution of either", 0, 0, NULL, 0, NONE, NONE,
-     "Trigger: a time, or a share of the fault-free duration.", NULL},
+     "Trigger: a time, or a share of the fault-free duration. With values or trace, the fault "
+     "occurs at each of these times.",
+     NULL},
     {SCENARIO_SECTION_FAULT, "every", SCENARIO_LAW, NULL, 0, 0, NULL, 0, MODEL(fault, law), NONE,
      "Trigger: repeatedly, with this time from the target's start, or from the end of a pause that "
      "it survives, to its next failure. For the storage and a random TaskManager, it is the time "

@@ -46,6 +46,7 @@ struct scenario_value {
         *path; // "cluster.deploy", "job.stages.scan.parallelism", "config.heartbeat.interval"
     const char *value; // canonical text: "200 ms", "{lognormal: {median: 12 s, sigma: 0.4}}";
                        // secrets: "***"
+    const char *loadable; // of a fault whose `value` has only the digest of a list; else NULL
     enum scenario_origin origin;
     const char *origin_detail;  // "q72.yaml:12", "preset kubernetes", "--set"; NULL for a default
     const char *

@@ -167,6 +167,12 @@ static bool read_column(struct scenario_loader *loader, const struct scenario_ta
             leave_out(loader, cell.place);
             continue;
         }
+        if (column->decrease == NULL && column->count > 0 &&
+            value < points[column->count - 1].value) {
+            struct scenario_place *place = scenario_allocate(&loader->memory, sizeof(*place));
+            *place = cell.place;
+            column->decrease = place;
+        }
         points[column->count].value = value;
         column->digest = scenario_digest_add(column->digest, value);
         column->count++;

@@ -47,6 +47,7 @@ recoup_test(cli.statistical IN release MERGE COST 30
 recoup_test(cli.findings IN release COST 10 PYTHON test_findings.py ${recoup})
 recoup_test(cli.omissions IN quick sanitized PYTHON test_omissions.py ${recoup})
 recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
+recoup_test(cli.failure_history IN quick release COST 10 PYTHON test_failure_history.py ${recoup})
 recoup_test(cli.own_faults IN release COST 40 PYTHON test_own_faults.py ${recoup})
 recoup_test(cli.routes IN release COST 30 PYTHON test_routes.py ${recoup})
 recoup_test(cli.check_rates IN release PYTHON test_check_rates.py ${recoup})

@@ -315,12 +315,25 @@ static void markdown_laws(FILE *out)
         fprintf(out, "}}` | %s |\n", syntax->doc);
     }
     fputs("| `{quantiles: [[0, VALUE], ..., [1, VALUE]]}` | linear between the points |\n"
-          "| `{values: [VALUE, [COUNT, VALUE], ...]}` | one value per subtask, in order; a pair "
-          "repeats its value |\n"
-          "| `{trace: FILE.csv, column: NAME, unit: UNIT}` | subtask i uses row i, modulo the "
-          "number of rows; the unit comes from the cell, `unit` or the column's name (`run_ms`) |\n"
+          "| `{values: [VALUE, [COUNT, VALUE], ...]}` | a list; a pair repeats its value |\n"
+          "| `{trace: FILE.csv, column: NAME, unit: UNIT}` | a list from a column; the unit comes "
+          "from the cell, `unit` or the column's name (`run_ms`) |\n"
           "| `{mixture: [[WEIGHT, DISTRIBUTION], ...]}` | one of several distributions, with "
           "weights that add up to 1 |\n",
+          out);
+    fputs("\nA list is used in order. After its last value it starts again, except in `at`.\n\n"
+          "| key | one value of a list per |\n|---|---|\n"
+          "| A stage's keys, `cluster.deploy` | subtask of a stage |\n"
+          "| `every`, `for` | fault; with `target: each`, TaskManagers take the intervals in turn "
+          "|\n"
+          "| `at` | fault; with `target: each`, TaskManager |\n"
+          "| Keys of `master`, `ha.detect`, `estimates.busy-reply` | failover |\n"
+          "| `cluster.restart`, `exit-notice`, `reconnect` | replacement, crash or registration of "
+          "any TaskManager |\n"
+          "| Keys of `storage`, `engine.snapshot-time` | operation |\n"
+          "| `network.latency` | message to or from a TaskManager |\n"
+          "| `scheduling-delay`, a mixture in `at` | run, so only the first is used, with a "
+          "warning |\n",
           out);
 }
 
