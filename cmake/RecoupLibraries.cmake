@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The third-party libraries of the program, as the targets recoup_sqlite_gsl, recoup_jansson,
-# recoup_codecs and recoup_zlib.
+# The third-party libraries of the program, as the targets recoup_sqlite, recoup_gsl,
+# recoup_jansson, recoup_codecs and recoup_zlib.
 #
 # Most commands need none of them, but every start would load them as shared libraries: about 1 ms
 # of the 3 ms that a trivial run may take. Static archives are therefore preferred. zlib is the
@@ -39,7 +39,8 @@ function(recoup_prefer_archives target packages names)
     target_link_libraries(${target} INTERFACE ${archives} ${needed} m dl pthread)
 endfunction()
 
-recoup_prefer_archives(recoup_sqlite_gsl "SQLITE;GSL" "sqlite3;gsl;gslcblas")
+recoup_prefer_archives(recoup_sqlite SQLITE sqlite3)
+recoup_prefer_archives(recoup_gsl GSL "gsl;gslcblas")
 recoup_prefer_archives(recoup_jansson JANSSON jansson)
 recoup_prefer_archives(recoup_codecs "ZSTD;LZ4;SNAPPY" "zstd;lz4;snappy;stdc++")
 add_library(recoup_zlib ALIAS PkgConfig::ZLIB)

@@ -31,7 +31,7 @@ results_room(what_if statistics run)
 add_library(results INTERFACE)
 target_link_libraries(results INTERFACE results_report results_recommend results_play results_what_if)
 foreach(room statistics database survey figures report recommend)
-    target_link_libraries(results_${room} PRIVATE recoup_sqlite_gsl)
+    target_link_libraries(results_${room} PRIVATE recoup_sqlite recoup_gsl)
 endforeach()
 
 # What the report page carries, as C (results/web/web.h).

@@ -16,6 +16,14 @@ recoup_test(install.old_sqlite_is_refused IN release
     COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}
     -DBINARY=${CMAKE_CURRENT_BINARY_DIR}/old-sqlite -P ${CMAKE_CURRENT_SOURCE_DIR}/old_sqlite.cmake)
 
+# The Debian package depends on every shared library of the program, and each release of Debian has
+# another version of GSL.
+if(RECOUP_ARCHIVE_gsl AND RECOUP_ARCHIVE_gslcblas AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    recoup_test(install.no_shared_gsl IN quick release
+        COMMAND ${CMAKE_READELF} -d $<TARGET_FILE:recoup>)
+    set_tests_properties(install.no_shared_gsl PROPERTIES FAIL_REGULAR_EXPRESSION libgsl)
+endif()
+
 if(NOT RECOUP_SMALL_SAMPLES AND NOT RECOUP_LIBRARY_ONLY)
     # The shared library comes first, so that the linker takes nothing from SQLite's archive.
     add_executable(recoup_shared_sqlite ${PROJECT_SOURCE_DIR}/cli/main.c)
