@@ -25,7 +25,8 @@ int results_database_views(struct results_database *database);
 // Only drops them.
 void results_database_drop_views(struct results_database *database);
 // Call before the first query. The views of earlier versions use an operator that SQLite 3.37
-// cannot parse, which would make it reject the whole file.
+// cannot parse, which would make it reject the whole file. This may read the file, so choose the
+// locking mode first.
 void results_database_skip_unparsed_views(struct results_database *database);
 // Within a transaction: removes the views that were skipped.
 void results_database_remove_unparsed_views(struct results_database *database);

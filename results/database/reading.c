@@ -95,8 +95,8 @@ static int open_with(struct results_database *database, const char *name, int fl
     if (database->code == SQLITE_OK) {
         database->code = sqlite3_busy_timeout(database->connection, RESULTS_DATABASE_WAIT_MS);
     }
-    results_database_skip_unparsed_views(database);
     results_script(database, pragma);
+    results_database_skip_unparsed_views(database);
     facts->application = RESULTS_QUERY(database, "PRAGMA application_id");
     facts->version = RESULTS_QUERY(database, "PRAGMA user_version");
     facts->objects = RESULTS_QUERY(database, "SELECT count(*) FROM sqlite_master");

@@ -148,7 +148,9 @@ static bool lacks_json_operators(void)
 void results_database_skip_unparsed_views(struct results_database *database)
 {
     if (lacks_json_operators()) {
-        results_script(database, "PRAGMA writable_schema = ON");
+        // writable_schema also turns off the check for missing pages. Reading the header first runs
+        // that check, after any rollback, and parses no view.
+        results_script(database, "PRAGMA schema_version; PRAGMA writable_schema = ON");
     }
 }
 

@@ -29,6 +29,6 @@ if(NOT RECOUP_SMALL_SAMPLES AND NOT RECOUP_LIBRARY_ONLY)
     add_executable(recoup_shared_sqlite ${PROJECT_SOURCE_DIR}/cli/main.c)
     target_link_options(recoup_shared_sqlite PRIVATE LINKER:--no-as-needed ${SQLITE_LDFLAGS})
     target_link_libraries(recoup_shared_sqlite PRIVATE recoup_flags recoup_cli)
-    recoup_test(install.oldest_sqlite IN release COST 20 PYTHON test_oldest_sqlite.py
+    recoup_test(install.oldest_sqlite IN release COST 30 PYTHON test_oldest_sqlite.py
         $<TARGET_FILE:recoup_shared_sqlite> ${CMAKE_CURRENT_BINARY_DIR}/sqlite)
 endif()

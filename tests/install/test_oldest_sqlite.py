@@ -25,6 +25,14 @@ from small_jobs import JOB, UNFIXED  # noqa: E402 - found through the line above
 
 OLDEST = os.environ | {'LD_PRELOAD': str(PREFIX / 'lib' / 'libsqlite3.so.0'), 'LD_BIND_NOW': '1'}
 GRID = 'sweep job.yaml --vary min-pause=5s,1min --vary cluster.workers=2,3 --runs 12'
+PAGE_BYTES = 4096
+# Each leaves a file beside the database, without which the database lacks pages or rows.
+INTERRUPTED = {
+    'wal': 'PRAGMA journal_mode = WAL; CREATE TABLE filler AS SELECT zeroblob(100000)',
+    'journal': 'PRAGMA journal_mode = DELETE; PRAGMA cache_size = 1; BEGIN; DELETE FROM run;'
+               'CREATE TABLE filler AS SELECT zeroblob(100000)'}
+DIE = 'import os, sqlite3, sys; c = sqlite3.connect("a.db"); c.executescript(sys.argv[1]); ' \
+      'os._exit(0)'
 
 
 def output(*command, **options):
@@ -80,6 +88,47 @@ class OldestSqlite(unittest.TestCase):
                 self.compare({'out.db': old, 'job.yaml': JOB.encode(),
                               'flink.yaml': UNFIXED.encode()},
                              'run job.yaml --db out.db', 'sweep --hash out.db')
+
+
+class DamagedFiles(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        (self.folder / 'job.yaml').write_text(JOB)
+        (self.folder / 'flink.yaml').write_text(UNFIXED)
+        self.assertIn(self.call(f'{GRID} --db whole.db').returncode, (0, 1, 4))
+        self.whole = (self.folder / 'whole.db').read_bytes()
+        self.database = self.folder / 'a.db'
+
+    def call(self, command, environment=OLDEST):
+        return subprocess.run([PROGRAM, *shlex.split(command)], cwd=self.folder, env=environment,
+                              capture_output=True, text=True, check=False)
+
+    def test_missing_pages_are_rejected_before_any_write(self):
+        cut = self.whole[:-PAGE_BYTES]
+        for command in ('recommend a.db', 'report a.db', 'sweep --hash a.db', 'merge out.db a.db',
+                        'merge a.db whole.db', 'run job.yaml --db a.db', f'{GRID} --db a.db',
+                        'run job.yaml --runs 4 --db a.db', 'sweep job.yaml --db a.db'):
+            with self.subTest(command):
+                self.database.write_bytes(cut)
+                oldest, usual = self.call(command), self.call(command, os.environ)
+                self.assertIn('the database is damaged', oldest.stderr)
+                self.assertEqual(oldest.returncode, usual.returncode)
+                self.assertTrue(self.database.read_bytes() == cut)
+
+    def test_an_interrupted_write_is_no_damage(self):
+        expected = self.call('sweep --hash whole.db').stdout
+        for suffix, script in INTERRUPTED.items():
+            for command in 'sweep --hash a.db', 'merge a.db whole.db':
+                with self.subTest(suffix=suffix, command=command):
+                    for path in self.folder.glob('a.db*'):
+                        path.unlink()
+                    self.database.write_bytes(self.whole)
+                    subprocess.run([sys.executable, '-c', DIE, script], cwd=self.folder, check=True)
+                    self.assertGreater((self.folder / f'a.db-{suffix}').stat().st_size, 0)
+                    self.assertEqual(self.call(command).returncode, 0)
+                    self.assertEqual(self.call('sweep --hash a.db').stdout, expected)
 
 
 if __name__ == '__main__':
