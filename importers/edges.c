@@ -3,7 +3,8 @@
 // Edges that a recording does not name. The result of a stage that no other reads was collected by
 // the driver, and stages without inputs that were submitted after it had completed waited for it:
 // Spark's broadcasts, and the next job of an application. Where a recording names no edge at all,
-// each stage is taken to wait for what had ended when it began.
+// each stage is taken to wait for what had ended when it began. So is a stage that the table of
+// stages lacks.
 #include <stdlib.h>
 
 #include "importers/shape.h"
@@ -38,7 +39,7 @@ static bool may_wait(const struct edges *e, uint32_t stage, uint32_t other)
     const struct import_stage *stages = e->job->stages;
     bool unread = !e->read[other] && other != e->last;
 
-    return (unread || !e->job->edges_known) &&
+    return (unread || !e->job->edges_known || stages[stage].is_unlisted) &&
            stages[other].end_ns <= stages[stage].start_ns;
 }
 
@@ -78,6 +79,11 @@ static void infer_all(struct edges *e, uint32_t *candidates)
             }
         }
         infer_inputs(e, stage, candidates, n);
+    }
+    // If a stage's inputs are unknown, so is which results only the driver has read.
+    bool is_guess = !e->job->edges_known || import_job_count_unlisted(e->job) > 0;
+    for (uint32_t k = n_recorded; k < e->job->n_edges; k++) {
+        e->job->edges[k].is_assumed = is_guess;
     }
 }
 

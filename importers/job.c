@@ -103,6 +103,16 @@ void import_job_add_task(struct import_job *job, const struct import_task *task)
     }
 }
 
+uint32_t import_job_count_unlisted(const struct import_job *job)
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        count += job->stages[i].is_unlisted ? 1 : 0;
+    }
+    return count;
+}
+
 void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, bool pointwise)
 {
     for (uint32_t i = job->n_edges; i > 0 && job->edges[i - 1].to == to; i--) {
@@ -115,7 +125,8 @@ void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, boo
     }
     if (!job->failed) {
         UTIL_ARRAY_RESERVE(job->edges, job->edges_capacity, job->n_edges + 1);
-        job->edges[job->n_edges++] = (struct import_edge){from, to, pointwise, false, 0};
+        job->edges[job->n_edges++] =
+            (struct import_edge){.from = from, .to = to, .pointwise = pointwise};
     }
 }
 

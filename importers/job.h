@@ -80,7 +80,7 @@ struct import_stage {
     bool is_auto, is_forward, commits; // as in struct model_stage
     bool is_pruned;              // its scan has a dynamic filter
     uint32_t max_parallelism;    // of its vertex; 0: unknown
-    bool listed;                 // a table of stages has told of it
+    bool is_unlisted;            // the job has a table of stages, which lacks this one
     int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
     int64_t created_ns;          // when Flink created its subtasks; 0: unknown
     int64_t order_ns;            // when the run worked on it
@@ -92,6 +92,7 @@ struct import_edge {
     bool pointwise;
     bool is_also_pointwise; // as in struct model_input
     uint32_t output;        // likewise
+    bool is_assumed;        // guessed from the times, because the recording lacks edges
 };
 
 struct import_job {
@@ -142,6 +143,9 @@ const struct scenario_connector *import_stage_source(const struct import_stage *
 
 // Whether Flink recorded the job.
 bool import_job_is_flink(const struct import_job *job);
+
+// How many stages its table of stages lacks; 0 if it has no such table.
+uint32_t import_job_count_unlisted(const struct import_job *job);
 
 // The stage or worker of this key, made when it is new. UINT32_MAX after a failure.
 uint32_t import_job_stage(struct import_job *job, const char *key);

@@ -12,6 +12,8 @@
 #include "util/shown.h"
 #include "util/units.h"
 
+#define UNLISTED_NAMED_MAX 10u
+
 static double difference_percent(const struct import_report *r)
 {
     int64_t recorded_ns = r->shape->makespan_ns;
@@ -213,15 +215,38 @@ static void put_assumed(struct results_text *page, const struct import_report *r
     }
 }
 
+// Names the stages as the scenario does.
+static void put_unlisted(struct results_text *page, const struct import_job *job)
+{
+    uint32_t named = 0;
+
+    results_text_add(page, "the table of stages lacks ");
+    for (uint32_t i = 0; i < job->n_stages && named < UNLISTED_NAMED_MAX; i++) {
+        if (job->stages[i].is_unlisted) {
+            results_text_format(page, "%s%s", named > 0 ? ", " : "", job->stages[i].name);
+            named++;
+        }
+    }
+    uint32_t others = import_job_count_unlisted(job) - named;
+    if (others > 0) {
+        results_text_format(page, " and %" PRIu32 " more", others);
+    }
+}
+
 void import_report(struct results_text *page, const struct import_report *r, bool brief)
 {
     char stages[RESULTS_UNITS_SIZE];
     char tasks[RESULTS_UNITS_SIZE];
+    bool lacks_stages = import_job_count_unlisted(r->job) > 0;
 
     if (brief) {
         results_text_format(page, "%s: ", r->path);
         put_check(page, r);
         results_text_add(page, is_reproduced(r) ? "" : "; WARNING: duration not reproduced");
+        if (lacks_stages) {
+            results_text_add(page, "; WARNING: ");
+            put_unlisted(page, r->job);
+        }
         results_text_add(page, r->job->is_partial   ? "; WARNING: incomplete\n"
                                : r->job->unfinished ? "; incomplete\n"
                                                     : "\n");
@@ -232,6 +257,12 @@ void import_report(struct results_text *page, const struct import_report *r, boo
             page,
             "WARNING   events are missing (dropped, compacted or in a missing part), so the job\n"
             "          may be larger; keep all parts of a rolled log in one folder\n");
+    }
+    if (lacks_stages) {
+        results_text_add(page, "WARNING   ");
+        put_unlisted(page, r->job);
+        results_text_add(page, "\n          missing inputs were guessed from the times; add a row "
+                               "for each stage\n");
     }
     if (!is_reproduced(r)) {
         results_text_add(page, "WARNING   the scenario does not reproduce the recorded duration; "

@@ -415,10 +415,10 @@ static bool read_stage(struct import_job *job, const struct table *t)
     if (!is_filled(t, ID)) {
         return false;
     }
-    if (stage == UINT32_MAX || job->stages[stage].listed) {
+    if (stage == UINT32_MAX || !job->stages[stage].is_unlisted) {
         return complain(t, ID, "must be a stage from the table of tasks, and appear only once");
     }
-    job->stages[stage].listed = true;
+    job->stages[stage].is_unlisted = false;
     if (!number(t, TASKS, 0, IMPORT_TASKS_MAX, &tasks) ||
         !number(t, SUBMIT, -MS_MAX, MS_MAX, &submit_ms) ||
         !number(t, COMPLETE, submit_ms, MS_MAX, &complete_ms)) {
@@ -443,6 +443,9 @@ static bool read_stages(struct import_job *job, const char *path, struct results
 
     if (!good) {
         import_complain_input(errors, path, &t.input);
+    }
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        job->stages[i].is_unlisted = true;
     }
     good = good && read_head(&t) && has_columns(&t, needed, 2);
     while (good && read_row(&t, &good)) {

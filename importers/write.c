@@ -150,7 +150,7 @@ static void put_inputs(struct writer *w, uint32_t stage)
             results_text_format(w->text, ", output: %" PRIu32, edge->output);
         }
         results_text_add(w->text, edge->is_also_pointwise ? ", also-pointwise: true}" : "}");
-        if (!w->job->edges_known) {
+        if (edge->is_assumed) {
             assume(w, IMPORT_ASSUMES_EDGES);
         }
         results_text_char(w->text, '\n');

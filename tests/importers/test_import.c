@@ -348,6 +348,31 @@ static void tables_of_tasks_and_stages(void **state)
     import_release(&i);
 }
 
+static void a_table_that_lacks_stages(void **state)
+{
+    static const char tasks[] = "stage,index,launch_ms,finish_ms\n"
+                                "scan,0,0,1000\nsort,0,1000,2000\nsum,0,1000,2000\n"
+                                "dim,0,2000,3000\nwrite,0,3000,4000\n";
+    static const char stages[] = "stage,parents\nscan,\nsum,scan\ndim,\n";
+    char paths[2][512];
+    const char *files[] = {paths[0], paths[1]};
+    struct imported i;
+
+    (void)state;
+    save(paths[0], "gaps_tasks.csv", tasks, sizeof tasks - 1);
+    save(paths[1], "gaps_stages.csv", stages, sizeof stages - 1);
+    import_files(&i, files, 2, NULL, "gaps");
+    assert_int_equal(i.outcome, RESULTS_IMPORTED);
+    assert_has(results_text_string(&i.page), "WARNING   the table of stages lacks sort, write\n");
+    assert_has(i.scenario, "{from: scan, exchange: all-to-all}\n");
+    // sort gets an input although another stage reads it too.
+    assert_has(i.scenario, "{from: scan, exchange: all-to-all}  # assumed");
+    assert_has(i.scenario, "{from: dim, exchange: all-to-all}  # assumed");
+    // dim is listed, but waits for sum only if no unlisted stage reads sum.
+    assert_has(i.scenario, "{from: sum, exchange: all-to-all}  # assumed");
+    import_release(&i);
+}
+
 // Importing tries the scenario: names that YAML takes for something else stay text, and a stage
 // whose name a scenario cannot have gets one of its own.
 static void names_of_a_table(void **state)
@@ -583,6 +608,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(an_archive_of_the_history_server),
         cmocka_unit_test(an_event_log_of_spark),
         cmocka_unit_test(tables_of_tasks_and_stages),
+        cmocka_unit_test(a_table_that_lacks_stages),
         cmocka_unit_test(names_of_a_table),
         cmocka_unit_test(a_workflow),
         cmocka_unit_test(folders_that_are_one_job),
