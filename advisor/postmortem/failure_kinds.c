@@ -11,6 +11,10 @@ static const struct failure_kind in_subtasks[LOG_FAILURES] = {
                              "in Flink's web UI.",
                              false},
     [LOG_FAILURE_EXCEPTION] = {"exception", "a subtask threw an exception", NULL, false},
+    [LOG_FAILURE_DISCONNECTED] = {"jobmanager-lost",
+                                  "a TaskManager was disconnected from its JobManager",
+                                  "Find out from that JobManager's log why the connection ended.",
+                                  true},
     [LOG_FAILURE_PARTITION_LOST] = {"partition-lost", "a result partition was missing",
                                     "Find out from the TaskManager logs why the partition was "
                                     "released.",
@@ -26,6 +30,25 @@ static const struct failure_kind in_subtasks[LOG_FAILURES] = {
     [LOG_FAILURE_NO_ANSWER] = {"taskmanager-unresponsive",
                                "a TaskManager did not answer the JobManager in time",
                                NO_ANSWER_REMEDY, true},
+    [LOG_FAILURE_LEADER_CHANGED] = {"jobmanager-lost",
+                                    "a TaskManager lost its JobManager, which was no longer the "
+                                    "leader",
+                                    "Find out from that JobManager's log why it lost its "
+                                    "leadership. If it did not, check the TaskManager's connection "
+                                    "to ZooKeeper or Kubernetes.",
+                                    true},
+    [LOG_FAILURE_JOBMANAGER_SILENT] = {"jobmanager-lost",
+                                       "a TaskManager lost its JobManager, whose heartbeat timed "
+                                       "out",
+                                       "Look in that JobManager's log for a crash, a JobManager "
+                                       "pause or a network problem at that time.",
+                                       true},
+    [LOG_FAILURE_JOBMANAGER_UNREACHABLE] = {"jobmanager-lost",
+                                            "a TaskManager lost its JobManager, which was "
+                                            "unreachable",
+                                            "Find out from that JobManager's log or its platform "
+                                            "why it stopped or became unreachable.",
+                                            true},
     [LOG_FAILURE_SHUFFLE_SERVICE] = {"shuffle-service",
                                      "a shuffle service worker failed or was unreachable",
                                      "Find out why from the logs of Celeborn's workers and master.",

@@ -118,6 +118,45 @@ static bool is_transport(const char *message)
            strstr(message, "RemoteTransportException") != NULL;
 }
 
+// Why a TaskExecutor gave up its JobManager, whose process also runs the ResourceManager.
+static enum log_failure jobmanager_loss_of(const char *message)
+{
+    static const struct {
+        enum log_failure kind;
+        const char *text, *later_text;
+    } rows[] = {
+        {LOG_FAILURE_LEADER_CHANGED, "Job leader for job id ", " lost leadership"},
+        {LOG_FAILURE_LEADER_CHANGED, "Found new job leader for job id ", ""},
+        {LOG_FAILURE_JOBMANAGER_SILENT, "The heartbeat of JobManager with id ", " timed out"},
+        {LOG_FAILURE_JOBMANAGER_SILENT, "TaskManagerException: The heartbeat of ResourceManager",
+         " timed out"},
+        {LOG_FAILURE_JOBMANAGER_UNREACHABLE, "TaskManagerException: JobManager with id ",
+         " is no longer reachable"},
+        {LOG_FAILURE_JOBMANAGER_UNREACHABLE, "TaskManagerException: ResourceManager with id ",
+         " is no longer reachable"},
+        {LOG_FAILURE_DISCONNECTED, "Disconnect from JobManager responsible for ", ""},
+    };
+
+    for (size_t i = 0; i < COUNT(rows); i++) {
+        const char *at = strstr(message, rows[i].text);
+
+        if (at != NULL && strstr(at, rows[i].later_text) != NULL) {
+            return rows[i].kind;
+        }
+    }
+    return LOG_FAILURE_EXCEPTION;
+}
+
+static bool is_worker_unreachable(const char *message)
+{
+    if (strstr(message, "is no longer reachable") != NULL) {
+        return strstr(message, "JobManager with id") == NULL &&
+               strstr(message, "ResourceManager with id") == NULL;
+    }
+    return strstr(message, "RecipientUnreachableException") != NULL &&
+           strstr(message, "/user/rpc/taskmanager") != NULL;
+}
+
 enum log_failure log_failure_of(const char *message)
 {
     // The first row that matches counts.
@@ -175,14 +214,11 @@ enum log_failure log_failure_of(const char *message)
             return rows[i].kind;
         }
     }
-    if (is_yarn_report(message) || (is_transport(message) && is_timeout(message))) {
+    if (is_yarn_report(message) || (is_transport(message) && is_timeout(message)) ||
+        is_worker_unreachable(message)) {
         return LOG_FAILURE_WORKER_LOST;
     }
-    bool is_unreachable = strstr(message, "is no longer reachable") != NULL ||
-                          (strstr(message, "RecipientUnreachableException") != NULL &&
-                           strstr(message, "/user/rpc/taskmanager") != NULL);
-    return is_unreachable && strstr(message, "JobManager with id") == NULL ? LOG_FAILURE_WORKER_LOST
-                                                                           : LOG_FAILURE_EXCEPTION;
+    return jobmanager_loss_of(message);
 }
 
 static bool contains_any(const char *text, const char *const *parts, size_t count)
@@ -299,6 +335,9 @@ static void note_origin(struct log_trace *trace, const char *frame)
     } else if (trace->kind == LOG_FAILURE_EXCEPTION &&
                strstr(frame, "ActiveResourceManager.onWorkerTerminated(") != NULL) {
         trace->kind = LOG_FAILURE_WORKER_LOST;
+    } else if (trace->kind == LOG_FAILURE_JOBMANAGER_SILENT &&
+               util_starts_with(frame, RUNTIME "resourcemanager.")) {
+        trace->kind = LOG_FAILURE_EXCEPTION; // the ResourceManager uses the TaskExecutor's words
     }
 }
 
@@ -341,8 +380,11 @@ static void add_frame(struct log_trace *trace, const char *line)
 static void take_kind(struct log_trace *trace, enum log_failure kind, const char *text,
                       uint64_t number)
 {
-    if (kind >= trace->kind) {
-        trace->kind = kind;
+    // The wrapper does not say why, so its root cause is the evidence.
+    bool is_reason = trace->kind == LOG_FAILURE_DISCONNECTED && kind == LOG_FAILURE_EXCEPTION;
+
+    if (kind >= trace->kind || is_reason) {
+        trace->kind = is_reason ? trace->kind : kind;
         trace->line = number;
         log_copy_message(trace->exception, sizeof trace->exception, text, strcspn(text, "\r"));
     }

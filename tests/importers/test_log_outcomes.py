@@ -305,6 +305,40 @@ class Outcomes(Case):
         self.assertEqual(len(self.report(failed(USER), wrapper)), 1)
         self.assertIn('process-1.log: skipped: a stack trace', self.errors)
 
+    def test_a_taskmanager_that_lost_its_jobmanager(self):
+        wrapper = ('org.apache.flink.util.FlinkException: Disconnect from JobManager responsible '
+                   'for 1.\n\tat a.B.c(B)\nCaused by: ')
+        own = f'{RUNTIME}taskexecutor.exceptions.TaskManagerException: '
+        silent = 'a.TimeoutException: The heartbeat of JobManager with id 2 timed out.'
+        frame = f'\n\tat {RUNTIME}taskexecutor.TaskExecutor.run(TaskExecutor.java:1)\n'
+
+        def cause_of(trace):
+            self.report(trace)
+            return self.json['traces'][0]['causes'][0]
+
+        for reason, how in (
+                ('a.Exception: Job leader for job id 1 lost leadership.', 'no longer the leader'),
+                ('a.Exception: Found new job leader for job id 1.', 'no longer the leader'),
+                (silent, 'heartbeat timed out'),
+                (f'{own}The heartbeat of ResourceManager with id 2 timed out.', 'heartbeat'),
+                (f'{own}JobManager with id 2 is no longer reachable.', 'unreachable'),
+                (f'{own}ResourceManager with id 2 is no longer reachable.', 'unreachable')):
+            for trace in reason + frame, wrapper + reason + frame:
+                with self.subTest(trace):
+                    cause = cause_of(trace)
+                    self.assertEqual(cause['kind'], 'jobmanager-lost')
+                    self.assertEqual(cause['evidence'], reason)
+                    self.assertIn(how, cause['what'])
+                    self.assertIn("that JobManager's log", self.json['traces'][0]['remedy'])
+        cause = cause_of(wrapper + 'a.Exception: New text' + frame)
+        self.assertEqual((cause['kind'], cause['evidence']),
+                         ('jobmanager-lost', 'a.Exception: New text'))
+        self.assertEqual(cause_of(wrapper + SILENT + frame)['kind'], 'taskmanager-lost')
+        of_manager = f'{silent}\n\tat {RUNTIME}resourcemanager.ResourceManager.run(R.java:1)\n'
+        self.assertEqual(cause_of(of_manager)['kind'], 'exception')
+        (job,) = self.report(failed(silent + frame))
+        self.check(job, 'FAILED', 3 * HOUR, ['jobmanager-lost', 'no-restart-strategy'])
+
     def test_a_silence_makes_lost_work_an_upper_bound(self):
         for trace, last_line, is_bound in ((SILENT, 80, True), (UNREACHABLE, 0, True),
                                            (UNREACHABLE, 99, False), (USER, 0, False)):
