@@ -412,7 +412,9 @@ static void judge_duplicates(struct judge_verdict *v, const struct story_failove
             "likely; a writer ran again after its committer had started");
     } else if (v->may_duplicate && f->appended_twice > 0) {
         add(v, "SINK-TWICE", STORY_NONE, "unless it overwrites; Iceberg's committer ran again");
-        v->causes[v->n_causes - 1].remedy = "SINK-TWICE: " HAZARD_ICEBERG_REMEDY;
+        v->causes[v->n_causes - 1].remedy = config_predates_iceberg_v2(&v->logged.config)
+                                                ? "SINK-TWICE: " HAZARD_ICEBERG_UPGRADE_REMEDY
+                                                : "SINK-TWICE: " HAZARD_ICEBERG_REMEDY;
         v->causes[v->n_causes - 1].finding.fix.n_options = 0;
     }
     if (v->may_duplicate && f->read_twice > 0) {

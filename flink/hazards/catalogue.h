@@ -24,6 +24,8 @@
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
 #define HAZARD_ICEBERG_V2 "Sink V2 (table.exec.iceberg.use-v2-sink, Iceberg 1.8 or later)"
 #define HAZARD_ICEBERG_REMEDY "For Iceberg, use " HAZARD_ICEBERG_V2 ", but see JOB-ID."
+#define HAZARD_ICEBERG_UPGRADE_REMEDY                                                              \
+    "For Iceberg, upgrade to Flink 1.19 or later and use " HAZARD_ICEBERG_V2 ", but see JOB-ID."
 #define HAZARD_VALUE_SIZE 200u
 #define HAZARD_TEXT_SIZE 512u
 

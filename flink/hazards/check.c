@@ -3,7 +3,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
@@ -161,10 +160,7 @@ unsigned hazard_version(const struct hazard_check *check)
     if (text[0] == '\0' && scenario != NULL && scenario->profile != NULL) {
         text = scenario->profile;
     }
-    char *end = NULL;
-    unsigned long major = strtoul(text + strcspn(text, "0123456789"), &end, 10);
-    unsigned long minor = *end == '.' ? strtoul(end + 1, NULL, 10) : 0;
-    return major < 100 && minor < 100 ? (unsigned)(major * 100 + minor) : 0;
+    return config_version_number(text);
 }
 
 bool hazard_is_hybrid(struct hazard_check *check)

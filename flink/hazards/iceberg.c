@@ -38,9 +38,18 @@ void hazard_mention_old_iceberg(struct hazard_check *check)
     unsigned version = config_iceberg_version(check->context->config);
     char *message = check->finding->message;
     size_t size = strlen(message);
-    if (version != 0 && version < CONFIG_ICEBERG_V2_VERSION) {
+    if (config_predates_iceberg_v2(check->context->config)) {
+        (void)snprintf(message + size, sizeof(check->finding->message) - size,
+                       " Before Flink 1.19, Iceberg has no Sink V2 and ignores its option.");
+    } else if (version != 0 && version < CONFIG_ICEBERG_V2_VERSION) {
         (void)snprintf(message + size, sizeof(check->finding->message) - size,
                        " The files name Iceberg %u.%u, which ignores the option for Sink V2.",
                        version / 100, version % 100);
     }
+}
+
+const char *hazard_iceberg_remedy(const struct config *config)
+{
+    return config_predates_iceberg_v2(config) ? HAZARD_ICEBERG_UPGRADE_REMEDY
+                                              : HAZARD_ICEBERG_REMEDY;
 }

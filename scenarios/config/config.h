@@ -359,9 +359,15 @@ bool config_requests_iceberg_v2(const struct config *config, const struct config
 
 #define CONFIG_ICEBERG_V2_VERSION 108u // older versions ignore table.exec.iceberg.use-v2-sink
 
+// The first version in a text such as "1.20.1" or "flink-2.3", as major * 100 + minor; 0: none.
+unsigned config_version_number(const char *text);
 // The oldest version of Iceberg among the JARs that the options and scripts name, as
 // major * 100 + minor. 0 if they name none.
 unsigned config_iceberg_version(const struct config *config);
+// Whether the files show a Flink before 1.19, for which no version of Iceberg has that option.
+bool config_predates_iceberg_v2(const struct config *config);
+// Whether the files show a version of Flink or of Iceberg with which that option has no effect.
+bool config_ignores_iceberg_v2(const struct config *config);
 
 // What turns on an option of a table.
 struct config_cause {

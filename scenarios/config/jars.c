@@ -6,13 +6,14 @@
 #include "scenarios/config/parts.h"
 #include "util/names.h"
 
+#define DIGITS "0123456789"
 #define ICEBERG_JAR "iceberg-flink-"
 #define JAR_KEYS "pipeline.jars pipeline.classpaths yarn.ship-files user.artifacts.artifact-list"
 
 // Takes a number of one or two digits, and the separator after it.
 static bool take_number(const char **at, char separator, unsigned *number)
 {
-    size_t size = strspn(*at, "0123456789");
+    size_t size = strspn(*at, DIGITS);
     if (size == 0 || size > 2 || (*at)[size] != separator) {
         return false;
     }
@@ -37,6 +38,18 @@ void config_note_iceberg_jars(const char *paths, unsigned *oldest)
             *oldest = *oldest == 0 || version < *oldest ? version : *oldest;
         }
     }
+}
+
+unsigned config_version_number(const char *text)
+{
+    const char *at = text + strcspn(text, DIGITS);
+    char after_major = at[strspn(at, DIGITS)];
+    unsigned major = 0, minor = 0;
+    if (!take_number(&at, after_major, &major)) {
+        return 0;
+    }
+    size_t size = after_major == '.' ? strspn(at, DIGITS) : 0;
+    return size == 0 || take_number(&at, at[size], &minor) ? major * 100 + minor : 0;
 }
 
 unsigned config_iceberg_version(const struct config *config)

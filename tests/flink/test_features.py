@@ -96,6 +96,26 @@ class Features(OutputCase):
                     self.given(script, {'pipeline.jars': ';'.join(jars)})
                     self.assertEqual(self.severity(rule), severity)
 
+    def test_sink_v2_needs_flink_1_19(self):
+        lake = catalog('iceberg') + INTO
+        jar = f"ADD JAR '{iceberg_jar('1.9.1')}';"
+
+        def finding(script, version):
+            self.given(script)
+            self.user.write('version.yaml', f'flinkVersion: {version}\n')
+            return self.user.lint('flink.yaml', 'version.yaml', 'job.sql').get('SINK-TWICE')
+
+        for version in 'v1_16', 'v1_18':
+            for script in lake, assign(V2) + lake, jar + assign(V2) + lake:
+                with self.subTest(version=version, script=script):
+                    found = finding(script, version)
+                    self.assertEqual(found['severity'], 'warning')
+                    self.assertIn('upgrade to Flink 1.19', found['remedy'])
+        self.assertIsNone(finding(jar + assign(V2) + lake, 'v1_19'))
+        self.assertNotIn('Flink 1.19', finding(lake, 'v1_19')['remedy'])
+        self.given(lake)
+        self.assertNotIn('Flink 1.19', self.findings()['SINK-TWICE']['remedy'])
+
     def test_an_overlay_can_name_only_the_jar(self):
         self.given(assign(V2) + catalog('iceberg') + OVERWRITE)
         self.user.write('jars.yaml', f'user.artifacts.artifact-list: {iceberg_jar("1.7.2")}\n')

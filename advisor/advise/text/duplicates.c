@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "advisor/advise/text/text.h"
+#include "flink/hazards/iceberg.h"
 #include "flink/hazards/print.h"
 #include "util/shown.h"
 #include "util/table.h"
@@ -91,9 +92,9 @@ void advice_print_duplicates(const struct advice *advice, struct results_page *p
                                       "longer than simulated. "
                                     : "The FileSink's enableCompact did not clearly help. ");
     }
-    results_text_add(&text, hazard_job_has(&context->job, JOB_APPENDING_COMMIT)
-                                ? HAZARD_ICEBERG_REMEDY " "
-                                : "");
+    if (hazard_job_has(&context->job, JOB_APPENDING_COMMIT)) {
+        results_text_format(&text, "%s ", hazard_iceberg_remedy(context->config));
+    }
     if (holds) {
         results_text_add(&text, "To accept the risk, put this in ");
         results_shown(&text, context->config_path);

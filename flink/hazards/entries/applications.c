@@ -175,6 +175,7 @@ static const char *find_job_id_harm(struct hazard_check *check)
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
         const struct scenario_connector *connector = scenario_connectors_at(i);
         drops_commit = drops_commit || (connector->commit == SCENARIO_COMMIT_BY_JOB_ID &&
+                                        !config_ignores_iceberg_v2(check->context->config) &&
                                         hazard_value_is(check, connector->commit_option, "true"));
     }
     // The operator gives each run its own folder for results.

@@ -160,7 +160,7 @@ static bool sink_twice_applies(struct hazard_check *check)
     finding->passes_strict = !has_committer || hazard_job_has(&context->job, JOB_SCRIPT_SINK);
     if (hazard_job_has(&context->job, JOB_APPENDING_COMMIT) ||
         (hazard_has_sink(context, "iceberg-append") && !hazard_has_sink(context, "iceberg"))) {
-        finding->remedy = HAZARD_ICEBERG_REMEDY;
+        finding->remedy = hazard_iceberg_remedy(context->config);
         hazard_describe(check, KEY_MIN_PAUSE,
                         "A failure during Iceberg's commit can append all rows again. "
                         "With Sink V2 of Iceberg 1.8 or later (sink: iceberg), it does not.");
@@ -248,7 +248,8 @@ static const struct hazard sink_twice = {
         "sink.parallelism on 1.20.5, in 2 of 3 runs with job recovery and 2 of 2 without.",
     .remedy = "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "
               "ConcatFileCompactor for row formats. No file is then committed before all writers "
-              "have finished. " HAZARD_ICEBERG_REMEDY " " DIRECT_REMEDY,
+              "have finished. " HAZARD_ICEBERG_REMEDY
+              " That sink needs Flink 1.19 or later. " DIRECT_REMEDY,
     .caveat = "A failure during the commit of the compacted files still duplicates rows or fails "
               "the job, so check the output after a failover. Recoup cannot change the job's code. "
               "With the event log on replicated HDFS, it may therefore narrow the window with "

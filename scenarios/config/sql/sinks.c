@@ -145,6 +145,19 @@ bool config_requests_iceberg_v2(const struct config *config, const struct config
     return v2 != NULL && !is_from_script ? equals(v2->value, "true") : sink->has_commit_option;
 }
 
+bool config_predates_iceberg_v2(const struct config *config)
+{
+    unsigned flink = config_version_number(config->version);
+    return flink > 100 && flink < 119; // the image tag "1" shows no minor version
+}
+
+bool config_ignores_iceberg_v2(const struct config *config)
+{
+    unsigned iceberg = config_iceberg_version(config);
+    return config_predates_iceberg_v2(config) ||
+           (iceberg != 0 && iceberg < CONFIG_ICEBERG_V2_VERSION);
+}
+
 const struct scenario_connector *config_sink_connector(const struct config *config,
                                                        const struct config_sink *sink)
 {
@@ -157,9 +170,7 @@ const struct scenario_connector *config_sink_connector(const struct config *conf
     if (!is_connector(sink->connector, "iceberg")) {
         return sink->connector;
     }
-    unsigned version = config_iceberg_version(config);
-    if (config_requests_iceberg_v2(config, sink) &&
-        (version == 0 || version >= CONFIG_ICEBERG_V2_VERSION)) {
+    if (config_requests_iceberg_v2(config, sink) && !config_ignores_iceberg_v2(config)) {
         return sink->connector;
     }
     return scenario_connectors_find(sink->overwrites ? "iceberg-overwrite"
