@@ -188,6 +188,7 @@ static void visit_script(struct archive *a, void *item)
     s->deletion = visit_place(a, "deletion_line", s->deletion);
     s->creation = visit_place(a, "creation_line", s->creation);
     s->offset_commit = visit_place(a, "offset_commit_line", s->offset_commit);
+    s->offset_end = visit_place(a, "offset_end_line", s->offset_end);
     s->listed_offsets = visit_place(a, "listed_offsets_line", s->listed_offsets);
     s->iceberg_version = archive_u32(a, "iceberg", s->iceberg_version, UINT16_MAX);
     s->disables_chaining = archive_bool(a, "disables_chaining", s->disables_chaining);

@@ -222,7 +222,8 @@ struct config_script {
     struct config_place deletion;   // of the rows of a table that a later job writes
     struct config_place creation;   // that fails if the script runs again
     struct config_place offset_commit; // reads Kafka from the offsets that its readers commit
-    struct config_place listed_offsets; // the same, but only in partitions that it does not list
+    struct config_place offset_end;    // reads Kafka up to those offsets
+    struct config_place listed_offsets; // either, but only in partitions that it does not list
     unsigned iceberg_version; // the oldest in ADD JAR, as config_iceberg_version returns it
     bool disables_chaining;            // for one of its jobs
     const char *text, *text_path;

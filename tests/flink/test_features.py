@@ -244,6 +244,24 @@ class Features(OutputCase):
         self.given(script(commits, hint(start, 'specific-offsets')))
         self.assertEqual((self.severity('KAFKA-OFFSETS'), self.strict()), ('note', (0, 0)))
 
+    def test_a_kafka_source_that_ends_at_its_offsets(self):
+        def script(end, commits='true', source_hint=''):
+            source = ("CREATE TABLE s (n INT) WITH ('connector' = 'kafka', "
+                      f"'scan.startup.mode' = 'timestamp', 'scan.bounded.mode' = '{end}', "
+                      f"'properties.enable.auto.commit' = '{commits}');")
+            return table('paimon').replace(SOURCE, source) + insert('', source_hint)
+
+        self.expect('KAFKA-OFFSETS', [
+            [script('group-offsets'), OFF], [script('${END}')],
+            [script('timestamp', source_hint=hint('scan.bounded.mode', 'group-offsets'))]], [
+            [script('group-offsets', 'false')], [script('latest-offset')], [script('timestamp')]])
+        self.given(script('group-offsets'))
+        self.assertEqual((self.issues(), self.strict()), ({'KAFKA-OFFSETS': 'any-rerun'}, (0, 0)))
+        self.assertIn('source ends at', self.findings()['KAFKA-OFFSETS']['message'])
+        self.assertIn('scan.bounded.mode', self.findings()['KAFKA-OFFSETS']['remedy'])
+        self.given(script('specific-offsets'))
+        self.assertEqual(self.severity('KAFKA-OFFSETS'), 'note')
+
     def test_speculation_can_hang_a_recovered_job(self):
         old = 'jobmanager.adaptive-batch-scheduler.speculative.'
         on = {SPECULATION: 'true'}

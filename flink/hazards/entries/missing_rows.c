@@ -343,19 +343,22 @@ static const struct hazard kafka_timeout = {
 static bool kafka_offsets_applies(struct hazard_check *check)
 {
     const struct config_script *script = hazard_script(check->context);
-    const struct config_place *place = &script->offset_commit;
+    bool only_ends = script->offset_commit.line == 0 && script->offset_end.line != 0;
+    const struct config_place *place = only_ends ? &script->offset_end : &script->offset_commit;
     struct hazard_check reading = *check; // the rule also applies if these values are not known
     if (place->line == 0 && script->listed_offsets.line != 0) {
         hazard_describe(check, KEY_RECOVERY,
-                        "scan.startup.specific-offsets must list every partition. Any other starts "
-                        "at the offset that the source commits itself, so a rerun skips rows.");
+                        "With specific-offsets, the table must list every partition. Any other "
+                        "starts or ends at the offset that the source commits itself, so a rerun "
+                        "skips rows.");
         hazard_doubt_remedy(check, script->listed_offsets,
                             "List every partition, or turn off properties.enable.auto.commit.");
         return !hazard_is_streaming(&reading);
     }
     hazard_describe(check, KEY_RECOVERY,
-                    "A Kafka source starts at the offsets that it commits itself. A reader that "
-                    "runs again skips rows, with or without job recovery.");
+                    "A Kafka source %s at the offsets that it commits itself. A reader that "
+                    "runs again %s, with or without job recovery.",
+                    only_ends ? "ends" : "starts", only_ends ? "can end early" : "skips rows");
     check->finding->path = place->path;
     check->finding->line = place->line;
     check->finding->damage = HAZARD_DAMAGE_BY_RERUN;
@@ -365,19 +368,22 @@ static bool kafka_offsets_applies(struct hazard_check *check)
 static const struct hazard kafka_offsets = {
     .name = "KAFKA-OFFSETS",
     .impact = HAZARD_WRONG_OUTPUT,
-    .basis = HAZARD_WAS_RUN,
+    .basis = HAZARD_WAS_PARTLY_RUN,
     .severity = HAZARD_WARNING,
     .title = "a Kafka source that commits its own offsets loses rows in a rerun",
     .description = "With properties.enable.auto.commit, Kafka's client stores its offsets while it "
                    "reads. With scan.startup.mode group-offsets, which is the default, a reader "
                    "that runs again starts at those offsets. Flink has discarded its earlier "
-                   "output, and the job ends as FINISHED.",
+                   "output, and the job ends as FINISHED. With scan.bounded.mode group-offsets, "
+                   "such a reader stops at those offsets, which can be too early.",
     .evidence = "Flink 1.20.1 with connector 3.4.0: a failover left 10,500 of 30,000 rows in 2 of "
                 "2 runs with job recovery, and in 1 of 1 without. All rows arrived without "
-                "automatic commits, and with earliest-offset (one run each).",
+                "automatic commits, and with earliest-offset (one run each). The effect of "
+                "scan.bounded.mode was read in the source, and not run.",
     .remedy = "Turn off properties.enable.auto.commit, or set scan.startup.mode to timestamp or "
-              "specific-offsets. With specific-offsets, list every partition, because the others "
-              "start at their committed offsets.",
+              "specific-offsets, and scan.bounded.mode to one of these or latest-offset. With "
+              "specific-offsets, list every partition, because the others use their committed "
+              "offsets.",
     .caveat = "Recoup does not simulate it, and sees it only in a SQL script. This warning does "
               "not fail `lint --strict`.",
     .passes_strict = true,

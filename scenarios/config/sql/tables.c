@@ -108,12 +108,21 @@ static void report_unknown(struct scanner *s, const char *name)
     }
 }
 
-// A value that a template fills in may be group-offsets.
-static bool names_fixed_start(const char *mode)
+// Notes the statement if the start or the end of a scan depends on committed offsets. A value that
+// a template fills in may be group-offsets.
+static void note_scan_mode(struct scanner *s, const char *mode, struct config_place *place)
 {
-    return mode != NULL &&
-           (strcasecmp(mode, "earliest-offset") == 0 || strcasecmp(mode, "latest-offset") == 0 ||
-            strcasecmp(mode, "timestamp") == 0);
+    static const char *const fixed[] = {"earliest-offset", "latest-offset", "timestamp",
+                                        "unbounded"};
+    for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++) {
+        if (strcasecmp(mode, fixed[i]) == 0) {
+            return;
+        }
+    }
+    place = strcasecmp(mode, "specific-offsets") == 0 ? &s->result->listed_offsets : place;
+    if (place->line == 0) {
+        *place = (struct config_place){s->path, s->position.line};
+    }
 }
 
 // A batch job has no checkpoints, so only Kafka's own client commits its offsets.
@@ -122,15 +131,13 @@ static void note_offset_commit(struct scanner *s, struct name name, const char *
     struct table table = sql_qualified(s, name)->table;
     sql_add_options(s, &table, hint);
     const char *start = sql_option_of(s, &table, "scan.startup.mode");
+    const char *end = sql_option_of(s, &table, "scan.bounded.mode");
     const char *connector = sql_option_of(s, &table, "connector");
-    struct config_place *place = sql_option_is(s, &table, "scan.startup.mode", "specific-offsets")
-                                     ? &s->result->listed_offsets
-                                     : &s->result->offset_commit;
     // A table from a catalog has an unknown connector, but only Kafka's has this property.
-    if (place->line == 0 && (connector == NULL || strcasecmp(connector, "kafka") == 0) &&
-        sql_option_is(s, &table, "properties.enable.auto.commit", "true") &&
-        !names_fixed_start(start)) {
-        *place = (struct config_place){s->path, s->position.line};
+    if ((connector == NULL || strcasecmp(connector, "kafka") == 0) &&
+        sql_option_is(s, &table, "properties.enable.auto.commit", "true")) {
+        note_scan_mode(s, start != NULL ? start : "group-offsets", &s->result->offset_commit);
+        note_scan_mode(s, end != NULL ? end : "unbounded", &s->result->offset_end);
     }
 }
 
@@ -312,7 +319,7 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     script->sinks = NULL;
     script->transaction_timeout_ns = 0;
     script->deletion = script->creation = script->offset_commit = (struct config_place){0};
-    script->listed_offsets = (struct config_place){0};
+    script->offset_end = script->listed_offsets = (struct config_place){0};
     script->iceberg_version = 0;
     // Definitions come first, so that the order of the overlays hides none.
     read_scripts(&s, script, true);
