@@ -46,12 +46,12 @@ struct scenario_value {
         *path; // "cluster.deploy", "job.stages.scan.parallelism", "config.heartbeat.interval"
     const char *value; // canonical text: "200 ms", "{lognormal: {median: 12 s, sigma: 0.4}}";
                        // secrets: "***"
-    const char *loadable; // of a fault whose `value` has only the digest of a list; else NULL
     enum scenario_origin origin;
     const char *origin_detail;  // "q72.yaml:12", "preset kubernetes", "--set"; NULL for a default
     const char *
         source; // where a default or preset value comes from ("Flink 1.20 HeartbeatManagerOptions")
     bool assumed; // not given by the user and no fact of Flink: belongs to the result's "assumed"
+    const char *loadable; // of a fault whose `value` has only the digest of a list; else NULL
 };
 
 enum scenario_bound { SCENARIO_AT_LEAST, SCENARIO_AT_MOST, SCENARIO_EQUALS, SCENARIO_BETWEEN };

@@ -46,15 +46,16 @@ static void init_scenario(struct support_run *s)
 
 static void init_values(struct support_run *s)
 {
-    s->values[0] = (struct scenario_value){"cluster.deploy",       "250 ms",
-                                           SCENARIO_PRESET,        "preset kubernetes",
-                                           "Flink's REST samples", true};
-    s->values[1] = (struct scenario_value){"cluster.restart",   "60 s",          SCENARIO_PRESET,
-                                           "preset kubernetes", "an assumption", true};
-    s->values[2] =
-        (struct scenario_value){"cluster.workers", "25", SCENARIO_GIVEN, "q72.yaml:9", NULL, false};
-    s->values[3] =
-        (struct scenario_value){"ha.detect", "5 s", SCENARIO_OVERRIDE, "--set", NULL, false};
+    s->values[0] = (struct scenario_value){
+        "cluster.deploy", "250 ms", SCENARIO_PRESET, "preset kubernetes", "Flink's REST samples",
+        .assumed = true};
+    s->values[1] = (struct scenario_value){
+        "cluster.restart", "60 s", SCENARIO_PRESET, "preset kubernetes", "an assumption",
+        .assumed = true};
+    s->values[2] = (struct scenario_value){"cluster.workers", "25", SCENARIO_GIVEN,
+                                           .origin_detail = "q72.yaml:9"};
+    s->values[3] = (struct scenario_value){"ha.detect", "5 s", SCENARIO_OVERRIDE,
+                                           .origin_detail = "--set"};
     s->scenario.values = s->values;
     s->scenario.n_values = 4;
 }
