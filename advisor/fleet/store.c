@@ -119,8 +119,13 @@ bool fleet_store_open(struct fleet_store *store, const char *path, const struct 
                         config->masters, (int)config_platform(config));
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
-        results_text_format(&text, "%d %s: %s\n", (int)config->blocks[setting->block].role,
-                            setting->key, setting->value);
+        results_text_format(&text, "%" PRIu32 " %s: %s\n", setting->block, setting->key,
+                            setting->value);
+    }
+    for (uint32_t i = 0; i < config->n_blocks; i++) {
+        const struct config_block *block = &config->blocks[i];
+        results_text_format(&text, "%d %" PRIu32 " %d\n", (int)block->role, block->process.number,
+                            (int)block->process.kind);
     }
     for (uint32_t i = 0; i < input->overrides->n_sets; i++) {
         results_text_format(&text, "%s\n", input->overrides->sets[i]);

@@ -20,6 +20,7 @@
 #include "scenarios/loader/failure.h"
 
 #define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
+#define HAZARD_FURTHER_PLACES_MAX 24u // in addition, if a role has several processes
 #define HAZARD_PRECONDITIONS_MAX 2u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
 #define HAZARD_ICEBERG_V2 "Sink V2 (table.exec.iceberg.use-v2-sink, Iceberg 1.8 or later)"
@@ -131,6 +132,7 @@ struct hazard_option {
     char value[HAZARD_VALUE_SIZE];         // as in config.yaml
     unsigned processes;                    // that need it
     unsigned elsewhere;                    // those of them that may not read `block`
+    unsigned unlisted;                     // those of them with more places than a fix can hold
     const struct config_block *block;      // NULL: the file has no place for it
     const struct config_setting *replaces; // NULL: it is new
     bool is_for_job; // it would harm other jobs on the cluster, so only the batch job gets it
@@ -138,7 +140,8 @@ struct hazard_option {
 };
 
 struct hazard_fix {
-    struct hazard_option options[HAZARD_OPTIONS_MAX]; // the main option is the first
+    // The main option is the first.
+    struct hazard_option options[HAZARD_OPTIONS_MAX + HAZARD_FURTHER_PLACES_MAX];
     uint32_t n_options;
     char cost[2 * HAZARD_TEXT_SIZE]; // sentences, of which screens show the first; or ""
 };

@@ -554,8 +554,23 @@ static bool print_elsewhere(const struct printer *p, unsigned process, bool for_
     return previous[0] != '\0';
 }
 
+static void print_unlisted(const struct printer *p, enum config_role role)
+{
+    results_text_add(p->instruction, "Unless it has them by now, set these options on ");
+    hazard_print_process_names(p->context, role, p->instruction);
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if ((at.option->unlisted & hazard_process_of(role)) != 0) {
+            (void)config_line(NULL, at.option->key, at.option->value, at.text, sizeof(at.text));
+            print_line(p, 0, at.text);
+        }
+    }
+    end_snippet(p);
+}
+
 static void print_other_places(const struct printer *p)
 {
+    print_unlisted(p, CONFIG_MASTER);
+    print_unlisted(p, CONFIG_WORKERS);
     (void)print_elsewhere(p, HAZARD_JOBMANAGER, false,
                           "Also set on the JobManager, which is not in this file");
     (void)print_elsewhere(p, HAZARD_TASKMANAGER, false,

@@ -269,7 +269,8 @@ void hazard_locate(struct hazard_check *check, enum config_role role, const char
     SIM_ALWAYS(config != NULL);
     const struct config *file = hazard_file(check->context);
     const struct config_setting *setting = scenario_flink_value(config, role, key).setting;
-    const struct config_block *block = config_target(file != NULL ? file : config, role);
+    const struct config worst = scenario_flink_worst_view(file != NULL ? file : config, role, key);
+    const struct config_block *block = config_target(&worst, role);
     check->finding->line = block != NULL ? block->line : config->line;
     if (setting != NULL && setting->line != 0) {
         block = &config->blocks[setting->block];

@@ -13,29 +13,51 @@
 #include "util/array.h"
 #include "util/names.h"
 
-// Several processes may read the same included file.
-static bool is_same_place(const struct hazard_option *a, const struct hazard_option *b)
+// Several processes may read the same included file, and those of one role the same YAML anchor.
+static bool is_same_place(const struct config_block *a, const struct config_block *b)
 {
-    if (a->block == NULL || b->block == NULL || a->block == b->block) {
-        return a->block == b->block;
+    if (a == NULL || b == NULL || a == b) {
+        return a == b;
     }
-    return a->block->file == b->block->file && a->block->line == b->block->line &&
-           a->block->is_included && b->block->is_included;
+    bool is_anchor = a->role == b->role && a->process.number != b->process.number &&
+                     a->wrapper == b->wrapper && a->indent == b->indent;
+    return a->file == b->file && a->line == b->line &&
+           ((a->is_included && b->is_included) || is_anchor);
+}
+
+// Marks the option that stands for the further processes, if the fix has no room for them.
+static bool is_unlisted(struct hazard_fix *fix, const struct hazard_option *option)
+{
+    for (uint32_t i = 0; fix->n_options >= HAZARD_FURTHER_PLACES_MAX && i < fix->n_options; i++) {
+        struct hazard_option *first = &fix->options[i];
+        if ((first->processes & option->processes) != 0 && strcmp(first->key, option->key) == 0) {
+            first->unlisted |= option->processes;
+            return true;
+        }
+    }
+    return false;
 }
 
 static void add_option(struct hazard_fix *fix, const struct hazard_option *option)
 {
     for (uint32_t i = 0; i < fix->n_options; i++) {
         struct hazard_option *same = &fix->options[i];
-        if (is_same_place(same, option) && strcmp(same->key, option->key) == 0) {
+        if (is_same_place(same->block, option->block) && strcmp(same->key, option->key) == 0) {
             memcpy(same->value, option->value, sizeof(same->value));
             same->processes |= option->processes;
             same->elsewhere |= option->elsewhere;
+            // Findings name the last of the processes that share a place, so the fix does too.
+            if (same->block != option->block && same->block->role == option->block->role) {
+                same->block = option->block;
+                same->replaces = option->replaces;
+            }
             return;
         }
     }
-    SIM_ALWAYS(fix->n_options < HAZARD_OPTIONS_MAX);
-    fix->options[fix->n_options++] = *option;
+    if (!is_unlisted(fix, option)) {
+        SIM_ALWAYS(fix->n_options < HAZARD_OPTIONS_MAX + HAZARD_FURTHER_PLACES_MAX);
+        fix->options[fix->n_options++] = *option;
+    }
 }
 
 // Whether a process is certain to read a block. In application mode the JobManager is the client.
@@ -150,12 +172,56 @@ static void write_value(enum scenario_flink_version version, const char *value,
     }
 }
 
+// Whether the process of `own` can keep its value, although the worst one of its role cannot.
+static bool is_only_for_others(const struct hazard_context *all, const struct hazard_context *own,
+                               enum config_role role, const struct hazard_option *option)
+{
+    const char *key = scenario_flink_name(option->key);
+    struct scenario_flink_value worst = hazard_lookup(all, role, key);
+    struct scenario_flink_value current = hazard_lookup(own, role, key);
+    int64_t wanted = scenario_flink_value_parse(key, option->value).number;
+    if (scenario_flink_is_address(key)) {
+        return current.is_set && !worst.is_set;
+    }
+    return current.is_set && current.number == wanted && worst.number != wanted;
+}
+
+// Adds an option for one process of a role, or for all of them if `process` is NULL.
+static void set_for_process(const struct hazard_context *context, enum config_role role,
+                            const struct config_block *process, const struct hazard_option *option,
+                            struct hazard_fix *fix)
+{
+    const struct config *file = hazard_file(context);
+    const struct config view = config_view(context->config, process);
+    const struct config file_view = file != NULL ? config_view(file, process) : view;
+    const char *key = scenario_flink_name(option->key);
+    struct hazard_context own = *context;
+    own.config = &view;
+    if (has_value(&own, role, option) || is_only_for_others(context, &own, role, option)) {
+        return;
+    }
+    if (scenario_key_is_policy(key)) {
+        place_policy(context, role, *option, fix);
+        return;
+    }
+    if (is_job_option(key) && hazard_is_shared(context)) {
+        place_for_job(file, *option, fix);
+    } else {
+        place(&file_view, role, *option, fix);
+    }
+    // A scenario that overrides its config-file would hide the fix from later simulations.
+    const struct config_setting *last = scenario_flink_value(&view, role, key).setting;
+    if (last != NULL && last->line != 0 &&
+        view.blocks[last->block].wrapper == CONFIG_WRAPPER_SCENARIO) {
+        place(&view, role, *option, fix);
+    }
+}
+
 void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix,
                     unsigned processes, const char *key, const char *value)
 {
     static const enum config_role roles[] = {CONFIG_MASTER, CONFIG_WORKERS, CONFIG_CLIENT};
     const struct config *config = context->config;
-    const struct config *file = hazard_file(context);
     enum scenario_flink_version version = scenario_flink_release(config->version);
     struct hazard_option option = {.key = scenario_flink_name_in(key, version)};
     // A template sets a later key, so a second line would be a duplicate.
@@ -164,25 +230,15 @@ void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix
     }
     write_value(version, value, &option);
     for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
-        if ((processes & hazard_process_of(roles[i])) == 0 ||
-            has_value(context, roles[i], &option)) {
+        if ((processes & hazard_process_of(roles[i])) == 0) {
             continue;
         }
-        if (scenario_key_is_policy(key)) {
-            place_policy(context, roles[i], option, fix);
-            continue;
-        }
-        if (is_job_option(key) && hazard_is_shared(context)) {
-            place_for_job(file, option, fix);
-        } else {
-            place(file != NULL ? file : config, roles[i], option, fix);
-        }
-        // A scenario that overrides its config-file would hide the fix from later simulations.
-        const struct config_setting *last = scenario_flink_value(config, roles[i], key).setting;
-        if (last != NULL && last->line != 0 &&
-            config->blocks[last->block].wrapper == CONFIG_WRAPPER_SCENARIO) {
-            place(config, roles[i], option, fix);
-        }
+        enum config_role reader = config_has_role(config, roles[i]) ? roles[i] : CONFIG_MASTER;
+        const struct config_block *process = config_next_process(config, reader, NULL);
+        do {
+            set_for_process(context, roles[i], process, &option, fix);
+            process = process != NULL ? config_next_process(config, reader, process) : NULL;
+        } while (process != NULL);
     }
 }
 

@@ -36,7 +36,7 @@ void hazard_option_json(const struct hazard_context *context, const struct hazar
     char text[HAZARD_TEXT_SIZE];
     uint32_t replaces = hazard_option_text(option, text);
     put_option(json, option);
-    put_processes(json, "elsewhere", option->elsewhere);
+    put_processes(json, "elsewhere", option->elsewhere | option->unlisted);
     results_json_put_string(json, "text", text);
     results_json_put_optional(json, "replaces", replaces != 0, replaces);
     results_json_put_string(json, "file", has_place ? hazard_path(context, block) : NULL);

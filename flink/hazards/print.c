@@ -48,6 +48,12 @@ void hazard_print_place(const struct hazard_context *context, const struct confi
         }
     } else {
         results_shown(text, block->path);
+        // The containers of different objects often have the same name.
+        if (block->process.name != NULL && config_is_for_kubernetes(context->config) &&
+            config_next_process(context->config, block->role, NULL) != NULL) {
+            results_text_add(text, " of ");
+            results_shown(text, block->process.name);
+        }
         results_text_add(text, " (");
         results_shown(text, hazard_path(context, block));
         results_text_format(text, ":%" PRIu32 ")", block->line);
@@ -55,6 +61,21 @@ void hazard_print_place(const struct hazard_context *context, const struct confi
     if (block->position != NULL) {
         results_text_format(text, ", %s", block->position);
     }
+}
+
+void hazard_print_process_names(const struct hazard_context *context, enum config_role role,
+                                struct results_text *text)
+{
+    const char *separator = " (";
+    results_text_add(text, role == CONFIG_MASTER ? "every JobManager" : "every TaskManager");
+    for (const struct config_block *block = NULL;
+         (block = config_next_process(context->config, role, block)) != NULL &&
+         block->process.name != NULL;
+         separator = ", ") {
+        results_text_add(text, separator);
+        results_shown(text, block->process.name);
+    }
+    results_text_add(text, separator[0] == ',' ? ")" : "");
 }
 
 void hazard_print_options(const struct hazard_fix *fix, struct results_text *text)
@@ -188,6 +209,24 @@ void hazard_print_refuted(const struct hazard_finding *finding, struct results_t
 
 // --- lint ----------------------------------------------------------------------------------------
 
+static void print_unlisted(const struct hazard_context *context, const struct hazard_fix *fix,
+                           enum config_role role, struct results_page *page)
+{
+    struct results_text sentence = {0};
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        if ((fix->options[i].unlisted & hazard_process_of(role)) != 0) {
+            results_text_add(&sentence, sentence.size == 0 ? "Set " : " and ");
+            results_text_format(&sentence, "%s: %s", fix->options[i].key, fix->options[i].value);
+        }
+    }
+    if (sentence.size > 0) {
+        results_text_add(&sentence, " on ");
+        hazard_print_process_names(context, role, &sentence);
+        results_text_char(&sentence, '.');
+        results_page_paragraph(page, "", 2, RESULTS_PLAIN, &sentence);
+    }
+}
+
 // An option has a line of its own, so that nothing but the option is copied with it.
 static void print_fix(const struct hazard_context *context, const struct hazard_finding *finding,
                       struct results_page *page)
@@ -221,6 +260,10 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
         }
         results_text_format(page->text, "    %s\n", line);
         previous = replaces == 0 ? option : NULL;
+    }
+    if (n_options > 0) {
+        print_unlisted(context, &finding->fix, CONFIG_MASTER, page);
+        print_unlisted(context, &finding->fix, CONFIG_WORKERS, page);
     }
     if (n_options == 0) {
         results_page_wrap(page, "", 2, RESULTS_PLAIN,

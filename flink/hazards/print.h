@@ -23,6 +23,9 @@ uint32_t hazard_option_text(const struct hazard_option *option, char text[HAZARD
 // Appends the place of a block, such as "spec.flinkConfiguration (deployment.yaml:10)".
 void hazard_print_place(const struct hazard_context *context, const struct config_block *block,
                         struct results_text *text);
+// Appends "every TaskManager (a, b)" for a role that has several processes.
+void hazard_print_process_names(const struct hazard_context *context, enum config_role role,
+                                struct results_text *text);
 
 // Appends the options of a fix for use in a sentence: "a: 1 and b: 2 (JobManager)".
 void hazard_print_options(const struct hazard_fix *fix, struct results_text *text);

@@ -24,7 +24,7 @@ _Static_assert(CONFIG_WRAPPER_SCENARIO == 8 && CONFIG_STYLE_SQL == 10 && CONFIG_
                    CONFIG_MODE_APPLICATION == 2 && CONFIG_LAYOUT_VARIABLE == 3 &&
                    CONFIG_WORKLOAD_SERVICE == 3 && CONFIG_NAMESPACE_SHARED == 2 &&
                    CONFIG_RESTART_NEVER == 3 && CONFIG_HINT_MANIFEST == 3 &&
-                   SCENARIO_SOURCE_INPUT_FORMAT == 6,
+                   SCENARIO_SOURCE_INPUT_FORMAT == 6 && CONFIG_PROCESS_STARTED == 2,
                "outlines store these as numbers, so new ones belong at the end");
 
 // --- removing secrets ----------------------------------------------------------------------------
@@ -203,6 +203,9 @@ static void visit_block(struct archive *a, void *item)
     block->wrapper = archive_u32(a, "wrapper", block->wrapper, CONFIG_WRAPPER_SCENARIO);
     block->style = archive_u32(a, "style", block->style, CONFIG_STYLE_SQL);
     block->role = archive_u32(a, "role", block->role, CONFIG_CLIENT);
+    block->process = (struct config_process){
+        .number = archive_u32(a, "process", block->process.number, UINT32_MAX),
+        .kind = archive_u32(a, "process_kind", block->process.kind, CONFIG_PROCESS_STARTED)};
     block->layout = archive_u32(a, "layout", block->layout, CONFIG_LAYOUT_VARIABLE);
     block->writable = archive_bool(a, "writable", block->writable);
     block->of_job = archive_bool(a, "of_job", block->of_job);

@@ -139,6 +139,7 @@ uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,
     to->blocks = config_grow(reader->memory, to->blocks, to->config.n_blocks, &to->blocks_capacity,
                              sizeof(*to->blocks));
     to->blocks[to->config.n_blocks] = *block;
+    to->blocks[to->config.n_blocks].process = reader->process;
     to->config.blocks = to->blocks;
     return to->config.n_blocks++;
 }
@@ -148,7 +149,14 @@ static bool roles_meet(enum config_role a, enum config_role b)
     return a == CONFIG_ALL || b == CONFIG_ALL || a == b;
 }
 
-// A later setting covers an earlier one where it holds for at least the same processes.
+bool config_overrides(const struct config_block *block, const struct config_setting *setting,
+                      const struct config_block *old_block, const struct config_setting *old)
+{
+    return block->role == CONFIG_ALL ||
+           (block->role == old_block->role &&
+            (config_blocks_meet(block, old_block) || strcmp(setting->value, old->value) == 0));
+}
+
 static void override(struct config_reader *reader, struct config_cluster *cluster,
                      const struct config_setting *setting)
 {
@@ -168,7 +176,7 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
                             "keep one, or use the output of helm template",
                             setting->key, (unsigned)old->line);
         }
-        old->overridden = role == CONFIG_ALL || role == block->role;
+        old->overridden = config_overrides(&cluster->blocks[setting->block], setting, block, old);
     }
 }
 
@@ -287,7 +295,8 @@ const struct config_setting *config_find(const struct config *config, enum confi
     for (uint32_t i = config->n_settings; i > 0; i--) {
         const struct config_setting *setting = &config->settings[i - 1];
         if (strcmp(setting->key, key) == 0 &&
-            roles_meet(config->blocks[setting->block].role, role)) {
+            roles_meet(config->blocks[setting->block].role, role) &&
+            config_shows(config, &config->blocks[setting->block])) {
             return setting;
         }
     }

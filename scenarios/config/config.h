@@ -83,11 +83,26 @@ enum config_layout {
     CONFIG_LAYOUT_VARIABLE, // a new line in an environment variable that is absent or quoted
 };
 
+// Whether a service or container with a role is Flink's process, from weak to strong evidence.
+enum config_process_kind {
+    CONFIG_PROCESS_HELPER, // it only mentions the role, as a sidecar or a proxy does
+    CONFIG_PROCESS_NAMED,  // its name has the role, and it has Flink's options or image
+    CONFIG_PROCESS_STARTED // its command starts the role
+};
+
+// The Compose service or Kubernetes object that alone reads a block.
+struct config_process {
+    uint32_t number; // from 1; 0: every process of the block's role reads it
+    enum config_process_kind kind;
+    const char *name;
+};
+
 // A place where keys stand, and where further ones would go.
 struct config_block {
     enum config_wrapper wrapper;
     enum config_style style;
     enum config_role role;
+    struct config_process process;
     const char *path; // of the place inside the file: "spec.flinkConfiguration"; "" for the file
     uint32_t line;    // where the place begins: a new line goes right below its key, or at the end
     uint32_t indent;  // blanks before a new line
@@ -108,7 +123,7 @@ struct config_setting {
     uint32_t line;     // of the key, from 1
     uint32_t column;   // in characters, from 1; of the key
     uint32_t block;    // index of its block
-    bool overridden;   // a later one of the same key and role counts
+    bool overridden;   // a later one of the same key counts for its processes, or repeats it
     uint32_t outer;    // bytes of `key` that maps around its line say: 8 where "cluster:" does
     const char *field; // the manifest field or flag that sets `key`, such as "-p"; usually NULL
     uint64_t field_unit; // the value is the field times this number; 0: they are equal
@@ -260,6 +275,7 @@ struct config {
     const struct config_block *blocks;
     const struct config_setting *settings; // in the order in which they count
     uint32_t n_blocks, n_settings;
+    const struct config_block *viewed; // set by config_view; NULL: all processes are shown
     const struct config_allowance *allowances;
     uint32_t n_allowances;
     const char *const *later_keys; // whose values are filled in later, and not known here
@@ -339,7 +355,8 @@ int config_file_overlay(struct config_file *file, const struct config_file *over
 int config_file_join(struct config_file *file, const struct config *session,
                      const struct config *job, const struct config **joined_config);
 
-// The setting of `key` that counts for `role`; NULL if there is none. Old names are other keys.
+// The last setting of `key` that a process of `role` reads; NULL if there is none. Old names are
+// other keys.
 const struct config_setting *config_find(const struct config *config, enum config_role role,
                                          const char *key);
 
@@ -382,6 +399,16 @@ bool config_compacts_before_commit(const struct config *config, const struct con
 
 // Whether the file has a place for one role alone, as a compose file has for each service.
 bool config_has_role(const struct config *config, enum config_role role);
+
+// Iterates over the processes of a role that has several, each as one of its blocks. `previous`
+// starts as NULL. Returns NULL after the last, and at once for one process or a view of the role.
+const struct config_block *config_next_process(const struct config *config, enum config_role role,
+                                               const struct config_block *previous);
+// The configuration without the other processes of this one's role, for config_find and
+// config_target. It shares the arrays of `config`. A NULL process hides nothing more.
+struct config config_view(const struct config *config, const struct config_block *process);
+// Whether a view includes a block.
+bool config_shows(const struct config *config, const struct config_block *block);
 
 // What an incomplete configuration does not show, as a phrase. NULL if it is complete.
 const char *config_missing(const struct config *config);

@@ -26,14 +26,16 @@ const struct config_block *config_target(const struct config *config, enum confi
         const struct config_block *block = &config->blocks[i];
         // The last place takes precedence, but a container's arguments are awkward to extend.
         bool is_arguments = block->wrapper == CONFIG_WRAPPER_DYNAMIC && block->role != CONFIG_ALL;
-        if (serves(block, role) && (found == NULL || !is_arguments)) {
+        if (serves(block, role) && config_shows(config, block) &&
+            (found == NULL || !is_arguments)) {
             found = block;
         }
     }
     for (uint32_t i = 0; found == NULL && i < config->n_blocks; i++) {
         const struct config_block *block = &config->blocks[i];
+        bool is_for_cluster = !block->of_job && block->role != CONFIG_CLIENT;
         found =
-            takes_options(block) && !block->of_job && block->role != CONFIG_CLIENT ? block : NULL;
+            takes_options(block) && is_for_cluster && config_shows(config, block) ? block : NULL;
     }
     return found;
 }

@@ -25,7 +25,7 @@ static bool is_replaced(const struct config_block *block, const struct config *o
         bool is_same = top->style == CONFIG_STYLE_PATCH
                            ? block->wrapper == CONFIG_WRAPPER_DEPLOYMENT
                            : top->role == block->role && strcmp(top->path, block->path) == 0;
-        if (top->is_whole && is_same) {
+        if (top->is_whole && is_same && config_blocks_meet(top, block)) {
             return true;
         }
     }
@@ -94,7 +94,7 @@ static void merge_settings(struct scenario_memory *memory, struct config *all,
     uint32_t n_under = n;
     for (uint32_t i = 0; i < over->n_settings; i++) {
         struct config_setting top = over->settings[i];
-        enum config_role role = over->blocks[top.block].role;
+        const struct config_block *block = &over->blocks[top.block];
         bool counts = true;
         for (uint32_t k = 0; k < n_under; k++) {
             struct config_setting *old = &settings[k];
@@ -105,7 +105,7 @@ static void merge_settings(struct scenario_memory *memory, struct config *all,
             counts = counts && (old->field == NULL || top.field != NULL);
             old->overridden =
                 old->overridden ||
-                (counts && (role == CONFIG_ALL || role == under->blocks[old->block].role));
+                (counts && config_overrides(block, &top, &under->blocks[old->block], old));
         }
         top.block += under->n_blocks;
         settings[n] = top;
@@ -141,10 +141,35 @@ static enum config_hint joined_hint(const struct config *under, const struct con
                                                                     : under->kubernetes_hint;
 }
 
+// Gives the processes of an overlay the numbers that they have below it. A patch can have any name,
+// so only a command of its own makes an unknown name a further process.
+static struct config renumbered(struct scenario_memory *memory, const struct config *under,
+                                const struct config *over)
+{
+    struct config_block *blocks =
+        joined(memory, over->blocks, over->n_blocks, NULL, 0, sizeof(*blocks));
+    struct config result = *over;
+    for (uint32_t i = 0; i < over->n_blocks; i++) {
+        struct config_process *process = &blocks[i].process;
+        bool is_new = false;
+        if (process->number == 0) {
+            continue;
+        }
+        uint32_t number = config_process_number(under, blocks[i].role, process->name, &is_new);
+        bool is_patch = over->kubernetes_hint == CONFIG_HINT_MANIFEST &&
+                        process->kind != CONFIG_PROCESS_STARTED;
+        process->number = !is_new ? number : is_patch ? 0 : number + process->number;
+    }
+    result.blocks = blocks;
+    return result;
+}
+
 struct config config_merge(struct scenario_memory *memory, const struct config *under,
                            const struct config *over)
 {
+    const struct config numbered = renumbered(memory, under, over);
     struct config all = *under;
+    over = &numbered;
     merge_blocks(memory, &all, under, over);
     merge_settings(memory, &all, under, over);
     merge_later_keys(memory, &all, under, over);

@@ -111,6 +111,7 @@ struct config_reader {
     enum config_hint kubernetes_hint; // that the file's name and words give
     bool is_classified;            // it has Amazon EMR's classification flink-conf
     const char *include;           // the path of the included file that is being read, or NULL
+    struct config_process process; // that gets the new blocks; zeroed outside a process
     const uint32_t *line_starts;   // offsets into the file
     uint32_t n_lines;
     uint32_t visits, visits_max;
@@ -141,6 +142,14 @@ const char *config_version_text(struct config_reader *reader, const char *versio
 // Takes the version from an image such as flink:1.20.1, unless the configuration has another.
 void config_version_from_image(struct config_reader *reader, struct config *config,
                                const char *image);
+// The number of the process with this role and name, or else the next free one.
+uint32_t config_process_number(const struct config *config, enum config_role role, const char *name,
+                               bool *is_new);
+// False if two blocks belong to different processes of one role.
+bool config_blocks_meet(const struct config_block *a, const struct config_block *b);
+// Whether a later setting leaves nothing to check in an earlier one of the same key.
+bool config_overrides(const struct config_block *block, const struct config_setting *setting,
+                      const struct config_block *old_block, const struct config_setting *old);
 // `over` laid over `under`.
 struct config config_merge(struct scenario_memory *memory, const struct config *under,
                            const struct config *over);

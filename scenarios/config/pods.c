@@ -18,6 +18,7 @@ struct process {
     bool kubernetes;
     bool has_read_only_config; // it cannot write to its configuration directory
     bool has_unread_options;
+    bool has_command;
     bool has_properties; // its environment sets FLINK_PROPERTIES
     uint32_t pod;        // its pod's node, for Kubernetes
     struct config_restart restart;
@@ -395,12 +396,55 @@ static void follow_master(struct config *config, const struct process *process)
     config->restart = process->restart;
 }
 
+// `has_options` tells that the process has a file or a variable of its own.
+static enum config_process_kind kind_of(const struct process *process, const char *image,
+                                        bool has_options)
+{
+    if (config_command_role(&process->command) == process->role) {
+        return CONFIG_PROCESS_STARTED;
+    }
+    bool is_flink = has_options || (!process->has_command && has(image, "flink"));
+    return is_flink && role_of_word(process->name) == process->role ? CONFIG_PROCESS_NAMED
+                                                                    : CONFIG_PROCESS_HELPER;
+}
+
+// The containers of one pod count as one process, so that a sidecar is not a second one.
+static void options_read(struct config_reader *reader, uint32_t cluster,
+                         const struct config_document *document, uint32_t map,
+                         struct process *process)
+{
+    struct config_cluster *to = &reader->clusters[cluster];
+    const uint32_t first = to->config.n_blocks;
+    if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
+        bool is_new = false;
+        reader->process.name = process->workload.name;
+        reader->process.number =
+            config_process_number(&to->config, process->role, process->workload.name, &is_new);
+    }
+    (process->kubernetes ? mounts_read : volumes_read)(reader, cluster, document, map, process);
+    if (process->kubernetes) {
+        check_mounted(reader, cluster, document, map, process);
+    }
+    environment_read(reader, cluster, document, map, process);
+    bool has_options = to->config.n_blocks > first;
+    if (!has_options && process->role != CONFIG_ALL && !process->has_unread_options) {
+        silent_process(reader, cluster, process, &document->nodes[map]);
+    }
+    command_read(reader, cluster, process);
+    for (uint32_t i = first; reader->process.number != 0 && i < to->config.n_blocks; i++) {
+        to->blocks[i].process.kind =
+            kind_of(process, config_node_text(document, map, "image"), has_options);
+    }
+    reader->process = (struct config_process){0};
+}
+
 static void process_read(struct config_reader *reader, const struct config_document *document,
                          uint32_t map, struct process *process)
 {
     struct config_words words = command_words(reader, document, map);
     const char *image = config_node_text(document, map, "image");
     judge_command(&words, process);
+    process->has_command = words.n > 0;
     if (process->role == CONFIG_ALL && !has(image, "flink") && !deploys_cluster(process)) {
         return;
     }
@@ -421,16 +465,7 @@ static void process_read(struct config_reader *reader, const struct config_docum
                             &process->workload, has(image, "flink"));
     }
     config_version_from_image(reader, config, image);
-    uint32_t blocks = config->n_blocks;
-    (process->kubernetes ? mounts_read : volumes_read)(reader, cluster, document, map, process);
-    if (process->kubernetes) {
-        check_mounted(reader, cluster, document, map, process);
-    }
-    environment_read(reader, cluster, document, map, process);
-    if (config->n_blocks == blocks && process->role != CONFIG_ALL && !process->has_unread_options) {
-        silent_process(reader, cluster, process, &document->nodes[map]);
-    }
-    command_read(reader, cluster, process);
+    options_read(reader, cluster, document, map, process);
 }
 
 static void services_read(struct config_reader *reader, const struct config_document *document,

@@ -397,5 +397,6 @@ void scenario_check(struct scenario_loader *loader)
         warn_script_source(loader);
         warn_name(loader);
         scenario_warn_of_unused_options(loader);
+        scenario_warn_of_differences(loader);
     }
 }

@@ -9,6 +9,9 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
 
+#define KEY_RECOVERY "execution.batch.job-recovery.enabled"
+#define KEY_WORKER_RECOVERY "recoup.worker.recovery-enabled"
+
 struct layer {
     struct scenario_file file;
     struct config_file read;
@@ -135,13 +138,29 @@ static void config_put(struct scenario_loader *loader, const struct scenario_fil
     }
 }
 
+static bool is_simulated(const struct config *config, const struct config_setting *setting)
+{
+    const struct config_block *block = &config->blocks[setting->block];
+    if (block->role == CONFIG_ALL || block->role != scenario_flink_reader(config, setting->key)) {
+        return block->role == CONFIG_ALL;
+    }
+    const struct config worst = scenario_flink_worst_view(config, block->role, setting->key);
+    return config_shows(&worst, block);
+}
+
+static const struct config_setting *recovery_switch(const struct config *config,
+                                                    enum config_role role)
+{
+    const struct config worst = scenario_flink_worst_view(config, role, KEY_RECOVERY);
+    return config_find(&worst, role, KEY_RECOVERY);
+}
+
 // The settings as a flat map, each from the process that reads it. Recovery has a switch in both.
 static struct scenario_node *config_nodes(struct scenario_loader *loader,
                                           const struct layer *layers,
                                           const struct config *config, enum scenario_origin origin)
 {
     const struct scenario_file *file = &layers[0].file;
-    static const char enabled[] = "execution.batch.job-recovery.enabled";
     struct scenario_node *map = scenario_node_new(loader, SCENARIO_NODE_MAP, origin,
                                                   (struct scenario_place){file, config->line, 1});
     const struct scenario_file **files = files_of(loader, layers, config);
@@ -149,7 +168,6 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
     bool own = config_has_role(config, CONFIG_WORKERS);
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
-        enum config_role role = config->blocks[setting->block].role;
         char clause[SCENARIO_CLAUSE_SIZE];
         struct scenario_place place = {files[setting->block], setting->line, setting->column};
         if (scenario_key_is_policy(setting->key)) {
@@ -160,20 +178,18 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
         }
         if (scenario_flink_ignores(config, setting, clause, sizeof(clause))) {
             scenario_warning(loader, place, "%s", clause);
-        } else if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
+        } else if (is_simulated(config, setting)) {
             config_put(loader, files[setting->block], setting, setting->key, origin, map);
         }
     }
-    const struct config_setting *master = config_find(config, CONFIG_MASTER, enabled);
-    const struct config_setting *workers = config_find(config, CONFIG_WORKERS, enabled);
+    const struct config_setting *master = recovery_switch(config, CONFIG_MASTER);
+    const struct config_setting *workers = recovery_switch(config, CONFIG_WORKERS);
     if (own && workers != NULL) {
-        config_put(loader, files[workers->block], workers, "recoup.worker.recovery-enabled", origin,
-                   map);
+        config_put(loader, files[workers->block], workers, KEY_WORKER_RECOVERY, origin, map);
     } else if (own && master != NULL) {
         struct config_setting off = *master;
         off.value = "false";
-        config_put(loader, files[master->block], &off, "recoup.worker.recovery-enabled", origin,
-                   map);
+        config_put(loader, files[master->block], &off, KEY_WORKER_RECOVERY, origin, map);
     }
     for (struct scenario_node *node = map->first; node != NULL; node = node->next) {
         if (scenario_key_is_secret(node->key)) {
@@ -389,6 +405,25 @@ static struct config_block own_block(const struct scenario_node *config,
         block.layout = config->place.line == block.line ? CONFIG_LAYOUT_FLOW : CONFIG_LAYOUT_LINES;
     }
     return block;
+}
+
+void scenario_warn_of_differences(struct scenario_loader *loader)
+{
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct config *file = config != NULL ? config->cluster : NULL;
+    for (struct scenario_difference at = {0};
+         file != NULL && scenario_flink_next_difference(file, &at);) {
+        bool is_switch = at.role == CONFIG_WORKERS && strcmp(at.key, KEY_RECOVERY) == 0;
+        const struct scenario_node *node =
+            scenario_config_node(config, is_switch ? KEY_WORKER_RECOVERY : at.key);
+        // The scenario's own value replaces those of all processes.
+        if (node == NULL || node->from_file) {
+            scenario_warning(loader, scenario_no_place(),
+                             "%s; the value of %s is simulated for all %s (MIXED-OPTIONS)",
+                             at.clause, at.process,
+                             at.role == CONFIG_MASTER ? "JobManagers" : "TaskManagers");
+        }
+    }
 }
 
 const struct config *scenario_config_combine(struct scenario_loader *loader,

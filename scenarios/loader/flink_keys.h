@@ -151,12 +151,38 @@ struct scenario_flink_value {
 };
 // `text` as a value of `key`.
 struct scenario_flink_value scenario_flink_value_parse(const char *key, const char *text);
-// `key` is a present name of the table, or a key that the table lacks, whose value is a text.
+// `key` is a present name of the table, or a key that the table lacks, whose value is a text. If
+// the role has several processes, the value is that of scenario_flink_worst_view.
 struct scenario_flink_value scenario_flink_value(const struct config *config, enum config_role role,
                                                  const char *key);
 // What is wrong with a setting, in `text`: a value that Flink refuses, or a key that it does not
 // know though it looks like one. False: nothing.
 bool scenario_flink_setting_check(const struct config_setting *setting, char *text, size_t size);
+
+// The view of the process whose value of `key` is the worst for recovery. If the values have no
+// order, that is a process without the option, or else the last one. It is `config` itself if the
+// role has one process, or if Recoup does not use the option.
+struct config scenario_flink_worst_view(const struct config *config, enum config_role role,
+                                        const char *key);
+
+// Whether an option names a server, a folder or the cluster. Processes may spell it differently.
+bool scenario_flink_is_address(const char *key);
+
+#define SCENARIO_DIFFERENCE_SIZE 320u
+struct scenario_difference {
+    const char *key;
+    enum config_role role;
+    bool is_ordered; // the value that counts is known to be the worse one
+    // "KEY is not set in a, but 1 d in b", where the value of `process` comes first. No secrets.
+    char clause[SCENARIO_DIFFERENCE_SIZE];
+    const char *process; // whose value counts
+    uint32_t next;       // of the iteration
+};
+
+// Moves to the next simulated option that differs within a role. `difference` starts zeroed.
+// Returns false after the last one.
+bool scenario_flink_next_difference(const struct config *config,
+                                    struct scenario_difference *difference);
 
 // The problems of a file as messages with their source lines: errors and warnings of `scenario`,
 // which is to be released. Returns SCENARIO_OK or SCENARIO_ENOMEM.

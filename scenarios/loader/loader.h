@@ -535,6 +535,9 @@ int scenario_load_counted(struct scenario *scenario, const char *path, const cha
 int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
                                 size_t size, const struct scenario_overrides *overrides);
 
+// Warns of each option that differs between the processes of a role, and names the simulated value.
+void scenario_warn_of_differences(struct scenario_loader *loader);
+
 // The value of scenario.flink for the node `config`, which may be NULL.
 const struct config *scenario_config_combine(struct scenario_loader *loader,
                                              const struct scenario_node *config);

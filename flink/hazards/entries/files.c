@@ -269,6 +269,70 @@ static const struct hazard unrendered = {
     .applies = template_applies,
 };
 
+static enum hazard_severity severity_of(struct hazard_check *check,
+                                        const struct scenario_difference *difference)
+{
+    if (check->context->config->unread != NULL) {
+        return HAZARD_NOTE; // the missing part may have the option
+    }
+    // The other rules see "off", but the JobManager with recovery can still replay its own log.
+    if (difference->role == CONFIG_MASTER && strcmp(difference->key, KEY_RECOVERY) == 0) {
+        return HAZARD_ERROR;
+    }
+    return difference->is_ordered || !hazard_recovers(check) ? HAZARD_NOTE : HAZARD_WARNING;
+}
+
+static bool mixed_options_applies(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    struct scenario_difference shown = {0};
+    enum hazard_severity severity = HAZARD_NOTE;
+    unsigned count = 0;
+    for (struct scenario_difference at = {0};
+         scenario_flink_next_difference(context->config, &at);) {
+        // An applied fix gives all processes its value, which has no setting.
+        struct scenario_flink_value value = hazard_lookup(context, at.role, at.key);
+        if (value.is_set && value.setting == NULL) {
+            continue;
+        }
+        if (count++ == 0 || severity_of(check, &at) < severity) {
+            shown = at;
+            severity = severity_of(check, &at);
+        }
+    }
+    if (count == 0 || hazard_is_streaming(check)) {
+        return false;
+    }
+    char more[48] = "";
+    if (count > 1) {
+        (void)snprintf(more, sizeof(more), " %u more %s too.", count - 1,
+                       count > 2 ? "options differ" : "option differs");
+    }
+    hazard_describe(check, shown.key, "%s. Recoup checks and simulates %s the value of %.60s.%s",
+                    shown.clause, shown.is_ordered ? "the worse one," : "only", shown.process,
+                    more);
+    hazard_locate(check, shown.role, shown.key);
+    check->finding->severity = severity;
+    return true;
+}
+
+static const struct hazard mixed_options = {
+    .name = "MIXED-OPTIONS",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_WAS_READ,
+    .severity = HAZARD_ERROR,
+    .title = "processes of one role have different options",
+    .description =
+        "Each Compose service and each Kubernetes object reads its own configuration. A JobManager "
+        "without job recovery neither writes nor replays an event log, so a failover to or from it "
+        "recovers nothing. That difference is an error. Another difference is a note if the other "
+        "rules check the worse value, and a warning if Recoup cannot tell which value is worse. "
+        "Addresses may differ.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Give all JobManagers the same value, and likewise all TaskManagers.",
+    .applies = mixed_options_applies,
+};
+
 static bool streaming_applies(struct hazard_check *check)
 {
     if (!hazard_is_streaming(check)) {
@@ -297,5 +361,5 @@ static const struct hazard streaming = {
     .applies = streaming_applies,
 };
 
-const struct hazard *const hazards_of_files[] = {&bad_value,   &old_file,  &unrendered,
-                                                 &unknown_key, &streaming, NULL};
+const struct hazard *const hazards_of_files[] = {
+    &bad_value, &old_file, &unrendered, &unknown_key, &mixed_options, &streaming, NULL};

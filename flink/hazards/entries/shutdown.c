@@ -96,10 +96,27 @@ static bool stop_applies(struct hazard_check *check)
     return hazard_recovers(check) && !has_xrs(check) && !is_too_short;
 }
 
+// The fix gives all JobManagers one value, which must not replace the other options of any.
+static bool is_common(const struct config *config, const char *key, const char *options)
+{
+    for (const struct config_block *process = NULL;
+         (process = config_next_process(config, CONFIG_MASTER, process)) != NULL;) {
+        const struct config view = config_view(config, process);
+        const char *own = scenario_flink_value(&view, CONFIG_MASTER, key).text;
+        size_t size = strlen(options);
+        if (strncmp(own, options, size) != 0 ||
+            (own[size] != '\0' && strcmp(own + size, size > 0 ? " -Xrs" : "-Xrs") != 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool can_append(struct hazard_check *check, const char *key)
 {
     struct scenario_flink_value current = hazard_value(check, key);
     return can_repeat(current.text) && !is_displaced(check, key) &&
+           is_common(check->context->config, key, current.text) &&
            (current.setting == NULL ||
             config_keeps_spaces(&check->context->config->blocks[current.setting->block]));
 }

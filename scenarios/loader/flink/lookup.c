@@ -103,9 +103,14 @@ static const struct config_setting *find_effective(const struct config *config,
     return setting;
 }
 
+// `key` is the row of `written`, or NULL.
 static const struct config_setting *setting_of(const struct config *config, enum config_role role,
-                                               const struct scenario_flink_key *key)
+                                               const struct scenario_flink_key *key,
+                                               const char *written)
 {
+    if (key == NULL) {
+        return config_find(config, role, written);
+    }
     const struct config_setting *setting = find_effective(config, role, key->option.key);
     for (const char *old = key->old; setting == NULL && old != NULL && *old != '\0';) {
         char name[128];
@@ -160,8 +165,11 @@ struct scenario_flink_value scenario_flink_value(const struct config *config, en
 {
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     struct scenario_flink_value value = {.text = ""};
-    const struct config_setting *setting =
-        row != NULL ? setting_of(config, role, row) : config_find(config, role, key);
+    const struct config_setting *setting = setting_of(config, role, row, key);
+    if (setting != NULL && config_next_process(config, role, NULL) != NULL) {
+        const struct config worst = scenario_flink_worst_view(config, role, key);
+        setting = setting_of(&worst, role, row, key);
+    }
     const char *fallback =
         row != NULL ? scenario_flink_default(row, scenario_flink_release(config->version)) : NULL;
     if (setting != NULL || fallback != NULL) {
