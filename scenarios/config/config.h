@@ -192,6 +192,16 @@ struct config_place {
     uint32_t line; // 0: there is none
 };
 
+// SQL that a shell script runs. Recoup does not read it.
+struct config_unread_sql {
+    struct config_place place; // of the first statement, or else of the SQL client's command
+    bool is_embedded;          // the statements are in the script itself
+};
+
+#define CONFIG_SQL_UNREAD                                                                          \
+    "Recoup does not read SQL inside a shell script; save the statements in a .sql file, and add " \
+    "it with --overlay"
+
 // A SET statement that is in force, as an item of a list.
 struct config_assignment {
     const char *key, *value;
@@ -288,6 +298,7 @@ struct config {
     const char *const *overlays; // the paths of the files laid over `path`, in order
     uint32_t n_removed_keys, n_overlays;
     struct config_script script;
+    struct config_unread_sql unread_sql;
 };
 
 struct config_problem {
@@ -362,6 +373,9 @@ const struct config_setting *config_find(const struct config *config, enum confi
 
 // A setting whose key is a parent of `key`, as env.java.opts is of env.java.opts.all; or NULL.
 const struct config_setting *config_find_above(const struct config *config, const char *key);
+
+// Whether a layer is a SQL script, which may be a copy of `unread_sql`.
+bool config_has_sql_layer(const struct config *config);
 
 // The source of the scripts that is most surely an InputFormat, or NULL.
 const struct config_source *config_find_input_format(const struct config *config);

@@ -253,6 +253,7 @@ void config_dynamic_read(struct config_reader *reader, const struct config_text 
     struct script script = {.reader = reader, .n_before = reader->n_clusters};
     struct config_words split = {0};
     uint32_t capacity = 0;
+    reader->has_commands = true;
     config_shell_split(reader, text, &split);
     struct config_words words = config_shell_unwrap(reader, &split);
     for (uint32_t at = 0; at < words.n;) {

@@ -109,6 +109,8 @@ struct config_reader {
     bool is_layer;                 // other layers are read with this file
     bool is_json;                  // JSON inside another file is being read
     enum config_hint kubernetes_hint; // that the file's name and words give
+    bool has_commands;             // it has been read as a shell script, whatever its name
+    struct config_unread_sql unread_sql;
     bool is_classified;            // it has Amazon EMR's classification flink-conf
     const char *include;           // the path of the included file that is being read, or NULL
     struct config_process process; // that gets the new blocks; zeroed outside a process
@@ -213,6 +215,10 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
 void config_lines_known(const struct config_text *text, uint32_t *known, uint32_t *other);
 // A shell script or the arguments of a command. Adds one cluster for each submission.
 void config_dynamic_read(struct config_reader *reader, const struct config_text *text);
+// Whether a file has the name or the first line of a shell script.
+bool config_is_shell(const struct config_file *file);
+// Warns of the options in a shell script that no reader takes, and returns its SQL.
+struct config_unread_sql config_find_unread(struct config_reader *reader);
 // The number of Flink's keys that are followed by '='.
 uint32_t config_dynamic_known(const struct config_text *text);
 // Each reads the whole file and returns whether it has options in that form: key=value lines or

@@ -13,6 +13,10 @@
 #define WHERE                                                                                      \
     "Expected conf/config.yaml, a FlinkDeployment with spec.flinkConfiguration, a ConfigMap, "     \
     "or the response of /jobmanager/config"
+#define SHELL_UNREAD                                                                               \
+    "this is a shell script, and Recoup has read no options from it. It reads only Flink's own "   \
+    "commands, FLINK_PROPERTIES and JSON. Save the options as key=value lines, or read the "       \
+    "running cluster with --config URL"
 
 static struct config_text whole(const struct config_file *file)
 {
@@ -130,6 +134,30 @@ const uint32_t *config_line_starts(struct scenario_memory *memory, const char *t
     return starts;
 }
 
+static void read_invalid_as_lines(struct config_reader *reader, const char *fault, uint32_t line,
+                                  uint32_t column)
+{
+    if (config_is_shell(reader->file)) {
+        config_complain(reader, false, 1, 1,
+                        "this is a shell script; Recoup reads only its 'key: value' lines, as "
+                        "flink-conf.yaml");
+    } else {
+        config_complain(reader, false, line, column,
+                        "this is not valid YAML (%s), so it is read as flink-conf.yaml", fault);
+    }
+    read_lines(reader);
+}
+
+static void reject_invalid(struct config_reader *reader, const char *fault, uint32_t line,
+                           uint32_t column)
+{
+    if (config_is_shell(reader->file)) {
+        config_complain(reader, true, 1, 1, SHELL_UNREAD);
+    } else {
+        config_complain(reader, true, line, column, "this is not valid YAML: %s", fault);
+    }
+}
+
 static void read_any(struct config_reader *reader)
 {
     struct config_text text = whole(reader->file);
@@ -161,12 +189,10 @@ static void read_any(struct config_reader *reader)
         read_dynamic(reader);
     } else if (fault != NULL && known > other &&
                !util_ends_with(util_base_name(reader->file->path), "config.yaml")) {
-        config_complain(reader, false, line, column,
-                        "this is not valid YAML (%s), so it is read as flink-conf.yaml", fault);
-        read_lines(reader);
+        read_invalid_as_lines(reader, fault, line, column);
     } else if (fault != NULL) {
         reader->file->is_foreign = known == 0;
-        config_complain(reader, true, line, column, "this is not valid YAML: %s", fault);
+        reject_invalid(reader, fault, line, column);
     } else if (document == NULL) {
         read_lines(reader); // nothing but comments: every key has Flink's default
     } else {
@@ -387,6 +413,7 @@ static void publish(struct config_reader *reader)
     for (uint32_t i = 0; i < reader->n_clusters; i++) {
         configs[i] = reader->clusters[i].config;
         configs[i].path = reader->file->path;
+        configs[i].unread_sql = reader->unread_sql;
         configs[i].is_unnamed = configs[i].name[0] == '\0';
         complete(&configs[i]);
         check_jvm_quotes(reader, &configs[i]);
@@ -419,6 +446,32 @@ static bool is_log(const char *text)
         }
     }
     return false;
+}
+
+// Reports a file that has given no options, and what a shell script has besides its options.
+static void report_unread(struct config_reader *reader)
+{
+    const bool is_shell = config_is_shell(reader->file);
+    if ((is_shell || reader->has_commands) && reader->visits < reader->visits_max) {
+        reader->unread_sql = config_find_unread(reader);
+    }
+    bool is_empty = reader->n_errors == 0 &&
+                    (reader->is_layer ? reader->n_clusters == 0 : !any_is_flink(reader));
+    if (is_empty && (is_shell || reader->unread_sql.place.line != 0)) {
+        config_complain(reader, !reader->is_layer, 1, 1, SHELL_UNREAD);
+    } else if (is_empty) {
+        config_complain(reader, !reader->is_layer, 0, 0,
+                        reader->is_layer ? "this layer has no Flink options"
+                                         : "the file has no Flink options. " WHERE);
+    }
+    if (is_empty && reader->is_layer) {
+        (void)config_cluster_add(reader, "", 1);
+    }
+    reader->file->is_foreign |= is_empty && !reader->is_layer;
+    // A rejected file gets no finding about its SQL.
+    if (reader->n_errors > 0 && reader->unread_sql.is_embedded) {
+        config_complain(reader, false, reader->unread_sql.place.line, 1, CONFIG_SQL_UNREAD);
+    }
 }
 
 static int parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
@@ -469,13 +522,7 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
     if (reader->n_errors == 0 && reader->visits >= reader->visits_max) {
         config_complain(reader, true, 0, 0, "its aliases or variables expand to too many values");
     }
-    if (reader->n_errors == 0 && is_layer && reader->n_clusters == 0) {
-        config_complain(reader, false, 0, 0, "this layer has no Flink options");
-        (void)config_cluster_add(reader, "", 1);
-    } else if (reader->n_errors == 0 && !is_layer && !any_is_flink(reader)) {
-        file->is_foreign = true;
-        config_complain(reader, true, 0, 0, "the file has no Flink options. " WHERE);
-    }
+    report_unread(reader);
     publish(reader);
     return reader->n_errors == 0 ? CONFIG_OK : CONFIG_INVALID;
 }

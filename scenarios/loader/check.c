@@ -366,6 +366,16 @@ static void warn_script_source(struct scenario_loader *loader)
     }
 }
 
+static void warn_unread_sql(struct scenario_loader *loader)
+{
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct config *file = config != NULL ? config->cluster : NULL;
+    if (file != NULL && file->unread_sql.is_embedded && !config_has_sql_layer(file)) {
+        scenario_warning(loader, scenario_no_place(), "%s:%u: " CONFIG_SQL_UNREAD,
+                         file->unread_sql.place.path, (unsigned)file->unread_sql.place.line);
+    }
+}
+
 // Results, baselines and reports know a scenario by its name alone.
 static void warn_name(struct scenario_loader *loader)
 {
@@ -395,6 +405,7 @@ void scenario_check(struct scenario_loader *loader)
         warn_default_bound(loader);
         warn_storage(loader);
         warn_script_source(loader);
+        warn_unread_sql(loader);
         warn_name(loader);
         scenario_warn_of_unused_options(loader);
         scenario_warn_of_differences(loader);

@@ -163,6 +163,48 @@ class Commands(Case):
         self.user.write('s.sh', f'{RUN} {formats.arguments(SAFE)} a.jar\n')
         self.assertIn('append -Xrs there instead', unwrapped(self.screen('s.sh')))
 
+    def test_a_script_without_options_is_called_a_script(self):
+        submit = 'gcloud dataproc jobs submit flink --jar=a.jar --properties'
+        for text in (f'{submit}=parallelism.default=2', f'{submit} parallelism.default=2',
+                     f'if true\nthen\n  # Note: none.\n  P=$1\nfi\n{submit}="$P"', 'make all'):
+            with self.subTest(text):
+                name = self.user.write('submit', f'#!/bin/sh\n{text}\n')
+                message = unwrapped(self.user.run('lint', '--config', name, codes=(2,)).stderr)
+                self.assertIn('this is a shell script', message)
+                self.assertEqual('properties of a Dataproc job' in message, submit in text)
+                self.assertNotRegex(message, 'valid YAML|no Flink options')
+
+    def test_sql_in_a_script_is_reported_as_unread(self):
+        insert = 'INSERT INTO totals SELECT * FROM orders;'
+        config = self.user.write('c.yaml', formats.flat({'execution.runtime-mode': 'BATCH'}))
+        self.user.write('job.sql', insert)
+
+        def finding(*more):
+            result = self.user.json('lint', '--config', config, '--overlay', 's.sh', *more)
+            return next(((each['severity'], each['line'])
+                         for each in result['configurations'][0]['findings']
+                         if each['rule'] == 'SQL-UNREAD'), None)
+
+        for text, expected in (
+                (f'sql-client.sh -Dparallelism.default=2 <<EOF\n{insert}\nEOF', ('warning', 3)),
+                (f'$CLIENT <<EOF\n{insert.lower()}\nEOF', ('warning', 3)),
+                (f'sql-client.sh -e "{insert}"', ('warning', 2)),
+                (f'echo "{insert}" | sql-client.sh', ('warning', 2)),
+                (f'psql -c "SELECT 1"\nQ="{insert}"\nflink run a.jar "$Q"', ('warning', 3)),
+                (f'cat >q.sql <<EOF\n{insert}\nEOF\nsql-client.sh -f q.sql', ('warning', 3)),
+                ('sql-client.sh -f job.sql', ('note', 2)),
+                (f'psql <<EOF\n{insert}\nEOF\nflink run a.jar', None),
+                (f'# {insert}\necho "Create table"\nflink run a.jar', None)):
+            with self.subTest(text):
+                self.user.write('s.sh', f'#!/bin/bash\n{text}\n')
+                self.assertEqual(finding(), expected)
+                is_embedded = expected is not None and expected[0] == 'warning'
+                self.assertEqual(finding('--overlay', 'job.sql'),
+                                 ('note', expected[1]) if is_embedded else None)
+                run = self.user.run('run', 'job.yaml', '--config', config, '--overlay', 's.sh',
+                                    codes=(0, 1))
+                self.assertEqual('does not read SQL' in unwrapped(run.stderr), is_embedded)
+
 
 if __name__ == '__main__':
     unittest.main()

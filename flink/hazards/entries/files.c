@@ -269,6 +269,38 @@ static const struct hazard unrendered = {
     .applies = template_applies,
 };
 
+static bool sql_unread_applies(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    const struct config_unread_sql *sql = &config->unread_sql;
+    const bool has_layer = config_has_sql_layer(config);
+    if (sql->place.line == 0 || (has_layer && !sql->is_embedded) || hazard_is_streaming(check)) {
+        return false;
+    }
+    hazard_describe(check, KEY_RECOVERY, "This shell script %s, which Recoup does not read.",
+                    sql->is_embedded ? "contains SQL" : "starts the SQL client with statements");
+    check->finding->path = sql->place.path;
+    check->finding->line = sql->place.line;
+    check->finding->severity = sql->is_embedded && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
+    check->finding->remedy = has_layer ? "Check that your SQL overlays have all of it." : NULL;
+    return true;
+}
+
+static const struct hazard sql_unread = {
+    .name = "SQL-UNREAD",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_IS_OWN,
+    .severity = HAZARD_WARNING,
+    .title = "the SQL of a shell script is not checked",
+    .description =
+        "Recoup does not read SQL in a here-document, an argument or a variable, nor the files "
+        "that a script passes to the SQL client. The rules miss its options, sources and sinks. "
+        "This rule is a note if the statements are in another file, or if an overlay has SQL.",
+    .evidence = "A limitation of Recoup.",
+    .remedy = "Put the statements in a .sql file, and add it with `--overlay`.",
+    .applies = sql_unread_applies,
+};
+
 static enum hazard_severity severity_of(struct hazard_check *check,
                                         const struct scenario_difference *difference)
 {
@@ -362,4 +394,5 @@ static const struct hazard streaming = {
 };
 
 const struct hazard *const hazards_of_files[] = {
-    &bad_value, &old_file, &unrendered, &unknown_key, &mixed_options, &streaming, NULL};
+    &bad_value, &old_file, &unrendered, &sql_unread, &unknown_key,
+    &mixed_options, &streaming, NULL};

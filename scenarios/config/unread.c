@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Finds the parts of a shell script that no reader takes, so that they are not thought checked.
+#include <ctype.h>
+#include <string.h>
+
+#include "scenarios/config/command.h"
+#include "scenarios/config/sql/sql.h"
+#include "util/names.h"
+
+// Programs whose SQL does not go to Flink.
+#define OTHER_CLIENTS                                                                              \
+    "psql mysql mariadb sqlite3 sqlplus sqlcmd beeline hive spark-sql trino presto bq duckdb "     \
+    "clickhouse-client impala-shell cqlsh"
+#define LINE_SIZE 512u // of the start of a line that is searched for SQL
+
+bool config_is_shell(const struct config_file *file)
+{
+    bool has_interpreter = util_starts_with(file->text, "#!") &&
+                           config_mentions(file->text, strcspn(file->text, "\n"), "sh");
+    return has_interpreter || util_ends_with(file->path, ".sh") ||
+           util_ends_with(file->path, ".bash");
+}
+
+bool config_has_sql_layer(const struct config *config)
+{
+    const char *shell = config->unread_sql.place.path;
+    return config->script.text != NULL &&
+           (shell == NULL || strcmp(config->script.text_path, shell) != 0);
+}
+
+static bool has_word(const struct config_command *command, const char *words)
+{
+    for (uint32_t i = 0; i < command->n; i++) {
+        if (config_is_one_of(util_base_name(command->words[i].text), words)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// --- SQL -----------------------------------------------------------------------------------------
+
+static bool begins_statement(const char *at)
+{
+    struct sql_token first = sql_token_at(at);
+    if (!sql_is(first, "INSERT CREATE EXECUTE BEGIN SET SELECT")) {
+        return false;
+    }
+    struct sql_token second = sql_token_at(first.end);
+    return (sql_is(first, "INSERT") && sql_is(second, "INTO OVERWRITE")) ||
+           (sql_is(first, "CREATE") && sql_is(second, "TABLE TEMPORARY CATALOG")) ||
+           (sql_is(first, "EXECUTE BEGIN") && sql_is(second, "STATEMENT PLAN")) ||
+           (sql_is(first, "SET") && *second.at == '\'') ||
+           (sql_is(first, "SELECT") && sql_is(sql_find(second, "FROM"), "FROM"));
+}
+
+// Comments and messages are not SQL, whatever they say.
+static bool has_statement(const char *line)
+{
+    const char *first = line + strspn(line, " \t");
+    bool prints = util_starts_with(first, "echo ") || util_starts_with(first, "printf ");
+    if (prints && strpbrk(line, "|>\\") == NULL) {
+        return false;
+    }
+    for (const char *at = first; *at != '\0'; at++) {
+        bool begins_word = at == first || strchr(" \t\"';=", at[-1]) != NULL;
+        if (*at == '#' && (at == first || at[-1] == ' ')) {
+            break;
+        }
+        if (begins_word && isalpha((unsigned char)*at) != 0 && begins_statement(at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// A word from a variable has the line of its assignment, which precedes the previous command's end.
+static uint32_t first_line(const struct config_words *words, uint32_t at)
+{
+    uint32_t last = at;
+    while (last + 1 < words->n && words->items[last].end_line == 0) {
+        last++;
+    }
+    bool is_own = at == 0 || words->items[at].line > words->items[at - 1].end_line;
+    return is_own ? words->items[at].line : words->items[last].end_line;
+}
+
+// A here-document has no words, so each line belongs to the last command that begins above it.
+static uint32_t find_embedded_sql(struct config_reader *reader, const struct config_words *words)
+{
+    bool is_for_other = false;
+    uint32_t next = 0;
+    uint32_t next_line = words->n > 0 ? first_line(words, 0) : UINT32_MAX;
+    for (uint32_t line = 1; line <= reader->n_lines; line++) {
+        while (next_line <= line) {
+            struct config_command command = config_command_at(words, next, reader->client);
+            is_for_other =
+                command.program == CONFIG_PROGRAM_OTHER && has_word(&command, OTHER_CLIENTS);
+            next += command.n;
+            next_line = next < words->n ? first_line(words, next) : UINT32_MAX;
+        }
+        const char *start = reader->file->text + reader->line_starts[line - 1];
+        char text[LINE_SIZE] = "";
+        size_t size = strcspn(start, "\n");
+        memcpy(text, start, size < sizeof(text) ? size : sizeof(text) - 1);
+        if (!is_for_other && has_statement(text)) {
+            return line;
+        }
+    }
+    return 0;
+}
+
+// --- the whole script ----------------------------------------------------------------------------
+
+// Only a cluster's properties have the prefix that config_dataproc_read looks for.
+static void check_dataproc(struct config_reader *reader, const struct config_command *command)
+{
+    if (!has_word(command, "dataproc") || !has_word(command, "submit") ||
+        !has_word(command, "flink")) {
+        return;
+    }
+    for (uint32_t i = 0; i < command->n; i++) {
+        const struct config_word *word = &command->words[i];
+        bool has_next = strchr(word->text, '=') == NULL && i + 1 < command->n;
+        const char *value = has_next ? word[1].text : word->text;
+        if (util_starts_with(word->text, "--properties") &&
+            strstr(value, CONFIG_DATAPROC_PREFIX) == NULL) {
+            config_complain(reader, false, word->line, word->column,
+                            "Recoup does not read the properties of a Dataproc job; save them as "
+                            "key=value lines, and pass that file with --overlay");
+        }
+    }
+}
+
+struct config_unread_sql config_find_unread(struct config_reader *reader)
+{
+    const struct config_file *file = reader->file;
+    const struct config_text text = {file->text, file->size, 1, 0, true};
+    const uint32_t visits = reader->visits;
+    struct config_unread_sql sql = {.place.path = file->path};
+    struct config_words split = {0};
+    reader->visits = 0; // the readers have paid for the same words
+    config_shell_split(reader, &text, &split);
+    const struct config_words words = config_shell_unwrap(reader, &split);
+    reader->visits = visits;
+    for (uint32_t at = 0; at < words.n;) {
+        struct config_command command = config_command_at(&words, at, reader->client);
+        check_dataproc(reader, &command);
+        if (command.program == CONFIG_PROGRAM_SQL_CLIENT && sql.place.line == 0) {
+            sql.place.line = first_line(&words, at);
+        }
+        at += command.n;
+    }
+    uint32_t line = find_embedded_sql(reader, &words);
+    sql.is_embedded = line != 0;
+    sql.place.line = line != 0 ? line : sql.place.line;
+    return sql;
+}
