@@ -63,9 +63,8 @@ static struct model_fault *terminate_master_at(struct model_test *t, int64_t at_
     return f;
 }
 
-// A close takes 8 s, so a master that is told to stop at 10 s is gone at 18 s, within its grace of
-// 35 s. The next one is told at 40 s and has 60 s: the grace of the first, over at 45 s, is not its
-// own.
+// A close takes 1 s, so a master that is told to stop at 10 s is gone at 11 s, within its grace of
+// 5 s. The next one is told at 14.5 s: the grace of the first, over at 15 s, is not its own.
 static void AGraceEndsOnlyTheMasterItWasGivenTo(void **state)
 {
     struct model_test t;
@@ -73,14 +72,14 @@ static void AGraceEndsOnlyTheMasterItWasGivenTo(void **state)
     (void)state;
     world_of(&t, 1, 1);
     stage(&t, "only", 100, constant(SECOND));
-    t.config.storage.latency[MODEL_STORAGE_CLOSE] = constant(8 * SECOND);
-    terminate_master_at(&t, 10 * SECOND, 35 * SECOND);
-    terminate_master_at(&t, 40 * SECOND, 60 * SECOND);
+    t.config.storage.latency[MODEL_STORAGE_CLOSE] = constant(SECOND);
+    terminate_master_at(&t, 10 * SECOND, 5 * SECOND);
+    terminate_master_at(&t, 29 * SECOND / 2, 5 * SECOND);
     run(&t);
     assert_int_equal(t.result.state, MODEL_JOB_FINISHED);
     assert_u64(t.result.n_failovers, 2);
-    assert_time_ns(t.result.failovers[0].at_ns, 18 * SECOND);
-    assert_time_ns(t.result.failovers[1].at_ns, 48 * SECOND);
+    assert_time_ns(t.result.failovers[0].at_ns, 11 * SECOND);
+    assert_time_ns(t.result.failovers[1].at_ns, 31 * SECOND / 2);
     world_drop(&t);
 }
 
