@@ -417,7 +417,15 @@ void scenario_warn_of_differences(struct scenario_loader *loader)
         const struct scenario_node *node =
             scenario_config_node(config, is_switch ? KEY_WORKER_RECOVERY : at.key);
         // The scenario's own value replaces those of all processes.
-        if (node == NULL || node->from_file) {
+        if (node != NULL && !node->from_file) {
+            continue;
+        }
+        if (at.splits_cluster) {
+            scenario_warning(loader, scenario_no_place(),
+                             "%s, so they are not one cluster; the simulation assumes that they "
+                             "are (MIXED-OPTIONS)",
+                             at.clause);
+        } else {
             scenario_warning(loader, scenario_no_place(),
                              "%s; the value of %s is simulated for all %s (MIXED-OPTIONS)",
                              at.clause, at.process,

@@ -118,6 +118,14 @@ class Processes(Case):
         self.assertIn("warning MIXED-OPTIONS", screen)
         self.assertIn("only the value of tm2", screen)
 
+    def test_another_cluster_id_or_folder_is_reported(self):
+        for key, value in (
+            ("high-availability.cluster-id", "other"),
+            ("high-availability.storageDir", "hdfs:///other"),
+        ):
+            screen = self.strict(compose(jm1={**GOOD, key: value}, jm2=GOOD, tm1=GOOD), code=1)
+            self.assertIn(f"{key} differs between jm1 and jm2", screen)
+
     def test_addresses_spellings_and_helpers_are_no_difference(self):
         other = {
             **GOOD,

@@ -340,9 +340,15 @@ static bool mixed_options_applies(struct hazard_check *check)
         (void)snprintf(more, sizeof(more), " %u more %s too.", count - 1,
                        count > 2 ? "options differ" : "option differs");
     }
-    hazard_describe(check, shown.key, "%s. Recoup checks and simulates %s the value of %.60s.%s",
-                    shown.clause, shown.is_ordered ? "the worse one," : "only", shown.process,
-                    more);
+    if (shown.splits_cluster) {
+        hazard_describe(check, shown.key,
+                        "%s, so they are not one cluster. Recoup does not simulate that.%s",
+                        shown.clause, more);
+    } else {
+        hazard_describe(
+            check, shown.key, "%s. Recoup checks and simulates %s the value of %.60s.%s",
+            shown.clause, shown.is_ordered ? "the worse one," : "only", shown.process, more);
+    }
     hazard_locate(check, shown.role, shown.key);
     check->finding->severity = severity;
     return true;
@@ -359,7 +365,7 @@ static const struct hazard mixed_options = {
         "without job recovery neither writes nor replays an event log, so a failover to or from it "
         "recovers nothing. That difference is an error. Another difference is a note if the other "
         "rules check the worse value, and a warning if Recoup cannot tell which value is worse. "
-        "Addresses may differ.",
+        "The addresses of servers may differ, but not the cluster's ID or its storage folder.",
     .evidence = "Read in Flink's source.",
     .remedy = "Give all JobManagers the same value, and likewise all TaskManagers.",
     .applies = mixed_options_applies,

@@ -287,16 +287,89 @@ static bool find_difference(const struct config *config, struct scenario_differe
     return found;
 }
 
+// The options by which the processes of a cluster find each other's state. Unlike the address of a
+// server, such a name has only one spelling.
+static const struct identity {
+    const char *key, *usual;
+    bool is_for_workers;
+} identities[] = {
+    {KEY_STORAGE_DIR, NULL, false},
+    {"high-availability.cluster-id", "default", true},
+    {"high-availability.zookeeper.path.root", "flink", true},
+    {"kubernetes.cluster-id", NULL, true},
+};
+#define N_IDENTITIES (uint32_t)(sizeof(identities) / sizeof(identities[0]))
+
+// The name or path without a URI's server, and without slashes at its start. NULL if it is unknown.
+static const char *identity_of(const struct config *view, enum config_role role,
+                               const struct identity *identity)
+{
+    const struct scenario_flink_value value = scenario_flink_value(view, role, identity->key);
+    if (!value.is_set) {
+        return identity->usual;
+    }
+    const char *server = strstr(value.text, "://");
+    const char *path = server != NULL ? server + 3 + strcspn(server + 3, "/") : value.text;
+    return path + strspn(path, "/");
+}
+
+static bool is_same_path(const char *a, const char *b)
+{
+    size_t common = 0;
+    while (a[common] != '\0' && a[common] == b[common]) {
+        common++;
+    }
+    return a[common + strspn(a + common, "/")] == '\0' &&
+           b[common + strspn(b + common, "/")] == '\0';
+}
+
+// Completes `difference` if two processes have different identities. A path may contain secrets.
+static bool find_split(const struct config *config, const struct identity *identity,
+                       struct scenario_difference *difference)
+{
+    const enum config_role role = difference->role;
+    const char *first = NULL;
+    if (role == CONFIG_WORKERS && !identity->is_for_workers) {
+        return false;
+    }
+    for (const struct config_block *process = NULL;
+         (process = config_next_process(config, role, process)) != NULL;) {
+        const struct config view = config_view(config, process);
+        const char *own = identity_of(&view, role, identity);
+        if (own != NULL && first == NULL) {
+            first = own;
+            difference->process = name_of(process);
+        } else if (own != NULL && !is_same_path(first, own)) {
+            difference->key = identity->key;
+            difference->is_ordered = false;
+            difference->splits_cluster = true;
+            (void)snprintf(difference->clause, sizeof(difference->clause),
+                           "%s differs between %.60s and %.60s", identity->key, difference->process,
+                           name_of(process));
+            return true;
+        }
+    }
+    return false;
+}
+
 bool scenario_flink_next_difference(const struct config *config,
                                     struct scenario_difference *difference)
 {
     const uint32_t n_rows = scenario_flink_keys_count();
-    const uint32_t n_keys = n_rows + 1; // the JVM options have no row
+    const uint32_t n_keys = n_rows + 1 + N_IDENTITIES; // the JVM options have no row
     while (difference->next < 2 * n_keys) {
         uint32_t index = difference->next % n_keys;
         difference->role = difference->next++ < n_keys ? CONFIG_MASTER : CONFIG_WORKERS;
+        if (index > n_rows) {
+            if (find_split(config, &identities[index - n_rows - 1], difference)) {
+                return true;
+            }
+            continue;
+        }
         difference->key =
             index < n_rows ? scenario_flink_keys_at(index)->option.key : KEY_JVM_OPTIONS;
+        difference->splits_cluster =
+            difference->role == CONFIG_WORKERS && strcmp(difference->key, KEY_HA_TYPE) == 0;
         if (config_next_process(config, difference->role, NULL) != NULL &&
             is_simulated_for(config, difference->role, difference->key) &&
             find_difference(config, difference)) {
