@@ -105,6 +105,7 @@ struct model_fired {
     bool missed;     // never fired, though its moment came: what it strikes was not alive
     int64_t at_ns;   // when it first struck, or missed
     uint64_t times;  // how often it struck
+    uint64_t misses; // how often its target was not alive
     uint32_t worker; // what it first struck, RECOUP_NONE for the master
     struct model_storage_hits hits[MODEL_USES]; // of a storage fault
 };

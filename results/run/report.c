@@ -567,6 +567,24 @@ static void report_not_fired(struct results_page *page, const struct results_run
     }
 }
 
+// A replay with skipped times is milder than the history that it stands for.
+static void report_skipped_times(struct results_page *page, const struct results_run *run,
+                                 struct results_text *words)
+{
+    for (uint32_t i = 0; i < run->result->n_fired; i++) {
+        const struct model_fired *fired = &run->result->fired[i];
+        const struct model_fault *fault = &run->scenario->config.faults[fired->fault];
+
+        if (fault->trigger == MODEL_TRIGGER_AT_TIMES && fired->fired && fired->misses > 0) {
+            results_text_format(words,
+                                "'%s' was skipped at %" PRIu64 " of its %" PRIu64
+                                " times within the run, because its target was not running",
+                                fault->name, fired->misses, fired->misses + fired->times);
+            results_report_paragraph(page, "Warning", RESULTS_YELLOW, words);
+        }
+    }
+}
+
 // A value in as few words: "5 s to 15 s" of {uniform: {from: 5 s, to: 15 s}}; "" of a long one.
 static void assumed_value(const char *value, struct results_text *words)
 {
@@ -743,6 +761,7 @@ static void report_page(const struct results_run *run, const struct results_styl
     report_output_risks(&page, run, &words);
     report_expectations(&page, run, &words);
     report_not_fired(&page, run, &words);
+    report_skipped_times(&page, run, &words);
     report_not_modelled(&page, run, &words);
     if (run->is_verbose) {
         report_size(&page, run, &words);

@@ -596,7 +596,7 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "at", SCENARIO_SPECIAL,
      "duration, percentage or a distribution of either", 0, 0, NULL, 0, NONE, NONE,
      "Trigger: a time, or a share of the fault-free duration. With values or trace, the fault "
-     "occurs at each of these times.",
+     "occurs at each time of that list, which cannot have shares.",
      NULL},
     {SCENARIO_SECTION_FAULT, "every", SCENARIO_LAW, NULL, 0, 0, NULL, 0, MODEL(fault, law), NONE,
      "Trigger: repeatedly, with this time from the target's start, or from the end of a pause that "

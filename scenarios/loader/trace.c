@@ -46,6 +46,19 @@ static bool clock_value(const char *text, int64_t *value)
     return n == 2 && digits != 0 && parts[1] < 60 && parts[2] < 60;
 }
 
+// Whether a text begins like 2026-01-31 or 1/31/2026.
+static bool is_date(const char *text)
+{
+    for (unsigned part = 0; part < 2; part++) {
+        size_t digits = strspn(text, "0123456789");
+        if (digits == 0 || (text[digits] != '-' && text[digits] != '/')) {
+            return false;
+        }
+        text += digits + 1;
+    }
+    return true;
+}
+
 static bool cell_value(struct scenario_loader *loader, const struct scenario_table *table,
                        struct scenario_cell *cell, const char *unit, enum scenario_law_unit law,
                        int64_t *value)
@@ -71,6 +84,10 @@ static bool cell_value(struct scenario_loader *loader, const struct scenario_tab
             "'%s' has no unit; add 'unit: ...' next to 'column', or end the column's name with the "
             "unit",
             scenario_quote(loader, written));
+    } else if (status != SCENARIO_UNITS_OK && is_date(written)) {
+        scenario_error(loader, cell->place,
+                       "'%s' is a date; write a duration, or the time since the job's start",
+                       scenario_quote(loader, written));
     } else if (status != SCENARIO_UNITS_OK && strchr(written, ':') != NULL) {
         scenario_error(loader, cell->place,
                        "'%s' may be minutes or hours; write hours:minutes:seconds, or a unit",

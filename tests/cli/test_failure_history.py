@@ -54,6 +54,8 @@ class Order(Case):
     def test_a_time_at_which_the_target_is_down_is_skipped(self):
         for effect in 'kill: jobmanager', 'kill: taskmanager, target: 3':
             self.assertEqual(self.injected_s(f'at: {HISTORY}, {effect}'), [60, 200, 430])
+            screen = self.recoup('run', 'job.yaml', '--fault', f'{{at: {HISTORY}, {effect}}}')
+            self.assertIn('skipped at 1 of its 4 times', screen)
 
     def test_each_taskmanager_takes_one_time(self):
         fault = 'at: {values: [90 s, 30 s, 60 s, 2 min, 3 min]}, kill: taskmanager, target: each'
@@ -100,6 +102,7 @@ class Order(Case):
 class Files(Case):
     def test_bad_files_are_rejected_with_their_place(self):
         for values, message in (([], "'history/spot.csv' has no rows"),
+                                (['2026-01-01T10:00:00Z'], "since the job's start"),
                                 ([60, -5], 'spot.csv:3:1: '),
                                 ([60, 200, 100], 'spot.csv:4:1: this time is earlier')):
             self.history(values)
