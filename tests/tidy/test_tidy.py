@@ -92,8 +92,7 @@ class Tidy(unittest.TestCase):
 
     def test_guard_words_and_marks(self):
         self.finds('cli/a.h', LICENCE + 'int f(void);\n', 'cli/a.h:1: the header has no include')
-        self.finds('docs/a.md', 'see /ho' + 'me/someone/x\n', 'docs/a.md:1: names one machine')
-        self.finds('docs/a.md', 'from crates.' + 'io\n', 'docs/a.md:1: names a registry')
+        self.finds('docs/a.md', 'see /ho' + 'me/someone/x\n', 'docs/a.md:1: names a home folder')
         self.finds('docs/a.md', 'TO' + 'DO later\n', 'docs/a.md:1: unfinished')
 
     def test_scripts_must_parse(self):

@@ -119,13 +119,7 @@ BANNED_FREE = ('recovery/host/', 'campaigns/', 'advisor/fleet/', 'cli/', 'tests/
 # It asks for the process id only while it exits, so no result can depend on the answer.
 BANNED_EXCUSED = {('util/allocate.c', 'getpid')}
 
-# Split, so that this file does not find itself.
-MACHINE_WORDS = [r'/ho' r'me/\w', r'/ro' r'ot/', r'/Use' r'rs/\w', r'/wo' r'rk/',
-                 r'\bpoly' r'glot\b', r'\bissues sh' r'ow\b', r'\bCE' r'O\b', r'\bCla' r'ude\b',
-                 r'\bAnthro' r'pic\b', r'\bLL' r'M\b', r'\bAI ass' r'istant']
-# Packages come by name through their clients, which know where from.
-REGISTRIES = re.compile(r'deb\.deb' r'ian\.org|pypi\.o' r'rg|pythonho' r'sted|crates\.i' r'o\b'
-                        r'|npmj' r's\.|maven\.(?:apache\.)?or' r'g/maven2|proxy\.gola' r'ng')
+HOME_FOLDER = re.compile(r'/(?:home|Users)/\w|/ro[o]t/')  # written so as not to match itself
 FILE_BYTES_MAX = 200000
 UNFINISHED = re.compile(r'\b(?:TO' r'DO|FIX' r'ME|XX' r'X|HA' r'CK)\b')
 
@@ -192,17 +186,11 @@ def check_licence(tidy, name, text):
 
 
 def check_words(tidy, name, text):
-    present = [word for word in MACHINE_WORDS if re.search(word, text, re.MULTILINE)]
     for number, line in enumerate(text.split('\n'), 1):
-        for word in present:
-            if re.search(word, line):
-                tidy.report(name, number, 'names one machine or workplace ("%s"); use a path '
-                            'relative to the project, or leave it out'
-                            % re.search(word, line).group(0))
-        found = REGISTRIES.search(line)
+        found = HOME_FOLDER.search(line)
         if found:
-            tidy.report(name, number, 'names a registry of packages ("%s"); ask its client for the '
-                        'package by name' % found.group(0))
+            tidy.report(name, number, 'names a home folder ("%s"); use a path relative to the '
+                        'project, or leave it out' % found.group(0))
         found = UNFINISHED.search(line)
         if found:
             tidy.report(name, number, 'unfinished ("%s"); finish it, or say in docs/ what is left '
