@@ -20,7 +20,7 @@ enum campaign_check_status {
     CAMPAIGN_CHECK_SKIPPED // not selected
 };
 
-// Exit codes of one scenario (contract.md section 1).
+// Exit codes of one scenario (docs/reference/cli.md).
 enum campaign_check_code {
     CAMPAIGN_CODE_DONE = 0,
     CAMPAIGN_CODE_FAILED = 1,
