@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+recoup_glob(sources ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 foreach(source ${sources})
     get_filename_component(name ${source} NAME_WE)
     string(PREPEND name bench_)

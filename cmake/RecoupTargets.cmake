@@ -43,10 +43,29 @@ if(RECOUP_FUZZ)
     target_compile_options(recoup_flags INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 
+# recoup_glob(VARIABLE PATTERN...): the files that match. A pattern without a match is an error,
+# because a moved folder would otherwise silently drop out of a build or a check.
+function(recoup_glob variable)
+    set(files "")
+    foreach(pattern IN LISTS ARGN)
+        file(GLOB found CONFIGURE_DEPENDS ${pattern})
+        if(NOT found)
+            message(FATAL_ERROR "No file matches ${pattern}")
+        endif()
+        list(APPEND files ${found})
+    endforeach()
+    list(SORT files)
+    set(${variable} ${files} PARENT_SCOPE)
+endfunction()
+
 # recoup_folder(TARGET [ROOM...]): a static library of every C file of the current folder and of
 # these folders in it.
 function(recoup_folder target)
-    set(patterns ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+    set(patterns "")
+    file(GLOB own CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+    if(own OR NOT ARGN)
+        set(patterns ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+    endif()
     foreach(room ${ARGN})
         list(APPEND patterns ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c)
     endforeach()
@@ -56,18 +75,16 @@ endfunction()
 # recoup_room(TARGET ROOM): a static library of every C file of one folder in the current one,
 # and of its folder text/.
 function(recoup_room target room)
-    recoup_static_library(${target} ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c
-        ${CMAKE_CURRENT_SOURCE_DIR}/${room}/text/*.c)
+    set(patterns ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c)
+    if(IS_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/${room}/text)
+        list(APPEND patterns ${CMAKE_CURRENT_SOURCE_DIR}/${room}/text/*.c)
+    endif()
+    recoup_static_library(${target} ${patterns})
 endfunction()
 
 function(recoup_static_library target)
-    file(GLOB sources CONFIGURE_DEPENDS ${ARGN})
+    recoup_glob(sources ${ARGN})
     list(FILTER sources EXCLUDE REGEX "/main\\.c$")
-    if(NOT sources)
-        # Unlike WRITE, this keeps the file's time, so that configuring again relinks nothing.
-        file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.c CONTENT "typedef int recoup_empty;\n")
-        set(sources ${PROJECT_BINARY_DIR}/empty.c)
-    endif()
     add_library(${target} STATIC ${sources})
     target_link_libraries(${target} PRIVATE recoup_flags)
     target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR})

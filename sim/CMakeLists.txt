@@ -6,6 +6,6 @@ pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 target_link_libraries(sim PUBLIC PkgConfig::XXHASH m)
 
 # Doubles exist in the law samplers and nowhere else; rank.c compares integers in vector registers.
-file(GLOB integer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+recoup_glob(integer_sources ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER integer_sources EXCLUDE REGEX "/(law|exponential|det_math|rank)\\.c$")
 recoup_ban_floating_point(${integer_sources})

@@ -82,7 +82,7 @@ recoup_test(cli.out_of_memory IN release PYTHON test_out_of_memory.py ${recoup})
 # Builds of recoup in which one file has a planted bug. Its object takes the place of
 # the one in the archive.
 find_program(PATCH_PROGRAM patch)
-file(GLOB tested_patches CONFIGURE_DEPENDS recovery/planted/tested/*.patch flink/planted/*.patch)
+recoup_glob(tested_patches recovery/planted/tested/*.patch flink/planted/*.patch)
 if(PATCH_PROGRAM)
     foreach(patch ${tested_patches})
         get_filename_component(name ${patch} NAME_WE)

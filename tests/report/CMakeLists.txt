@@ -14,7 +14,7 @@ recoup_test(report.page IN release COST 30
 recoup_test(report.image IN release MERGE COST 15
     PYTHON test_image.py --recoup ${recoup} --source ${PROJECT_SOURCE_DIR})
 # The sweeps that ship are as their files say: every point resolves.
-file(GLOB sweeps CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/sweeps/*.yaml)
+recoup_glob(sweeps ${PROJECT_SOURCE_DIR}/scenarios/sweeps/*.yaml)
 foreach(sweep ${sweeps})
     get_filename_component(name ${sweep} NAME_WE)
     recoup_test(report.sweep.${name} IN quick sanitized COMMAND recoup sweep ${sweep} --dry-run)

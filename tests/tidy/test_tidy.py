@@ -63,6 +63,9 @@ class Tidy(unittest.TestCase):
         self.finds('sim/a.c', LICENCE + '#include "models/run.h"\n', 'sim/a.c:2: includes')
         self.finds('recovery/a.c', '#include "sim/queue.h"\n', 'recovery/a.c:1: includes')
 
+    def test_unknown_module(self):
+        self.finds('tools/a.c', LICENCE, 'tools/a.c:1: tools/ is not a known module')
+
     def test_rooms(self):
         self.finds('results/web/a.c', LICENCE + '#include "results/run/run.h"\n',
                    'results/web/a.c:2: includes', 'only include from results/web')

@@ -24,7 +24,8 @@ FILE_LINES_MAX = 1200
 COLUMNS_MAX = 100
 ASSERTING_FOLDERS = ('recovery', 'sim', 'models')
 
-# Which folders a folder may include from; tests and benchmarks may use all.
+UNLAYERED = ('tests', 'bench', 'examples', 'packaging')  # may include from all folders
+# Which folders a folder may include from.
 LAYERS = ('util', 'scenarios', 'importers', 'flink', 'results', 'campaigns', 'advisor', 'cli')
 ARROWS = {layer: {*LAYERS[:i + 1], 'models', 'sim', 'recovery'} for i, layer in enumerate(LAYERS)}
 ARROWS.update({
@@ -242,8 +243,12 @@ def check_banned(tidy, name, text):
 
 
 def check_arrows(tidy, name, text):
+    if folder_of(name) in UNLAYERED:
+        return
     allowed = ARROWS.get(folder_of(name))
     if allowed is None:
+        tidy.report(name, 1, '%s/ is not a known module; say in ARROWS of tests/tidy/tidy.py what '
+                    'it may include from' % folder_of(name))
         return
     for match in re.finditer(r'^\s*#\s*include\s+"([^"]+)"', text, re.MULTILINE):
         target = folder_of(match.group(1)) if '/' in match.group(1) else folder_of(name)
