@@ -1,12 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # recoup_source_digest(TARGET) adds results_source_digest() to TARGET. The digest covers the
-# relative names and the text of the sources that can change the result of a run.
+# text of the sources that can change the result of a run, and their names as they are included.
 #
 # This file is also the script that writes the function. It runs in every build, so that it does not
 # depend on modification times, and leaves OUT untouched if the digest is the same.
 if(CMAKE_SCRIPT_MODE_FILE)
     cmake_minimum_required(VERSION 3.21)
+    function(root_of name variable)
+        if(name MATCHES "^(recovery|sim|models)/")
+            set(${variable} "${SOURCE}" PARENT_SCOPE)
+        else()
+            set(${variable} "${SOURCE}/program" PARENT_SCOPE)
+        endif()
+    endfunction()
     set(patterns
         recovery/* sim/* models/* scenarios/loader/* scenarios/config/* util/*
         # These start the runs and turn them into stored values.
@@ -16,7 +23,8 @@ if(CMAKE_SCRIPT_MODE_FILE)
         results/statistics/observation results/database/trials)
     set(names "")
     foreach(pattern IN LISTS patterns)
-        file(GLOB_RECURSE found RELATIVE "${SOURCE}" "${SOURCE}/${pattern}.[ch]")
+        root_of(${pattern} root)
+        file(GLOB_RECURSE found RELATIVE "${root}" "${root}/${pattern}.[ch]")
         if(NOT found)
             message(FATAL_ERROR "No source matches ${pattern}; update ${CMAKE_SCRIPT_MODE_FILE}")
         endif()
@@ -27,8 +35,9 @@ if(CMAKE_SCRIPT_MODE_FILE)
     list(SORT names)
     set(listing "")
     foreach(name IN LISTS names)
+        root_of(${name} root)
         # Unlike file(SHA256), READ drops the carriage returns that a checkout may have added.
-        file(READ "${SOURCE}/${name}" text)
+        file(READ "${root}/${name}" text)
         string(SHA256 hash "${text}")
         string(APPEND listing "${hash}  ${name}\n")
     endforeach()

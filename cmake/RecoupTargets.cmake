@@ -88,6 +88,12 @@ function(recoup_static_library target)
     add_library(${target} STATIC ${sources})
     target_link_libraries(${target} PRIVATE recoup_flags)
     target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR})
+    # The program's modules include each other without the prefix program/.
+    set(program ${PROJECT_SOURCE_DIR}/program)
+    cmake_path(IS_PREFIX program "${CMAKE_CURRENT_SOURCE_DIR}" is_in_program)
+    if(is_in_program)
+        target_include_directories(${target} PUBLIC ${program})
+    endif()
 endfunction()
 
 # recoup_ban_floating_point(TARGET SOURCE...): any double in these sources is a compile error.

@@ -2,7 +2,7 @@
 #
 # recoup_portable: the program from the same objects, linked with nothing but archives, the C library
 # too. It runs on any Linux of its processor: in the archive, the Python package and the image.
-add_executable(recoup_portable EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/cli/main.c)
+add_executable(recoup_portable EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/program/cli/main.c)
 target_link_libraries(recoup_portable PRIVATE recoup_flags recoup_cli)
 target_link_options(recoup_portable PRIVATE -static)
 recoup_lto(recoup_portable)

@@ -4,7 +4,7 @@
 # apart, one that crashes in the middle of a check, one with a bug that an invariant finds, one
 # for which the machine is small, and one with a failing assertion.
 foreach(planted reordering behaviour crashing finding small asserting)
-    add_executable(recoup_${planted} cli/planted/${planted}.c ${PROJECT_SOURCE_DIR}/cli/main.c)
+    add_executable(recoup_${planted} cli/planted/${planted}.c ${PROJECT_SOURCE_DIR}/program/cli/main.c)
     set_target_properties(recoup_${planted} PROPERTIES
         RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
     target_include_directories(recoup_${planted} PRIVATE ${PROJECT_SOURCE_DIR})
@@ -92,7 +92,7 @@ if(PATCH_PROGRAM)
         add_custom_command(OUTPUT ${name}.c DEPENDS ${patch} ${original}
             COMMAND ${PATCH_PROGRAM} -s -f -r - -o ${name}.c -i ${patch} ${original}
                 || ${CMAKE_COMMAND} -E copy ${original} ${name}.c)
-        add_executable(recoup_${name} ${name}.c ${PROJECT_SOURCE_DIR}/cli/main.c)
+        add_executable(recoup_${name} ${name}.c ${PROJECT_SOURCE_DIR}/program/cli/main.c)
         set_target_properties(recoup_${name} PROPERTIES
             RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
         target_include_directories(recoup_${name} PRIVATE ${PROJECT_SOURCE_DIR})

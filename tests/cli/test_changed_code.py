@@ -57,18 +57,17 @@ class Digest(Case):
         return re.search(r'return "(\w+)"', (self.folder / 'd.c').read_text())[1]
 
     def test_only_the_simulated_sources_count(self):
-        for name in ('recovery', 'sim', 'models', 'scenarios/loader', 'scenarios/config', 'util',
-                     'campaigns', 'results/run', 'results/statistics', 'results/database'):
+        for name in ('recovery', 'sim', 'models', 'program'):
             shutil.copytree(ROOT / name, self.folder / name)
         self.assertEqual(self.compute(), self.digest)
         os.utime(self.folder / 'd.c', (1, 1))
         self.edit('recovery/job.c', '\n', '\r\n')
-        for name in ('recovery/._job.c', 'recovery/host/files.c', 'results/run/report.c'):
+        for name in ('recovery/._job.c', 'recovery/host/files.c', 'program/results/run/report.c'):
             self.write(name, 'x')
         self.assertEqual(self.compute(), self.digest)
         self.assertEqual((self.folder / 'd.c').stat().st_mtime, 1)
         seen = {self.digest}
-        for name in ('recovery/log/writer/timer.c', 'models/new.h', 'campaigns/trunk.c'):
+        for name in ('recovery/log/writer/timer.c', 'models/new.h', 'program/campaigns/trunk.c'):
             self.write(name, 'x')
             seen.add(self.compute())
         self.assertEqual(len(seen), 4)

@@ -139,7 +139,7 @@ class Files(unittest.TestCase):
         self.assertIn('the slots alone need 15625 MiB', done.stderr)
 
     def test_the_manual_states_every_limit(self):
-        header = (ROOT / 'util' / 'input' / 'limits.h').read_text(encoding='utf-8')
+        header = (ROOT / 'program/util/input/limits.h').read_text(encoding='utf-8')
         manual = (ROOT / 'docs/reference/limits.md').read_text(encoding='utf-8')
         limits = re.findall(r'#define (LIMIT_\w+) (\d+)', header)
         self.assertGreater(len(limits), 10)

@@ -74,7 +74,9 @@ def old_by_history(root):
     added = git(root, 'diff', '-M40%', '-l0', '--diff-filter=A', '--name-only', '-z', BEFORE)
     if added is None:
         return None
-    added = set(added.split('\0'))
+    # The move into program/ kept all names, also of files that have changed too much for git.
+    earlier = git(root, 'ls-tree', '-r', '--name-only', '-z', BEFORE).split('\0')
+    added = set(added.split('\0')) - {'program/' + name for name in earlier}
     return [name for name in tracked_files(root) if name not in added and is_source(root, name)]
 
 

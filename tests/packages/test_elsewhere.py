@@ -10,8 +10,9 @@ SAME = ('CMAKE_BUILD_TYPE', 'CMAKE_C_COMPILER', 'RECOUP_LTO', 'RECOUP_UPLOT')
 
 def configure(build, source, folder):
     # What npm brought is part of the packages; a test asks no network.
-    if (build.folder / 'results' / 'npm').exists():
-        shutil.copytree(build.folder / 'results' / 'npm', folder / 'results' / 'npm')
+    npm = 'program/results/npm'
+    if (build.folder / npm).exists():
+        shutil.copytree(build.folder / npm, folder / npm)
     commit = (build.folder / 'commit' / 'recoup_commit.h').read_text().split('"')[1]
     options = ['-D%s=%s' % (name, build.variable(name)) for name in SAME]
     # Paths of sources are in messages of assertions; scripts/release leaves the folder out of them.

@@ -213,7 +213,7 @@ class Colours(unittest.TestCase):
     source = None
 
     def test_contrast(self):
-        with open(os.path.join(self.source, 'results', 'web', 'figure.css')) as stream:
+        with open(os.path.join(self.source, 'program', 'results', 'web', 'figure.css')) as stream:
             blocks = re.findall(r':root, svg\.figure \{([^}]*)\}', stream.read())
         self.assertEqual(len(blocks), 3)
         for block in blocks:
@@ -231,7 +231,7 @@ class Colours(unittest.TestCase):
 
 
     def test_colours_differ_for_every_sight(self):
-        with open(os.path.join(self.source, 'results', 'web', 'figure.css')) as stream:
+        with open(os.path.join(self.source, 'program', 'results', 'web', 'figure.css')) as stream:
             blocks = re.findall(r':root, svg\.figure \{([^}]*)\}', stream.read())
         for block in blocks:
             colours = dict(re.findall(r'--([a-z0-9]+): (#[0-9a-f]{6});', block))

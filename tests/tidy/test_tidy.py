@@ -38,11 +38,14 @@ class Tidy(unittest.TestCase):
 
     def test_long_function(self):
         body = '    (void)0;\n' * 70
-        self.finds('cli/a.c', LICENCE + 'int f(void)\n{\n' + body + '}\n', 'cli/a.c:2: f has 73')
+        self.finds('program/cli/a.c', LICENCE + 'int f(void)\n{\n' + body + '}\n',
+                   'cli/a.c:2: f has 73')
 
     def test_long_file_and_line(self):
-        self.finds('cli/a.c', LICENCE + 'int x;\n' * 1300, 'cli/a.c:1201: the file has 1301')
-        self.finds('cli/a.c', LICENCE + '// ' + 'x' * 98 + '\n', 'cli/a.c:2: the line has 101')
+        self.finds('program/cli/a.c', LICENCE + 'int x;\n' * 1300,
+                   'cli/a.c:1201: the file has 1301')
+        self.finds('program/cli/a.c', LICENCE + '// ' + 'x' * 98 + '\n',
+                   'cli/a.c:2: the line has 101')
 
     def test_names_and_bytes(self):
         self.finds('docs/"a".txt', '', 'docs/"a".txt:1: the name has')
@@ -53,7 +56,8 @@ class Tidy(unittest.TestCase):
         self.finds('scripts/x', '#!/bin/sh\necho\n', 'scripts/x:2:', 'GPL-3.0-or-later')
 
     def test_banned_calls_name_the_replacement(self):
-        self.finds('results/a.c', LICENCE + 'int x = rand ();\n', 'results/a.c:2: calls rand()',
+        self.finds('program/results/a.c', LICENCE + 'int x = rand ();\n',
+                   'results/a.c:2: calls rand()',
                    'sim_random')
         self.finds('tests/a.c', LICENCE + 'void f(void)\n{\n    sleep(1);\n}\n', 'calls sleep()')
         self.finds('models/a.c', LICENCE + 'double f(double x)\n{\n    return exp(x);\n}\n',
@@ -62,23 +66,26 @@ class Tidy(unittest.TestCase):
     def test_arrows(self):
         self.finds('sim/a.c', LICENCE + '#include "models/run.h"\n', 'sim/a.c:2: includes')
         self.finds('recovery/a.c', '#include "sim/queue.h"\n', 'recovery/a.c:1: includes')
+        self.finds('program/util/a.c', LICENCE + '#include "cli/job.h"\n', 'a.c:2: includes')
 
     def test_unknown_module(self):
-        self.finds('tools/a.c', LICENCE, 'tools/a.c:1: tools/ is not a known module')
+        for folder in 'tools', 'program', 'program/tools', 'program/sim', 'util', 'scenarios':
+            self.finds(folder + '/a.c', LICENCE, 'a.c:1: %s/ is not in a known module' % folder)
 
     def test_rooms(self):
-        self.finds('results/web/a.c', LICENCE + '#include "results/run/run.h"\n',
+        self.finds('program/results/web/a.c', LICENCE + '#include "results/run/run.h"\n',
                    'results/web/a.c:2: includes', 'only include from results/web')
         self.finds('models/worker/a.c', LICENCE + '#include "models/checks/table.h"\n' + POISON,
                    'models/worker/a.c:2: includes')
-        self.finds('results/new/a.c', LICENCE, 'results/new/a.c:1: results/new/ is a new room')
-        self.assertEqual(tidy({'results/run/a.c': LICENCE + '#include "util/json.h"\n'}),
+        self.finds('program/results/new/a.c', LICENCE,
+                   'results/new/a.c:1: results/new/ is a new room')
+        self.assertEqual(tidy({'program/results/run/a.c': LICENCE + '#include "util/json.h"\n'}),
                          (0, ''))
 
     def test_crowds(self):
-        many = {'cli/%s%d.c' % (chr(97 + i // 5), i): LICENCE for i in range(41)}
+        many = {'program/cli/%s%d.c' % (chr(97 + i // 5), i): LICENCE for i in range(41)}
         self.assertIn('cli:1: the folder has 41 files', tidy(many)[1])
-        alike = {'cli/sweep_%d.c' % i: LICENCE for i in range(6)}
+        alike = {'program/cli/sweep_%d.c' % i: LICENCE for i in range(6)}
         self.assertIn('cli:1: 6 files begin with "sweep"', tidy(alike)[1])
         self.assertEqual(tidy({name.replace('sweep', 'test'): text
                                for name, text in alike.items()}), (0, ''))
@@ -94,7 +101,8 @@ class Tidy(unittest.TestCase):
         self.assertEqual(tidy({'sim/a.c': bare}), (0, ''))
 
     def test_guard_words_and_marks(self):
-        self.finds('cli/a.h', LICENCE + 'int f(void);\n', 'cli/a.h:1: the header has no include')
+        self.finds('program/cli/a.h', LICENCE + 'int f(void);\n',
+                   'cli/a.h:1: the header has no include')
         self.finds('docs/a.md', 'see /ho' + 'me/someone/x\n', 'docs/a.md:1: names a home folder')
         self.finds('docs/a.md', 'TO' + 'DO later\n', 'docs/a.md:1: unfinished')
 

@@ -37,6 +37,7 @@ ARROWS.update({
     'campaigns': ARROWS['campaigns'] | {'inspect'},
     'cli': ARROWS['cli'] | {'inspect'},
 })
+PROGRAM = {*LAYERS, 'inspect'}  # the modules in program/
 
 # Which rooms of its own top folder a room may include from, by the folder or the single header. A
 # file in a top folder itself may use its rooms, but for those of models/: there the headers lie on
@@ -116,9 +117,10 @@ BANNED = {
 }
 SLEEPS = r'sleep|usleep|nanosleep|clock_nanosleep|thrd_sleep'
 LIBM = r'powf?|expf?|logf?|log2|log10|log1p|expm1|tgamma|lgamma|sin|cos|tan|fma'
-BANNED_FREE = ('recovery/host/', 'campaigns/', 'advisor/fleet/', 'cli/', 'tests/', 'bench/')
+BANNED_FREE = ('recovery/host/', 'program/campaigns/', 'program/advisor/fleet/', 'program/cli/',
+               'tests/', 'bench/')
 # It asks for the process id only while it exits, so no result can depend on the answer.
-BANNED_EXCUSED = {('util/allocate.c', 'getpid')}
+BANNED_EXCUSED = {('program/util/allocate.c', 'getpid')}
 
 HOME_FOLDER = re.compile(r'/(?:home|Users)/\w|/ro[o]t/')  # written so as not to match itself
 FILE_BYTES_MAX = 200000
@@ -143,6 +145,12 @@ class Tidy:
 
 def folder_of(name):
     return name.split('/', 1)[0]
+
+
+def as_included(name):
+    """A file's name as an #include has it: the program's modules lack the prefix program/."""
+    inner = name.removeprefix('program/')
+    return inner if folder_of(inner) in PROGRAM else name
 
 
 def is_c(name):
@@ -221,7 +229,7 @@ def check_guard(tidy, name, text):
     guard = re.search(r'^#ifndef (\w+)\n#define (\w+)$', code, re.MULTILINE)
     if guard is None or guard.group(1) != guard.group(2):
         tidy.report(name, 1, 'the header has no include guard; use #ifndef %s_H'
-                    % re.sub(r'\W', '_', name[:-2]).upper())
+                    % re.sub(r'\W', '_', as_included(name)[:-2]).upper())
 
 
 def check_banned(tidy, name, text):
@@ -231,7 +239,7 @@ def check_banned(tidy, name, text):
         rules.update(BANNED)
         if re.search(r'"[^"\n]*%p', text):
             tidy.report(name, 1, 'prints an address (%p); print an index or a name')
-    if not name.startswith(('recovery/host/', 'cli/')):
+    if not name.startswith(('recovery/host/', 'program/cli/')):
         rules[SLEEPS] = 'virtual time; tests wait for events, never for time'
     if name.startswith(('sim/', 'models/', 'recovery/')):
         rules[LIBM] = 'the det_ functions of sim/ (libm differs between CPUs)'
@@ -245,21 +253,21 @@ def check_banned(tidy, name, text):
 def check_arrows(tidy, name, text):
     if folder_of(name) in UNLAYERED:
         return
-    allowed = ARROWS.get(folder_of(name))
-    if allowed is None:
-        tidy.report(name, 1, '%s/ is not a known module; say in ARROWS of tests/tidy/tidy.py what '
-                    'it may include from' % folder_of(name))
+    module = folder_of(as_included(name))
+    allowed = ARROWS.get(module)
+    if allowed is None or (module in PROGRAM) != name.startswith('program/'):
+        tidy.report(name, 1, '%s/ is not in a known module; move the file, or say in ARROWS of '
+                    'tests/tidy/tidy.py what it may include from' % os.path.dirname(name))
         return
     for match in re.finditer(r'^\s*#\s*include\s+"([^"]+)"', text, re.MULTILINE):
-        target = folder_of(match.group(1)) if '/' in match.group(1) else folder_of(name)
+        target = folder_of(match.group(1)) if '/' in match.group(1) else module
         if target not in allowed:
             tidy.report(name, source.line_of(text, match.start(1)), 'includes "%s"; %s/ may only '
-                        'include from %s' % (match.group(1), folder_of(name),
-                                             ', '.join(sorted(allowed))))
+                        'include from %s' % (match.group(1), module, ', '.join(sorted(allowed))))
 
 
 def check_rooms(tidy, name, text):
-    room, top = os.path.dirname(name), folder_of(name)
+    room, top = os.path.dirname(as_included(name)), folder_of(as_included(name))
     if top not in ARROWS or room == top:
         return
     if room not in ROOMS:
