@@ -56,17 +56,6 @@ static void record(const struct fault_binding *b, const char *key, const char *t
     scenario_record(b->loader, scenario_key_path(b->loader, b->path, key), text, node);
 }
 
-// A failure type writes the faults that it keeps from their resolved values, and those have only
-// the digest of a list. Call this directly after `law` has been recorded.
-static void keep_loadable(const struct fault_binding *b, const struct scenario_node *node,
-                          const struct sim_law *law)
-{
-    struct scenario_loader *loader = b->loader;
-    if (scenario_law_has_list(law, 1)) {
-        loader->values[loader->n_values - 1].loadable = scenario_law_loadable(loader, node);
-    }
-}
-
 static bool is_of_storage(const struct fault_binding *b)
 {
     const struct scenario_node *freeze = field(b, "freeze");
@@ -76,41 +65,6 @@ static bool is_of_storage(const struct fault_binding *b)
 }
 
 // --- triggers ------------------------------------------------------------------------------------
-
-static bool targets_each(const struct fault_binding *b)
-{
-    const struct scenario_node *target = field(b, "target");
-    return target != NULL && target->kind == SCENARIO_NODE_SCALAR &&
-           strcmp(target->text, "each") == 0;
-}
-
-static void bind_listed_times(const struct fault_binding *b, const struct scenario_node *node,
-                              const struct scenario_law *times)
-{
-    const uint32_t workers = b->loader->draft.config.cluster.workers;
-    if (!scenario_law_has_list(&times->law, 2)) {
-        return;
-    }
-    if (targets_each(b)) {
-        if (scenario_law_has_list(&times->law, workers + 1)) {
-            scenario_warning(b->loader, node->place,
-                             "with 'target: each', each TaskManager takes one time, so only the "
-                             "first %" PRIu32 " are used; remove 'target' to use all",
-                             workers);
-        }
-        return;
-    }
-    if (times->law.kind == SIM_LAW_MIXTURE) {
-        scenario_law_warn_of_list(b->loader, node, &times->law);
-        return;
-    }
-    b->fault->trigger = MODEL_TRIGGER_AT_TIMES;
-    if (times->decrease != NULL) {
-        scenario_error(b->loader, *times->decrease,
-                       "this time is earlier than the one before it; sort the times of 'at', or "
-                       "use 'every' if they are intervals");
-    }
-}
 
 static void bind_at(const struct fault_binding *b, const struct scenario_node *node)
 {
@@ -129,26 +83,11 @@ static void bind_at(const struct fault_binding *b, const struct scenario_node *n
         b->fault->trigger =
             law.unit == SCENARIO_LAW_SHARE ? MODEL_TRIGGER_AT_SHARE : MODEL_TRIGGER_AT;
         record(b, "at", law.text, node);
-        keep_loadable(b, node, &law.law);
-        bind_listed_times(b, node, &law);
-    }
-}
-
-// Recorded intervals are hardly ever sorted, but recorded times usually are.
-static bool looks_like_times(const struct sim_law *law)
-{
-    enum { VALUES_MIN = 8 };
-    if (law->kind != SIM_LAW_TRACE) {
-        return false;
-    }
-    uint32_t n_different = 1;
-    for (uint32_t i = 1; i < law->count; i++) {
-        if (law->points[i].value < law->points[i - 1].value) {
-            return false;
+        scenario_keep_fault_list(b->loader, node, &law.law);
+        if (scenario_check_fault_times(b->loader, b->map, &law)) {
+            b->fault->trigger = MODEL_TRIGGER_AT_TIMES;
         }
-        n_different += law->points[i].value > law->points[i - 1].value ? 1 : 0;
     }
-    return n_different >= VALUES_MIN;
 }
 
 static void bind_every(const struct fault_binding *b, const struct scenario_node *node)
@@ -158,12 +97,8 @@ static void bind_every(const struct fault_binding *b, const struct scenario_node
                            scenario_key_path(b->loader, b->path, "every"), b->fault)) {
         return;
     }
-    keep_loadable(b, node, &b->fault->law);
-    if (looks_like_times(&b->fault->law)) {
-        scenario_warning(b->loader, node->place,
-                         "'every' takes intervals, but these values only rise; if they are times "
-                         "since the job's start, use 'at'");
-    }
+    scenario_keep_fault_list(b->loader, node, &b->fault->law);
+    scenario_check_fault_intervals(b->loader, node, &b->fault->law);
     int64_t mean_ns = sim_law_mean_approximate(&b->fault->law);
     // No restart spaces out the faults of the storage, so they could swamp the simulation.
     if (is_of_storage(b) && mean_ns < NS_PER_S) {
@@ -579,7 +514,7 @@ static void bind_length(const struct fault_binding *b)
     }
     bind_given(b, "for");
     if (b->loader->errors_total == errors) {
-        keep_loadable(b, field(b, "for"), &fault->length);
+        scenario_keep_fault_list(b->loader, field(b, "for"), &fault->length);
     }
     for (uint64_t i = 0; b->loader->errors_total == errors && i < DRAWS; i++) {
         int64_t ns = sim_law_value(&fault->length, i * step + step / 2, i);

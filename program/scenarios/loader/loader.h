@@ -478,6 +478,15 @@ void scenario_bind_reading(struct scenario_loader *loader, const struct scenario
                            const char *path, struct model_stage *stage);
 void scenario_bind_environment(struct scenario_loader *loader);  // ha, storage
 void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_node *list);
+// If `law` has a list, gives the value that was recorded last its loadable text (fault_lists.c).
+void scenario_keep_fault_list(struct scenario_loader *loader, const struct scenario_node *node,
+                              const struct sim_law *law);
+// Checks a list in the `at` of the map `fault`. Returns whether the fault occurs at each time.
+bool scenario_check_fault_times(struct scenario_loader *loader, const struct scenario_node *fault,
+                                const struct scenario_law *times);
+// Warns if the `every` at `node` seems to list times.
+void scenario_check_fault_intervals(struct scenario_loader *loader,
+                                    const struct scenario_node *node, const struct sim_law *law);
 // Gives the metrics in `expect` their full names, so that a base and --set meet the same keys.
 void scenario_expect_normalise(struct scenario_loader *loader, struct scenario_node *map);
 void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_node *map);
