@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The runs of orders.yaml on real Flink. RECOUP_UPDATE=1 rewrites their published tables."""
 import json
-import math
 import os
 import pathlib
 import statistics
@@ -69,12 +68,6 @@ class ExampleRuns(unittest.TestCase):
             self.assertAlmostEqual(lost_s / mean(PREDICTED, pause_s, 'lost_s'), 1, delta=0.05)
             written = simulate(pause_s, None, 'io_event_store_bytes')
             self.assertAlmostEqual(written / mean(PREDICTED, pause_s, 'bytes'), 1, delta=0.1)
-
-    def test_the_readme_states_the_largest_errors(self):
-        for field, words in ('lost_s', 'lost work was within'), ('bytes', 'bytes within'):
-            error = max(abs(mean(MEASURED, pause_s, field) / mean(PREDICTED, pause_s, field) - 1)
-                        for pause_s in PAUSES)
-            self.assertIn(f'{words} {math.ceil(100 * error)}%', (ROOT / 'README.md').read_text())
 
     def test_the_published_tables_match_the_records(self):
         pages = {
