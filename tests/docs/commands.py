@@ -9,6 +9,7 @@ standard output. "..." stands for any number of lines, and a command without lin
 anything. The last command of a block marked ```console exit=N must exit with N, and all others
 with 0. A help example must exit with 0, unless its comment says "exit code N".
 
+A ```yaml block after "Save it as `NAME`:" is saved under that name before the page's commands.
 A ```yaml block that is a whole sweep file is saved in the page's folder after its last command.
 `recoup sweep --dry-run` must accept it there, which loads the scenario of every point.
 
@@ -27,6 +28,7 @@ import tempfile
 
 BLOCK = re.compile(r'^```console(?: exit=(\d+))?\n(.*?)^```$', re.MULTILINE | re.DOTALL)
 SWEEP_FILE = re.compile(r'^```yaml\n(version:[^`]*?^(?:scenario|axes):[^`]*)^```$', re.MULTILINE)
+SAVED_FILE = re.compile(r'Save it as `([\w.-]+)`:\n\n```yaml\n(.*?)^```$', re.MULTILINE | re.DOTALL)
 START_EMPTY = ('README.md', 'docs/getting-started.md', 'docs/tutorial.md')
 NEEDS_EXAMPLE = 'docs/library/embedding.md'
 TIMEOUT_S = 900  # only ends a command that hangs
@@ -124,6 +126,8 @@ def check_page(shell, path, update):
             written += [f'$ {command}', *expected]
         return '\n'.join([block[0].partition('\n')[0], *written, '```'])
 
+    for name, content in SAVED_FILE.findall(text):
+        shell.run(f"cat > {name} <<'END'\n{content}END").check_returncode()
     renewed = BLOCK.sub(check_block, text)
     if renewed != text:
         path.write_text(renewed, encoding='utf-8')

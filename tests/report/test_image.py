@@ -3,6 +3,7 @@
 """Checks that the charts of the example sweeps are current. With --update, redraws them."""
 import argparse
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -14,10 +15,17 @@ parser.add_argument('--update', action='store_true')
 options = parser.parse_args()
 docs = options.source.resolve() / 'docs'
 by_pause = ['axis', '--axis', 'min-pause']
-for name, figure in ('study', by_pause), ('backlog', by_pause), ('orders-grid', ['settings']):
+readme = (docs.parent / 'README.md').read_text(encoding='utf-8')
+for name, figure in (('study', by_pause), ('backlog', by_pause), ('orders-grid', ['settings']),
+                     ('sales', ['settings'])):
     image = docs / 'images' / f'{name}.svg'
     with tempfile.TemporaryDirectory() as folder:
-        for arguments in (['sweep', docs / 'examples' / f'{name}.yaml', '--db', f'{name}.db'],
+        sweep = [docs / 'examples' / f'{name}.yaml']
+        if name == 'sales':
+            scenario = re.search(r'```yaml\n(.*?)```', readme, re.DOTALL)[1]
+            pathlib.Path(folder, 'sales.yaml').write_text(scenario, encoding='utf-8')
+            sweep = re.search(r'\$ recoup sweep (sales.*)', readme)[1].split()
+        for arguments in (['sweep', *sweep, '--db', f'{name}.db'],
                           ['report', f'{name}.db', '--figure', *figure]):
             output = subprocess.run([options.recoup.resolve(), *arguments], cwd=folder, check=True,
                                     stdout=subprocess.PIPE).stdout
