@@ -88,6 +88,7 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
                                           .slot_timeout_ns = 10 * NS_PER_S,
                                           .ask_timeout_ns = 10 * NS_PER_S,
                                           .store_stop_ns = 10 * NS_PER_S,
+                                          .shutdown_ns = 5 * NS_PER_S,
                                           .request_backoff_initial_ns = NS_PER_S / 10,
                                           .request_backoff_max_ns = 10 * NS_PER_S};
     laws(c);

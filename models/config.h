@@ -302,6 +302,7 @@ struct model_timeouts {
     // loader derives them from connect_timeout_s and cluster.tcp_retries.
     int64_t connect_timeout_ns, tcp_timeout_ns;
     int64_t store_stop_ns; // for which a stopped job event store still writes its queued events
+    int64_t shutdown_ns;   // from SIGTERM until Flink halts the JVM
 };
 
 enum model_restart_kind {

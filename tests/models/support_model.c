@@ -33,7 +33,8 @@ static void timeouts(struct model_timeouts *t)
                                  .worker_registration_timeout_ns = 300 * SECOND,
                                  .slot_timeout_ns = 10 * SECOND,
                                  .ask_timeout_ns = 10 * SECOND,
-                                 .store_stop_ns = 10 * SECOND};
+                                 .store_stop_ns = 10 * SECOND,
+                                 .shutdown_ns = 5 * SECOND};
 }
 
 void world_of(struct model_test *t, uint32_t workers, uint32_t slots)

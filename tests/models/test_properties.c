@@ -478,6 +478,7 @@ static void scale_config(struct model_test *t)
                               &c->timeouts.connect_timeout_ns,
                               &c->timeouts.tcp_timeout_ns,
                               &c->timeouts.store_stop_ns,
+                              &c->timeouts.shutdown_ns,
                               &c->restart.delay_ns,
                               &c->restart.interval_ns,
                               &c->restart.delay_max_ns,
