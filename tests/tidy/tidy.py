@@ -56,6 +56,7 @@ ROOMS = {
     'scenarios/config': {'scenarios/config/sql/sql.h'},
     'scenarios/config/sql': {'scenarios/config'},
     'scenarios/loader': {'scenarios/config'},
+    'scenarios/loader/faults': {'scenarios/loader'},
     'scenarios/loader/flink': {'scenarios/loader', 'scenarios/config'},
     'scenarios/loader/sweep': {'scenarios/loader'},
     'scenarios/loader/print': {'scenarios/config', 'scenarios/loader', 'scenarios/loader/sweep'},

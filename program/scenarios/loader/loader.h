@@ -478,7 +478,7 @@ void scenario_bind_reading(struct scenario_loader *loader, const struct scenario
                            const char *path, struct model_stage *stage);
 void scenario_bind_environment(struct scenario_loader *loader);  // ha, storage
 void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_node *list);
-// If `law` has a list, gives the value that was recorded last its loadable text (fault_lists.c).
+// If `law` has a list, gives the value that was recorded last its loadable text (faults/lists.c).
 void scenario_keep_fault_list(struct scenario_loader *loader, const struct scenario_node *node,
                               const struct sim_law *law);
 // Checks a list in the `at` of the map `fault`. Returns whether the fault occurs at each time.
