@@ -109,9 +109,13 @@ static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advi
                     struct survey_test *test)
 {
     struct hazard_report after = build_plan(g, axes, NULL);
-    change.may_lose_work = replaces_searched_pause(g, &after);
-    struct hazard_report before =
-        build_plan(g, axes & ~undone, change.may_lose_work ? hazard_find("SNAPSHOT-PAUSE") : NULL);
+    const struct hazard *omitted =
+        replaces_searched_pause(g, &after) ? hazard_find("SNAPSHOT-PAUSE") : NULL;
+    struct hazard_report before = build_plan(g, axes & ~undone, omitted);
+    // A backlog can turn a graceful shutdown into a crash, which loses less. That is no reason to
+    // keep values with which job recovery does not help, whether or not the sweep has the fixes.
+    change.may_lose_work =
+        advice_recovery_loses(g->advice, &before) && !advice_recovery_loses(g->advice, &after);
     change.before = &before;
     change.after = &after;
     change.needs_all_costs = fixes_known_issue(&g->advice->job, &change);
