@@ -20,10 +20,10 @@ struct model_world;
 
 struct model_fault_state {
     bool fired;
-    bool missed;         // its moment came, and what it strikes was not alive
     bool spent;          // progress: it has been triggered, whether or not it found its target
     int64_t at_ns;       // when it first struck; until then when it first missed
-    uint64_t times, misses;
+    uint64_t times;
+    uint64_t misses;     // how often its moment came while its target was not alive
     uint64_t steps;      // of librecoup, in the activity that it waits for
     uint32_t worker;     // that it first struck; RECOUP_NONE: the master
     uint64_t draws;      // n of the next draw of its law (random target)
