@@ -54,14 +54,12 @@ static bool add_trace(const struct scenario_loader *loader, const struct scenari
     if (node->kind != SCENARIO_NODE_MAP || scenario_node_find(node, "trace") == NULL) {
         return false;
     }
-    for (const struct scenario_trace_use *use = loader->trace_uses; use != NULL; use = use->next) {
-        if (use->node == node) {
-            results_text_format(text, "{trace: %s, column: %s}", trace_name(use->column, name),
-                                column_name(use->column));
-            return true;
-        }
+    const struct scenario_trace_column *column = scenario_trace_of(loader, node);
+    if (column != NULL) {
+        results_text_format(text, "{trace: %s, column: %s}", trace_name(column, name),
+                            column_name(column));
     }
-    return false;
+    return column != NULL;
 }
 
 // --- Flink options -------------------------------------------------------------------------------

@@ -556,15 +556,12 @@ static const char *absolute_path(struct scenario_loader *loader, const char *pat
 // The loadable text of every law but a mixture.
 static const char *plain_loadable(struct scenario_loader *loader, const struct scenario_node *node)
 {
-    const struct scenario_trace_use *use = loader->trace_uses;
-    while (use != NULL && use->node != node) {
-        use = use->next;
-    }
-    if (use == NULL) {
+    const struct scenario_trace_column *column = scenario_trace_of(loader, node);
+    if (column == NULL) {
         return scenario_node_text(loader, node);
     }
     const struct scenario_node path = {.kind = SCENARIO_NODE_SCALAR,
-                                       .text = absolute_path(loader, use->column->file)};
+                                       .text = absolute_path(loader, column->file)};
     const struct scenario_node *unit = scenario_node_find(node, "unit");
     return scenario_print(&loader->memory, "{trace: %s, column: %s%s%s}",
                           scenario_node_text(loader, &path),

@@ -395,6 +395,9 @@ struct scenario_law {
 // there, and `out->unit` says which. False after an error, which is reported.
 bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_node *node,
                         enum scenario_law_unit unit, struct scenario_law *out);
+// The column that a parsed {trace: ...} node reads; NULL for any other node.
+const struct scenario_trace_column *scenario_trace_of(const struct scenario_loader *loader,
+                                                      const struct scenario_node *node);
 // Whether the law, or a part of its mixture, is a list of at least `count` values.
 bool scenario_law_has_list(const struct sim_law *law, uint32_t count);
 // Warns if a law that is sampled only once per run has a list. `node` has been parsed into `law`.

@@ -82,18 +82,15 @@ static bool add_constant(struct writer *w, const struct scenario_node *node)
 // Writes the values of a trace in place of its file. Returns false for any other node.
 static bool add_trace(struct writer *w, const struct scenario_node *node)
 {
-    const struct scenario_trace_use *use = w->loader->trace_uses;
-    while (use != NULL && use->node != node) {
-        use = use->next;
-    }
-    if (use == NULL) {
+    const struct scenario_trace_column *column = scenario_trace_of(w->loader, node);
+    if (column == NULL) {
         return false;
     }
     results_text_add(w->text, "{values: [");
-    for (uint32_t i = 0; i < use->column->count; i++) {
+    for (uint32_t i = 0; i < column->count; i++) {
         results_text_format(w->text, "%s%" PRId64 " %s", i > 0 ? ", " : "",
-                            use->column->points[i].value,
-                            use->column->law == SCENARIO_LAW_BYTES ? "b" : "ns");
+                            column->points[i].value,
+                            column->law == SCENARIO_LAW_BYTES ? "b" : "ns");
     }
     results_text_add(w->text, "]}");
     return true;

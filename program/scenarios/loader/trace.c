@@ -253,3 +253,14 @@ const struct scenario_trace_column *scenario_trace_read(struct scenario_loader *
     loader->traces = read;
     return read;
 }
+
+const struct scenario_trace_column *scenario_trace_of(const struct scenario_loader *loader,
+                                                      const struct scenario_node *node)
+{
+    for (const struct scenario_trace_use *use = loader->trace_uses; use != NULL; use = use->next) {
+        if (use->node == node) {
+            return use->column;
+        }
+    }
+    return NULL;
+}
