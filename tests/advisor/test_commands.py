@@ -189,6 +189,7 @@ class Commands(Case):
                 (f'sql-client.sh -Dparallelism.default=2 <<EOF\n{insert}\nEOF', ('warning', 3)),
                 (f'$CLIENT <<EOF\n{insert.lower()}\nEOF', ('warning', 3)),
                 (f'sql-client.sh -e "{insert}"', ('warning', 2)),
+                (f'sql-client.sh -Dpipeline.name={"n" * 600} -e "{insert}"', ('warning', 2)),
                 (f'echo "{insert}" | sql-client.sh', ('warning', 2)),
                 (f'psql -c "SELECT 1"\nQ="{insert}"\nflink run a.jar "$Q"', ('warning', 3)),
                 (f'cat >q.sql <<EOF\n{insert}\nEOF\nsql-client.sh -f q.sql', ('warning', 3)),

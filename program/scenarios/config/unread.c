@@ -12,7 +12,7 @@
 #define OTHER_CLIENTS                                                                              \
     "psql mysql mariadb sqlite3 sqlplus sqlcmd beeline hive spark-sql trino presto bq duckdb "     \
     "clickhouse-client impala-shell cqlsh"
-#define LINE_SIZE 512u // of the start of a line that is searched for SQL
+#define STATEMENT_SIZE 512u // of the start of a statement, which keeps a long line's search linear
 
 bool config_is_shell(const struct config_file *file)
 {
@@ -41,9 +41,13 @@ static bool has_word(const struct config_command *command, const char *words)
 
 // --- SQL -----------------------------------------------------------------------------------------
 
-static bool begins_statement(const char *at)
+static bool begins_statement(const char *at, const char *end)
 {
-    struct sql_token first = sql_token_at(at);
+    char text[STATEMENT_SIZE];
+    const size_t size = (size_t)(end - at) < sizeof(text) ? (size_t)(end - at) : sizeof(text) - 1;
+    memcpy(text, at, size);
+    text[size] = '\0';
+    struct sql_token first = sql_token_at(text);
     if (!sql_is(first, "INSERT CREATE EXECUTE BEGIN SET SELECT")) {
         return false;
     }
@@ -59,16 +63,17 @@ static bool begins_statement(const char *at)
 static bool has_statement(const char *line)
 {
     const char *first = line + strspn(line, " \t");
+    const char *end = first + strcspn(first, "\n");
     bool prints = util_starts_with(first, "echo ") || util_starts_with(first, "printf ");
-    if (prints && strpbrk(line, "|>\\") == NULL) {
+    if (prints && first + strcspn(first, "|>\\\n") == end) {
         return false;
     }
-    for (const char *at = first; *at != '\0'; at++) {
+    for (const char *at = first; at < end; at++) {
         bool begins_word = at == first || strchr(" \t\"';=", at[-1]) != NULL;
         if (*at == '#' && (at == first || at[-1] == ' ')) {
             break;
         }
-        if (begins_word && isalpha((unsigned char)*at) != 0 && begins_statement(at)) {
+        if (begins_word && isalpha((unsigned char)*at) != 0 && begins_statement(at, end)) {
             return true;
         }
     }
@@ -101,10 +106,7 @@ static uint32_t find_embedded_sql(struct config_reader *reader, const struct con
             next_line = next < words->n ? first_line(words, next) : UINT32_MAX;
         }
         const char *start = reader->file->text + reader->line_starts[line - 1];
-        char text[LINE_SIZE] = "";
-        size_t size = strcspn(start, "\n");
-        memcpy(text, start, size < sizeof(text) ? size : sizeof(text) - 1);
-        if (!is_for_other && has_statement(text)) {
+        if (!is_for_other && has_statement(start)) {
             return line;
         }
     }
