@@ -230,6 +230,8 @@ class Pause(Routes):
             saved = -overall['lost_work']['change_ppm'] / 1e4
             self.assertIn(f'{saved:.0f}% less lost work', result['lines'][0]['cost'])
             self.assertIn('too slow for the current values:', unwrapped(screen))
+            # Without a backlog, a shutdown completes, and so discards the finished work.
+            self.assertIn('after a graceful shutdown', unwrapped(screen))
 
 
 class Notes(Case):

@@ -7,8 +7,8 @@
 //      one. The others are left out.
 //   2. A choice without harm passes. Otherwise each changed value is undone in turn, to find the
 //      ones that cause the harm.
-//   3. Such a value stays only if it prevents bad outcomes or fixes a known issue, and adds no bad
-//      outcomes. The harm is then its cost.
+//   3. Such a value stays only if it adds no bad outcomes, and prevents some, fixes a known issue,
+//      or makes job recovery help without adding delay. The harm is then its cost.
 //   4. Any other one is ruled out, and the sweep chooses again.
 #include "advisor/advise/guard.h"
 
@@ -103,8 +103,18 @@ static struct survey_test begin_test(const struct guard *g, uint64_t axes)
     return test;
 }
 
+static bool adds_delay(const struct survey_test *test)
+{
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (test->effects[type].claims[SURVEY_DELAY].state == CLAIM_WORSE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // Compares the choice with the same options, but without the values of the axes `undone`. Returns
-// whether those values prevent bad outcomes or fix a known issue.
+// whether those values justify a harm, as step 3 describes.
 static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advise_change change,
                     struct survey_test *test)
 {
@@ -114,11 +124,12 @@ static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advi
     struct hazard_report before = build_plan(g, axes & ~undone, omitted);
     // A backlog can turn a graceful shutdown into a crash, which loses less. That is no reason to
     // keep values with which job recovery does not help, whether or not the sweep has the fixes.
-    change.may_lose_work =
+    const bool rescues_recovery =
         advice_recovery_loses(g->advice, &before) && !advice_recovery_loses(g->advice, &after);
     change.before = &before;
     change.after = &after;
-    change.needs_all_costs = fixes_known_issue(&g->advice->job, &change);
+    const bool fixes_issue = fixes_known_issue(&g->advice->job, &change);
+    change.needs_all_costs = fixes_issue || rescues_recovery;
     for (uint32_t a = 0; a < g->tradeoff->survey->n_axes; a++) {
         const struct survey *survey = g->tradeoff->survey;
         // The paths of `with` can be timeouts too.
@@ -131,7 +142,8 @@ static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advi
     test->pause_ns = advise_compare_change(&g->advice->job, &change, test->effects);
     hazard_report_release(&before);
     hazard_report_release(&after);
-    return change.needs_all_costs || advise_types_with_outcomes(test->effects, CLAIM_BETTER) != 0;
+    return fixes_issue || advise_types_with_outcomes(test->effects, CLAIM_BETTER) != 0 ||
+           (rescues_recovery && !adds_delay(test));
 }
 
 static bool is_harmful(const struct survey_test *test, bool is_justified)
