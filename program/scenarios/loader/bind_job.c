@@ -142,6 +142,23 @@ static void bind_input(struct scenario_loader *loader, const struct names *names
     }
 }
 
+// Flink feeds a committer pointwise. The default exchange would make it wait for all writers, so
+// that the runs would show hardly any of its duplicate rows.
+static void warn_of_default_exchange(struct scenario_loader *loader,
+                                     const struct scenario_node *item,
+                                     const struct model_stage *stage)
+{
+    const bool has_exchange =
+        item->kind == SCENARIO_NODE_MAP && scenario_node_find(item, "exchange") != NULL;
+    // A single subtask reads all writers with either exchange.
+    if (stage->commits && !stage->appends_again && stage->parallelism != 1 && !has_exchange) {
+        scenario_warning(loader, item->place,
+                         "this stage is a committer that waits for all its producers, which hides "
+                         "most duplicate rows; put the committer in a stage after the writer, with "
+                         "'exchange: pointwise', or 'exchange: all-to-all' for enableCompact");
+    }
+}
+
 static void bind_inputs(struct scenario_loader *loader, const struct names *names,
                         const struct scenario_node *list, const char *path, uint32_t self,
                         uint32_t count, struct model_stage *stage)
@@ -161,6 +178,7 @@ static void bind_inputs(struct scenario_loader *loader, const struct names *name
         scenario_allocate_array(&loader->memory, list->count + 1, sizeof(*inputs));
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
         bind_input(loader, names, item, path, self, count, inputs, &stage->n_inputs);
+        warn_of_default_exchange(loader, item, stage);
     }
     stage->inputs = inputs;
 }
