@@ -52,6 +52,25 @@ class Sinks(Case):
         self.expect('SINK-TWICE', OFF, 'config.jobmanager.scheduler=Default')
         self.expect('SINK-TWICE', OFF, 'job.stages.commit.duration=5 min', 'faults.0.at=14 min')
 
+    def test_a_committer_with_the_default_exchange_gets_a_warning(self) -> None:
+        committer = COMMIT | {'sink': 'filesystem'}
+        for changes, warns in (({'inputs': ['write']}, True),
+                               ({'inputs': [{'from': 'write'}]}, True),
+                               ({'inputs': [{'from': 'write', 'exchange': 'all-to-all'}]}, False),
+                               ({}, False)):
+            self.describe(SCAN, WRITE, committer | {'forward': False} | changes)
+            done = self.user.run('run', 'job.yaml', '--config=fixed.yaml', codes=(0, 1))
+            self.assertEqual('hides most duplicate rows' in done.stderr, warns, changes)
+
+    def test_lint_accepts_the_zero_pause_that_a_committer_can_be_advised(self) -> None:
+        for stages, is_exempt in ([COMMIT | {'sink': 'filesystem'}], True), ([], False):
+            self.describe(SCAN, WRITE, *stages)
+            done = self.user.run('lint', 'job.yaml', '--set=config-file=fixed.yaml',
+                                 '--set=min-pause=0s')
+            text = ' '.join(done.stderr.split())
+            self.assertIn('ZERO-PAUSE', text)
+            self.assertEqual('to at least 1 s' not in text, is_exempt, text)
+
     def test_a_sink_without_transactions_repeats_the_rows_of_each_rerun(self) -> None:
         for sink in ([WRITE | {'sink': 'jdbc'}], [WRITE | {'sink': 'kafka'}],
                      [WRITE, COMMIT | {'sink': 'kafka'}]):

@@ -97,10 +97,17 @@ static bool zero_pause_applies(struct hazard_check *check)
     const struct scenario *scenario = check->context->scenario;
     bool is_flink = scenario == NULL || scenario->config.profile == RECOUP_PROFILE_FLINK_1_20;
     const int64_t pause_ns = hazard_value(check, KEY_MIN_PAUSE).number;
+    // For a committer, `advise` can choose a shorter pause, and its comment names this cost.
+    const bool may_be_advised = hazard_job_has(&check->context->job, JOB_COMMITTER);
     hazard_describe(check, KEY_MIN_PAUSE,
-                    "The current snapshot pause of %s can stop event logging. Prefer 1 s. "
+                    "The current snapshot pause of %s can stop event logging. Prefer 1 s%s. "
                     "No value rules that out, so also set the alert of WRITE-ERROR.",
-                    hazard_duration(pause_ns).text);
+                    hazard_duration(pause_ns).text,
+                    may_be_advised ? ", unless you chose less to make duplicate rows rarer" : "");
+    if (may_be_advised) {
+        check->finding->remedy = "Alert on the log message `Do not record events any more`. "
+                                 "`recoup advise` compares the snapshot pauses for this job.";
+    }
     return is_flink && hazard_recovers(check) && pause_ns < HAZARD_SAFE_PAUSE_MIN_NS;
 }
 
