@@ -90,7 +90,10 @@ class WrongOutput(Routes):
             self.assertEqual(pasted(result), advised)
         # The user has asked for a curve, and the printed command draws it.
         (command,) = [line for line in answers[1][1].splitlines() if '--vary' in line]
-        self.sweep(*shlex.split(command)[2:])
+        curve = unwrapped(self.sweep(*shlex.split(command)[2:]))
+        # The only fix disables job recovery, so the cells of the curve do not have it.
+        self.assertNotIn('have the fixes', curve)
+        self.assertNotIn('hardly changes', curve)
         lost = {label: row['lost_slot_hours'] for label, row in self.settings().items()
                 if 'true' in label and 'none' not in label}
         self.assertEqual(len(set(lost.values())), 3, lost)

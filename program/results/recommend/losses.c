@@ -81,15 +81,20 @@ void losses_describe_worst_backlog(const struct survey *survey, struct results_t
 
 // --- flat results --------------------------------------------------------------------------------
 
-static uint32_t find_pause_axis(const struct survey *survey)
+static uint32_t find_varied_axis(const struct survey *survey, const char *key)
 {
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
-        if (axis->n_values > 1 && axis->key != NULL && strcmp(axis->key, KEY_MIN_PAUSE) == 0) {
+        if (axis->n_values > 1 && axis->key != NULL && strcmp(axis->key, key) == 0) {
             return a;
         }
     }
     return SURVEY_NONE;
+}
+
+static uint32_t find_pause_axis(const struct survey *survey)
+{
+    return find_varied_axis(survey, KEY_MIN_PAUSE);
 }
 
 bool losses_are_flat(const struct tradeoff *t)
@@ -213,8 +218,10 @@ void losses_describe_flat(const struct tradeoff *t, const struct hazard_context 
     const struct hazard *rule = hazard_find("EQUAL-DURATIONS");
     struct hazard_finding finding;
     struct results_text remedy = {0};
-    // The default sweep has asked for no curve, and its answer says that there is no job recovery.
-    if (t->survey->has_steps && !t->setup.recovers) {
+    // Rows without job recovery are always flat. The default sweep has asked for no curve, and a
+    // sweep that varies job recovery has the curve in its other rows.
+    if (!t->setup.recovers &&
+        (t->survey->has_steps || find_varied_axis(t->survey, KEY_RECOVERY) != SURVEY_NONE)) {
         return;
     }
     const bool has_remedy = read_remedy(t->survey, &remedy);

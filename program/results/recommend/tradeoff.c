@@ -337,6 +337,12 @@ bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)
                                     &survey->points[survey->fixed]));
 }
 
+bool tradeoff_grid_has_fixes(const struct survey *survey)
+{
+    return survey->fixed != SURVEY_NONE && survey->fixed != survey->current &&
+           (survey->current == SURVEY_NONE || !tradeoff_is_in_grid(survey, survey->current));
+}
+
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)
 {
     const struct survey_point *center = &tradeoff->survey->points[tradeoff_center(tradeoff, axis)];

@@ -107,6 +107,9 @@ uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis);
 // Whether a point has runs, and is not the extra one without the sweep's fixes. There is no such
 // point if the fixes change only what the axes set.
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point);
+// Whether the sweep has fixes, and every point of the grid has them. That is not so if the axes
+// override the fixes, because the current settings are then a point of the grid.
+bool tradeoff_grid_has_fixes(const struct survey *survey);
 // Whether a point has runs, and differs from that center at most in the axis.
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);
 // Whether a point is in that table, and a rule rejects it for its value on the axis.

@@ -184,7 +184,7 @@ static void describe_start(const struct settings_builder *b, struct results_text
     const struct survey_condition *shown = &survey->conditions[b->study->shown];
     const uint32_t fixed = shown->survey->fixed;
     struct results_text values = {0};
-    if (fixed != SURVEY_NONE && fixed != shown->survey->current) {
+    if (tradeoff_grid_has_fixes(shown->survey)) {
         results_text_add(text, "All points have the fixes. ");
     }
     if (!b->chart->columns[b->chart->n_columns - 1].is_sensitivity) {

@@ -218,7 +218,7 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
     bool has_other_runs = false;
     const struct study_objective *objective = b->study->objective;
     // Without a choice, the label of each row tells whether it has the fixes.
-    if (survey->fixed != survey->current && b->study->has_choice &&
+    if (tradeoff_grid_has_fixes(survey) && b->study->has_choice &&
         (kind == SWEEP_TABLE_GRID || kind == SWEEP_TABLE_CHANGES)) {
         table_begin_sentence(text);
         results_text_format(text, "These %s have the fixes.",
