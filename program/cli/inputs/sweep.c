@@ -68,6 +68,10 @@ static int print_vary_messages(const struct scenario_sweep *sweep, int status, c
     if (sweep->n_errors > 0 && strstr(errors[0].text, "; expected one of version") != NULL) {
         cli_complain("--vary takes an option or a path, such as cluster.workers or "
                      "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
+    } else if (sweep->n_errors > 0 && strstr(errors[0].text, "not valid YAML") != NULL &&
+               errors[0].file != sweep->errors[0].file) {
+        cli_complain("write --vary as KEY=V1,V2 with no empty value, and with each bracket and "
+                     "quote closed");
     }
     free(errors);
     free(warnings);
