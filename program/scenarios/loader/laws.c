@@ -322,9 +322,7 @@ static void unknown_law(struct scenario_loader *loader, const struct scenario_no
 static bool is_bare_range(const struct scenario_node *node)
 {
     return node->count == 2
-           && (node->kind == SCENARIO_NODE_LIST
-               || (scenario_node_find(node, "min") != NULL
-                   && scenario_node_find(node, "max") != NULL)
+           && ((scenario_node_find(node, "min") != NULL && scenario_node_find(node, "max") != NULL)
                || (scenario_node_find(node, "from") != NULL
                    && scenario_node_find(node, "to") != NULL));
 }
@@ -335,6 +333,12 @@ static bool parse_plain(struct scenario_loader *loader, const struct scenario_no
 {
     if (node->kind == SCENARIO_NODE_SCALAR) {
         return scenario_law_value(loader, node, unit, &out->law.a);
+    }
+    if (node->kind == SCENARIO_NODE_LIST && node->count > 0) {
+        scenario_error(loader, node->place,
+                       "write a list as {values: [...]}, and a range as {uniform: {from: ..., "
+                       "to: ...}}");
+        return false;
     }
     if (is_bare_range(node)) {
         scenario_error(loader, node->place,
