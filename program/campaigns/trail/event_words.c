@@ -105,7 +105,7 @@ void results_change_text(uint32_t layers, struct results_text *text)
 
     switch (results_change_of(layers)) {
     case RESULTS_CHANGE_NONE:
-        results_text_add(text, "nothing changed");
+        results_text_add(text, "the runs are unchanged");
         return;
     case RESULTS_CHANGE_ORDER:
         results_text_add(text, "only the order of events changed");
