@@ -307,6 +307,17 @@ static bool missed_heartbeats(const struct model_world *w, const struct model_zo
            z->wakes_ns - z->since_ns > world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
 }
 
+// Like any master, it ignores the report of an attempt that it has cancelled. The world's subtasks
+// belong to its successor by now, so only its own job can tell.
+static bool is_cancelled(const struct model_zombie *z, const struct recoup_event *finish)
+{
+    struct recoup_subtask known;
+
+    recoup_subtask(z->job, finish->subtask_finished.stage, finish->subtask_finished.subtask,
+                   &known);
+    return known.resetting || known.finished;
+}
+
 bool zombie_reported(struct model_world *w, uint32_t attempt)
 {
     struct model_zombie *z = zombie_of(w, world_attempt(w, attempt)->incarnation);
@@ -320,6 +331,8 @@ bool zombie_reported(struct model_world *w, uint32_t attempt)
         return true;
     }
     struct recoup_event event = master_finish_event(w, attempt);
+    if (is_cancelled(z, &event))
+        return true;
     invariants_zombie_finished(w, attempt);
     uint64_t recorded = step(w, z, &event);
     world_attempt(w, attempt)->event = (uint32_t)recorded;

@@ -40,7 +40,7 @@ class CombinedFaults(unittest.TestCase):
                      "late-report-after-failed-recovery", "saved-snapshots-delay-persisting",
                      "saved-snapshots-overlap", "snapshot-just-too-large",
                      "deposed-master-logs-released-finish", "finish-long-after-reset",
-                     "adoption-overflows-queue"):
+                     "adoption-overflows-queue", "master-frozen-while-cancelling"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
 
