@@ -151,12 +151,16 @@ static void warn_of_default_exchange(struct scenario_loader *loader,
     const bool has_exchange =
         item->kind == SCENARIO_NODE_MAP && scenario_node_find(item, "exchange") != NULL;
     // A single subtask reads all writers with either exchange.
-    if (stage->commits && !stage->appends_again && stage->parallelism != 1 && !has_exchange) {
-        scenario_warning(loader, item->place,
-                         "this stage is a committer that waits for all its producers, which hides "
-                         "most duplicate rows; put the committer in a stage after the writer, with "
-                         "'exchange: pointwise', or 'exchange: all-to-all' for enableCompact");
+    if (!stage->commits || stage->appends_again || stage->parallelism == 1 || has_exchange) {
+        return;
     }
+    const bool is_file_sink =
+        stage->sink_connector == NULL || strcmp(stage->sink_connector, SCENARIO_FILESYSTEM) == 0;
+    scenario_warning(loader, item->place,
+                     "this stage is a committer that waits for all its producers, which hides most "
+                     "duplicate rows; put the committer in a stage after the writer, with "
+                     "'exchange: pointwise'%s",
+                     is_file_sink ? ", or 'exchange: all-to-all' for enableCompact" : "");
 }
 
 static void bind_inputs(struct scenario_loader *loader, const struct names *names,
