@@ -3,6 +3,7 @@ version: 1
 name: master-frozen-while-cancelling
 about: A master freezes during a restart, and wakes to the report of an attempt that it cancelled.
 config: {
+  execution.batch.job-recovery.enabled: true,
   restart-strategy.type: fixed-delay}
 profile: flink-1.20
 preset: kubernetes-standby
