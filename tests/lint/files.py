@@ -68,15 +68,21 @@ def new_files(root):
     return [name for name in tracked_files(root) if name not in old]
 
 
+def without_one_folder(name):
+    parts = name.split('/')
+    return ['/'.join(parts[:i] + parts[i + 1:]) for i in range(len(parts) - 1)]
+
+
 def old_by_history(root):
     """Sources that git does not call added since BEFORE; None where the history is absent."""
     # Git's default of 50% takes a moved header that has since grown for a new file.
     added = git(root, 'diff', '-M40%', '-l0', '--diff-filter=A', '--name-only', '-z', BEFORE)
     if added is None:
         return None
-    # The move into program/ kept all names, also of files that have changed too much for git.
+    # Git no longer recognizes a file that has changed much since it moved into a new folder.
     earlier = git(root, 'ls-tree', '-r', '--name-only', '-z', BEFORE).split('\0')
-    added = set(added.split('\0')) - {'program/' + name for name in earlier}
+    gone = set(earlier) - set(tracked_files(root))
+    added = {name for name in added.split('\0') if gone.isdisjoint(without_one_folder(name))}
     return [name for name in tracked_files(root) if name not in added and is_source(root, name)]
 
 
