@@ -157,8 +157,8 @@ static void warn_of_default_exchange(struct scenario_loader *loader,
     const bool is_file_sink =
         stage->sink_connector == NULL || strcmp(stage->sink_connector, SCENARIO_FILESYSTEM) == 0;
     scenario_warning(loader, item->place,
-                     "this stage is a committer that waits for all its producers, which hides most "
-                     "duplicate rows; put the committer in a stage after the writer, with "
+                     "this committer's input has no exchange, and the default, all-to-all, hides "
+                     "most duplicate rows; a committer is a stage after its writer, with "
                      "'exchange: pointwise'%s",
                      is_file_sink ? ", or 'exchange: all-to-all' for enableCompact" : "");
 }
