@@ -40,9 +40,14 @@ class CombinedFaults(unittest.TestCase):
                      "late-report-after-failed-recovery", "saved-snapshots-delay-persisting",
                      "saved-snapshots-overlap", "snapshot-just-too-large",
                      "deposed-master-logs-released-finish", "finish-long-after-reset",
-                     "adoption-overflows-queue", "master-frozen-while-cancelling"):
+                     "adoption-overflows-queue"):
             with self.subTest(name):
                 self.assertEqual(self.violations(name), set())
+
+    def test_master_frozen_while_cancelling(self):
+        # The run must not abort. Flink's deposed master is a second writer of the event log.
+        self.assertEqual(self.violations("master-frozen-while-cancelling"),
+                         {("R10", "H16"), ("S12", "H16")})
 
     def test_the_report_names_a_lowered_record_limit(self):
         screen = " ".join(run("snapshot-just-too-large").stdout.split())
