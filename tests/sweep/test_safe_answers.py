@@ -91,8 +91,7 @@ class WrongOutput(Routes):
         # The user has asked for a curve, and the printed command draws it.
         (command,) = [line for line in answers[1][1].splitlines() if '--vary' in line]
         curve = unwrapped(self.sweep(*shlex.split(command)[2:]))
-        # The only fix disables job recovery, so the cells of the curve do not have it.
-        self.assertNotIn('have the fixes', curve)
+        self.assertIn('These cells have the fixes', curve)  # that of TIMEOUTS
         self.assertNotIn('hardly changes', curve)
         lost = {label: row['lost_slot_hours'] for label, row in self.settings().items()
                 if 'true' in label and 'none' not in label}
@@ -102,6 +101,12 @@ class WrongOutput(Routes):
     def test_the_review_of_job_recovery_adds_runs(self):
         self.user.write('job.yaml', FEW_EARLY_COMMITS)
         self.assertEqual(pasted(self.advised()), {RECOVERY: 'false'})
+
+    def test_a_curve_does_not_claim_the_fix_that_its_axis_overrides(self):
+        self.user.write('job.yaml', FEW_EARLY_COMMITS)
+        curve = unwrapped(self.sweep('job.yaml', '--vary=min-pause=5s', f'--vary={RECOVERY}=true'))
+        self.assertIn('Disable job recovery with 1 fix', curve)
+        self.assertNotIn('have the fixes', curve)
 
     def test_a_withheld_issue_blocks_a_change_with_every_seed(self):
         self.user.write('job.yaml', WITHHELD)
