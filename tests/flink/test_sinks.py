@@ -62,14 +62,11 @@ class Sinks(Case):
             done = self.user.run('run', 'job.yaml', '--config=fixed.yaml', codes=(0, 1))
             self.assertEqual('hides most duplicate rows' in done.stderr, warns, changes)
 
-    def test_lint_accepts_the_zero_pause_that_a_committer_can_be_advised(self) -> None:
-        for stages, is_exempt in ([COMMIT | {'sink': 'filesystem'}], True), ([], False):
-            self.describe(SCAN, WRITE, *stages)
-            done = self.user.run('lint', 'job.yaml', '--set=config-file=fixed.yaml',
-                                 '--set=min-pause=0s')
-            text = ' '.join(done.stderr.split())
-            self.assertIn('ZERO-PAUSE', text)
-            self.assertEqual('to at least 1 s' not in text, is_exempt, text)
+    def test_lint_names_the_exception_that_tuning_makes_for_a_zero_pause(self) -> None:
+        self.describe(SCAN, WRITE, COMMIT | {'sink': 'filesystem'})
+        done = self.user.run('lint', 'job.yaml', '--set=config-file=fixed.yaml',
+                             '--set=min-pause=0s')
+        self.assertIn('to at least 1 s, unless Recoup chose less', ' '.join(done.stderr.split()))
 
     def test_a_sink_without_transactions_repeats_the_rows_of_each_rerun(self) -> None:
         for sink in ([WRITE | {'sink': 'jdbc'}], [WRITE | {'sink': 'kafka'}],

@@ -97,17 +97,11 @@ static bool zero_pause_applies(struct hazard_check *check)
     const struct scenario *scenario = check->context->scenario;
     bool is_flink = scenario == NULL || scenario->config.profile == RECOUP_PROFILE_FLINK_1_20;
     const int64_t pause_ns = hazard_value(check, KEY_MIN_PAUSE).number;
-    // For a committer, `advise` can choose a shorter pause, and its comment names this cost.
-    const bool may_be_advised = hazard_job_has(&check->context->job, JOB_COMMITTER);
     hazard_describe(check, KEY_MIN_PAUSE,
-                    "The current snapshot pause of %s can stop event logging. Prefer 1 s%s. "
-                    "No value rules that out, so also set the alert of WRITE-ERROR.",
-                    hazard_duration(pause_ns).text,
-                    may_be_advised ? ", unless you chose less to make duplicate rows rarer" : "");
-    if (may_be_advised) {
-        check->finding->remedy = "Alert on the log message `Do not record events any more`. "
-                                 "`recoup advise` compares the snapshot pauses for this job.";
-    }
+                    "The current snapshot pause of %s can stop event logging. Prefer 1 s, unless "
+                    "Recoup chose less to prevent wrong output. Logging can stop at any pause, so "
+                    "also set the alert of WRITE-ERROR.",
+                    hazard_duration(pause_ns).text);
     return is_flink && hazard_recovers(check) && pause_ns < HAZARD_SAFE_PAUSE_MIN_NS;
 }
 
@@ -126,8 +120,8 @@ static const struct hazard zero_pause = {
                 "with 1 s to 3 min. On an overloaded machine and with short files, it stopped in "
                 "5 of 55 jobs with 0.1 to 18 s, in 0 of 50 with 1 s, and in 3 of 120 with 3 min. "
                 "Seven of those eight failed at their first snapshot.",
-    .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s, and alert on the log message "
-              "`Do not record events any more`.",
+    .remedy = "Set " KEY_MIN_PAUSE " to at least 1 s, unless Recoup chose less. Alert on the log "
+              "message `Do not record events any more`.",
     .caveat = "No snapshot pause prevents the failure of the first snapshot.",
     .is_always_shown = true,
     .applies = zero_pause_applies,
