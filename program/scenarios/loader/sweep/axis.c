@@ -627,19 +627,11 @@ static void check_label(struct sweep_reader *reader, const struct sweep_axis *ax
                        "this value is too long for a name; write {label: NAME, value: ...}");
     }
     for (const struct sweep_value *other = axis->values; !axis->sampled && other < value; other++) {
-        if (strcmp(other->label, value->label) != 0) {
-            continue;
-        }
-        const char *label = scenario_quote(&reader->loader, value->label);
-        // The values of --vary share one line of a generated file, which the user never sees.
-        if (other->node->place.line == place.line) {
+        if (strcmp(other->label, value->label) == 0) {
             scenario_error(&reader->loader, place, "'%s' is already a value of '%s'; remove one",
-                           label, axis->name);
-        } else {
-            scenario_error(&reader->loader, place, "'%s' is already a value of '%s' at line %u",
-                           label, axis->name, (unsigned)other->node->place.line);
+                           scenario_quote(&reader->loader, value->label), axis->name);
+            return;
         }
-        return;
     }
 }
 
