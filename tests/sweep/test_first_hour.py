@@ -135,10 +135,12 @@ class Inputs(Case):
         self.assertIn('faults.NAME.every.exponential.mean', done.stderr)
 
     def test_a_mistake_in_vary_has_a_remedy_and_no_line(self):
-        for values, remedy in ('1s,1000ms', 'remove one'), ('1s,,10s', 'no empty value'):
+        for values, remedy in (('1s,1000ms', 'remove one'), ('1s,,10s', 'no empty value'),
+                               ('[1s', 'each bracket'), ('{1s', 'each bracket'),
+                               ('"1s', 'quote closed')):
             done = self.user.run('sweep', 'job.yaml', f'--vary=min-pause={values}', codes=(2,))
             self.assertIn(remedy, done.stderr)
-            self.assertNotIn('at line', done.stderr)
+            self.assertNotRegex(done.stderr, r'at (line )?\d')
 
     def test_doubled_runs_are_explained(self):
         done = self.user.run('sweep', 'job.yaml', '--vary=flush-interval=500ms', '--runs=3')

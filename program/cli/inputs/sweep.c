@@ -56,9 +56,29 @@ static struct scenario_message *attribute_to_vary(const struct scenario_message 
     return copy;
 }
 
+// Whether the generated sweep file itself, and not the scenario, is invalid YAML.
+static bool has_syntax_error(const struct scenario_sweep *sweep)
+{
+    for (uint32_t i = 0; i < sweep->n_errors; i++) {
+        const struct scenario_message *error = &sweep->errors[i];
+        if (error->file != NULL && strcmp(error->file, ADVICE_SWEEP_NAME) == 0 &&
+            util_starts_with(error->text, "not valid YAML")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // `text` is the sweep file that was generated from --vary.
 static int print_vary_messages(const struct scenario_sweep *sweep, int status, const char *text)
 {
+    // Only the values of --vary enter that file unquoted. The parser's message would name a line
+    // that the user never sees, and for an open bracket, not even one of the axes.
+    if (has_syntax_error(sweep)) {
+        cli_complain("--vary: expected KEY=V1,V2,... with no empty value, and with each bracket "
+                     "and quote closed");
+        return CLI_USAGE;
+    }
     struct scenario_message *errors = attribute_to_vary(sweep->errors, sweep->n_errors, text);
     struct scenario_message *warnings = attribute_to_vary(sweep->warnings, sweep->n_warnings, text);
     struct scenario_sweep shown = *sweep;
@@ -68,10 +88,6 @@ static int print_vary_messages(const struct scenario_sweep *sweep, int status, c
     if (sweep->n_errors > 0 && strstr(errors[0].text, "; expected one of version") != NULL) {
         cli_complain("--vary takes an option or a path, such as cluster.workers or "
                      "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
-    } else if (sweep->n_errors > 0 && strstr(errors[0].text, "not valid YAML") != NULL &&
-               errors[0].file != sweep->errors[0].file) {
-        cli_complain("write --vary as KEY=V1,V2 with no empty value, and with each bracket and "
-                     "quote closed");
     }
     free(errors);
     free(warnings);
