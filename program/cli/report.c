@@ -98,8 +98,8 @@ static void warn_of_extension(const char *path, const char *format)
         return;
     }
     if (scenario_choice_index(FORMAT_CHOICES, extension, true) >= 0) {
-        cli_complain("%s: warning: the format is %s, but the extension is that of another", path,
-                     format);
+        cli_complain("%s: warning: the format is %s, but the file name ends in .%s", path, format,
+                     extension);
     } else if (is_picture(extension)) {
         cli_complain("%s: warning: the format is %s, because report cannot write %s", path, format,
                      extension);

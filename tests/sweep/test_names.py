@@ -37,7 +37,7 @@ class Names(Case):
         chart = ('report', 'study.db', '--figure=settings', '-o')
         self.assertIn('the format is svg, because report cannot write PNG',
                       self.user.run(*chart, 'chart.PNG', '--format=svg').stderr)
-        self.assertIn('the format is html, but the extension',
+        self.assertIn('the format is html, but the file name ends in .csv',
                       self.user.run('report', 'study.db', '--format=html', '-o', 'a.csv').stderr)
         for name in 'chart.SVG', 'chart.1', 'chart':
             self.assertNotIn('the format is', self.user.run(*chart, name).stderr)
