@@ -308,7 +308,8 @@ static bool missed_heartbeats(const struct model_world *w, const struct model_zo
 }
 
 // Like any master, it ignores the report of an attempt that it has cancelled. The world's subtasks
-// belong to its successor by now, so only its own job can tell.
+// belong to its successor by now, so only its own job can tell. There, the subtask is either still
+// being reset, or a later attempt has finished it.
 static bool is_cancelled(const struct model_zombie *z, const struct recoup_event *finish)
 {
     struct recoup_subtask known;
