@@ -38,7 +38,7 @@ from docs.commands import BLOCK, START_EMPTY, Shell, steps  # noqa: E402
 
 RELEASES = ('release-0.1.0', 'release-0.2.0', 'release-93cd809', 'release-0.3.0', 'release-0.4.0',
             'release-0.5.0', 'release-0.6.0', 'release-0.7.0', 'release-0.8.0', 'release-0.9.0',
-            'release-0.10.0', 'release-0.11.0')
+            'release-0.10.0', 'release-0.11.0', 'release-0.12.0')
 FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
 FIGURES = ('pareto', 'requests', 'price', 'difference', 'axis', 'heat', 'causes', 'outage', 'curve',
            'timeline')

@@ -34,6 +34,7 @@ import time
 DONE_BEFORE_THE_KILL = 12
 TUNED_RUNS = '10'  # more than the 8 after which a point could stop early
 UNCLEAR_RUNS = '4'
+TRIALS_KEPT = 8
 SPECIAL_SWEEPS = (
     'instant',        # all runs crash at one time
     'filesink',       # all points have a known issue
@@ -93,8 +94,10 @@ def make_recommended(recoup: str, source: str, folder: str, name: str, *argument
     with open(os.path.join(source, name + '.json'), 'wb') as stream:
         subprocess.run([recoup, reader, path, '--format', 'json'], cwd=source, check=True,
                        stdout=stream)
-    # With gzip, or without VACUUM, it would exceed the size limit for files in the repository.
-    connection = sqlite3.connect(path)
+    # With gzip, all trials or no VACUUM, it would exceed the repository's size limit for files.
+    # No other build can use the trials, so a few of them show that the table is kept.
+    connection = sqlite3.connect(path, isolation_level=None)
+    connection.execute('DELETE FROM trial WHERE rowid > ?', (TRIALS_KEPT,))
     connection.execute('VACUUM')
     connection.close()
     with open(path, 'rb') as database, open(os.path.join(source, name + '.db.xz'), 'wb') as stream:

@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RELEASE = '48c8654e'  # the last commit of 0.11.0
+RELEASE = 'd676eb96'  # the last commit of 0.12.0
 
 
 def git(*words):

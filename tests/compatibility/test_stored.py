@@ -22,9 +22,10 @@ NOBODY = 65534
 # Per release: --runs of its default sweep, and the failed runs and all runs of the current point.
 TUNED = {'0.3.0': (5, 9, 10), '0.4.0': (10, 19, 20), '0.5.0': (10, 19, 20), '0.6.0': (10, 35, 40),
          '0.7.0': (10, 9, 10), '0.8.0': (10, 9, 10), '0.9.0': (10, 9, 10), '0.10.0': (10, 9, 10),
-         '0.11.0': (10, 9, 10)}
+         '0.11.0': (10, 9, 10), '0.12.0': (10, 9, 10)}
 # The selection rule of each release that stored one.
-RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5, '0.9.0': 6, '0.10.0': 6, '0.11.0': 7}
+RULES = {'0.5.0': 2, '0.6.0': 3, '0.7.0': 4, '0.8.0': 5, '0.9.0': 6, '0.10.0': 6, '0.11.0': 7,
+         '0.12.0': 8}
 # Cases for what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.json',
          'test_a_sweep_of_options_keeps_its_recommendation': 'options.json',
@@ -38,7 +39,7 @@ NEEDS = {'test_a_choice_that_fell_back_to_the_current_pause_stays': 'unclear.jso
          'test_an_omitted_axis_stays_omitted': 'omitted-axis.json',
          'test_an_open_issue_still_comes_first': 'open-issue.json',
          'test_each_condition_keeps_its_recommendation': 'cluster-sizes.json',
-         'test_a_pause_for_a_job_with_a_committer_needs_a_new_test': 'committer.json',
+         'test_no_pause_is_recommended_for_a_job_with_a_committer': 'committer.json',
          'test_a_default_sweep_keeps_its_recommendation': 'tuned.json',
          'test_a_printed_sweep_file_runs': 'tuned-sweep.yaml',
          'test_fleet_tables_survive_and_accept_new_results': 'fleet.db.gz',
@@ -320,13 +321,17 @@ class Stored(unittest.TestCase):
         self.assert_same_tests_for_harm('open-issue', self.by_release(['passed'], []))
 
     def test_each_condition_keeps_its_recommendation(self):
-        self.assert_same_tests_for_harm('cluster-sizes', ['passed'])
+        # Since 0.12.0, each condition has a test of its own.
+        n_tests = 2 if self.facts['schema'] >= 12 else 1
+        self.assert_same_tests_for_harm('cluster-sizes', ['passed'] * n_tests)
 
-    def test_a_pause_for_a_job_with_a_committer_needs_a_new_test(self):
-        self.assert_same_tests_for_harm('committer', ['passed'])
+    def test_no_pause_is_recommended_for_a_job_with_a_committer(self):
+        # 0.11.0 chose one, with a test that could miss wrong output.
+        results, status = (['passed'], 'untested') if self.facts['schema'] < 12 else ([], 'none')
+        self.assert_same_tests_for_harm('committer', results)
         for database in 'released.db', 'upgraded.db', 'committer.db':
             now = json.loads(self.expect(0, 'recommend', database, '--format', 'json'))
-            self.assertEqual(now['status'], 'untested', database)
+            self.assertEqual(now['status'], status, database)
 
     def test_a_sweep_of_conditions_compares_its_points_and_shows_no_credentials(self):
         # 0.6.0 compared each point with itself.
@@ -412,7 +417,7 @@ class Stored(unittest.TestCase):
         self.expect(0, 'check', 'tiny.yaml', '--strict')
 
     def test_statistical_baseline(self):
-        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5, 9: 6, 10: 6, 11: 6}[self.facts['schema']]
+        version = {4: 3, 5: 4, 6: 5, 7: 5, 8: 5, 9: 6, 10: 6, 11: 6, 12: 6}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
         with open(self.path('guarded.yaml'), encoding='utf-8') as stream:

@@ -17,7 +17,8 @@ import tempfile
 
 FORMATS = {'release-0.1.0': 1, 'release-0.2.0': 2, 'release-93cd809': 2, 'release-0.3.0': 2,
            'release-0.4.0': 2, 'release-0.5.0': 2, 'release-0.6.0': 2, 'release-0.7.0': 2,
-           'release-0.8.0': 2, 'release-0.9.0': 2, 'release-0.10.0': 2, 'release-0.11.0': 2}
+           'release-0.8.0': 2, 'release-0.9.0': 2, 'release-0.10.0': 2, 'release-0.11.0': 2,
+           'release-0.12.0': 2}
 KEPT = ['kept 0.%d' % i for i in range(6)] + ['kept 1.0']
 
 

@@ -21,7 +21,9 @@ static const char *const logs[] = {
     "release-0.6.0/logs/hardened", "release-0.6.0/logs/flink",      "release-0.7.0/logs/hardened",
     "release-0.7.0/logs/flink",    "release-0.8.0/logs/hardened",   "release-0.8.0/logs/flink",
     "release-0.9.0/logs/hardened", "release-0.9.0/logs/flink",      "release-0.10.0/logs/hardened",
-    "release-0.10.0/logs/flink",   "release-0.11.0/logs/hardened",  "release-0.11.0/logs/flink"};
+    "release-0.10.0/logs/flink",   "release-0.11.0/logs/hardened",  "release-0.11.0/logs/flink",
+    "release-0.12.0/logs/hardened", "release-0.12.0/logs/flink"};
+#define FIRST_LOG_OF_0_11 22u
 
 static void logs_are_whole(void **state)
 {
@@ -38,7 +40,7 @@ static void logs_are_whole(void **state)
         results_text_init(&message);
         assert_i64(results_store_files_open(&files, folder, RESULTS_STORE_AUTO, &message), 0);
         // Since 0.11.0, the hardened profile writes the same records into fewer files.
-        assert_u64(files.n_files, strcmp(logs[p], "release-0.11.0/logs/hardened") == 0 ? 2 : 3);
+        assert_u64(files.n_files, p >= FIRST_LOG_OF_0_11 && p % 2 == 0 ? 2 : 3);
         assert_i64(results_store_verify(&verification, &files, NULL, &message),
                    RESULTS_STORE_INTACT);
         assert_u64(verification.records, p % 2 == 0 ? 11 : 9);
