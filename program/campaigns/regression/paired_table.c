@@ -184,7 +184,7 @@ static bool has_row(const struct campaign_paired_type *type)
 static void add_type(struct table *table, const struct campaign_paired *paired,
                      const struct campaign_paired_type *type, enum columns columns)
 {
-    add_label(table, scenario_failure_info(type->type)->label);
+    add_label(table, scenario_failure_row_label(type->type));
     if (columns & COLUMNS_OUTCOMES) {
         add_outcomes(table, paired, type);
     }

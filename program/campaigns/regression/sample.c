@@ -227,7 +227,7 @@ static void add_summary(struct util_table *table, enum scenario_failure_type typ
     char value[RESULTS_PAGE_WIDTH_MIN];
 
     results_outcomes_explain(&summary->outcomes, &outcomes);
-    util_table_add(table, scenario_failure_info(type)->label);
+    util_table_add(table, scenario_failure_row_label(type));
     util_table_add(table,
                    results_cost_format(value, RESULTS_COST_EFFECTIVE_DELAY, llround(delay_ns)));
     util_table_add(table, results_text_string(&outcomes));

@@ -51,9 +51,14 @@ enum scenario_failure_type scenario_failure_find(const char *name)
     return (enum scenario_failure_type)type;
 }
 
+const char *scenario_failure_row_label(enum scenario_failure_type type)
+{
+    return type == SCENARIO_FAILURE_NONE ? "No added failure" : types[type].label;
+}
+
 struct scenario_failure_occasion scenario_failure_occasion(enum scenario_failure_type type)
 {
-    struct scenario_failure_occasion occasion = {"without a failure"};
+    struct scenario_failure_occasion occasion = {"without an added failure"};
     if (type != SCENARIO_FAILURE_NONE) {
         (void)snprintf(occasion.text, sizeof(occasion.text), "after %s", types[type].phrase);
     }

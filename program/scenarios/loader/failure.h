@@ -55,7 +55,10 @@ const struct scenario_failure_info *scenario_failure_info(enum scenario_failure_
 // Returns the type with this word, label or name, or SCENARIO_FAILURE_COUNT. Case does not matter,
 // and a space equals a hyphen.
 enum scenario_failure_type scenario_failure_find(const char *name);
-// "after a node loss" or "without a failure". The text lasts until the end of the full expression.
+// The label of a type's row in a table. The runs of NONE keep those faults of the scenario that no
+// type replaces, so their label must not deny them.
+const char *scenario_failure_row_label(enum scenario_failure_type type);
+// Such as "after a node loss". The text lasts until the end of the full expression.
 struct scenario_failure_occasion {
     char text[40];
 };

@@ -132,7 +132,7 @@ static void add_row(const struct layout *layout, enum scenario_failure_type type
 {
     const struct advice *advice = layout->advice;
     char count[RESULTS_UNITS_SIZE];
-    util_table_add(table, scenario_failure_info(type)->label);
+    util_table_add(table, scenario_failure_row_label(type));
     if (layout->is_shown[COLUMN_RATE]) {
         bool has_rate = (advice->job.input.rates.types & ADVISE_ONLY(type)) != 0;
         util_table_add(
