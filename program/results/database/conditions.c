@@ -91,7 +91,10 @@ static void write_with(const struct results_plan *plan, struct results_database 
         RESULTS_PREPARE(database, "INSERT OR REPLACE INTO axis_with SELECT ?, id, ?, ?, ? FROM axis"
                                   " WHERE sweep_id = ? AND n = ?");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
-        for (uint32_t i = 0; plan->point_ids[p] != 0 && i < axis->n_with; i++) {
+        const bool has_with = plan->point_ids[p] != 0 &&
+                              !(axis->with_needs_fixes && scenario_point_lacks_fixes(sweep, p));
+
+        for (uint32_t i = 0; has_with && i < axis->n_with; i++) {
             RESULTS_EXECUTE(&s, plan->point_ids[p], i, axis->with_paths[i],
                             axis->values[sweep->points[p].values[a]].with_texts[i], plan->sweep_id,
                             a);

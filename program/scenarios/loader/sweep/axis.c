@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/loader/redact.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/sweep/parts.h"
 #include "scenarios/loader/vocabulary.h"
 
@@ -352,11 +353,10 @@ static void read_file_values(struct sweep_reader *reader, struct sweep_axis *axi
 
 // Everything that moves with an axis: paths[1..] and columns[1..], each as long as the axis.
 static bool read_with(struct sweep_reader *reader, struct sweep_axis *axis,
-                      const struct scenario_node **paths, const struct scenario_node ***columns,
-                      uint32_t count)
+                      const struct scenario_node *list, const struct scenario_node **paths,
+                      const struct scenario_node ***columns, uint32_t count)
 {
     struct scenario_loader *loader = &reader->loader;
-    const struct scenario_node *list = scenario_node_find(axis->map, "with");
     if (list == NULL) {
         return true;
     }
@@ -453,6 +453,47 @@ static struct sweep_axis *axis_add(struct sweep_reader *reader, const struct sce
     return axis;
 }
 
+static const struct scenario_node *first_advised_axis(const struct sweep_reader *reader)
+{
+    const struct scenario_node *list =
+        reader->plan != reader->root ? scenario_node_find(reader->plan, "axes") : NULL;
+    return list != NULL && reader->sensitivity_index == 0 ? list->first : NULL;
+}
+
+static bool has_option_of(const struct sweep_axis *axis, const struct scenario_node *advised)
+{
+    const char *key = scenario_flink_key_of_path(axis->path);
+    const struct scenario_node *path = scenario_node_find(advised, "path");
+    const char *other =
+        path != NULL && path->text != NULL ? scenario_flink_key_of_path(path->text) : NULL;
+    return key != NULL && other != NULL && strcmp(key, other) == 0;
+}
+
+// The map with the values of an axis: that of the advised plan, or else its own.
+static const struct scenario_node *find_values_map(const struct sweep_reader *reader,
+                                                   const struct sweep_axis *axis)
+{
+    const struct scenario_node *advised = first_advised_axis(reader);
+    while (advised != NULL && !has_option_of(axis, advised)) {
+        advised = advised->next;
+    }
+    return advised != NULL ? advised : axis->map;
+}
+
+// Returns the list of `with` or of `with-fixes`, or NULL.
+static const struct scenario_node *find_with(struct sweep_reader *reader, struct sweep_axis *axis,
+                                             const struct scenario_node *map)
+{
+    const struct scenario_node *with = scenario_node_find(map, "with");
+    const struct scenario_node *with_fixes = scenario_node_find(map, "with-fixes");
+    if (with != NULL && with_fixes != NULL) {
+        scenario_error(&reader->loader, with_fixes->key_place,
+                       "an axis takes only one of 'with' and 'with-fixes'; remove one of them");
+    }
+    axis->with_needs_fixes = with_fixes != NULL;
+    return with_fixes != NULL ? with_fixes : with;
+}
+
 static void read_axis(struct sweep_reader *reader, const struct scenario_node *map)
 {
     const struct scenario_node *paths[SCENARIO_SWEEP_WITH_MAX + 1];
@@ -466,19 +507,20 @@ static void read_axis(struct sweep_reader *reader, const struct scenario_node *m
         return;
     }
     paths[0] = axis->path_node;
+    map = find_values_map(reader, axis);
     uint32_t count = read_values(reader, map, paths[0], &columns[0], &labels);
     axis->n_listed = count;
-    const struct scenario_node *with = scenario_node_find(map, "with");
+    const struct scenario_node *with = find_with(reader, axis, map);
     if (with != NULL && (axis->files || axis->failures)) {
-        scenario_error(&reader->loader, with->key_place, "'with' cannot be used on an axis of %s",
-                       axis->files ? "scenario files" : "failures");
+        scenario_error(&reader->loader, with->key_place, "'%s' cannot be used on an axis of %s",
+                       with->key, axis->files ? "scenario files" : "failures");
     }
     if (axis->files) {
         read_file_values(reader, axis, (const struct scenario_node *const *)columns[0],
                          (const char *const *)labels, count);
         return;
     }
-    if (!read_with(reader, axis, paths, columns, count)) {
+    if (!read_with(reader, axis, with, paths, columns, count)) {
         return;
     }
     check_paths(reader, paths, axis->n_with + 1);
@@ -510,6 +552,16 @@ void sweep_read_axes(struct sweep_reader *reader, const struct scenario_node *li
         } else if ((axis->n_listed > 0) != (reader->axes[0].n_listed > 0)) {
             scenario_error(&reader->loader, map->place,
                            "give values to all axes, or to none and list 'points'");
+        }
+    }
+    for (const struct scenario_node *map = first_advised_axis(reader); map != NULL;
+         map = map->next) {
+        uint32_t a = 0;
+        while (a < reader->n_axes && !has_option_of(&reader->axes[a], map)) {
+            a++;
+        }
+        if (a == reader->n_axes) {
+            read_axis(reader, map);
         }
     }
 }
@@ -820,7 +872,8 @@ static struct scenario_axis public_axis(struct scenario_memory *memory,
                                   .n_values = axis->n_values,
                                   .is_condition = axis->is_condition,
                                   .with_paths = with_paths,
-                                  .n_with = axis->n_with};
+                                  .n_with = axis->n_with,
+                                  .with_needs_fixes = axis->with_needs_fixes};
 }
 
 void sweep_publish_axes(struct sweep_reader *reader)
@@ -829,6 +882,8 @@ void sweep_publish_axes(struct sweep_reader *reader)
     struct scenario_axis *axes = scenario_allocate_array(memory, reader->n_axes + 1, sizeof(*axes));
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         axes[a] = public_axis(memory, &reader->axes[a]);
+        axes[a].is_plain = !axes[a].sampled && axes[a].n_with == 0 &&
+                           scenario_node_find(reader->root, "points") == NULL;
     }
     reader->sweep->axes = axes;
     reader->sweep->n_axes = reader->n_axes;

@@ -213,9 +213,11 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
     }
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        const bool is_needed = is_valid && !adds_values && !axis->is_condition && !axis->sampled;
+        const bool is_needed = is_valid && (!adds_values || axis->with_needs_fixes) &&
+                               !axis->is_condition && !axis->sampled;
+        const bool is_exact = !axis->with_needs_fixes;
         start->values[a] =
-            is_needed ? find_listed_value(reader, &scenario, axis, true) : SWEEP_NO_VALUE;
+            is_needed ? find_listed_value(reader, &scenario, axis, is_exact) : SWEEP_NO_VALUE;
     }
     finish(reader, &scenario);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
@@ -370,6 +372,13 @@ void sweep_find_own_values(struct sweep_reader *reader)
 {
     reader->sweep->current_value = find_own_value(reader, false);
     reader->sweep->fixed_value = find_own_value(reader, true);
+}
+
+bool scenario_point_lacks_fixes(const struct scenario_sweep *sweep, uint32_t point)
+{
+    const uint32_t last = sweep->n_axes - 1;
+    return sweep->n_axes > 0 && strcmp(sweep->axes[last].path, SCENARIO_SWEEP_FIXES_AXIS) == 0 &&
+           sweep->points[point].values[last] == FIXES_NONE;
 }
 
 // --- the current points --------------------------------------------------------------------------

@@ -74,6 +74,10 @@ static void list_changes(const struct sweep_reader *reader, struct sweep_selecti
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
         uint32_t count = sweep_selects(reader, selection, a) ? sweep_axis_changes(axis) : 0;
+        if (count > 1 && axis->with_needs_fixes && reader->fixes.count > 0 &&
+            !selection.with_fixes) {
+            count = 1;
+        }
         for (uint32_t i = axis->configs ? 1 : 0; i < count; i++) {
             const struct sweep_value *value = &axis->values[selection.values[a]];
             list_add(list, value->changes[i], value->sets[i]);

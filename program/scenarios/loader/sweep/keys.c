@@ -92,6 +92,9 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_AXIS, "log", SWEEP_MAP, SWEEP_LOG, false, "Values in equal ratios."),
     OTHER(SWEEP_AXIS, "with", SWEEP_LIST, SWEEP_WITH, false,
           "Other paths that change together with this one."),
+    OTHER(SWEEP_AXIS, "with-fixes", SWEEP_LIST, SWEEP_WITH, false,
+          "The same, but not at the extra point without the fixes. The axis must list the "
+          "scenario's value, with and without the fixes."),
 
     SCALAR(SWEEP_WITH, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
            "Another path or short name."),

@@ -122,6 +122,7 @@ struct sweep_axis {
     bool is_condition;
     enum sweep_unit unit;
     uint32_t n_with;
+    bool with_needs_fixes; // the key is `with-fixes`
     struct sweep_value *values;
     uint32_t n_values, capacity;
     uint32_t n_listed; // those of the axis itself; the others are of single points

@@ -57,6 +57,8 @@ struct scenario_axis {
     bool is_condition;             // its values are given, and never chosen; otherwise a setting
     const char *const *with_paths; // the paths of `with`
     uint32_t n_with;
+    bool with_needs_fixes; // they are those of `with-fixes`
+    bool is_plain;         // it could get `with`: it has none, and lists all its values itself
 };
 
 // Whether `name` is the last two or more keys of an axis's path, as tables show them.
@@ -213,7 +215,8 @@ int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
                                scenario_importer *importer,
                                const struct scenario_sweep_flags *flags);
 // Loads an advised sweep again, from the text that it has read. `plan` is a YAML map that can have
-// the keys `set`, `fixes` and `reasons`. `flags` are those of the first load.
+// the keys `set`, `fixes`, `reasons` and `axes`. Each of those axes replaces the values of the
+// file's axis for its option, or else is added. `flags` are those of the first load.
 int scenario_sweep_add_plan(struct scenario_sweep *sweep, const struct scenario_sweep_flags *flags,
                             const char *plan);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
@@ -223,6 +226,9 @@ void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed s
 // Whether an axis with this path and without `role` is a setting: one Flink option, one policy, or
 // the axis of `fixes`. Any other axis is a condition.
 bool scenario_path_is_setting(const char *path);
+
+// Whether a point is an extra one without the fixes of its sweep.
+bool scenario_point_lacks_fixes(const struct scenario_sweep *sweep, uint32_t point);
 
 // --- runs ----------------------------------------------------------------------------------------
 
