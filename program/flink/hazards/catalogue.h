@@ -193,6 +193,7 @@ struct hazard_context {
     struct hazard_job job;               // may be replaced, for example by that of many jobs
     const char *today;                   // "2026-12-18"; NULL: suppressions do not expire
     const struct hazard_report *applied; // fixes that count as made; may be NULL
+    bool accepts_duplicates;             // as if a comment suppressed SINK-TWICE
 };
 
 // The context of a configuration without a job. NULL stands for Flink's defaults.
@@ -229,10 +230,12 @@ bool hazard_test(const struct hazard_context *context, const struct hazard *haza
 // If so, `warning` receives the message about it.
 bool hazard_forgoes_recovery(const struct scenario *scenario, struct scenario_message *warning);
 
-// Whether a restart limit that satisfies lint can still be too low for this job's cluster or rates.
+#define HAZARD_RESTART_LIMITS 30, 100, 300, 1000 // that a fix sets, in ascending order
+// Whether a restart limit that satisfies lint can still be too low for this job's cluster, its
+// rates or its own faults.
 bool hazard_restart_limit_is_low(const struct hazard_context *context);
-// Whether the job has a committer, and no comment accepts the risk of duplicate rows. A fix that
-// turns failed runs into such runs is then the user's decision, for the reason below.
+// Whether a sink of the job can write rows twice, and the user has not accepted that risk. A fix
+// that turns failed runs into such runs is then the user's decision, for the reason below.
 bool hazard_forbids_duplicates(const struct hazard_context *context);
 #define HAZARD_DUPLICATES_DECISION                                                                 \
     "A run that continues instead of failing can commit rows twice (SINK-TWICE), so that is "      \

@@ -205,6 +205,7 @@ static void describe_stage(const struct model_config *config, const struct model
     add_if(job, JOB_FORWARD_EDGE, stage->is_auto && forwards && !stage->is_idle_committer);
     add_if(job, JOB_FORWARD_UNION, stage->late_input_max_parallelism != 0);
     add_if(job, JOB_COMMITTER, stage->commits);
+    add_if(job, JOB_DIRECT_WRITER, stage->writes_directly);
     add_if(job, JOB_COMMIT_BY_JOB_ID, stage->commits_by_job_id);
     add_if(job, JOB_APPENDING_COMMIT, stage->appends_again);
     add_if(job, JOB_OUTPUT_FORMAT, stage->empties_folder);
@@ -269,6 +270,7 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     job.is_pipelined = config->is_pipelined;
     job.has_fixed_parallelism = config->has_fixed_parallelism;
     job.slots = config->cluster.slots;
+    add_if(&job, JOB_UNSTATED_EXCHANGE, scenario->lacks_commit_exchange);
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         parallelism[i] = model_expected_parallelism(config, i, parallelism);

@@ -40,7 +40,9 @@ enum hazard_property {
     JOB_STATED_OVERWRITE,   // by the scenario, and not by a script
     JOB_UNKNOWN_WRITE_MODE, // a sink may overwrite files
     JOB_PUBLICATION,
-    JOB_EQUAL_DURATIONS, // in every stage, and some stage has several subtasks
+    JOB_EQUAL_DURATIONS,   // in every stage, and some stage has several subtasks
+    JOB_UNSTATED_EXCHANGE, // of a committer's input, so the runs hide most duplicate rows
+    JOB_DIRECT_WRITER,     // a sink without transactions
     JOB_PROPERTY_COUNT
 };
 
@@ -59,6 +61,7 @@ struct hazard_job {
     uint64_t sinks;            // a bit for the index of each connector that it writes with
     uint32_t adaptive_stages; // whose parallelism Flink decides after the job has started
     double losses_per_hour;   // of TaskManagers, from the user's rates; 0: not given
+    int64_t needed_restarts;  // simulated: the limit that its own faults need; 0: not known
     bool is_dataset, is_pipelined; // of many jobs: all of them are
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
     int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register

@@ -86,6 +86,7 @@ struct scenario {
     const char *preset;
     bool is_preset_assumed; // neither the scenario nor its configuration shows the platform
     const char *profile;   // as given: "flink-2.1" has the policies of flink-1.20
+    bool lacks_commit_exchange; // the input of a committer has none, although it matters
     bool profile_given;
     bool lacks_profile;    // its files have none, although an override may give one
     bool cluster_set;      // an override names `cluster`, so that it counts as a whole

@@ -102,7 +102,7 @@ static int64_t round_to_step(int64_t attempts)
 // runs, and has coarse steps so that it does not follow small changes of the job.
 static int64_t attempts_for_rates(const struct hazard_job *job)
 {
-    static const int64_t steps[] = {30, 100, 300, 1000};
+    static const int64_t steps[] = {HAZARD_RESTART_LIMITS};
     double hours = fmin(1, (double)job->min_duration_ns / (double)NS_PER_HOUR);
     double another = -expm1(-job->losses_per_hour * hours);
     size_t i = 0;
@@ -119,8 +119,10 @@ static int64_t needed_attempts(struct hazard_check *check)
     int64_t of_losses = (int64_t)LOSSES_SURVIVED * RESTARTS_PER_LOSS;
     int64_t attempts = round_to_step((of_slots > of_losses ? of_slots : of_losses) +
                                      LOSSES_SURVIVED * attempts_until_noticed(check));
-    int64_t of_rates = attempts_for_rates(&check->context->job);
-    return attempts > of_rates ? attempts : of_rates;
+    const struct hazard_job *job = &check->context->job;
+    int64_t of_rates = attempts_for_rates(job);
+    attempts = attempts > of_rates ? attempts : of_rates;
+    return attempts > job->needed_restarts ? attempts : job->needed_restarts;
 }
 
 // Before Flink 1.19, exponential-delay has no limit, so a permanent error would never end the job.
@@ -196,11 +198,14 @@ bool hazard_restart_limit_is_low(const struct hazard_context *context)
     if (!context->job.is_known || hazard_is_streaming(&check)) {
         return false;
     }
-    return key != NULL ? hazard_value(&check, key).number < failures
-                       : is_exponential(&check) &&
-                             hazard_value(&check, KEY_BACKOFF_ATTEMPTS).number <
-                                 (context->job.losses_per_hour > 0 ? needed_attempts(&check)
-                                                                   : RESTARTS_PER_LOSS);
+    const int64_t needed = context->job.needed_restarts;
+    if (key != NULL) {
+        return hazard_value(&check, key).number < failures || needed > 0;
+    }
+    const bool knows_losses = context->job.losses_per_hour > 0 || needed > 0;
+    return is_exponential(&check) &&
+           hazard_value(&check, KEY_BACKOFF_ATTEMPTS).number <
+               (knows_losses ? needed_attempts(&check) : RESTARTS_PER_LOSS);
 }
 
 // No fixed limit is safe, because any task in the cluster may read from the lost TaskManager.
