@@ -40,6 +40,8 @@ static const struct cli_option advise_options[] = {
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "number of processes (one per processor)"},
     {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
+    {"accept", "SINK-TWICE", CLI_CHOICE("SINK-TWICE"), false,
+     "also advise the fixes that can duplicate rows"},
     {"write", NULL, CLI_FLAG, false, "make the changes in the configuration file"},
     {"drill", NULL, CLI_FLAG, false, "print the steps to test a crash on a staging cluster"},
     {"show", "TOPIC", CLI_CHOICE("drain"), false,
@@ -55,6 +57,7 @@ struct advise_command {
     struct cli_advisor advisor;
     struct advice advice;
     struct advice_write write;
+    struct results_text command;
 };
 
 // Prints the advice or, without one, the remedy for node drains. `write` may be NULL.
@@ -79,7 +82,8 @@ static int print(const struct cli_arguments *arguments, const struct advice *adv
 // Options that mean nothing without the one that they belong to.
 static int check_options(const struct cli_arguments *arguments, const char *job)
 {
-    static const char *const simulated[] = {"longest-pause", "deadline", "rate", "crashes"};
+    static const char *const simulated[] = {"longest-pause", "deadline", "rate", "crashes",
+                                            "accept"};
     bool fleet = cli_arguments_value(arguments, "jobs") != NULL;
     bool simulates = (fleet || job != NULL) && cli_arguments_value(arguments, "drill") == NULL;
 
@@ -190,6 +194,9 @@ static int advise_all(struct advise_command *c)
     if (cli_arguments_value(c->advisor.shared.arguments, "drill") != NULL) {
         return cli_drill(&c->advisor, &c->advisor.shared.overrides.job.file, &input);
     }
+    cli_command_advise(&c->command, &(struct cli_program){.name = "recoup"},
+                       c->advisor.shared.arguments);
+    input.command = results_text_string(&c->command);
     return fleet ? cli_fleet(&c->advisor.shared, &input) : advise_one(c, &input);
 }
 
@@ -210,6 +217,7 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
         code = advise_all(c);
     }
     advice_write_release(&c->write);
+    results_text_release(&c->command);
     advice_release(&c->advice);
     cli_many_release(&c->advisor.shared);
     free(c);

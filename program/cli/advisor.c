@@ -68,6 +68,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .chooses_failure = cli_arguments_value(advisor->shared.arguments, "failure") == NULL,
         .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
         .tunes = tunes,
+        .accepts_duplicates = cli_arguments_value(advisor->shared.arguments, "accept") != NULL,
         .stored = advisor->trials != NULL ? &advisor->trials->stored : NULL,
         .version = RECOUP_VERSION,
         .execute = execute,

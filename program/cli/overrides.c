@@ -177,17 +177,15 @@ void cli_command_repeat(struct results_text *text, const struct cli_program *pro
     repeat(text, program, arguments, arguments->command->name, true);
 }
 
-void cli_command_resume(struct results_text *text, const struct cli_program *program,
-                        const struct cli_arguments *arguments, bool has_shard)
+// `options` ends with NULL.
+static void repeat_with(struct results_text *text, const struct cli_program *program,
+                        const struct cli_arguments *arguments, const char *const *options)
 {
-    static const char *const options[] = {"vary", "fixes", "runs", "where", "shard"};
-    const size_t n_options = sizeof(options) / sizeof(options[0]) - (has_shard ? 0 : 1);
-
     cli_command_repeat(text, program, arguments);
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const char *name = arguments->command->options[arguments->given[i].option].name;
 
-        for (size_t k = 0; k < n_options; k++) {
+        for (size_t k = 0; options[k] != NULL; k++) {
             if (strcmp(name, options[k]) == 0) {
                 struct results_text value = {0};
 
@@ -198,6 +196,23 @@ void cli_command_resume(struct results_text *text, const struct cli_program *pro
             }
         }
     }
+}
+
+void cli_command_resume(struct results_text *text, const struct cli_program *program,
+                        const struct cli_arguments *arguments, bool has_shard)
+{
+    static const char *const options[] = {"shard", "vary", "fixes", "runs", "where", NULL};
+
+    repeat_with(text, program, arguments, has_shard ? options : options + 1);
+}
+
+void cli_command_advise(struct results_text *text, const struct cli_program *program,
+                        const struct cli_arguments *arguments)
+{
+    static const char *const options[] = {"job",    "jobs",       "deadline",    "rate", "crashes",
+                                          "period", "slot-price", "choice-seed", NULL};
+
+    repeat_with(text, program, arguments, options);
 }
 
 void cli_command_but_seed(struct results_text *text, const struct cli_program *program,

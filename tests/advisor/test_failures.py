@@ -481,7 +481,10 @@ cluster:'''))
         self.configure(ON)
         sweep = self.user.run('sweep', 'job.yaml', *FLINK, '--vary', f'{LEASE}=30s,75s',
                               '--runs', 2, '--exit-zero')
-        self.assertNotIn(RENEW, sweep.stdout)
+        self.assertIn('30 s also sets', prose(sweep.stdout))
+        self.assertEqual(self.user.sql('job.db', 'SELECT text FROM axis_with WHERE path = '
+                                       f"'config.{RENEW}' ORDER BY point_id"),
+                         [('30 s',), ('45 s',), ('15 s',)])
 
     def test_a_zookeeper_session_lasts_three_pauses(self):
         pause = ('--longest-pause', '10s', '--set', 'ha.session-granted-max=2min')
@@ -526,7 +529,8 @@ cluster:'''))
         arguments = ('advise', folder / 'primes-1.20.5.yaml', '--config', folder / 'config.yaml',
                      '--no-tune')
         most = max(bad(each['with_lines']) for each in self.user.json(*arguments)['deaths'])
-        self.assertIn(f' {most} of 40 ', prose(wording.notes(self.user.run(*arguments).stdout)))
+        counts = re.search(r'Remains (.*?) after', prose(self.user.run(*arguments).stdout))[1]
+        self.assertEqual(sum(map(int, re.findall(r'\d+', counts.replace(' of 40', '')))), most)
 
     def test_the_limit_of_the_zookeeper_servers_is_named(self):
         self.configure(ZOOKEEPER)

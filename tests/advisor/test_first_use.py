@@ -154,17 +154,17 @@ class Nightly(unittest.TestCase):
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])
         self.assertIn(40, rows[0], 'the first row has all its runs, and says so')
 
-    def test_a_sweep_shows_each_value_and_which_fails(self):
+    def test_a_sweep_shows_each_value(self):
         tables = all_tables(self, 'varied.db')
         self.assertEqual(
             {title: [row[0] for row in table(tables, title)] for title in
              ('min-pause', 'flush-interval', 'heartbeat.timeout', 'recovery-timeout')},
             {'min-pause': ['10 s', '3 min current, recommended'],
              'flush-interval': ['100 ms', '1 s current, recommended', '10 s avoid'],
-             'heartbeat.timeout': ['20 s', '50 s current, recommended', '2 min fails'],
+             'heartbeat.timeout': ['20 s', '50 s current, recommended', '2 min'],
              'recovery-timeout': ['30 s current, recommended', '2 min']})
         headline = wording.headline(self.varied)
-        wording.check('No value is better, and a long heartbeat timeout fails', headline)
+        wording.check('No value is better', headline)
         wording.check('On S3, only the end of a stage is durable',
                       wording.sentence(self.varied, 'durable'))
 

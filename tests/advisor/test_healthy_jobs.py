@@ -314,7 +314,8 @@ class Commits(Advising):
         wording.check('Compaction is the first remedy',
                       wording.sentence(self.advise('config.yaml').stdout, 'enableCompact'))
         screen = self.advise('config.yaml', '--set', 'job.stages.b.inputs=[{from: a}]').stdout
-        wording.check('Compaction does not clearly help', wording.sentence(screen, 'enableCompact'))
+        self.assertIn('Accepted, with enableCompact', screen)
+        self.assertNotIn('is best', screen)
 
 
 class Checked(Advising):
@@ -363,7 +364,7 @@ class Checked(Advising):
         self.assertRegex(unwrapped(wording.headline(screen)),
                          f' {max(bad)} of 40 .* {sum(bad)} of 240 ')
         wording.check('Nothing is safe to write yet',
-                      wording.sentence(screen, 'Nothing is safe', '--write leaves'))
+                      wording.sentence(screen, 'Nothing is safe'))
 
 
 if __name__ == '__main__':

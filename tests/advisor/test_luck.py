@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice that does not depend on luck, and the user's decision on duplicate rows."""
 import pathlib
-import re
 import shutil
 import sys
 import unittest
@@ -49,13 +48,13 @@ class Generated(Case):
             found = bench.Case(RECOUP, self.user.folder, number).safety(200)
             self.assertEqual({name: each for name, each in found.items() if each}, {}, number)
 
-    def test_a_fix_that_is_safe_only_with_restarts_is_held_with_them(self):
+    def test_a_fix_that_needs_withheld_restarts_gets_a_longer_ask_timeout(self):
         case = bench.Case(RECOUP, self.user.folder, 1029)
         fixes = str(case.fixes())
-        self.assertIn('job-recovery.enabled', fixes)
-        self.assertNotIn('tolerate-suspended-connections', fixes)
-        self.assertIn('\n- high-availability.zookeeper.client.tolerate-suspended-connections',
-                      case.call('advise', '--no-tune'))
+        for part in 'job-recovery.enabled', 'tolerate-suspended-connections', 'pekko.ask.timeout':
+            self.assertIn(part, fixes)
+        self.assertNotIn('restart-strategy', fixes)
+        self.assertEqual({name: each for name, each in case.safety(200).items() if each}, {})
 
 
 class Vetoes(Case):
@@ -90,31 +89,30 @@ class Duplicates(Case):
         now, held, compacted = self.user.json('advise', 'job.yaml', '--no-tune')['duplicates']
         self.assertEqual(now['wrong_output_ppm'], 0)
         screen = self.user.run('advise', 'job.yaml', '--no-tune', '--write').stdout
-        self.assertIn('\n- restart-strategy.type: exponential-delay\n', screen)
-        self.assertNotIn('restart-strategy', self.user.read('config.yaml'))
+        self.assertEqual(self.user.read('config.yaml'), formats.flat(NO_RESTARTS))
         # The second wave of writers, during which the first has committed, is a seventh of the job.
         self.assertAlmostEqual(held['wrong_output_ppm'], 140000, delta=30000)
         self.assertLess(compacted['wrong_output_ppm'], 10000)
         wording.check('The user must choose between failed runs and duplicates',
-                      wording.sentence(screen, 'runs failed after',
-                                       'your decision', 'commit rows twice'))
-        for row in 'Without these options +100% +0.0%', r'With them +0% +1\d\.\d%':
+                      wording.sentence(screen, 'runs failed after', 'your decision', 'Withheld'))
+        for row in 'As advised +16.7% +rare', r'With the risk accepted +0.0% +2\.\d%':
             self.assertRegex(screen, row, 'the table shows both sides')
-        self.assertLessEqual(max(map(len, screen.splitlines())), 80)
+        self.assertLessEqual(max(len(line) for line in screen.splitlines()
+                                 if not line.startswith('  recoup advise')), 80)
 
-        comment = re.search(r'(?m)^# recoup: allow SINK-TWICE .*', screen)[0]
-        self.user.write('config.yaml', self.user.read('config.yaml') + comment + '\n')
-        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--write').stdout
+        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--write',
+                               '--accept', 'SINK-TWICE').stdout
+        self.assertIn('# recoup: allow SINK-TWICE', self.user.read('config.yaml'))
         wording.check('After the risk is accepted, no decision remains', wording.headline(screen))
         self.assertIn('enableCompact', screen)
         self.assertIn('restart-strategy.type: exponential-delay', self.user.read('config.yaml'))
         self.user.run('check', 'job.yaml')
 
-    def test_lint_and_the_sweep_give_the_same_explanation(self):
-        for words in ('lint', 'job.yaml'), ('sweep', 'job.yaml', '--vary', 'min-pause=1min'):
-            done = self.user.run(*words)
-            self.assertIn('a run that continues instead of failing can commit rows twice',
-                          unwrapped(done.stdout + done.stderr).lower())
+    def test_lint_and_the_sweep_name_the_same_risk(self):
+        self.assertIn('a run that continues instead of failing can commit rows twice',
+                      unwrapped(self.user.run('lint', 'job.yaml').stderr).lower())
+        self.assertIn('runs that now fail would give wrong output (SINK-TWICE): NO-RESTART',
+                      unwrapped(self.user.run('sweep', 'job.yaml', '--vary=min-pause=1min').stdout))
         self.user.write('job.yaml', JOB)
         self.assertNotIn('twice', self.user.run('lint', 'job.yaml').stderr)
 

@@ -322,11 +322,13 @@ job:
        output: 128 mb, source: {connector: filesystem, splits: 32}}
     - {name: join, parallelism: 12, duration: {lognormal: {median: 90 s, sigma: 0.3}},
        inputs: [{from: scan}]}
-    - {name: commit, parallelism: 4, duration: 40 s, commits: true, inputs: [{from: join}]}
+    - {name: commit, parallelism: 4, duration: 40 s, commits: true,
+       inputs: [{from: join, exchange: pointwise}]}
 cluster: {workers: 2, slots: 2}
 """)
 
     def test_a_shorter_snapshot_pause_is_not_rejected_for_duplicate_rows(self):
+        self.user.write('sink.yaml', self.user.read('sink.yaml').replace('pointwise', 'all-to-all'))
         self.user.run('sweep', 'sink.yaml', '--vary', 'min-pause=10s', '--runs', 20)
         self.assertEqual(self.user.json('recommend', 'sink.db')['balanced']['values']['min-pause'],
                          '10 s')

@@ -198,8 +198,8 @@ class FirstScenario(unittest.TestCase):
 
     def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
         self.scenario.write_text(COMMITTING)
-        self.assertRegex(self.prose('advise etl.yaml --no-tune'),
-                         r'your decision.* commit rows twice \(SINK-TWICE\): - restart-strategy')
+        self.assertIn("state the exchange of the committer's input first",
+                      self.prose('advise etl.yaml --no-tune'))
 
     def test_searches_end_with_a_next_step(self):
         for command in ('fuzz my-job.yaml --runs 10', 'explore worker-timer.yaml'):

@@ -51,10 +51,11 @@ recoup_test(sweep.wrong_output IN release MERGE COST 20
     PYTHON test_safe_answers.py WrongOutput EarlierReleases)
 recoup_test(sweep.safe_answers IN release COST 45
     PYTHON test_safe_answers.py Costs Conditions Pause Notes)
-# A number of jobs and the first seed. Job 1 has a committer.
+recoup_test(sweep.varied IN release COST 10 PYTHON test_varied.py)
+# A number of jobs and the first seed. Job 1 has a committer, and job 2 a sink without transactions.
 recoup_test(sweep.pastes IN release MERGE COST 20 PYTHON pastes.py 2 1)
 recoup_sample(jobs 12 12 100)
-recoup_test(sweep.more_pastes IN release COST 170 PYTHON pastes.py ${jobs} 3)
+recoup_test(sweep.more_pastes IN release COST 200 PYTHON pastes.py ${jobs} 3)
 
 recoup_test(sweep.guards IN release MERGE COST 5 PYTHON test_first_hour.py Guards Inputs)
 recoup_test(sweep.screens IN quick release COST 20 PYTHON test_first_hour.py Screens Causes)

@@ -6,6 +6,7 @@ import os
 import pathlib
 import pty
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -298,9 +299,10 @@ class Studies(Case):
         again = self.user.run('recommend', 'sink.db').stdout
         self.assertEqual(wording.headline(again), wording.headline(screen))
         wording.check("Some fixes await the user's decision", wording.headline(screen))
-        comment = re.search(r'"(# recoup: allow .*?)"', prose(screen))[1]
-        self.user.write('sink-config.yaml', self.user.read('sink-config.yaml')
-                        + comment.replace('YYYY-MM-DD', '2999-01-01') + '\n')
+        command = next(line for line in screen.splitlines() if '--accept' in line)
+        accepted = self.user.run(*shlex.split(command)[1:]).stdout
+        comment = re.search(r'# recoup: allow SINK-TWICE.*', accepted)[0]
+        self.user.write('sink-config.yaml', self.user.read('sink-config.yaml') + comment + '\n')
         screen = self.user.run('sweep', 'sink.yaml', *flags).stdout
         wording.check('No fix awaits a decision', wording.headline(screen))
         self.assertIn('fixed', self.user.json('recommend', 'sink-2.db'))

@@ -285,9 +285,10 @@ class Timeouts(Case):
                          [('recommended',), ('more-delay',), ('more-delay',)])
 
     def test_a_timeout_must_survive_the_stated_pause(self):
-        words = ('sweep', 'short.yaml', '--vary', 'heartbeat.timeout=20s',
+        words = ('sweep', 'short.yaml', '--vary', 'heartbeat.timeout=10s',
                  '--failure', 'taskmanager-node-loss')
-        self.assertIn('heartbeat.timeout: 20 s', self.screen(*words, '--longest-pause', '5s'))
+        self.assertIn('heartbeat.timeout: 20 s', self.screen(*words, '--longest-pause', '2s'),
+                      'the value of the default sweep, over which 10 s gains too little')
         screen = self.screen(*words, '--longest-pause', '13s', '--db', 'paused.db')
         self.assertNotIn('heartbeat.timeout', options(self.user.json('recommend', 'paused.db')))
         wording.check('A short heartbeat timeout does harm after the stated pause',

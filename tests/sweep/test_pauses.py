@@ -33,14 +33,14 @@ class Pauses(Case):
         self.assertTrue(from_s <= test['pause_ns'] / 1e9 <= to_s, test)
 
     def test_the_assumed_pause_does_not_hide_the_harm_of_a_shorter_one(self):
-        self.check_rejected('15s', 6, 10)
+        self.check_rejected('15s', 12, 15)  # its heartbeat interval is 3 s
 
     def test_harm_is_found_between_the_longest_pause_and_its_half(self):
         self.check_rejected('25s', 16, 25)
 
     def test_a_timeout_that_outlasts_every_pause_passes(self):
-        result = self.sweep_heartbeat('15s', '--longest-pause=4s')
-        self.assertEqual(pasted(result)[HEARTBEAT], '15 s')
+        result = self.sweep_heartbeat('20s', '--longest-pause=4s')
+        self.assertEqual(pasted(result)[HEARTBEAT], '20 s')
 
     def test_a_timeout_is_not_raised_if_that_loses_more_work(self):
         """A pause of 1 min outlasts the longest session that ZooKeeper grants."""

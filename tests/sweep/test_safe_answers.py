@@ -3,7 +3,6 @@
 """Every route weighs wrong output, heap, delay and conditions alike before it pastes a value."""
 import lzma
 import pathlib
-import shlex
 import unittest
 
 from small_jobs import FIXED, PAUSE, Case, pasted, unwrapped
@@ -88,9 +87,8 @@ class WrongOutput(Routes):
         answers = list(self.answers('5 s, 30 s'))
         for result, _ in answers:
             self.assertEqual(pasted(result), advised)
-        # The user has asked for a curve, and the printed command draws it.
-        (command,) = [line for line in answers[1][1].splitlines() if '--vary' in line]
-        curve = unwrapped(self.sweep(*shlex.split(command)[2:]))
+        # The user has asked for a curve, so the sweep also has rows with job recovery.
+        curve = unwrapped(self.sweep('job.yaml', '--vary=min-pause=5s,30s'))
         self.assertIn('These cells have the fixes', curve)  # that of TIMEOUTS
         self.assertNotIn('hardly changes', curve)
         lost = {label: row['lost_slot_hours'] for label, row in self.settings().items()
@@ -100,11 +98,14 @@ class WrongOutput(Routes):
 
     def test_the_review_of_job_recovery_adds_runs(self):
         self.user.write('job.yaml', FEW_EARLY_COMMITS)
-        self.assertEqual(pasted(self.advised()), {RECOVERY: 'false'})
+        self.assertEqual(pasted(self.advised())[RECOVERY], 'false')
 
     def test_a_curve_does_not_claim_the_fix_that_its_axis_overrides(self):
         self.user.write('job.yaml', FEW_EARLY_COMMITS)
-        curve = unwrapped(self.sweep('job.yaml', '--vary=min-pause=5s', f'--vary={RECOVERY}=true'))
+        others = [f'--set=config.{key}={value}' for key, value in pasted(self.advised()).items()
+                  if key != RECOVERY]
+        curve = unwrapped(self.sweep('job.yaml', '--vary=min-pause=5s', f'--vary={RECOVERY}=true',
+                                     *others))
         self.assertIn('Disable job recovery with 1 fix', curve)
         self.assertNotIn('have the fixes', curve)
 
@@ -113,7 +114,8 @@ class WrongOutput(Routes):
         for seed in 1, 2, 3:
             screen = self.sweep('job.yaml', '--vary=min-pause=5s,30s', f'--seed={seed}')
             result = self.result(codes=(0, 1))
-            self.assertEqual((result['status'], result['lines']), ('none', []))
+            self.assertEqual(result['status'], 'fix-first')
+            self.assertNotIn(PAUSE, pasted(result))
             self.assertIn('enableCompact', screen)
 
     def test_no_route_shortens_the_pause_of_such_a_job(self):
@@ -251,7 +253,10 @@ class Notes(Case):
         screen = unwrapped(
             self.sweep('job.yaml', '--vary=buffer-size=2mb', '--runs=4', '--verbose'))
         self.assertEqual(self.result()['harm_tests'], [])
-        self.assertRegex(screen, r'Runs still end badly: [^.]*40 of 40 after a TaskManager loss')
+        self.assertIn('NO-RESTART (0.0% to 0.6% after a TaskManager loss)', screen)
+        self.assertIn('As advised 16.7%', screen)
+        self.assertRegex(screen, r'raises the wrong output after a crash from \d% to \d\d%')
+        self.assertNotIn('is best', screen, 'compaction changes nothing without job recovery')
 
     def test_hdfs_is_tried_after_a_fix_has_moved_the_log_to_s3(self):
         self.user.write('flink.yaml', 'execution.target: yarn-application\ns3.endpoint: s3.test\n')

@@ -26,10 +26,17 @@ const struct advice_withheld *advice_find_withheld(const struct advice *advice,
     return NULL;
 }
 
+// A fix that needs a held one has no record of its own, and neither has one that was not tested.
 bool advice_holds(const struct advice *advice, const struct hazard *hazard)
 {
     const struct advice_withheld *withheld = advice_find_withheld(advice, hazard);
-    return withheld != NULL && withheld->harm == ADVISE_HARM_SECOND_COMMIT;
+    if (withheld != NULL) {
+        return withheld->is_held;
+    }
+    const bool is_untested = hazard_job_has(&advice->job.context.job, JOB_UNSTATED_EXCHANGE) &&
+                             hazard->benefit != NULL && !hazard->is_manual && !hazard->loses_rows;
+    return (is_untested || hazard_report_find(&advice->accepted_plan, hazard) != NULL) &&
+           hazard_report_find(&advice->plan, hazard) == NULL;
 }
 
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld)
@@ -194,7 +201,8 @@ void advice_release(struct advice *advice)
 {
     hazard_report_release(&advice->findings);
     hazard_report_release(&advice->plan);
-    hazard_report_release(&advice->with_held);
+    hazard_report_release(&advice->accepted_plan);
+    sink_choice_release(&advice->duplicates.choice);
     hazard_report_release(&advice->changes);
     hazard_report_release(&advice->risks);
     results_fault_counts_release(&advice->faults);

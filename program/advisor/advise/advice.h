@@ -10,7 +10,9 @@
 
 #include "advisor/advise/experiments/harm.h"
 #include "advisor/advise/experiments/monthly.h"
+#include "advisor/advise/experiments/output.h"
 #include "advisor/advise/timeout_options.h"
+#include "results/recommend/sink_choice.h"
 #include "results/run/fault_counts.h"
 #include "results/statistics/claim.h"
 
@@ -61,20 +63,23 @@ struct advice_withheld {
     struct hazard_finding finding;
     enum advise_harm harm;
     enum scenario_failure_type failure;
-    double slowdown; // of ADVISE_HARM_SLOWER, as a share
+    double slowdown;                  // of ADVISE_HARM_SLOWER, as a share
+    bool is_held;                     // only until the user accepts duplicate rows
+    double wrong_before, wrong_after; // of ADVISE_HARM_SECOND_COMMIT, as shares of the failures
 };
 
-enum advice_sink_row { ADVICE_SINK_PLAN, ADVICE_SINK_HELD, ADVICE_SINK_COMPACT, ADVICE_SINK_ROWS };
-
-// The risk of a job with a committer after one type of failure: with the recommended options, with
-// the held ones too, and with compaction on top.
+// The user's choice between failed jobs and duplicate rows.
 struct advice_duplicates {
-    enum scenario_failure_type failure;
-    struct {
-        bool is_known;
-        double unfinished, wrong; // shares of the failures
-    } rows[ADVICE_SINK_ROWS];
-    bool does_compaction_help;
+    struct sink_choice choice;
+    enum scenario_failure_type failure; // that has decided
+    struct sink_costs costs[SINK_ROWS][SCENARIO_FAILURE_COUNT];
+};
+
+// Why the advice disables job recovery although the user has enabled it.
+enum advice_recovery_removal {
+    ADVICE_KEEPS_RECOVERY,
+    ADVICE_RECOVERY_COSTS_MORE,
+    ADVICE_RECOVERY_DUPLICATES_ROWS
 };
 
 // A plan is a function of these choices, so candidates can be built and tried without keeping them.
@@ -82,8 +87,9 @@ struct advice_choice {
     const struct hazard *skipped[ADVICE_SKIPPED_MAX + 1]; // ends with NULL
     bool raises_parallelism;                              // to what the job has in the simulation
     bool delays_restart;                                  // until a lost TaskManager is noticed
-    bool disables_recovery;                               // although the user has enabled it
-    int64_t snapshot_pause_ns;                            // that job recovery needs; 0: any
+    bool pause_needs_restart; // so the ask timeout is raised if NO-RESTART is skipped
+    enum advice_recovery_removal disables_recovery;
+    int64_t snapshot_pause_ns; // that job recovery needs; 0: any
     struct advice_tolerances timeouts;
 };
 
@@ -116,8 +122,9 @@ struct advice {
     struct advise_job job;
     struct hazard_report findings; // of the current configuration
     struct hazard_report plan;     // the recommended fixes
-    struct hazard_report with_held; // the same with those that can duplicate rows; or empty
-    enum scenario_failure_type held_for; // after which all of those together add the most
+    // The fixes if the user accepts duplicate rows. They are known only if that changes them.
+    struct hazard_report accepted_plan;
+    bool has_accepted_plan;
     struct hazard_report changes;  // the plan, and the exempt errors to suppress
     struct hazard_report risks;    // what remains with the plan
     struct advice_withheld *withheld;
@@ -133,9 +140,10 @@ struct advice {
     uint32_t n_remedies;
     struct advice_loss loss;
     struct advice_recovery recovery;
+    struct advise_output_harm recovery_harm; // of the last test that job recovery has failed
     struct advice_duplicates duplicates;
-    struct advice_duplicates crash_duplicates; // if the former are for another type of failure
     struct advise_monthly month_current, month_recommended; // if the input has rates
+    bool has_recovery_axis; // that its sweep has only for the curve, and must not choose
     bool is_tuned; // the default sweep ran, whether or not it changed the plan
     char good_pauses[ADVICE_TITLE_SIZE]; // the equally good pauses if the current one stays
     char best_guess[HAZARD_TEXT_SIZE];   // sentences on tuning whose gain is not clear
@@ -145,22 +153,17 @@ struct advice {
 // Finds the advice. It can be printed after ADVISE_OK and ADVISE_INTERRUPTED, and must be released
 // in any case.
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input);
-// The same for a job, but sets only `plan`, `choice`, `withheld` and `candidates`.
+// The same for a job, but sets only the plans, `choice`, `withheld` and `candidates`.
 enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input);
 // Frees the advice. Accepts a zeroed one.
 void advice_release(struct advice *advice);
 
-// Fills `effects` from the plan. A part of advice_find, like the next three.
+// Fills `effects` from the plan. A part of advice_find, like the next two.
 void advice_measure(struct advice *advice);
 // Fills `changes` and `risks` from the plan.
 void advice_review_plan(struct advice *advice);
 // Adds the risks that the runs with the plan show, and fills `loss`.
 void advice_review_runs(struct advice *advice);
-// Fills `duplicates`.
-void advice_weigh_duplicates(struct advice *advice);
-// Simulates the plan with and without a FileSink's compaction, if the job has such a sink.
-struct advice_duplicates advice_try_compaction(struct advice *advice,
-                                               enum scenario_failure_type failure);
 // Simulates the alternatives to the plan.
 void advice_find_alternatives(struct advice *advice);
 // Simulates only the move of the event log from an object store to HDFS.

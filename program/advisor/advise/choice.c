@@ -28,13 +28,33 @@ struct advice_choice advice_choice_without(struct advice_choice choice, const st
     return choice;
 }
 
+struct advice_choice advice_choice_with(struct advice_choice choice, const struct hazard *hazard)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; choice.skipped[i] != NULL; i++) {
+        if (choice.skipped[i] != hazard) {
+            choice.skipped[n++] = choice.skipped[i];
+        }
+    }
+    choice.skipped[n] = NULL;
+    return choice;
+}
+
+struct advice_choice advice_choice_without_recovery(struct advice_choice choice,
+                                                    enum advice_recovery_removal reason)
+{
+    choice.disables_recovery = reason;
+    return advice_choice_without(choice, hazard_find("RECOVERY-OFF"));
+}
+
 static void build_fixes(const struct hazard_context *context, const struct advice_choice *choice,
                         struct hazard_report *plan)
 {
     const struct hazard *restart = hazard_find("NO-RESTART");
     // First, because it makes the fixes of a recovery unnecessary.
     if (choice->disables_recovery) {
-        const struct hazard_finding removal = advice_recovery_removal(context);
+        const struct hazard_finding removal =
+            advice_recovery_removal(context, choice->disables_recovery);
         hazard_report_add(plan, &removal);
     }
     if (!advice_choice_skips(choice, restart) && hazard_restart_limit_is_low(context)) {
@@ -93,8 +113,8 @@ static void add_snapshot_pause(const struct hazard_context *context,
     struct hazard_context fixed = *context;
     struct hazard_check check = {.context = &fixed, .finding = &finding};
     fixed.applied = plan;
-    if (pause_ns == 0 || !hazard_recovers(&check) || !hazard_heap_fits(&fixed, pause_ns) ||
-        hazard_plan_option(plan, KEY_MIN_PAUSE) != NULL ||
+    if (pause_ns == 0 || advice_choice_skips(choice, finding.hazard) || !hazard_recovers(&check) ||
+        !hazard_heap_fits(&fixed, pause_ns) || hazard_plan_option(plan, KEY_MIN_PAUSE) != NULL ||
         scenario_flink_is_later(context->config, KEY_MIN_PAUSE)) {
         return;
     }
@@ -108,12 +128,29 @@ void advice_build_plan(struct advice *advice, const struct advice_choice *choice
                        struct hazard_report *plan)
 {
     struct hazard_context context = advice->job.context;
+    struct advice_choice completed = *choice;
     context.job.needs_parallelism = choice->raises_parallelism;
+    if (choice->pause_needs_restart && advice_choice_skips(choice, hazard_find("NO-RESTART"))) {
+        completed.timeouts.split_wait_ns = scenario_failure_pause_ns(&advice->job.input.failure);
+    }
     hazard_report_release(plan);
     build_fixes(&context, choice, plan);
-    build_with_timeouts(&context, choice, plan);
+    build_with_timeouts(&context, &completed, plan);
     add_snapshot_pause(&context, choice, plan);
     add_restart_delay(&context, choice, plan);
+}
+
+bool advice_find_fix(struct advice *advice, const struct advice_choice *choice,
+                     const struct hazard *hazard, struct hazard_finding *finding)
+{
+    struct hazard_report plan = {0};
+    advice_build_plan(advice, choice, &plan);
+    const struct hazard_finding *found = hazard_report_find(&plan, hazard);
+    if (found != NULL) {
+        *finding = *found;
+    }
+    hazard_report_release(&plan);
+    return found != NULL;
 }
 
 struct advise_trials advice_try(struct advice *advice, const struct advice_choice *choice,
@@ -132,11 +169,9 @@ enum scenario_failure_type advice_test(struct advice *advice, const struct advic
 {
     struct hazard_report before = {0};
     struct hazard_report after = {0};
-    if (baseline != NULL) {
-        advice_build_plan(advice, baseline, &before);
-        test.baseline = (struct advise_variant){.plan = &before};
-    }
+    advice_build_plan(advice, baseline, &before);
     advice_build_plan(advice, choice, &after);
+    test.baseline.plan = &before;
     test.candidate.plan = &after;
     enum scenario_failure_type harmed =
         after.n_findings > 0 ? advise_test_harm(&advice->job, &test) : SCENARIO_FAILURE_COUNT;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "advisor/advise/choice.h"
+#include "advisor/advise/duplicates.h"
 #include "advisor/advise/plan.h"
 #include "advisor/advise/recovery.h"
 #include "advisor/advise/tuning.h"
@@ -94,8 +95,10 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     advice_measure_recovery(advice);
     advice_review_plan(advice);
     advice_review_runs(advice);
-    advice_weigh_duplicates(advice);
-    advice_find_alternatives(advice);
+    advice_weigh_duplicates(advice, &advice->plan, input->command);
+    if (advice->duplicates.choice.status != SINK_EXCHANGE_UNSTATED) {
+        advice_find_alternatives(advice);
+    }
     advice->month_current = advice_estimate_month(advice, &(struct advise_variant){0});
     advice->month_recommended =
         advice_estimate_month(advice, &(struct advise_variant){.plan = &advice->plan});

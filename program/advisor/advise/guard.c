@@ -14,9 +14,11 @@
 
 #include <sqlite3.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "advisor/advise/experiments/change.h"
 #include "advisor/advise/recovery.h"
+#include "flink/hazards/keys.h"
 #include "results/recommend/decision.h"
 #include "results/recommend/study.h"
 #include "results/run/rules.h"
@@ -146,11 +148,16 @@ static bool compare(struct guard *g, uint64_t axes, uint64_t undone, struct advi
            (rescues_recovery && !adds_delay(test));
 }
 
+// Nothing justifies a slower job. The type without a failure can have the scenario's own faults, so
+// its other costs count like those of any type.
 static bool is_harmful(const struct survey_test *test, bool is_justified)
 {
+    const struct survey_effect *usual = &test->effects[SCENARIO_FAILURE_NONE];
+    const bool slows_job =
+        usual->after[SURVEY_MAKESPAN] > (1 + RESULTS_SLOWDOWN_MAX) * usual->before[SURVEY_MAKESPAN];
     return advise_harmed_types(test->effects) != 0 &&
            (!is_justified || advise_types_with_outcomes(test->effects, CLAIM_WORSE) != 0 ||
-            test->effects[SCENARIO_FAILURE_NONE].is_harm);
+            slows_job);
 }
 
 // As in a table, job recovery that is off does not win by writing nothing.
@@ -245,12 +252,31 @@ uint32_t advice_find_unguarded(const struct study *study)
     return tradeoff_option_axes(t, t->recommendation.changed_axes) != 0 ? condition : SURVEY_NONE;
 }
 
+// The advice has decided against job recovery, with tests that this one lacks. Returns whether the
+// choice would enable it.
+static bool reject_recovery(struct guard *g, uint64_t axes)
+{
+    const struct survey *survey = g->tradeoff->survey;
+    for (uint32_t a = 0; g->advice->has_recovery_axis && a < survey->n_axes; a++) {
+        const char *key = survey->axes[a].key;
+        if ((axes & SURVEY_AXIS(a)) != 0 && key != NULL && strcmp(key, KEY_RECOVERY) == 0) {
+            struct survey_test test = begin_test(g, SURVEY_AXIS(a));
+            record(g, &test, SURVEY_TEST_HARMFUL);
+            return true;
+        }
+    }
+    return false;
+}
+
 // A passed test without values records that none is a gain.
 static void attempt(struct guard *g, bool gives_up)
 {
     const struct tradeoff *t = g->tradeoff;
     struct survey_test none = begin_test(g, 0);
     uint64_t axes = gives_up ? 0 : tradeoff_option_axes(t, t->recommendation.changed_axes);
+    if (reject_recovery(g, axes)) {
+        return;
+    }
     axes = t->survey->fixed == SURVEY_NONE ? keep_gains(g, axes) : axes;
     if (axes != 0) {
         test_choice(g, axes);

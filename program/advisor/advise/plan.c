@@ -4,9 +4,9 @@
 //
 // PROPOSE. The catalogue (flink/hazards/) derives fixes from the job, the configuration and the
 // rates, until no rule asks for another one. A rule needs no run that shows its problem, because a
-// few dozen runs miss rare failures. Three inputs are measured instead of estimated, since luck
-// hardly changes them: the heap and the duration of the run without a failure, and which timeouts
-// a pause of the stated length exceeds (timeouts.h).
+// few dozen runs miss rare failures. Four inputs are measured instead of estimated: the heap and
+// the duration of the run without a failure, the restarts that the scenario's own faults use, and
+// which timeouts a pause of the stated length exceeds (timeouts.h).
 //
 // VETO. A catalogue entry names the harm that its fix can do. Each is tested where it would be:
 //
@@ -17,25 +17,19 @@
 //   wrong output   the entry's type, before any   0.3% more of them give wrong output
 //                  commit
 //   failures       the entry's type, at any time  5% more of them fail or hang
-//   second commit  every type, aimed at the time  0.3% of all failures of one type duplicate rows
-//                  from the first commit on       instead of failing, unless the user accepts it
 //
 // The first commit is measured in the runs without a failure (experiments/window.h). An aimed run
 // counts with the share of the job that its window takes. A test adds blocks of 40
 // paired runs until its confidence interval excludes the limit, so "not seen" does not count as
 // safe. After 320 runs the mean decides.
 //
-// Job recovery that is already enabled is tested too, and disabled if it adds second commits or is
+// Job recovery that is already enabled is tested too, and disabled if it adds wrong output or is
 // clearly worse (recovery.c). If the snapshot pause hides its gain, one with which it helps joins
 // the fixes before either test. Tuning then chooses the value.
 //
-// A second commit differs from the other harms in two ways. Almost any fix can cause it, by letting
-// a run continue that would have failed. So the entries that name it go first, and all others if
-// that is not enough. And it is a trade and not a defect, so these fixes are "held", and the user
-// sees both sides (duplicates.c). A fix that causes failures without the held ones is held too.
-//
-// If the restart strategy is held and the remaining fixes fail 1% more runs after a pause, the
-// timeouts that prevent this join them.
+// If a sink can write rows twice, the remaining fixes must not add wrong output (withhold.c). That
+// is a trade and not a defect, so these fixes are "held", and the user sees both sides
+// (duplicates.c).
 //
 // TUNE. The default sweep then chooses the snapshot pause, the flush interval and the buffer size
 // for the remaining fixes (tuning.c, results/recommend/tradeoff.h).
@@ -47,6 +41,7 @@
 
 #include "advisor/advise/recovery.h"
 #include "advisor/advise/timeouts.h"
+#include "advisor/advise/withhold.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 
@@ -75,20 +70,6 @@ static double slowdown_of(struct chooser *c, const struct advice_choice *choice)
     return advise_slowdown(job, before, try_usual(c, choice));
 }
 
-// Returns whether a choice has the fix of a hazard, and copies it.
-static bool find_fix(struct chooser *c, const struct advice_choice *choice,
-                     const struct hazard *hazard, struct hazard_finding *finding)
-{
-    struct hazard_report plan = {0};
-    advice_build_plan(c->advice, choice, &plan);
-    const struct hazard_finding *found = hazard_report_find(&plan, hazard);
-    if (found != NULL) {
-        *finding = *found;
-    }
-    hazard_report_release(&plan);
-    return found != NULL;
-}
-
 // --- propose -------------------------------------------------------------------------------------
 
 // The catalogue only estimates the heap, and knows nothing of snapshots that wait for the storage.
@@ -113,6 +94,35 @@ static void fit_heap(struct chooser *c)
     hazard_report_release(&plan);
 }
 
+static bool exhausts_restarts(struct chooser *c)
+{
+    struct advise_job *job = &c->advice->job;
+    struct hazard_report plan = {0};
+    bool is_exhausted = false;
+    advice_build_plan(c->advice, &c->choice, &plan);
+    for (uint32_t block = 0; !is_exhausted && block < ADVISE_BLOCKS_MAX; block++) {
+        const struct advise_trials trials = advise_simulate_block(
+            job, (struct advise_variant){.plan = &plan}, block, ADVISE_ONLY(NONE));
+        is_exhausted =
+            advise_summarize(job, trials.of[NONE]).outcomes.causes.runs[MODEL_ROOT_NO_RESTART] > 0;
+    }
+    hazard_report_release(&plan);
+    return is_exhausted;
+}
+
+// Every trial keeps the scenario's faults of TaskManagers, and these can use up the restart limit.
+static void fit_restart_limit(struct chooser *c)
+{
+    static const int64_t limits[] = {HAZARD_RESTART_LIMITS};
+    struct advise_job *job = &c->advice->job;
+    if (scenario_count_kept_faults(&job->scenario) == 0) {
+        return;
+    }
+    for (size_t i = 0; i < sizeof(limits) / sizeof(limits[0]) && exhausts_restarts(c); i++) {
+        job->context.job.needed_restarts = limits[i];
+    }
+}
+
 static void propose(struct chooser *c)
 {
     struct advise_job *job = &c->advice->job;
@@ -120,6 +130,7 @@ static void propose(struct chooser *c)
         advise_exposure_of(&job->input.rates, NS_PER_HOUR, job->context.job.workers);
     job->context.job.losses_per_hour =
         hour.total - hour.of[SCENARIO_FAILURE_KILLED] - hour.of[SCENARIO_FAILURE_STOPPED];
+    fit_restart_limit(c);
     fit_heap(c);
     c->choice.raises_parallelism = slowdown_of(c, &c->choice) > RESULTS_SLOWDOWN_MAX;
     advice_choose_timeouts(c->advice, &c->choice);
@@ -160,136 +171,81 @@ static void test_fix(struct chooser *c, enum hazard_harm harm, struct advice_wit
     veto->failure = advice_test(c->advice, &without, &c->choice, test);
 }
 
-// A fix that `is_held` is skipped without a reason of its own, and shown with the held ones.
-static void veto_fixes(struct chooser *c, enum hazard_harm harm, bool is_held)
+static void veto_fixes(struct chooser *c, enum hazard_harm harm)
 {
+    struct advice *advice = c->advice;
     const struct hazard *recovery = hazard_find("RECOVERY-OFF");
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         struct advice_withheld veto = {0};
-        if ((hazard->harms & harm) == 0 || !find_fix(c, &c->choice, hazard, &veto.finding)) {
+        if ((hazard->harms & harm) == 0 ||
+            !advice_find_fix(advice, &c->choice, hazard, &veto.finding)) {
             continue;
         }
         test_fix(c, harm, &veto);
-        if (veto.failure == NO_TYPE || c->advice->job.status != ADVISE_OK) {
+        if (veto.failure == NO_TYPE || advice->job.status != ADVISE_OK) {
             continue;
         }
-        if (!is_held) {
-            advice_withhold(c->advice, &veto);
-        }
+        advice_withhold(advice, &veto);
         // Job recovery is not enabled without the fix of an error that it brings in.
         const struct advice_choice disabled = advice_choice_without(c->choice, recovery);
-        bool needs_recovery =
-            veto.finding.severity == HAZARD_ERROR && !find_fix(c, &disabled, hazard, &veto.finding);
+        bool needs_recovery = veto.finding.severity == HAZARD_ERROR &&
+                              !advice_find_fix(advice, &disabled, hazard, &veto.finding);
         c->choice = advice_choice_without(needs_recovery ? disabled : c->choice, hazard);
     }
 }
 
-// Skips the next fix that names a second commit as its harm, or else all fixes but those without
-// which the job does not start or loses rows. Disabling job recovery goes last, because that alone
-// often prevents duplicates. Returns whether it skipped any.
-static bool hold_more(struct chooser *c)
+// These are the steps whose result depends on whether the user accepts duplicate rows.
+static void veto(struct chooser *c)
 {
-    struct hazard_finding finding;
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        if ((hazard_at(i)->harms & HAZARD_HARM_SECOND_COMMIT) != 0 &&
-            find_fix(c, &c->choice, hazard_at(i), &finding)) {
-            c->choice = advice_choice_without(c->choice, hazard_at(i));
-            return true;
-        }
+    advice_choose_snapshot_pause(c->advice, &c->choice);
+    for (unsigned harm = HAZARD_HARM_DELAY; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
+        veto_fixes(c, (enum hazard_harm)harm);
     }
-    bool has_skipped = c->choice.snapshot_pause_ns > 0;
-    c->choice.snapshot_pause_ns = 0;
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        const struct hazard *hazard = hazard_at(i);
-        if (hazard->benefit != NULL && !hazard->prevents_start && !hazard->loses_rows &&
-            !hazard->rules_out_recovery && hazard != c->rejection.hazard) {
-            // A choice that disables job recovery keeps that fix although its rule is skipped.
-            has_skipped = has_skipped || (!advice_choice_skips(&c->choice, hazard) &&
-                                          find_fix(c, &c->choice, hazard, &finding));
-            c->choice = advice_choice_without(c->choice, hazard);
-        }
+    const enum advice_recovery_removal reason = advice_review_recovery(c->advice, &c->choice);
+    if (reason != ADVICE_KEEPS_RECOVERY) {
+        c->choice = advice_choice_without_recovery(c->choice, reason);
     }
-    if (!has_skipped && c->choice.disables_recovery) {
-        c->choice.disables_recovery = false;
-        return true;
-    }
-    return has_skipped;
-}
-
-// Returns a type after which the choice commits rows twice, or NO_TYPE.
-static enum scenario_failure_type find_second_commit(struct chooser *c, unsigned types)
-{
-    struct advise_job *job = &c->advice->job;
-    // That fix is never held, so the duplicates that it adds must not count against the others.
-    const struct hazard *forward_edge = hazard_find("FORWARD-EDGE");
-    struct advise_variant baseline = c->current;
-    struct hazard_finding required;
-    if (baseline.extra == NULL && hazard_applies(&job->context, forward_edge) &&
-        find_fix(c, &c->choice, forward_edge, &required)) {
-        baseline.extra = &required.fix;
-    }
-    struct hazard_report plan = {0};
-    advice_build_plan(c->advice, &c->choice, &plan);
-    const struct advise_variant candidate = {.plan = &plan};
-    const enum scenario_failure_type type =
-        plan.n_findings > 0 ? advise_find_wrong_output(job, baseline, candidate, types).type
-                            : NO_TYPE;
-    hazard_report_release(&plan);
-    return type;
-}
-
-// Records the fixes that the choice has just lost, with the type that they are held for.
-static void record_held(struct chooser *c, enum scenario_failure_type harmed)
-{
-    struct advice *advice = c->advice;
-    struct advice_withheld veto = {.harm = ADVISE_HARM_SECOND_COMMIT, .failure = harmed};
-    for (uint32_t i = 0; i < advice->with_held.n_findings; i++) {
-        struct hazard_finding kept;
-        veto.finding = advice->with_held.findings[i];
-        if (!advice_holds(advice, veto.finding.hazard) &&
-            !find_fix(c, &c->choice, veto.finding.hazard, &kept)) {
-            advice_withhold(advice, &veto);
-        }
+    if (hazard_forbids_duplicates(&c->advice->job.context)) {
+        advice_keep_harmless_fixes(c->advice, &c->choice);
     }
 }
 
-static void veto_second_commits(struct chooser *c)
+static bool awaits_decision(const struct advice *advice, const struct advice_choice *choice)
 {
-    struct advice *advice = c->advice;
-    const unsigned types = advise_tested_types(&advice->job);
-    enum scenario_failure_type harmed = find_second_commit(c, types);
+    bool awaits = choice->disables_recovery == ADVICE_RECOVERY_DUPLICATES_ROWS;
+    for (uint32_t i = 0; i < advice->n_withheld; i++) {
+        awaits = awaits || advice->withheld[i].is_held;
+    }
+    return awaits;
+}
+
+// `proposed` is the chooser before its veto. Most of the trials have been made by then.
+static void find_accepted_plan(struct chooser *proposed)
+{
+    struct advice *advice = proposed->advice;
     const uint32_t n_withheld = advice->n_withheld;
-    if (harmed == NO_TYPE) {
-        return;
-    }
-    advice->held_for = harmed;
-    advice_build_plan(advice, &c->choice, &advice->with_held);
-    while (harmed != NO_TYPE && hold_more(c)) {
-        // A fix may have been harmless only together with a restart strategy that is now held.
-        veto_fixes(c, HAZARD_HARM_FAILURES, true);
-        record_held(c, harmed);
-        harmed = find_second_commit(c, types);
-    }
-    // A fix for missing rows is never held, so the user may have nothing to decide.
-    if (advice->n_withheld == n_withheld) {
-        hazard_report_release(&advice->with_held);
-    }
+    advice->job.context.accepts_duplicates = true;
+    veto(proposed);
+    advice_build_plan(advice, &proposed->choice, &advice->accepted_plan);
+    advice->has_accepted_plan = advice->job.status == ADVISE_OK;
+    advice->job.context.accepts_duplicates = false;
+    advice->n_withheld = n_withheld;
 }
 
-// The timeouts were chosen together with a restart strategy, which made a failed subtask harmless.
-static void complete_timeouts(struct chooser *c)
+static void choose(struct chooser *c)
 {
-    struct advice *advice = c->advice;
-    const struct advice_choice before = c->choice;
-    if (!advice_choice_skips(&c->choice, hazard_find("NO-RESTART")) ||
-        !advice_prevent_pause_failures(advice, &c->current, &c->choice)) {
+    // No run can show what a fix does to the rows of such a job.
+    if (hazard_job_has(&c->advice->job.context.job, JOB_UNSTATED_EXCHANGE)) {
+        advice_keep_required_fixes(c->advice, &c->choice);
         return;
     }
-    if (hazard_forbids_duplicates(&advice->job.context) &&
-        find_second_commit(c, ADVISE_ONLY(SCENARIO_FAILURE_PAUSED)) != NO_TYPE) {
-        c->choice = before;
-        advice->candidates[advice->n_candidates - 1].is_chosen = false;
+    propose(c);
+    veto_fixes(c, HAZARD_HARM_SLOWER);
+    struct chooser proposed = *c;
+    veto(c);
+    if (awaits_decision(c->advice, &c->choice)) {
+        find_accepted_plan(&proposed);
     }
 }
 
@@ -321,17 +277,7 @@ void advice_choose_plan(struct advice *advice)
         (void)advise_simulate(job, &(struct advise_variant){0}, advise_usual_types(job));
     }
     job->is_choosing = true;
-    propose(&c);
-    veto_fixes(&c, HAZARD_HARM_SLOWER, false);
-    advice_choose_snapshot_pause(advice, &c.choice);
-    for (unsigned harm = HAZARD_HARM_DELAY; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
-        veto_fixes(&c, (enum hazard_harm)harm, false);
-    }
-    advice_review_recovery(advice, &c.choice);
-    if (hazard_forbids_duplicates(&job->context)) {
-        veto_second_commits(&c);
-    }
-    complete_timeouts(&c);
+    choose(&c);
     job->is_choosing = false;
     // Options that were not tested for harm must not be printed.
     if (job->status == ADVISE_OK) {

@@ -2,6 +2,7 @@
 #include "advisor/advise/recovery.h"
 
 #include "advisor/advise/choice.h"
+#include "advisor/advise/experiments/output.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 
@@ -11,12 +12,17 @@ struct recovery_trials {
     const struct advise_trial *without, *with; // NULL if the plan has no job recovery
 };
 
-struct hazard_finding advice_recovery_removal(const struct hazard_context *context)
+struct hazard_finding advice_recovery_removal(const struct hazard_context *context,
+                                              enum advice_recovery_removal reason)
 {
-    struct hazard_finding removal = {.hazard = hazard_find("TUNING"), .severity = HAZARD_NOTE};
+    const bool is_for_rows = reason == ADVICE_RECOVERY_DUPLICATES_ROWS;
+    struct hazard_finding removal = {.hazard = hazard_find(is_for_rows ? "SINK-TWICE" : "TUNING"),
+                                     .severity = HAZARD_NOTE};
     hazard_disable_recovery(&(struct hazard_check){.context = context, .finding = &removal});
     hazard_cost(&removal.fix,
-                "After a crash, this job ends sooner or more reliably if it starts over.");
+                is_for_rows
+                    ? "A crash restarts the job, because a recovery can give wrong output."
+                    : "After a crash, this job ends sooner or more reliably if it starts over.");
     return removal;
 }
 
@@ -32,7 +38,7 @@ static struct hazard_finding find_removal(const struct advice *advice,
 {
     struct hazard_context context = advice->job.context;
     context.applied = plan;
-    return advice_recovery_removal(&context);
+    return advice_recovery_removal(&context, ADVICE_RECOVERY_COSTS_MORE);
 }
 
 // All other options are the same, so that their gains do not count as those of job recovery.
@@ -85,45 +91,45 @@ static struct advice_choice find_best_pause(struct advice *advice,
     return best;
 }
 
-// As for a fix, the user can accept duplicate rows.
-static bool adds_wrong_output(struct advice *advice, struct advise_variant baseline,
-                              struct advise_variant candidate)
+// Wrong output outweighs everything else, unless the user accepts it. Apart from that, job recovery
+// needs a gain to be enabled, but it must do harm to be disabled.
+static enum advice_recovery_removal judge(struct advice *advice, const struct hazard_report *plan)
 {
     struct advise_job *job = &advice->job;
-    return hazard_forbids_duplicates(&job->context) &&
-           advise_find_wrong_output(job, baseline, candidate, ADVISE_ONLY(CRASH)).type == CRASH;
-}
-
-// Wrong output outweighs everything else, on either side. Apart from that, job recovery needs a
-// gain to be enabled, but it must do harm to be disabled.
-bool advice_recovery_loses(struct advice *advice, const struct hazard_report *plan)
-{
     const struct recovery_trials trials = simulate(advice, plan);
     if (trials.with == NULL) {
-        return false;
+        return ADVICE_KEEPS_RECOVERY;
     }
     const struct hazard_finding removal = find_removal(advice, plan);
-    const struct advise_variant with = {.plan = plan};
-    const struct advise_variant without = {.plan = plan, .extra = &removal.fix};
-    if (adds_wrong_output(advice, without, with)) {
-        return true;
+    const struct advise_output_test output = {.baseline = {.plan = plan, .extra = &removal.fix},
+                                              .candidate.plan = plan,
+                                              .types = ADVISE_ONLY(CRASH)};
+    if (hazard_forbids_duplicates(&job->context)) {
+        const struct advise_output_harm harm = advise_test_output(job, &output);
+        if (harm.type == CRASH) {
+            advice->recovery_harm = harm;
+            return ADVICE_RECOVERY_DUPLICATES_ROWS;
+        }
     }
-    if (recovers(advice, NULL)) {
-        return advise_does_harm(&advice->job, ADVISE_HARM_DELAY, trials.without, trials.with) &&
-               !adds_wrong_output(advice, with, without);
-    }
-    const struct results_comparison change =
-        advise_compare(&advice->job, trials.without, trials.with);
-    return !advise_is_worthwhile(&change);
+    const struct results_comparison change = advise_compare(job, trials.without, trials.with);
+    const bool is_worse = recovers(advice, NULL) ? advise_does_harm(job, ADVISE_HARM_DELAY,
+                                                                    trials.without, trials.with)
+                                                 : !advise_is_worthwhile(&change);
+    return is_worse ? ADVICE_RECOVERY_COSTS_MORE : ADVICE_KEEPS_RECOVERY;
 }
 
-static bool loses(struct advice *advice, const struct advice_choice *choice)
+bool advice_recovery_loses(struct advice *advice, const struct hazard_report *plan)
+{
+    return judge(advice, plan) != ADVICE_KEEPS_RECOVERY;
+}
+
+static enum advice_recovery_removal loses(struct advice *advice, const struct advice_choice *choice)
 {
     struct hazard_report plan = {0};
     advice_build_plan(advice, choice, &plan);
-    const bool is_worse = advice_recovery_loses(advice, &plan);
+    const enum advice_recovery_removal reason = judge(advice, &plan);
     hazard_report_release(&plan);
-    return is_worse;
+    return reason;
 }
 
 // The sweep would come too late, because job recovery is judged before it. This value only shows
@@ -143,27 +149,10 @@ void advice_choose_snapshot_pause(struct advice *advice, struct advice_choice *c
     }
 }
 
-void advice_review_recovery(struct advice *advice, struct advice_choice *choice)
+enum advice_recovery_removal advice_review_recovery(struct advice *advice,
+                                                    const struct advice_choice *choice)
 {
-    if (recovers(advice, NULL) && loses(advice, choice)) {
-        *choice = advice_choice_without(*choice, hazard_find("RECOVERY-OFF"));
-        choice->disables_recovery = true;
-    }
-}
-
-// The same choice, but with job recovery unless a known issue rules that out.
-static struct advice_choice allow_recovery(const struct advice_choice *choice)
-{
-    struct advice_choice allowing = *choice;
-    uint32_t n = 0;
-    for (uint32_t i = 0; choice->skipped[i] != NULL; i++) {
-        if (choice->skipped[i] != hazard_find("RECOVERY-OFF")) {
-            allowing.skipped[n++] = choice->skipped[i];
-        }
-    }
-    allowing.skipped[n] = NULL;
-    allowing.disables_recovery = false;
-    return allowing;
+    return recovers(advice, NULL) ? loses(advice, choice) : ADVICE_KEEPS_RECOVERY;
 }
 
 void advice_measure_recovery(struct advice *advice)
@@ -174,7 +163,8 @@ void advice_measure_recovery(struct advice *advice)
     // If the runs have decided against job recovery, the comparison shows why.
     if (advice->choice.disables_recovery ||
         (advice_find_withheld(advice, recovery) != NULL && !advice_holds(advice, recovery))) {
-        const struct advice_choice allowing = allow_recovery(&advice->choice);
+        struct advice_choice allowing = advice_choice_with(advice->choice, recovery);
+        allowing.disables_recovery = ADVICE_KEEPS_RECOVERY;
         trials.with = advice_try(advice, &allowing, ADVISE_ONLY(CRASH)).of[CRASH];
         trials.without = advice_try(advice, &advice->choice, ADVISE_ONLY(CRASH)).of[CRASH];
     }

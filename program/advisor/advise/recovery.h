@@ -6,14 +6,16 @@
 
 #include "advisor/advise/advice.h"
 
-// The change that disables job recovery because it does harm. Its rule is TUNING, since only the
-// runs show that.
-struct hazard_finding advice_recovery_removal(const struct hazard_context *context);
+// The change that disables job recovery because it does harm. Its rule is SINK-TWICE, or else
+// TUNING, since only the runs show that.
+struct hazard_finding advice_recovery_removal(const struct hazard_context *context,
+                                              enum advice_recovery_removal reason);
 // If job recovery would be rejected with the current snapshot pause, gives a choice one with which
 // it helps.
 void advice_choose_snapshot_pause(struct advice *advice, struct advice_choice *choice);
-// Disables job recovery in a choice if the user has enabled it, and the job is better off without.
-void advice_review_recovery(struct advice *advice, struct advice_choice *choice);
+// Returns why the job is better off without the job recovery that the user has enabled, if it is.
+enum advice_recovery_removal advice_review_recovery(struct advice *advice,
+                                                    const struct advice_choice *choice);
 // Fills `recovery` from the plan. A part of advice_find.
 void advice_measure_recovery(struct advice *advice);
 

@@ -104,6 +104,13 @@ void advice_review_plan(struct advice *advice)
         hazard_report_add(&advice->changes, &advice->plan.findings[i]);
     }
     hazard_plan_add_exempt(&context, &advice->changes);
+    // Later commands learn of the decision from the comment that this finding prints.
+    const struct hazard_finding acceptance = {.hazard = hazard_find("SINK-TWICE")};
+    struct hazard_context undecided = context;
+    undecided.accepts_duplicates = false;
+    if (context.accepts_duplicates && hazard_forbids_duplicates(&undecided)) {
+        hazard_report_add(&advice->changes, &acceptance);
+    }
     add_findings(advice, &context);
     // STOP remains if -Xrs cannot be recommended. lint does not report it.
     struct hazard_finding stop;

@@ -3,8 +3,10 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "advisor/advise/dependents.h"
 #include "advisor/advise/timeout_sweeps.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
@@ -15,6 +17,7 @@
 #include "scenarios/loader/redact.h"
 #include "scenarios/loader/vocabulary.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 #define PAUSES_MAX 9u // besides 0 s and the current value
@@ -368,13 +371,14 @@ static void write_default_axes(struct advice *advice, struct results_text *text)
     write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, &timeouts, text);
 }
 
-static void write_given_axis(const struct advice *advice, const char *vary,
-                             struct results_text *text)
+static void write_given_axis(struct advice *advice, uint32_t index, struct results_text *text)
 {
+    const char *vary = advice->job.input.vary[index];
     size_t length = path_length(vary);
     struct results_text path = {0};
     results_text_bytes(&path, vary, length);
     const char *name = scenario_option_short_name(results_text_string(&path));
+    const char *key = scenario_flink_key_of_path(results_text_string(&path));
     results_text_add(text, "  - ");
     if (name != NULL) {
         const struct hazard_context context = advice_context_with_plan(advice);
@@ -382,15 +386,18 @@ static void write_given_axis(const struct advice *advice, const char *vary,
         // The option of another restart strategy would have no effect.
         bool is_delay =
             delay != NULL && scenario_name_matches(results_text_string(&path), "restart-delay");
-        results_text_format(text, "name: %s\n    path: config.%s", name,
-                            is_delay ? delay : scenario_flink_key_of_path(name));
+        key = is_delay ? delay : scenario_flink_key_of_path(name);
+        results_text_format(text, "name: %s\n    path: config.%s", name, key);
     } else {
         results_text_add(text, "path: ");
         util_yaml_scalar(text, results_text_string(&path));
     }
-    results_text_add(text, "\n    values: [");
-    scenario_list_redact(text, vary + length + 1);
-    results_text_add(text, "]\n");
+    results_text_char(text, '\n');
+    if (key == NULL || !advice_write_dependents(advice, index, key, text)) {
+        results_text_add(text, "    values: [");
+        scenario_list_redact(text, vary + length + 1);
+        results_text_add(text, "]\n");
+    }
     results_text_release(&path);
 }
 
@@ -408,7 +415,10 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     struct results_text axes = {0};
     struct results_text about = {0};
     for (uint32_t i = 0; i < n_vary; i++) {
-        write_given_axis(advice, job->input.vary[i], &axes);
+        write_given_axis(advice, i, &axes);
+    }
+    if (advice_needs_recovery_axis(advice)) {
+        advice_write_recovery_axis(advice, &axes);
     }
     if (n_vary == 0) {
         write_default_axes(advice, &axes);
@@ -435,11 +445,31 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     results_text_release(&axes);
 }
 
-void advice_write_fixes(const struct advice *advice, struct results_text *text)
+void advice_write_fixes(struct advice *advice, struct results_text *text)
 {
+    const struct advise_input *input = &advice->job.input;
+    struct results_text axes = {0};
+    for (uint32_t i = 0; i < input->n_vary; i++) {
+        const size_t start = axes.size;
+        char *path = util_format("%.*s", (int)path_length(input->vary[i]), input->vary[i]);
+        const char *key = scenario_flink_key_of_path(path);
+        if (key != NULL) {
+            results_text_format(&axes, "  - path: config.%s\n", key);
+            axes.size = advice_write_dependents(advice, i, key, &axes) ? axes.size : start;
+        }
+        free(path);
+    }
+    if (advice_needs_recovery_axis(advice)) {
+        advice_write_recovery_axis(advice, &axes);
+    }
     results_text_add(text, "version: 1\n");
     write_map("set", &advice->job.base, text);
     write_plan(advice, text);
+    if (axes.size > 0) {
+        results_text_add(text, "axes:\n");
+        results_text_bytes(text, axes.data, axes.size);
+    }
+    results_text_release(&axes);
 }
 
 void advice_write_fixed_job(struct advice *advice, struct results_text *text)

@@ -16,7 +16,7 @@ const char *advice_sweep_name(const struct advise_job *job);
 void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
                         struct results_text *text);
 // Appends the plan, as scenario_sweep_add_plan takes it.
-void advice_write_fixes(const struct advice *advice, struct results_text *text);
+void advice_write_fixes(struct advice *advice, struct results_text *text);
 // Appends a sweep file with the job and the plan, but without axes.
 void advice_write_fixed_job(struct advice *advice, struct results_text *text);
 

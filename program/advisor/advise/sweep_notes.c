@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/sweep_notes.h"
 
+#include <sqlite3.h>
+
+#include "advisor/advise/duplicates.h"
 #include "results/database/query.h"
 #include "results/recommend/losses.h"
+#include "results/recommend/original.h"
 #include "results/recommend/text/tables.h"
 
 void advice_store_note(struct survey *survey, const struct study *study, const char *kind,
@@ -54,38 +58,11 @@ static void find_alternative(struct advice *advice, struct survey *survey,
     advice_store_note(survey, study, "alternative", &text);
 }
 
-// No option can remove the wrong output that remains, but a change of the job's code may.
-static void find_remedy(struct advice *advice, struct survey *survey, const struct study *study)
-{
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const enum scenario_failure_type type =
-        claims_find_scope(&t->survey->points[t->balanced], &t->setup);
-    const struct advice_duplicates duplicates = advice_try_compaction(advice, type);
-    struct results_text text = {0};
-    if (!duplicates.does_compaction_help) {
-        return;
-    }
-    const double remaining = duplicates.rows[ADVICE_SINK_COMPACT].wrong;
-    results_text_format(&text,
-                        "%.1f%% of the runs duplicate rows %s (SINK-TWICE). Call enableCompact on "
-                        "the FileSink's builder, which ",
-                        100 * duplicates.rows[ADVICE_SINK_PLAN].wrong,
-                        scenario_failure_occasion(type).text);
-    // The runs cannot show that a window of seconds is safe.
-    if (remaining > 0) {
-        results_text_format(&text, "lowers that to %.1f%%.", 100 * remaining);
-    } else {
-        results_text_add(&text, "makes that rare.");
-    }
-    advice_store_note(survey, study, "remedy", &text);
-}
-
 void advice_find_sweep_notes(struct advice *advice, struct survey *survey,
                              const struct study *study)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     const struct sweep_recommendation *r = &t->recommendation;
-    const struct survey *own = t->survey;
     if (losses_are_flat(t)) {
         find_alternative(advice, survey, study);
     }
@@ -93,8 +70,27 @@ void advice_find_sweep_notes(struct advice *advice, struct survey *survey,
     if (recommendation_is_final(r) && r->test == NULL) {
         count_remaining_failures(advice, survey, study);
     }
-    if (r->changed_axes == 0 && own->fixed != SURVEY_NONE && !study_is_incomplete(study) &&
-        own->points[own->fixed].outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0) {
-        find_remedy(advice, survey, study);
+}
+
+int advice_store_sink_choice(struct advice *advice, struct survey *survey, struct study *study)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    struct hazard_report pasted = {0};
+    struct results_text command = {0};
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        hazard_report_add(&pasted, &advice->plan.findings[i]);
     }
+    // Values that were chosen for another condition would not suit the advice's job.
+    const uint64_t axes = survey->conditions[study->shown].is_own ? TRADEOFF_ALL_AXES : 0;
+    int code = tradeoff_add_options(t, axes, &advice->job.context, &pasted);
+    original_command(t->survey, "advise", &command);
+    advice_weigh_duplicates(advice, &pasted, results_text_string(&command));
+    if (code == SQLITE_OK && advice->duplicates.choice.status != SINK_NO_CHOICE) {
+        sink_choice_store(survey, &advice->duplicates.choice);
+        code =
+            survey->database.code == SQLITE_OK ? study_decide_again(study) : survey->database.code;
+    }
+    results_text_release(&command);
+    hazard_report_release(&pasted);
+    return code;
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The notes of a sweep's answer that need runs of their own. They decide nothing, and are stored
-// with the sweep.
+// The parts of a sweep's answer that need runs of their own, and are stored with the sweep.
 #ifndef RECOUP_ADVISOR_ADVISE_SWEEP_NOTES_H
 #define RECOUP_ADVISOR_ADVISE_SWEEP_NOTES_H
 
@@ -15,5 +14,8 @@ void advice_store_note(struct survey *survey, const struct study *study, const c
 // Simulates and stores the notes. The shown condition must be that of the advice's job.
 void advice_find_sweep_notes(struct advice *advice, struct survey *survey,
                              const struct study *study);
+// Measures and stores the choice on duplicate rows, if the advice's job has one, and decides
+// `study` again. Returns a SQLite code.
+int advice_store_sink_choice(struct advice *advice, struct survey *survey, struct study *study);
 
 #endif

@@ -15,6 +15,7 @@
 #include "results/database/definition.h"
 #include "results/database/query.h"
 #include "util/allocate.h"
+#include "util/json.h"
 
 // --- the job of a condition ----------------------------------------------------------------------
 
@@ -28,13 +29,29 @@ static const struct scenario_point *find_point(const struct scenario_sweep *swee
     return &sweep->points[n];
 }
 
+// Adds an axis as --vary would give it. One to which no option can be tied gets no values.
+static void add_axis(const struct scenario_axis *axis, struct hazard_overrides *axes)
+{
+    struct results_text values = {0};
+    for (uint32_t v = 0; axis->is_plain && !axis->is_condition && v < axis->n_values; v++) {
+        results_text_add(&values, v > 0 ? ", {label: " : "{label: ");
+        util_yaml_scalar(&values, axis->values[v].label);
+        results_text_format(&values, ", value: %s}", axis->values[v].text);
+    }
+    hazard_overrides_add(axes, "%s=%s", axis->path, results_text_string(&values));
+    for (uint32_t i = 0; !axis->with_needs_fixes && i < axis->n_with; i++) {
+        hazard_overrides_add(axes, "%s=", axis->with_paths[i]);
+    }
+    results_text_release(&values);
+}
+
 // Opens a scenario with the job's `sets`.
 static bool open_scenario(struct advice_sweep_job *job, const struct scenario_sweep *sweep,
                           const char *path, struct advise_input input)
 {
     struct results_text errors = {0};
     for (uint32_t a = 0; a < sweep->n_axes; a++) {
-        hazard_overrides_add(&job->axes, "%s=", sweep->axes[a].path);
+        add_axis(&sweep->axes[a], &job->axes);
     }
     results_import_scenario(path, &job->imported, &errors);
     results_text_release(&errors);
@@ -188,17 +205,22 @@ static int find_fixes(struct advice_sweep *steps, struct survey *survey, struct 
         code =
             study_has_runs(study, c) ? tradeoff_read_issues(t->survey, t->balanced, &issues) : code;
     }
-    if (issues.count == 0 || steps->advice != NULL || !study->has_choice ||
+    if (code != SQLITE_OK || steps->advice != NULL || !study->has_choice ||
         survey->is_interrupted) {
         return code;
     }
     struct advice_sweep_job job = {0};
-    if (open_job(&job, steps, survey, &study->tradeoffs[study->shown])) {
+    const struct advise_job *own = &job.advice.job;
+    const bool needs_plan =
+        open_job(&job, steps, survey, &study->tradeoffs[study->shown]) &&
+        (issues.count > 0 || hazard_job_has(&own->context.job, JOB_UNSTATED_EXCHANGE));
+    if (needs_plan) {
         advice_choose_plan(&job.advice);
     }
-    if (code == SQLITE_OK && job.advice.job.status == ADVISE_OK) {
+    if (needs_plan && own->status == ADVISE_OK) {
         store_plan(&job.advice, survey, study);
         code = advice_store_issues(steps, &job.advice, survey, study);
+        code = code == SQLITE_OK ? advice_store_sink_choice(&job.advice, survey, study) : code;
     }
     close_job(&job, steps);
     return code;
@@ -222,6 +244,7 @@ static int test_for_harm(struct advice_sweep *steps, struct survey *survey, stru
         }
         struct advice_sweep_job job = {0};
         is_open = open_job(&job, steps, survey, &study->tradeoffs[condition]);
+        job.advice.has_recovery_axis = steps->advice != NULL && steps->advice->has_recovery_axis;
         code = is_open ? advice_guard_choice(&job.advice, survey, study) : SQLITE_OK;
         is_open = job.advice.job.status == ADVISE_OK;
         close_job(&job, steps);
@@ -260,15 +283,17 @@ static void review_kept_pause(struct advice_sweep *steps, struct survey *survey,
 // Every invocation tests again, because it can have other runs or another JobManager pause.
 int advice_conclude_sweep(struct advice_sweep *steps, struct survey *survey, struct study *study)
 {
-    const bool had_tests = survey->tests->count > 0;
+    const bool had_findings =
+        survey->tests->count > 0 || study_status(study) == RECOMMENDATION_FIX_FIRST;
     RESULTS_QUERY(&survey->database, "DELETE FROM sweep_advice WHERE sweep_key = ?", survey->key);
     int code = survey_begin_tests(survey, steps->command);
-    code = code == SQLITE_OK && had_tests ? study_decide_again(study) : code;
+    code = code == SQLITE_OK && had_findings ? study_decide_again(study) : code;
     code = code == SQLITE_OK ? find_fixes(steps, survey, study) : code;
-    if (code == SQLITE_OK && steps->advice != NULL && steps->advice->with_held.n_findings > 0) {
-        code = survey_note_held_fixes(survey);
-    }
     code = code == SQLITE_OK ? test_for_harm(steps, survey, study) : code;
+    if (code == SQLITE_OK && steps->status == ADVISE_OK && steps->advice != NULL) {
+        code = advice_store_sink_choice(steps->advice, survey, study);
+        steps->status = steps->advice->job.status;
+    }
     if (code == SQLITE_OK && steps->status == ADVISE_OK && steps->advice != NULL &&
         survey->conditions[study->shown].is_own) {
         advice_find_sweep_notes(steps->advice, survey, study);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/timeout_options.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "flink/hazards/check.h"
+#include "util/names.h"
 
 int64_t advice_timeout_round_up(int64_t ns)
 {
@@ -24,9 +24,19 @@ struct setting {
     bool is_raised, is_lowered;
 };
 
-static int64_t current_ns(const struct setting *s, const char *key)
+static bool is_given(const struct setting *s, const char *key)
+{
+    return s->choice->given_key != NULL && strcmp(s->choice->given_key, key) == 0;
+}
+
+static int64_t written_ns(const struct setting *s, const char *key)
 {
     return hazard_value(&(struct hazard_check){.context = s->context}, key).number;
+}
+
+static int64_t current_ns(const struct setting *s, const char *key)
+{
+    return is_given(s, key) ? s->choice->given_ns : written_ns(s, key);
 }
 
 static void set(struct setting *s, unsigned processes, const char *key, int64_t ns)
@@ -56,6 +66,9 @@ static int64_t adjust(struct setting *s, unsigned processes, const char *key, in
     int64_t raised_ns = effective_ns(s, key, advice_timeout_round_up(needed_ns + extra_ns));
     int64_t lowered_ns =
         advice_timeout_round_up(s->choice->lowered_to_ns / 100 * (100 + percent) + extra_ns);
+    if (is_given(s, key)) {
+        return ns;
+    }
     // The tolerance has a margin of a fifth over the pause. A value that lacks only that stays.
     if (needed_ns > 0 && ns <= needed_ns / 6 * 5 + extra_ns && raised_ns > ns) {
         ns = raised_ns;
@@ -74,8 +87,8 @@ static int64_t adjust_heartbeat(struct setting *s)
     int64_t tolerance_ns = s->choice->lowered_to_ns;
     int64_t interval_ns = current_ns(s, KEY_HEARTBEAT_INTERVAL);
     int64_t shorter_ns = tolerance_ns / 3 / NS_PER_S * NS_PER_S;
-    if (tolerance_ns > 0 && shorter_ns < interval_ns &&
-        advice_timeout_is_too_long(current_ns(s, KEY_HEARTBEAT_TIMEOUT),
+    if (shorter_ns > 0 && shorter_ns < interval_ns && !is_given(s, KEY_HEARTBEAT_INTERVAL) &&
+        advice_timeout_is_too_long(written_ns(s, KEY_HEARTBEAT_TIMEOUT),
                                    advice_timeout_round_up(tolerance_ns + shorter_ns))) {
         interval_ns = shorter_ns;
         set(s, HAZARD_CLUSTER, KEY_HEARTBEAT_INTERVAL, interval_ns);
@@ -91,14 +104,14 @@ static void adjust_lease(struct setting *s, int64_t heartbeat_ns)
     if (hazard_recovers(&s->fixed)) {
         lease_ns = larger(lease_ns, heartbeat_ns + retry_ns + HAZARD_LEASE_MARGIN_NS);
     }
-    if (s->choice->lowered_to_ns > 0 &&
+    if (s->choice->lowered_to_ns > 0 && !is_given(s, KEY_LEASE) &&
         advice_timeout_is_too_long(current_ns(s, KEY_LEASE), lease_ns)) {
         s->is_lowered = true;
         set(s, HAZARD_JOBMANAGER, KEY_LEASE, lease_ns);
     }
 }
 
-// These options depend on each other, so none is changed if a template or a sweep sets one.
+// These options depend on each other, so none is changed if a template sets one.
 static const char *const coupled_keys[] = {KEY_HEARTBEAT_TIMEOUT, KEY_HEARTBEAT_INTERVAL, KEY_LEASE,
                                            KEY_LEASE_RETRY,       KEY_RENEW_DEADLINE,     NULL};
 
@@ -111,20 +124,50 @@ bool advice_timeouts_have_template(const struct hazard_context *context)
     return *key != NULL;
 }
 
-bool advice_timeouts_are_varied(const struct advise_input *input)
+// The reverse of the functions above. Returns 0 for an option that is no timeout itself.
+static int64_t find_tolerated_ns(struct hazard_check *planned, const char *key, int64_t ns)
 {
-    for (uint32_t i = 0; i < input->n_vary; i++) {
-        char path[HAZARD_VALUE_SIZE];
-        (void)snprintf(path, sizeof(path), "%.*s", (int)strcspn(input->vary[i], "="),
-                       input->vary[i]);
-        const char *varied = scenario_flink_key_of_path(path);
-        for (const char *const *key = coupled_keys; varied != NULL && *key != NULL; key++) {
-            if (strcmp(varied, *key) == 0) {
-                return true;
-            }
-        }
+    const int64_t interval_ns = hazard_value(planned, KEY_HEARTBEAT_INTERVAL).number;
+    const int64_t retry_ns = hazard_value(planned, KEY_LEASE_RETRY).number;
+    if (strcmp(key, KEY_LEASE) == 0 && hazard_recovers(planned)) {
+        key = KEY_HEARTBEAT_TIMEOUT;
+        ns -= retry_ns + HAZARD_LEASE_MARGIN_NS;
+    } else if (strcmp(key, KEY_LEASE) == 0) {
+        key = KEY_RENEW_DEADLINE;
+        ns -= retry_ns;
     }
-    return false;
+    if (strcmp(key, KEY_HEARTBEAT_TIMEOUT) == 0) {
+        return larger(ns - interval_ns, ns / 4 * 3);
+    }
+    return strcmp(key, KEY_RENEW_DEADLINE) == 0    ? ns - retry_ns
+           : strcmp(key, KEY_SESSION_TIMEOUT) == 0 ? ns / 3
+                                                   : 0;
+}
+
+struct advice_tolerances advice_tolerances_for_value(const struct hazard_context *planned,
+                                                     struct advice_tolerances chosen,
+                                                     const char *key, int64_t ns)
+{
+    struct hazard_check check = {.context = planned};
+    const bool is_heartbeat = util_starts_with(key, "heartbeat.");
+    const int needed =
+        strcmp(key, KEY_SESSION_TIMEOUT) == 0 ? MODEL_HA_ZOOKEEPER : MODEL_HA_KUBERNETES;
+    const int64_t tolerated_ns = find_tolerated_ns(&check, key, ns);
+    chosen.given_key = key;
+    chosen.given_ns = ns;
+    // Nothing depends on the timeout of a service that the cluster does not use.
+    if (tolerated_ns < ADVICE_TIMEOUT_STEP_NS || (!is_heartbeat && hazard_ha(&check) != needed)) {
+        return chosen;
+    }
+    if (ns > hazard_value(&check, key).number) {
+        chosen.raised_for_ns = larger(chosen.raised_for_ns, tolerated_ns);
+        chosen.lowered_to_ns = chosen.lowered_to_ns > 0 ? chosen.raised_for_ns : 0;
+    } else {
+        chosen.raised_for_ns =
+            chosen.raised_for_ns < tolerated_ns ? chosen.raised_for_ns : tolerated_ns;
+        chosen.lowered_to_ns = tolerated_ns;
+    }
+    return chosen;
 }
 
 static void describe_cost(const struct setting *s)
@@ -173,6 +216,9 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
             (void)adjust(&s, HAZARD_CLUSTER, KEY_SESSION_TIMEOUT, 200, 0);
             s.choice = choice;
         }
+    }
+    if (choice->given_key != NULL) {
+        set(&s, hazard_processes_of(choice->given_key), choice->given_key, choice->given_ns);
     }
     if (choice->worker_wait_ns > 0 && hazard_recovers(&s.fixed)) {
         set(&s, HAZARD_JOBMANAGER, KEY_WORKER_WAIT, choice->worker_wait_ns);

@@ -14,6 +14,8 @@ struct advice_tolerances {
     int64_t raised_for_ns, lowered_to_ns;
     int64_t split_wait_ns;  // the pause that a split request must outlast; 0: its timeout stays
     int64_t worker_wait_ns; // 0: the recovery timeout stays
+    const char *given_key;  // a timeout whose value the user gives; or NULL
+    int64_t given_ns;
 };
 
 // Writes the options for these tolerances, given the other `fixes`. There may be none.
@@ -27,8 +29,10 @@ void advice_timeouts_complete(const struct hazard_context *context,
 const struct hazard *advice_rule_against_short_session(const struct hazard_context *context);
 // Whether a template sets one of the timeouts that depend on each other.
 bool advice_timeouts_have_template(const struct hazard_context *context);
-// Whether the user sweeps one of them.
-bool advice_timeouts_are_varied(const struct advise_input *input);
+// The tolerances with which one of them has this value. `planned` has the options of `chosen`.
+struct advice_tolerances advice_tolerances_for_value(const struct hazard_context *planned,
+                                                     struct advice_tolerances chosen,
+                                                     const char *key, int64_t ns);
 // Rounds a timeout up to a whole step.
 int64_t advice_timeout_round_up(int64_t ns);
 // Whether a timeout exceeds its target by over a quarter. Less is not worth a change.

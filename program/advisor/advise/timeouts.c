@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "advisor/advise/dependents.h"
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
@@ -142,31 +143,36 @@ static enum scenario_failure_type find_harm_of_raise(struct search *s,
                                        : SCENARIO_FAILURE_COUNT;
 }
 
-// Takes the shortest setting that clearly helps after a pause.
+// Takes the shortest setting that clearly helps after a pause. The scenario's own faults can have
+// longer pauses, so with them, each further setting is tried on top.
 static void raise_timeouts(struct search *s)
 {
     static const int64_t percents[] = {100, 150, 250};
     struct advice_choice candidate = *s->choice;
     // For an assumed pause, that option is only an alternative.
     candidate.timeouts.split_wait_ns = s->advice->job.input.failure.pause_ns;
+    const bool tries_all = scenario_count_kept_faults(&s->advice->job.scenario) > 0;
     bool helped = false;
     for (size_t i = 0; i < sizeof(percents) / sizeof(percents[0]); i++) {
         candidate.timeouts.raised_for_ns =
             advice_timeout_round_up(tolerance_ns(s->advice) / 100 * percents[i]);
-        if (helped) {
+        if (helped && !tries_all) {
             (void)list(s, &candidate, NULL, 0);
             reject(s, "shorter timeouts already help after a JobManager pause");
             continue;
         }
         struct results_comparison change =
             try_setting(s, &candidate, NULL, SCENARIO_FAILURE_PAUSED);
-        helped = gains(s, &candidate, &change, SCENARIO_FAILURE_PAUSED);
-        enum scenario_failure_type harmed =
-            helped ? find_harm_of_raise(s, &candidate, &change) : SCENARIO_FAILURE_COUNT;
-        if (helped && !accept(s, &candidate, harmed)) {
-            advice_withhold(s->advice,
-                            &(struct advice_withheld){s->finding, ADVISE_HARM_DELAY, harmed, 0});
+        if (!gains(s, &candidate, &change, SCENARIO_FAILURE_PAUSED)) {
+            continue;
         }
+        const struct advice_withheld harm = {.finding = s->finding,
+                                             .harm = ADVISE_HARM_DELAY,
+                                             .failure = find_harm_of_raise(s, &candidate, &change)};
+        if (!accept(s, &candidate, harm.failure) && !helped) {
+            advice_withhold(s->advice, &harm);
+        }
+        helped = true;
     }
 }
 
@@ -277,7 +283,7 @@ void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice)
     struct search s = {.advice = advice, .choice = choice};
     struct hazard_report plan = {0};
     struct hazard_context planned = advice->job.context;
-    if (advice_timeouts_are_varied(&advice->job.input)) {
+    if (advice_has_unlisted_timeout(&advice->job.input)) {
         return;
     }
     raise_timeouts(&s);
@@ -291,33 +297,6 @@ void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice)
     advice_build_plan(advice, choice, &plan);
     tune_restart_delay(&s, &(struct hazard_check){.context = &planned});
     hazard_report_release(&plan);
-}
-
-// The ask timeout comes first, because it does not slow down a failover.
-bool advice_prevent_pause_failures(struct advice *advice, const struct advise_variant *current,
-                                   struct advice_choice *choice)
-{
-    const enum scenario_failure_type type = SCENARIO_FAILURE_PAUSED;
-    const struct advise_test adds_failures = {.baseline = *current,
-                                              .harm = ADVISE_HARM_FAILURES,
-                                              .is_strict = true,
-                                              .types = ADVISE_ONLY(type)};
-    struct search s = {.advice = advice, .choice = choice};
-    struct advice_choice candidate = *choice;
-    if (advice_timeouts_are_varied(&advice->job.input) ||
-        advice_test(advice, NULL, choice, adds_failures) == SCENARIO_FAILURE_COUNT) {
-        return false;
-    }
-    candidate.timeouts.split_wait_ns = scenario_failure_pause_ns(&advice->job.input.failure);
-    for (int step = 0; step < 2; step++) {
-        if (try_setting(&s, &candidate, NULL, type).pairs > 0 &&
-            accept(&s, &candidate, advice_test(advice, NULL, &candidate, adds_failures))) {
-            return true;
-        }
-        candidate.timeouts.raised_for_ns =
-            larger(candidate.timeouts.raised_for_ns, advice_timeout_round_up(tolerance_ns(advice)));
-    }
-    return false;
 }
 
 bool advice_pause_suspends_zookeeper(const struct advice *advice)

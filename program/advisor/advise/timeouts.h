@@ -10,10 +10,6 @@
 // Lists the candidates, simulates those that no rule excludes under the failure types that they
 // affect, and adds the best to the choice.
 void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice);
-// Adds the timeouts that prevent the failures after a pause that the choice has, but `current` has
-// not. Returns whether it has changed the choice.
-bool advice_prevent_pause_failures(struct advice *advice, const struct advise_variant *current,
-                                   struct advice_choice *choice);
 // Whether a pause still causes a failover with ZooKeeper in the runs with the recommended options.
 bool advice_pause_suspends_zookeeper(const struct advice *advice);
 

@@ -54,7 +54,8 @@ static void note_withheld(struct advice *advice, const struct survey *survey,
                                           ? ADVISE_HARM_WRONG_OUTPUT
                                       : failing != 0 ? ADVISE_HARM_FAILURES
                                                      : ADVISE_HARM_DELAY;
-        advice_withhold(advice, &(struct advice_withheld){*finding, harm, type, 0});
+        advice_withhold(
+            advice, &(struct advice_withheld){.finding = *finding, .harm = harm, .failure = type});
     }
 }
 
@@ -99,6 +100,7 @@ void advice_tune(struct advice *advice)
     struct scenario_sweep sweep = {0};
     struct results_text text = {0};
     if (!job->input.tunes || job->input.sweep == NULL || job->status != ADVISE_OK ||
+        hazard_job_has(&context.job, JOB_UNSTATED_EXCHANGE) ||
         !hazard_recovers(&(struct hazard_check){.context = &context})) {
         return;
     }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "advisor/advise/duplicates.h"
 #include "advisor/advise/plan.h"
 #include "advisor/advise/experiments/sequence.h"
 #include "advisor/fleet/parts.h"
@@ -58,6 +59,7 @@ static bool choose_plan(struct advice *advice)
 {
     advice_choose_plan(advice);
     advice_measure(advice);
+    advice_weigh_duplicates(advice, &advice->plan, advice->job.input.command);
     if (advice->job.status != ADVISE_OK) {
         hazard_report_release(&advice->plan);
         return false;

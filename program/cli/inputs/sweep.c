@@ -287,7 +287,6 @@ static void write_sweep(struct advice *advice, const char *path,
     // The fixes are for the job's own configuration, and would hide how the varied ones differ.
     if (has_configs) {
         hazard_report_release(&advice->plan);
-        hazard_report_release(&advice->with_held);
     }
     // An assumed version of Flink must not override the version that each configuration states.
     if (has_configs && base.n_sets > 0 &&

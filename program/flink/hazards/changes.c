@@ -96,27 +96,45 @@ static bool brings_recovery_off(const struct hazard_context *context,
     return false;
 }
 
+// Returns the rule that a finding of a plan needs to have suppressed, or NULL.
+static const struct hazard *find_suppression(const struct hazard_context *context,
+                                             const struct hazard_finding *finding,
+                                             char reason[HAZARD_VALUE_SIZE])
+{
+    const struct hazard *cause = finding->hazard;
+    const bool is_duplicates = cause == hazard_find("SINK-TWICE");
+    // An exemption is for the files that lint reads without the job.
+    if (finding->exemption != NULL && hazard_file(context) != NULL) {
+        (void)snprintf(reason, HAZARD_VALUE_SIZE, "%s", finding->exemption);
+        return cause;
+    }
+    if (is_duplicates && context->accepts_duplicates) {
+        (void)snprintf(reason, HAZARD_VALUE_SIZE, "duplicate rows are accepted");
+        return cause;
+    }
+    if (cause->rules_out_recovery || is_duplicates) {
+        (void)snprintf(reason, HAZARD_VALUE_SIZE, "job recovery would bring in %s", cause->name);
+    } else {
+        (void)snprintf(reason, HAZARD_VALUE_SIZE, "the job does better without recovery");
+    }
+    return brings_recovery_off(context, finding) ? hazard_find("RECOVERY-OFF") : NULL;
+}
+
 const struct hazard *hazard_suppression_text(const struct hazard_context *context,
                                              const struct hazard_finding *finding,
                                              char text[HAZARD_TEXT_SIZE])
 {
     const struct config_block *block = main_block(context);
-    const struct hazard *cause = finding->hazard;
-    // An exemption is for the files that lint reads without the job.
-    bool is_exempt = finding->exemption != NULL && hazard_file(context) != NULL;
-    if ((!is_exempt && !brings_recovery_off(context, finding)) || block == NULL ||
-        block->style == CONFIG_STYLE_JSON || context->today == NULL) {
+    char reason[HAZARD_VALUE_SIZE];
+    const struct hazard *rule = find_suppression(context, finding, reason);
+    if (rule == NULL || block == NULL || block->style == CONFIG_STYLE_JSON ||
+        context->today == NULL) {
         return NULL;
     }
-    const struct hazard *rule = is_exempt ? cause : hazard_find("RECOVERY-OFF");
     char *month = NULL;
     long year = strtol(context->today, &month, 10);
-    (void)snprintf(text, HAZARD_TEXT_SIZE, "# recoup: allow %s until %ld%.3s-01, %s%s", rule->name,
-                   year + 1, month,
-                   is_exempt                   ? finding->exemption
-                   : cause->rules_out_recovery ? "job recovery would bring in "
-                                               : "the job does better without recovery",
-                   !is_exempt && cause->rules_out_recovery ? cause->name : "");
+    (void)snprintf(text, HAZARD_TEXT_SIZE, "# recoup: allow %s until %ld%.3s-01, %s", rule->name,
+                   year + 1, month, reason);
     return rule;
 }
 

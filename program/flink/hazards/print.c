@@ -300,8 +300,10 @@ void hazard_print_finding(const struct hazard_context *context,
                         finding->hazard->name, finding->hazard->title);
     if (finding->accepted == NULL) {
         results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->message);
-        if (finding->warning != NULL && strcmp(finding->warning, HAZARD_DUPLICATES_DECISION) == 0) {
-            results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->warning);
+        // The advice may withhold any fix that lets a failed job continue.
+        if (finding->hazard->impact == HAZARD_FAILED_JOB && !finding->hazard->prevents_start &&
+            finding->fix.n_options > 0 && hazard_forbids_duplicates(context)) {
+            results_page_wrap(page, "", 2, RESULTS_PLAIN, HAZARD_DUPLICATES_DECISION);
         }
         print_fix(context, finding, page);
     }

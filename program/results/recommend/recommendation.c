@@ -4,6 +4,7 @@
 #include <sqlite3.h>
 
 #include "results/recommend/earlier_rules.h"
+#include "results/recommend/sink_choice.h"
 #include "results/recommend/tradeoff.h"
 
 // --- the options ---------------------------------------------------------------------------------
@@ -141,6 +142,31 @@ static int find_blocker(struct tradeoff *t)
     return code;
 }
 
+// If duplicate rows, or the fixes that are withheld for them, spoil the runs, no value can help.
+static int find_sink_blocker(struct tradeoff *t)
+{
+    struct sweep_recommendation *r = &t->recommendation;
+    struct sink_choice choice;
+    struct survey_issues issues = {0};
+    int code = sink_choice_read(t->survey, &choice);
+    if (code == SQLITE_OK && choice.status != SINK_NO_CHOICE) {
+        code = tradeoff_read_issues(t->survey, t->balanced, &issues);
+    }
+    bool is_spoiled = t->verdict == TRADEOFF_HARMFUL;
+    for (uint32_t i = 0; i < issues.count; i++) {
+        is_spoiled = is_spoiled || (issues.list[i].is_withheld && issues.list[i].spoils_runs);
+    }
+    // An issue whose fix is not withheld comes first.
+    is_spoiled = is_spoiled && r->status != RECOMMENDATION_FIX_FIRST;
+    if (choice.status == SINK_EXCHANGE_UNSTATED ||
+        (choice.status != SINK_NO_CHOICE && is_spoiled)) {
+        r->blocker = hazard_find("SINK-TWICE");
+        r->status = RECOMMENDATION_FIX_FIRST;
+    }
+    sink_choice_release(&choice);
+    return code;
+}
+
 static void grade_best(struct tradeoff *t, bool has_objective)
 {
     const struct sweep_recommendation *r = &t->recommendation;
@@ -175,7 +201,11 @@ static int decide(struct tradeoff *t, bool has_objective)
     find_options(t, has_objective);
     // Whoever compares configurations with --vary wants to see what their issues cost.
     const bool only_compares = t->verdict == TRADEOFF_NO_CHOICE && t->survey->adds_current;
-    int code = t->verdict == TRADEOFF_INCOMPLETE || only_compares ? SQLITE_OK : find_blocker(t);
+    int code = SQLITE_OK;
+    if (t->verdict != TRADEOFF_INCOMPLETE && !only_compares) {
+        code = find_blocker(t);
+        code = code == SQLITE_OK ? find_sink_blocker(t) : code;
+    }
     // Tuning that was chosen for a job with a known issue need not suit the job with its fix.
     // Sweeps up to 0.10.0 keep their marked row, and those up to 0.9.0 also their options. So does
     // the user's own objective.

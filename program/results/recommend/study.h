@@ -113,8 +113,6 @@ void study_describe_gain(const struct study *study, const char *lead, struct res
 void study_describe_notes(const struct study *study, struct results_text *text);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
 void study_describe_staleness(const struct survey *survey, struct results_text *text);
-// Appends a sentence and a command if the fixes leave no job recovery, whose settings were swept.
-void study_describe_missing_curve(const struct study *study, struct results_text *text);
 // Appends a sentence and a command if the tuned options have passed no test for harm, or if the
 // rows lack the fixes.
 void study_describe_missing_test(const struct study *study, const struct tradeoff_changes *changes,

@@ -247,6 +247,7 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
     put_tradeoff(&json, &study->tradeoffs[study->shown], study_status(study));
     put_lines(&json, changes);
     tradeoff_issues_json(changes, study->tradeoffs[study->shown].survey, &json);
+    sink_choice_json(&changes->sink, &json);
     results_json_put_bool(&json, "is_tested_for_harm",
                           study->tradeoffs[study->shown].recommendation.test != NULL &&
                               study_find_untested(study) == SURVEY_NONE);

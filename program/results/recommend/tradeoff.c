@@ -5,6 +5,7 @@
 #include <sqlite3.h>
 #include <string.h>
 
+#include "flink/hazards/keys.h"
 #include "results/recommend/choice.h"
 #include "results/recommend/decision.h"
 #include "results/recommend/earlier_rules.h"
@@ -297,7 +298,7 @@ uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff)
                                                                             : tradeoff->balanced;
 }
 
-uint64_t tradeoff_fixed_log_axes(const struct tradeoff *tradeoff)
+uint64_t tradeoff_fixed_axes(const struct tradeoff *tradeoff)
 {
     const struct survey *survey = tradeoff->survey;
     uint64_t axes = 0;
@@ -306,7 +307,10 @@ uint64_t tradeoff_fixed_log_axes(const struct tradeoff *tradeoff)
     }
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const uint32_t value = survey->points[survey->fixed].values[a];
-        if (survey->axes[a].is_log_setting && value != survey->points[survey->current].values[a] &&
+        // The action names a change of job recovery in words of its own.
+        const bool is_named = !tradeoff_is_given(&survey->axes[a]) && survey->axes[a].key != NULL &&
+                              strcmp(survey->axes[a].key, KEY_RECOVERY) != 0;
+        if (is_named && value != survey->points[survey->current].values[a] &&
             value == survey->points[tradeoff->balanced].values[a]) {
             axes |= SURVEY_AXIS(a);
         }

@@ -9,6 +9,7 @@
 #include "results/recommend/claims.h"
 #include "results/recommend/outline.h"
 #include "results/recommend/recommendation.h"
+#include "results/recommend/sink_choice.h"
 #include "results/survey/harm_tests.h"
 #include "results/survey/known_issues.h"
 #include "results/survey/review.h"
@@ -122,8 +123,8 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
 uint64_t tradeoff_option_axes(const struct tradeoff *tradeoff, uint64_t axes);
 // The test that has found the answer to an objective harmful, or NULL.
 const struct survey_test *tradeoff_failed_test(const struct tradeoff *tradeoff);
-// The settings of the event log whose balanced value comes from a fix, as a set of axes.
-uint64_t tradeoff_fixed_log_axes(const struct tradeoff *tradeoff);
+// The swept options whose balanced value comes from a fix, as a set of axes.
+uint64_t tradeoff_fixed_axes(const struct tradeoff *tradeoff);
 // Whether the balanced setting changes any timeout.
 bool tradeoff_changes_timeout(const struct tradeoff *tradeoff);
 
@@ -203,6 +204,7 @@ struct tradeoff_changes {        // must not be moved
     struct hazard_report plan; // the sweep's fixes, the tuned options, then exempt errors
     struct tradeoff_issue *issues; // those of the current point first
     uint32_t n_issues;
+    struct sink_choice sink;
     bool has_advised; // the plan has fixes that no point has
     bool has_files;   // the context is that of the user's files
 };

@@ -129,7 +129,14 @@ static void add_axis(const struct tradeoff *t, uint32_t a, const struct hazard_c
                                 current != NULL ? current->text : NULL,
                                 survey->axes[a].n_values > SURVEY_GROUPS_MAX};
     add_tuned(context, &value, cost, plan);
+    const struct survey_setting *fixed =
+        survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed].settings[a] : NULL;
     for (uint32_t i = 0; i < chosen->n_with; i++) {
+        // The plan already gives the option this value.
+        if (fixed != NULL && i < fixed->n_with &&
+            strcmp(fixed->with[i].text, chosen->with[i].text) == 0) {
+            continue;
+        }
         bool has_current = current != NULL && i < current->n_with;
         value = (struct tuned_value){chosen->with[i].path, chosen->with[i].text,
                                      has_current ? current->with[i].text : NULL, false};
@@ -234,6 +241,7 @@ int study_changes_init(struct tradeoff_changes *changes, const struct study *stu
         hazard_plan_add_exempt(files, &changes->plan);
     }
     code = code == SQLITE_OK ? tradeoff_find_issues(changes, t) : code;
+    code = code == SQLITE_OK ? sink_choice_read(t->survey, &changes->sink) : code;
     if (has_outline) {
         detach_from_outline(changes);
     }
@@ -244,6 +252,7 @@ void tradeoff_changes_release(struct tradeoff_changes *changes)
 {
     hazard_report_release(&changes->plan);
     free(changes->issues);
+    sink_choice_release(&changes->sink);
     outline_release(&changes->outline);
     survey_review_release(&changes->stored);
     scenario_release(&changes->original);

@@ -105,6 +105,9 @@ static void add_answer(const struct overview *overview, enum overview_markup mar
     for (uint32_t i = 0; i < answer.comparison.n; i++) {
         overview_table(&answer.comparison.tables[i], markup, text);
     }
+    for (uint32_t i = 0; i < answer.sink.n; i++) {
+        overview_table(&answer.sink.tables[i], markup, text);
+    }
     overview_lines(markup, before, after, &answer.notes, text);
     if (answer.further_notes.size > 0) {
         results_text_add(text, "<details><summary>More notes</summary>\n\n");

@@ -30,7 +30,7 @@ static struct settings_line *find_line(struct settings_builder *b, struct settin
 {
     struct results_text text = {0};
     char pause[RESULTS_UNITS_SIZE];
-    results_text_add(&text, scenario_failure_info(type)->label);
+    results_text_add(&text, scenario_failure_row_label(type));
     if (type == SCENARIO_FAILURE_PAUSED) {
         results_text_format(&text, " of %s", results_duration(pause, test->pause_ns));
     }

@@ -89,7 +89,9 @@ void overview_table(const struct sweep_table *table, enum overview_markup markup
 {
     add_sentences(markup, &table->caption, text);
     add_sentences(markup, &table->others, text);
-    (markup == OVERVIEW_HTML ? add_html : add_markdown)(table, text);
+    if (table->cells.cells.size > 0) {
+        (markup == OVERVIEW_HTML ? add_html : add_markdown)(table, text);
+    }
     add_sentences(markup, &table->notes, text);
     add_sentences(markup, &table->lines, text);
 }

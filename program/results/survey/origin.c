@@ -128,26 +128,6 @@ int survey_load_origins(struct survey *survey)
     return code;
 }
 
-// Stores a text in the sweep's origin, which is no part of the content hash.
-static int note(const struct survey *survey, const char *path, const char *text)
-{
-    struct results_statement s;
-    results_statement_init(
-        &s, survey->database.connection,
-        "UPDATE sweep SET definition = json_set(definition, ?, ?) WHERE sweep_key = ?");
-    RESULTS_EXECUTE(&s, path, text, survey->key);
-    return results_statement_release(&s);
-}
-
-int survey_note_held_fixes(struct survey *survey)
-{
-    survey->has_held_fixes = true;
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        survey->conditions[c].survey->has_held_fixes = true;
-    }
-    return note(survey, "$.origin.held", "SINK-TWICE");
-}
-
 int survey_read_advice(const struct survey *survey, const char *kind, struct results_text *text)
 {
     struct results_statement s;

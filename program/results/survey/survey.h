@@ -257,7 +257,7 @@ struct survey {
     bool has_fixes;             // under its key `fixes` or `reasons`
     bool has_searched_pause;    // one is SNAPSHOT-PAUSE, which stays only if tuning finds no value
     bool adds_current;          // as in struct scenario_sweep
-    bool has_held_fixes;        // that the user must decide on, and that no point has
+    bool has_held_fixes;        // up to 0.12.0; later sweeps have a struct sink_choice
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
     uint32_t fixed;      // the same with the sweep's fixes; `current` if it has none
@@ -386,8 +386,6 @@ bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *ax
 bool survey_measures(const struct survey_point *point, const struct model_metric *metric);
 // Sets `is_interrupted` in a survey and its conditions.
 void survey_set_interrupted(struct survey *survey, bool is_interrupted);
-// Records in the survey and its database that fixes await a decision. Returns a SQLite code.
-int survey_note_held_fixes(struct survey *survey);
 // Appends what the advice has found for the condition of a survey's first point: its "fixes" as
 // JSON, or as text an "alternative", a "remedy", a "warning" or the "remaining" and the "rare" bad
 // runs. Returns a SQLite code.

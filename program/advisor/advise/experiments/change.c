@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "advisor/advise/experiments/output.h"
 #include "util/array.h"
 
 // `check` tolerates this rise of a mean by default, so a smaller one needs no further runs.
@@ -216,13 +217,13 @@ static void test_output(struct advise_job *job, const struct advise_change *chan
     if (types == 0) {
         return;
     }
-    const struct advise_harm_found found =
-        advise_find_wrong_output(job, (struct advise_variant){.plan = change->before},
-                                 (struct advise_variant){.plan = change->after}, types);
+    const struct advise_output_test test = {
+        .baseline.plan = change->before, .candidate.plan = change->after, .types = types};
+    const struct advise_output_harm found = advise_test_output(job, &test);
     if (found.type != SCENARIO_FAILURE_COUNT) {
         effects[found.type].is_harm = true;
         effects[found.type].outcomes.state = CLAIM_WORSE;
-        effects[found.type].added_wrong_share = found.added_share;
+        effects[found.type].added_wrong_share = found.share_after - found.share_before;
     }
 }
 

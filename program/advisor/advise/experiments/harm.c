@@ -3,8 +3,7 @@
 
 #include "sim/random.h"
 
-// The added share of all failures that may end badly: without an alarm, and as a failed job.
-#define SILENT_TOLERANCE 0.003
+// The added share of all failures that may end as a failed job.
 #define TOLERANCE 0.05
 #define STRICT_TOLERANCE 0.01
 #define COST_TOLERANCE 0.05 // of the delay and the lost work
@@ -58,22 +57,16 @@ bool advise_does_harm(struct advise_job *job, enum advise_harm harm,
 
 struct tally { // of one type, over the blocks so far
     double runs;
-    double added, removed; // bad runs, summed over the jobs
-    double turned;         // of the added wrong ones, those that had failed or hung
+    double added, removed;                         // bad runs, summed over the jobs
     double baselines[2], changes[2], variances[2]; // the sums of the means of delay and lost work
 };
-
-static bool is_wrong_output(enum advise_harm harm)
-{
-    return harm == ADVISE_HARM_WRONG_OUTPUT || harm == ADVISE_HARM_SECOND_COMMIT;
-}
 
 static void add_block(struct tally *tally, const struct results_comparison *change,
                       enum advise_harm harm)
 {
     static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
-    const struct results_shift *shift = is_wrong_output(harm) ? &change->wrong : &change->bad;
-    tally->turned += fmax(0, (double)change->wrong.added - change->bad.added);
+    const struct results_shift *shift =
+        harm == ADVISE_HARM_WRONG_OUTPUT ? &change->wrong : &change->bad;
     tally->runs += change->pairs;
     if (harm == ADVISE_HARM_FAILURES) { // wrong output has its own tests
         double more =
@@ -116,23 +109,13 @@ static double excess_runs(const struct tally *tally, const struct advise_test *t
     bool is_aimed = test->window.at[0] != '\0';
     double error = sqrt(tally->added + tally->removed);
     double more = tally->added - tally->removed + margins * 2 * error;
-    // A change can also shift which runs commit twice. Only a clear rise counts then.
-    if (test->harm == ADVISE_HARM_SECOND_COMMIT) {
-        more = fmax(fmin(more, tally->turned + margins * 2 * sqrt(tally->turned)),
-                    tally->added - tally->removed - 3 * error);
-    }
     // What no run has shown can still occur in three of that many (the rule of three).
     more += margins > 0 ? 3 : 0;
-    double tolerance = is_aimed || is_wrong_output(test->harm) ? SILENT_TOLERANCE
-                       : test->is_strict                       ? STRICT_TOLERANCE
-                                                               : TOLERANCE;
+    const bool is_silent = is_aimed || test->harm == ADVISE_HARM_WRONG_OUTPUT;
+    double tolerance = is_silent         ? ADVISE_SILENT_TOLERANCE
+                       : test->is_strict ? STRICT_TOLERANCE
+                                         : TOLERANCE;
     return (is_aimed ? test->window.share : 1) * more / fmax(1, tally->runs) - tolerance;
-}
-
-static double added_share(const struct tally *tally, const struct advise_test *test)
-{
-    const double weight = test->window.at[0] != '\0' ? test->window.share : 1;
-    return weight * (tally->added - tally->removed) / fmax(1, tally->runs);
 }
 
 // The harm beyond its tolerance: its mean, or with `margins` of -1 and 1, its confidence interval.
@@ -140,6 +123,14 @@ static double excess_of(const struct tally *tally, const struct advise_test *tes
 {
     return test->harm == ADVISE_HARM_DELAY ? excess_cost(tally, test->needs_gain, margins)
                                            : excess_runs(tally, test, margins);
+}
+
+// A strict test needs its many runs only once it has seen a rise.
+static bool is_ruled_out(const struct tally *tally, const struct advise_test *test)
+{
+    struct advise_test needed = *test;
+    needed.is_strict = test->is_strict && tally->added > tally->removed;
+    return excess_of(tally, &needed, 1) < 0;
 }
 
 struct advise_trials advise_simulate_block(struct advise_job *job, struct advise_variant variant,
@@ -159,24 +150,25 @@ static unsigned find_suspects(struct advise_job *job, const struct advise_trials
     unsigned types = 0;
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         struct results_outcomes outcomes = advise_summarize(job, trials->of[type]).outcomes;
-        uint32_t n = harm == ADVISE_HARM_DELAY ? outcomes.runs
-                     : is_wrong_output(harm)   ? outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT]
-                                               : outcomes.bad;
+        const uint32_t wrong = outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+        uint32_t n = harm == ADVISE_HARM_DELAY          ? outcomes.runs
+                     : harm == ADVISE_HARM_WRONG_OUTPUT ? wrong
+                                                        : outcomes.bad;
         types |= n > 0 ? ADVISE_ONLY(type) : 0;
     }
     return types;
 }
 
-// The test for wrong output takes all its blocks even if the first ones show none. It cannot be
+// A test of wrong output takes all its blocks even if the first ones show none. It cannot be
 // skipped by connector: one drain can make even a source with snapshots read splits twice.
-static struct advise_harm_found run_test(struct advise_job *job, const struct advise_test *test)
+enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
 {
     struct tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
-    const struct advise_harm_found none = {.type = SCENARIO_FAILURE_COUNT};
-    struct advise_harm_found found = none;
+    enum scenario_failure_type harmed = SCENARIO_FAILURE_COUNT;
     // A short window cannot hold enough harm, even if every failure in it ends badly.
-    unsigned open =
-        test->window.at[0] == '\0' || test->window.share > SILENT_TOLERANCE ? test->types : 0;
+    unsigned open = test->window.at[0] == '\0' || test->window.share > ADVISE_SILENT_TOLERANCE
+                        ? test->types
+                        : 0;
     double largest = 0;
     struct advise_variant baseline = test->baseline;
     struct advise_variant candidate = test->candidate;
@@ -196,52 +188,10 @@ static struct advise_harm_found run_test(struct advise_job *job, const struct ad
             double excess = excess_of(&tallies[type], test, 0);
             if ((is_last || excess_of(&tallies[type], test, -1) > 0) && excess > largest) {
                 largest = excess;
-                found = (struct advise_harm_found){type, added_share(&tallies[type], test)};
+                harmed = type;
             }
-            open &= is_last || excess_of(&tallies[type], test, 1) < 0 ? ~ADVISE_ONLY(type) : ~0u;
+            open &= is_last || is_ruled_out(&tallies[type], test) ? ~ADVISE_ONLY(type) : ~0u;
         }
     }
-    return job->status == ADVISE_OK ? found : none;
-}
-
-enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
-{
-    return run_test(job, test).type;
-}
-
-// Job recovery can move the commits, so the window covers those of both variants.
-static struct advise_window find_commit_window(struct advise_job *job,
-                                               const struct advise_test *test)
-{
-    const enum scenario_failure_type none = SCENARIO_FAILURE_NONE;
-    const struct advise_window before = advise_commit_window(
-        job, advise_simulate(job, &test->baseline, ADVISE_ONLY(none)).of[none]);
-    const struct advise_window after = advise_commit_window(
-        job, advise_simulate(job, &test->candidate, ADVISE_ONLY(none)).of[none]);
-    return before.from < after.from ? before : after;
-}
-
-// A failure long before the first commit can give wrong output too, if a later stage needs a
-// partition that it has destroyed. A type for which the ordinary runs show that is tested over the
-// whole job.
-struct advise_harm_found advise_find_wrong_output(struct advise_job *job,
-                                                  struct advise_variant baseline,
-                                                  struct advise_variant candidate, unsigned types)
-{
-    const struct advise_trials ordinary =
-        advise_simulate(job, &candidate, types & advise_usual_types(job));
-    struct advise_test whole = {
-        .baseline = baseline, .candidate = candidate, .harm = ADVISE_HARM_SECOND_COMMIT};
-    struct advise_test aimed = whole;
-    aimed.window = find_commit_window(job, &aimed);
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const bool is_missed = type == SCENARIO_FAILURE_SCENARIO || // its faults cannot be aimed
-                               !hazard_job_has(&job->context.job, JOB_COMMITTER) ||
-                               advise_window_misses(job, &aimed.window, ordinary.of[type]);
-        if (type != SCENARIO_FAILURE_NONE) {
-            (is_missed ? &whole : &aimed)->types |= types & ADVISE_ONLY(type);
-        }
-    }
-    const struct advise_harm_found found = run_test(job, &whole);
-    return found.type != SCENARIO_FAILURE_COUNT ? found : run_test(job, &aimed);
+    return job->status == ADVISE_OK ? harmed : SCENARIO_FAILURE_COUNT;
 }

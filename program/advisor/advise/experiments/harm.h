@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What counts as harm and as a gain when two trials are compared. Fixes and all wrong output are
-// tested here, and the costs of tuned values in change.h.
+// What counts as harm and as a gain when two trials are compared. Fixes are tested here, the
+// rows of a sink in output.h, and the costs of tuned values in change.h.
 #ifndef RECOUP_ADVISOR_ADVISE_EXPERIMENTS_HARM_H
 #define RECOUP_ADVISOR_ADVISE_EXPERIMENTS_HARM_H
 
 #include "advisor/advise/experiments/window.h"
 
 #define ADVISE_BLOCKS_MAX 8u // of the runs of one test
+// The added share of all failures that may end badly without an alarm.
+#define ADVISE_SILENT_TOLERANCE 0.003
 
 enum advise_harm {
     ADVISE_HARM_SLOWER,        // every run of some job takes over 5% longer
@@ -20,7 +22,7 @@ enum advise_harm {
 
 struct advise_test {
     struct advise_variant baseline, candidate;
-    enum advise_harm harm; // not SLOWER or ANY_BAD_RUN
+    enum advise_harm harm; // WRONG_OUTPUT, FAILURES or DELAY
     bool needs_gain;       // DELAY: it is also a harm if the candidate gains nothing
     bool is_strict;        // FAILURES: tolerate 1% more of them instead of 5%
     unsigned types;        // of failure
@@ -33,17 +35,6 @@ struct advise_trials advise_simulate_block(struct advise_job *job, struct advise
 // Adds blocks of paired runs until the harm is clear or ruled out, up to 320 runs. Returns the
 // type with the largest harm, or SCENARIO_FAILURE_COUNT.
 enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test);
-
-struct advise_harm_found {
-    enum scenario_failure_type type; // SCENARIO_FAILURE_COUNT: there is no harm
-    double added_share;              // of all failures of that type, in a test of outcomes
-};
-
-// The test for wrong output, which judges fixes, job recovery and tuned values alike. It aims the
-// failures at the commits, and adds runs as advise_test_harm does.
-struct advise_harm_found advise_find_wrong_output(struct advise_job *job,
-                                                  struct advise_variant baseline,
-                                                  struct advise_variant candidate, unsigned types);
 
 // Whether two trials show this harm, which is not one of wrong output.
 bool advise_does_harm(struct advise_job *job, enum advise_harm harm,

@@ -207,6 +207,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         scenario_release(&original);
     }
     job->context.today = input->today;
+    job->context.accepts_duplicates = input->accepts_duplicates;
     if (input->config != NULL) {
         job->context.config_path = input->config->path;
     }
@@ -246,12 +247,22 @@ struct advise_sample advise_variant_sample(const struct advise_job *job,
                : (struct advise_sample){job->input.seeds, job->scenario.config.seed};
 }
 
+bool advise_can_compact(const struct model_stage *stage, uint32_t input)
+{
+    const char *sink = stage->sink_connector;
+    return stage->commits && (sink == NULL || strcmp(sink, SCENARIO_FILESYSTEM) == 0) &&
+           stage->inputs[input].exchange == RECOUP_POINTWISE;
+}
+
 static void add_compaction(const struct model_config *config, struct hazard_overrides *overrides)
 {
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        for (uint32_t k = 0; config->stages[i].commits && k < config->stages[i].n_inputs; k++) {
-            hazard_overrides_add(
-                overrides, "job.stages.%" PRIu32 ".inputs.%" PRIu32 ".exchange=all-to-all", i, k);
+        for (uint32_t k = 0; k < config->stages[i].n_inputs; k++) {
+            if (advise_can_compact(&config->stages[i], k)) {
+                hazard_overrides_add(
+                    overrides, "job.stages.%" PRIu32 ".inputs.%" PRIu32 ".exchange=all-to-all", i,
+                    k);
+            }
         }
     }
 }

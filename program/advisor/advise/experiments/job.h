@@ -40,6 +40,8 @@ struct advise_input { // everything is borrowed
     const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes
     uint32_t n_vary;
     bool tunes;
+    bool accepts_duplicates; // as in struct hazard_context
+    const char *command;     // that repeats `recoup advise`, without --accept; for advice_find
     bool needs_only_plan; // and not the effect of each failure type
     bool stores_records; // a database will take them from all trials, so they need fingerprints
     bool keeps_profile; // a hardened scenario is not replaced by Flink
@@ -74,7 +76,7 @@ struct advise_variant {
     const struct hazard *omitted;     // except this one; may be NULL
     const struct hazard_fix *extra;   // and this one; may be NULL
     uint32_t slots;                   // per TaskManager, with the same total; 0: unchanged
-    bool compacts;                    // each committer waits for all its writers
+    bool compacts;                    // each FileSink's committer waits for all its writers
     struct advise_sample sample;      // without runs: that of the job
     const char *set;                  // a last override; may be NULL
     const char *at;                   // as in struct scenario_failure
@@ -154,6 +156,8 @@ struct advise_sample advise_variant_sample(const struct advise_job *job,
 // The rates of failures that apply to a variant.
 const struct advise_rates *advise_variant_rates(const struct advise_job *job,
                                                 const struct advise_variant *variant);
+// Whether `compacts` changes this input of a stage.
+bool advise_can_compact(const struct model_stage *stage, uint32_t input);
 // Appends the overrides of a variant, which follow those of the input.
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides);

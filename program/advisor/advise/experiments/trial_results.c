@@ -162,7 +162,9 @@ struct results_comparison advise_compare(struct advise_job *job,
     if (count_jobs(job, baseline, &only) <= 1) {
         return advise_compare_job(baseline, candidate, only);
     }
+    // A block of a test can have more runs than an ordinary trial.
     uint32_t n = advise_variant_sample(job, &(struct advise_variant){0}).runs;
+    n = (uint32_t)fmax(n, (double)advise_trial_runs(baseline, only)->n);
     int64_t *values = util_calloc(2 * (size_t)n, sizeof(*values));
     uint32_t *positions = util_calloc(n, sizeof(*positions));
     struct results_comparison comparison = {.pairs = n, .is_paired = true};

@@ -40,10 +40,33 @@ static int commit_start_percent(const struct advise_job *job, const struct advis
                : (int)(100 * fmax(0, earliest));
 }
 
-struct advise_window advise_commit_window(const struct advise_job *job,
-                                          const struct advise_trial *usual)
+static bool has_wrong_output_before(const struct advise_job *job, const struct advise_trial *trial,
+                                    double share)
 {
-    return window_of(commit_start_percent(job, usual), 100);
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        const struct advise_runs *runs = advise_trial_runs(trial, i);
+        for (uint64_t k = 0; k < runs->n; k++) {
+            if (runs->runs[k].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
+                runs->runs[k].position < share * UINT32_MAX) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+// A failure long before the first commit can give wrong output too, if a later stage needs a
+// partition that it has destroyed. The scenario's own faults cannot be aimed.
+struct advise_window advise_wrong_output_window(const struct advise_job *job,
+                                                const struct advise_trial *usual,
+                                                const struct advise_trial *ordinary)
+{
+    const struct advise_window commits = window_of(commit_start_percent(job, usual), 100);
+    const bool is_whole = !hazard_job_has(&job->context.job, JOB_COMMITTER) ||
+                          hazard_job_has(&job->context.job, JOB_DIRECT_WRITER) ||
+                          ordinary == NULL || ordinary->type == SCENARIO_FAILURE_SCENARIO ||
+                          commits.from <= 0 || has_wrong_output_before(job, ordinary, commits.from);
+    return is_whole ? (struct advise_window){.share = 1} : commits;
 }
 
 struct advise_window advise_work_window(const struct advise_job *job,
@@ -51,7 +74,7 @@ struct advise_window advise_work_window(const struct advise_job *job,
 {
     return hazard_job_has(&job->context.job, JOB_COMMITTER)
                ? window_of(0, commit_start_percent(job, usual))
-               : advise_whole_window();
+               : (struct advise_window){.share = 1};
 }
 
 struct advise_window advise_start_window(const struct hazard_job *job)
@@ -61,24 +84,4 @@ struct advise_window advise_start_window(const struct hazard_job *job)
     (void)snprintf(window.at, sizeof(window.at), "{uniform: {from: 0 s, to: %d s}}",
                    START_WINDOW_S);
     return window;
-}
-
-struct advise_window advise_whole_window(void)
-{
-    return (struct advise_window){.share = 1};
-}
-
-bool advise_window_misses(const struct advise_job *job, const struct advise_window *window,
-                          const struct advise_trial *trial)
-{
-    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
-        const struct advise_runs *runs = advise_trial_runs(trial, i);
-        for (uint64_t k = 0; k < runs->n; k++) {
-            if (runs->runs[k].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-                runs->runs[k].position < window->from * UINT32_MAX) {
-                return true;
-            }
-        }
-    }
-    return false;
 }

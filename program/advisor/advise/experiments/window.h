@@ -15,18 +15,16 @@ struct advise_window {
     double from;                 // the same for its start
 };
 
-// The time from just before the earliest commit in these fault-free runs to the job's end.
-struct advise_window advise_commit_window(const struct advise_job *job,
-                                          const struct advise_trial *usual);
-// The time before that window.
+// The part of the job in which a failure can give wrong output: from just before the earliest
+// commit in the fault-free runs `usual` to the job's end. It is the whole job without a committer,
+// or if `ordinary`, a trial that was not aimed, shows wrong output before that time.
+struct advise_window advise_wrong_output_window(const struct advise_job *job,
+                                                const struct advise_trial *usual,
+                                                const struct advise_trial *ordinary);
+// The time before the commits.
 struct advise_window advise_work_window(const struct advise_job *job,
                                         const struct advise_trial *usual);
 // The first seconds of a job.
 struct advise_window advise_start_window(const struct hazard_job *job);
-// The whole job.
-struct advise_window advise_whole_window(void);
-// Whether a failure before the window has caused wrong output in a trial that was not aimed.
-bool advise_window_misses(const struct advise_job *job, const struct advise_window *window,
-                          const struct advise_trial *trial);
 
 #endif

@@ -348,6 +348,15 @@ static void describe_held_back(struct headline *h)
     }
 }
 
+static void describe_decision(struct headline *h)
+{
+    if (h->advice->choice.disables_recovery == ADVICE_RECOVERY_DUPLICATES_ROWS) {
+        results_text_add(&h->text, " Job recovery is disabled, because it adds wrong output.");
+    } else if (h->advice->has_accepted_plan) {
+        results_text_add(&h->text, " Other fixes can duplicate rows, so they are your decision.");
+    }
+}
+
 // A limit that cuts every run short makes all figures meaningless, so it comes first.
 static void describe_limit(struct headline *h)
 {
@@ -381,39 +390,51 @@ static void describe_cut_off(struct headline *h)
     results_cut_off_describe(&all, runs, &h->text);
 }
 
+static void describe_changes(struct headline *h)
+{
+    const struct advice *advice = h->advice;
+    const uint32_t n = advice_count_options(advice);
+    const bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;
+    if (n == 0 || is_interrupted || advice->job.scenario.config.rejection != MODEL_ROOT_UNKNOWN) {
+        describe_current(h);
+        results_text_char(&h->text, ' ');
+    }
+    size_t start = h->text.size;
+    if (is_interrupted) {
+        results_text_format(&h->text,
+                            "The simulation was interrupted, so this advice is incomplete.%s",
+                            n == 0 ? " No change had been tested yet." : "");
+    } else if (n > 0) {
+        describe_gain(h, n);
+        describe_costs(h);
+        describe_wrong_output(h);
+        describe_held_back(h);
+        describe_decision(h);
+        h->text.data[start] = h->text.data[start - 2] == '.' ? 'T' : 't';
+    } else if (advice->has_accepted_plan) {
+        results_text_add(&h->text, "The fixes can duplicate rows, so they are your decision.");
+    } else if (advice->effects[advice_worst_type(advice, false)].current.outcomes.bad > 0) {
+        results_text_add(&h->text, "Recoup found no safe option that prevents the failures. The "
+                                   "warnings below name the causes.");
+    } else if (advice->n_remedies > 0) {
+        results_text_add(&h->text, "The remedies below make TaskManager losses cheaper.");
+    } else {
+        results_text_add(&h->text, "No change is recommended.");
+    }
+}
+
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
     struct headline h = {.advice = advice, .style = &page->style};
-    uint32_t n = advice_count_options(advice);
     hazard_print_output_risks(&advice->job.context, &h.text);
     describe_limit(&h);
     describe_subject(&h, subject);
-    bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;
-    if (n == 0 || is_interrupted || advice->job.scenario.config.rejection != MODEL_ROOT_UNKNOWN) {
-        describe_current(&h);
-        results_text_char(&h.text, ' ');
-    }
-    size_t start = h.text.size;
-    if (is_interrupted) {
-        results_text_format(&h.text,
-                            "The simulation was interrupted, so this advice is incomplete.%s",
-                            n == 0 ? " No change had been tested yet." : "");
-    } else if (n > 0) {
-        describe_gain(&h, n);
-        describe_costs(&h);
-        describe_wrong_output(&h);
-        describe_held_back(&h);
-        h.text.data[start] = h.text.data[start - 2] == '.' ? 'T' : 't';
-    } else if (advice->with_held.n_findings > 0) {
-        results_text_add(&h.text, "The fixes can duplicate rows, so they are your decision.");
-    } else if (advice->effects[advice_worst_type(advice, false)].current.outcomes.bad > 0) {
-        results_text_add(&h.text, "Recoup found no safe option that prevents the failures. The "
-                                  "warnings below name the causes.");
-    } else if (advice->n_remedies > 0) {
-        results_text_add(&h.text, "The remedies below make TaskManager losses cheaper.");
+    if (advice->duplicates.choice.status == SINK_EXCHANGE_UNSTATED) {
+        results_text_add(&h.text, "state the exchange of the committer's input first. Until then, "
+                                  "these figures hide duplicate rows.");
     } else {
-        results_text_add(&h.text, "No change is recommended.");
+        describe_changes(&h);
     }
     describe_cut_off(&h);
     if (scenario_has_lower_bounds(&advice->job.scenario.config)) {

@@ -34,7 +34,8 @@ bool advice_is_blocking(const struct advice *advice, const struct hazard_finding
                      risk->hazard->rules_out_recovery ||
                      (risk->hazard->doubt != NULL && !risk->only_warns);
     return is_severe && hazard_finding_is_open(risk) &&
-           advice_find_withheld(advice, risk->hazard) == NULL;
+           advice_find_withheld(advice, risk->hazard) == NULL &&
+           !advice_holds(advice, risk->hazard);
 }
 
 static void describe_exemption(const struct advice *advice, const struct hazard_finding *risk,
@@ -55,11 +56,10 @@ static void describe_exemption(const struct advice *advice, const struct hazard_
 // The decisions on job recovery and on duplicate rows have already named these.
 static bool is_decided_above(const struct advice *advice, const struct hazard *hazard)
 {
+    const enum sink_status status = advice->duplicates.choice.status;
     return advice_holds(advice, hazard) ||
            (hazard == hazard_find("RECOVERY-OFF") && advice->choice.disables_recovery) ||
-           (hazard == hazard_find("SINK-TWICE") &&
-            (advice->with_held.n_findings > 0 ||
-             advice->duplicates.rows[ADVICE_SINK_COMPACT].is_known));
+           (hazard == hazard_find("SINK-TWICE") && status != SINK_NO_CHOICE);
 }
 
 static void print_risks(const struct advice *advice, struct results_page *page)
@@ -369,7 +369,9 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
         advice_print_remedies(advice, remedies_max, page);
     }
     // Remedies are listed if TaskManager failures cost the most, and then matter more than crashes.
-    if (advice->n_remedies == 0 || advice->choice.disables_recovery || page->style.verbose) {
+    // So does a withheld fix.
+    if ((advice->n_remedies == 0 && !advice->has_accepted_plan) ||
+        advice->choice.disables_recovery || page->style.verbose) {
         advice_print_recovery(advice, page);
     }
     advice_describe_remaining(advice, &next);

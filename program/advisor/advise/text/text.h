@@ -17,9 +17,9 @@ void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page);
 // Appends its table of the failure types.
 void advice_print_effects(const struct advice *advice, struct results_page *page);
-// Appends the options that can duplicate rows, and compaction, for a job with a committer.
+// Appends the choice between failed jobs and duplicate rows, if the user has one.
 void advice_print_duplicates(const struct advice *advice, struct results_page *page);
-// Writes the same as the member `duplicates` into the open JSON object.
+// Writes the same as the members `duplicates` and `sink_choice` into the open JSON object.
 void advice_duplicates_json(const struct advice *advice, struct results_json *json);
 // Appends sentences on the runs that still end badly or late with the recommended options.
 void advice_describe_remaining(const struct advice *advice, struct results_text *text);

@@ -271,11 +271,12 @@ static const struct hazard sink_twice = {
 
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
-    struct hazard_finding finding = {0};
-    if (hazard_job_has(&context->job, JOB_COMMITTER)) {
-        hazard_remedy(context, &sink_twice, &finding);
-    }
-    return hazard_job_has(&context->job, JOB_COMMITTER) && finding.accepted == NULL;
+    const struct hazard_job *job = &context->job;
+    const bool can_duplicate = hazard_job_has(job, JOB_COMMITTER) ||
+                               hazard_job_has(job, JOB_DIRECT_WRITER) ||
+                               hazard_job_has(job, JOB_PUBLISHED_SOURCE);
+    return can_duplicate && !context->accepts_duplicates &&
+           !hazard_is_suppressed(context, &sink_twice);
 }
 
 const struct hazard *const hazards_of_output[] = {&input_twice, &sink_twice, NULL};

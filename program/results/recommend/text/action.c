@@ -45,8 +45,9 @@ static const char *explain_no_advice(const struct tradeoff *t)
 }
 
 // The shown condition speaks for all only if they agree. A change that was tested under the
-// scenario's own condition says nothing about the others.
-static void describe_scope(const struct study *study, struct results_text *text)
+// scenario's own condition says nothing about the others. That includes the fixes of a job with a
+// sink, which `is_local` stands for.
+static void describe_scope(const struct study *study, bool is_local, struct results_text *text)
 {
     const struct survey_condition *shown = &study->survey->conditions[study->shown];
     const struct sweep_recommendation *own = &study->tradeoffs[study->shown].recommendation;
@@ -59,7 +60,7 @@ static void describe_scope(const struct study *study, struct results_text *text)
                    r->changed_axes == own->changed_axes &&
                    (r->status == own->status || !shown->is_own);
     }
-    if (study->agrees && n_alike > 1 && n_alike == study->n_with_runs) {
+    if (!is_local && study->agrees && n_alike > 1 && n_alike == study->n_with_runs) {
         results_text_add(text, " for every value of ");
         table_name_conditions(study->survey, ", ", " and ", text);
     } else if (n_best > 0 && shown->label[0] != '\0' && !study_is_incomplete(study)) {
@@ -81,6 +82,12 @@ static uint64_t find_fixed_pause(const struct tradeoff *t, const struct hazard_r
                : 0;
 }
 
+// That is the rule of the fix that disables job recovery for this reason.
+static bool prevents_duplicates(const struct hazard_report *plan)
+{
+    return hazard_report_find(plan, hazard_find("SINK-TWICE")) != NULL;
+}
+
 static void describe_change(const struct tradeoff *t, const struct hazard_report *plan,
                             struct results_text *text)
 {
@@ -95,8 +102,10 @@ static void describe_change(const struct tradeoff *t, const struct hazard_report
                            : strcmp(recovery->value, "true") == 0 ? "Enable job recovery with"
                                                                   : "Disable job recovery with";
         results_text_format(text, "%s %" PRIu32 " fix%s", verb, n_fixes, n_fixes == 1 ? "" : "es");
-        // The table shows the I/O of such a setting, which would otherwise have no cause.
-        const uint64_t fixed_axes = tradeoff_fixed_log_axes(t) & ~axes;
+        results_text_add(text,
+                         prevents_duplicates(plan) ? " to prevent wrong output (SINK-TWICE)" : "");
+        // The user has asked about these options, and the table shows their costs.
+        const uint64_t fixed_axes = tradeoff_fixed_axes(t) & ~axes;
         results_text_add(text, fixed_axes != 0 ? ", including " : "");
         table_describe_values(t->survey, t->balanced, fixed_axes, " ", text);
         results_text_add(text, has_tuning ? ", and set " : "");
@@ -121,7 +130,7 @@ static void describe_no_advice(const struct study *study, struct results_text *t
         results_text_format(text, ": %s spoils these runs, and `recoup advise` withholds its fix",
                             t->recommendation.blocker->name);
     } else {
-        describe_scope(study, text);
+        describe_scope(study, false, text);
         results_text_format(text, ": %s", explain_no_advice(t));
     }
 }
@@ -169,6 +178,13 @@ void sweep_describe_action(const struct study *study, const struct tradeoff_chan
         describe_no_advice(study, text);
     } else if (blocker == hazard_find("RECOVERY-OFF")) {
         results_text_add(text, "Enable job recovery before you tune");
+    } else if (blocker == hazard_find("SINK-TWICE")) {
+        if (count_fixes(&changes->plan, true) > 0) {
+            describe_change(t, &changes->plan, text);
+            results_text_add(text, ". ");
+        }
+        sink_choice_describe_action(&changes->sink, text);
+        results_text_add(text, " before you tune");
     } else if (blocker != NULL) {
         results_text_format(text, "Fix %s%s before you tune", blocker->name,
                             changes->n_issues > 1 || count_fixes(&changes->plan, true) > 1
@@ -177,10 +193,11 @@ void sweep_describe_action(const struct study *study, const struct tradeoff_chan
     } else if (status == RECOMMENDATION_KEEP) {
         results_text_format(text, "Keep the current values%s",
                             t->verdict == TRADEOFF_UNCLEAR ? " for now" : "");
-        describe_scope(study, text);
+        describe_scope(study, false, text);
     } else {
         describe_change(t, &changes->plan, text);
-        describe_scope(study, text);
+        describe_scope(study, t->survey->has_fixes && hazard_forbids_duplicates(&changes->context),
+                       text);
     }
     results_text_add(text,
                      status == RECOMMENDATION_UNTESTED ? ", but test that for harm first." : ".");
@@ -191,7 +208,7 @@ void study_print_closing(const struct study *study, const struct tradeoff_change
 {
     struct results_text text = {0};
     results_text_add(&text, "Result: ");
-    if (changes->has_advised) {
+    if (changes->has_advised && changes->sink.status == SINK_NO_CHOICE) {
         describe_change(&study->tradeoffs[study->shown], &changes->plan, &text);
         results_text_add(&text, " before you tune.");
     } else {

@@ -13,6 +13,7 @@ void sweep_answer_init(struct sweep_answer *answer, const struct study *study,
     *answer = (struct sweep_answer){0};
     sweep_describe_action(study, changes, &answer->action);
     sweep_comparison_init(&answer->comparison, study);
+    sweep_tables_init_sink(&answer->sink, &changes->sink);
     sweep_describe_caveats(study, changes, &caveats);
     results_text_bytes(&caveats, settings->warnings.data, settings->warnings.size);
     table_end_note(&caveats);
@@ -31,6 +32,7 @@ void sweep_answer_release(struct sweep_answer *answer)
 {
     results_text_release(&answer->action);
     sweep_tables_release(&answer->comparison);
+    sweep_tables_release(&answer->sink);
     results_text_release(&answer->notes);
     results_text_release(&answer->further_notes);
 }
@@ -41,6 +43,7 @@ void sweep_answer_print(struct sweep_answer *answer, const struct survey *survey
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &answer->action);
     tradeoff_print_resume(survey, page);
     sweep_tables_print(&answer->comparison, page);
+    sweep_tables_print(&answer->sink, page);
     if (page->style.verbose) {
         results_text_add(&answer->notes, results_text_string(&answer->further_notes));
     } else if (answer->omits_caveats) {

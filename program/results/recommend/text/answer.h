@@ -12,6 +12,7 @@
 struct sweep_answer {
     struct results_text action;     // one sentence
     struct sweep_tables comparison; // a table for each of a few conditions; there may be none
+    struct sweep_tables sink;       // the choice on duplicate rows, if the user has one
     // Each has one note on a line. The first has the most important ones, up to the maximum.
     struct results_text notes, further_notes;
     bool omits_caveats; // some further notes qualify the answer, and do not only explain it

@@ -297,7 +297,7 @@ static void describe_idle_fixes(const struct tradeoff *t, const struct hazard_re
     }
 }
 
-// Whether the table and the comments on the fixes say all about the failed runs.
+// Whether the tables and the comments on the fixes say all about the failed runs.
 static bool fixes_explain_failures(const struct tradeoff *t, const struct tradeoff_changes *changes)
 {
     const struct survey *survey = t->survey;
@@ -310,9 +310,10 @@ static bool fixes_explain_failures(const struct tradeoff *t, const struct tradeo
             explained += own->causes.runs[root];
         }
     }
-    return (explained >= own->bad || survey->has_steps) &&
-           own->counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0 &&
-           (changes->has_advised || survey->points[t->balanced].outcomes.bad == 0);
+    return changes->sink.status != SINK_NO_CHOICE ||
+           ((explained >= own->bad || survey->has_steps) &&
+            own->counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0 &&
+            (changes->has_advised || survey->points[t->balanced].outcomes.bad == 0));
 }
 
 static void describe_stored(const struct tradeoff *t, const char *kind, struct results_text *text)
@@ -355,14 +356,12 @@ static void describe_risks(const struct study *study, const struct tradeoff_chan
         tradeoff_describe_failures(shown, text);
     }
     table_end_note(text);
-    describe_remaining_failures(shown, false, text);
+    if (changes->sink.status == SINK_NO_CHOICE) {
+        describe_remaining_failures(shown, false, text);
+    }
     tradeoff_describe_issues(changes, shown->survey, text);
     if (study->survey->has_held_fixes) {
-        results_text_add(
-            text, "Some fixes await your decision, and no row has those: a run that continues "
-                  "instead of failing can commit rows twice (SINK-TWICE). `recoup advise` shows "
-                  "both sides. To sweep with them, add this comment to the configuration: "
-                  "\"# recoup: allow SINK-TWICE until YYYY-MM-DD, YOUR REASON\".\n");
+        results_text_add(text, "Fixes that can duplicate rows were withheld (SINK-TWICE).\n");
     }
 }
 
@@ -387,14 +386,9 @@ void sweep_describe_caveats(const struct study *study, const struct tradeoff_cha
     if (shown->recommendation.status == RECOMMENDATION_KEEP) {
         describe_stored(shown, "warning", text);
     }
-    const size_t start = text->size;
-    study_describe_missing_curve(study, text);
-    // Without job recovery, that is why the rows are flat.
-    if (text->size == start) {
-        losses_describe_flat(shown, &changes->context, text);
-    }
+    losses_describe_flat(shown, &changes->context, text);
     table_end_note(text);
-    describe_stored(shown, "remedy", text);
+    describe_stored(shown, "remedy", text); // of 0.12.0
     describe_risks(study, changes, text);
     if (!has_own_backlog) {
         losses_describe_worst_backlog(study->survey, text);

@@ -81,9 +81,12 @@ void study_describe_gain(const struct study *study, const char *lead, struct res
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     const enum recommendation_status status = study_status(study);
     const struct claims *claims = t->overall.baseline != NULL ? &t->overall : &t->change;
-    const unsigned gains = claims_select_gains(claims, false);
+    // Job recovery is never disabled for the sake of its I/O.
+    const unsigned gains =
+        claims_select_gains(claims, false) & (t->setup.recovers ? ~0u : ~CLAIM_IO);
     const unsigned costs = claims_with_state(claims, CLAIM_WORSE);
-    if (gains == 0 || (status != RECOMMENDATION_CHANGE && status != RECOMMENDATION_UNTESTED)) {
+    if ((gains == 0 && (costs == 0 || t->setup.recovers)) ||
+        (status != RECOMMENDATION_CHANGE && status != RECOMMENDATION_UNTESTED)) {
         return;
     }
     results_text_add(text, lead);
@@ -95,7 +98,7 @@ void study_describe_gain(const struct study *study, const char *lead, struct res
         results_text_add(text, ", and ");
         claims_list(claims, CLAIM_ONLY(CLAIM_OUTCOMES), text);
     }
-    results_text_add(text, costs != 0 ? ", for " : "");
+    results_text_add(text, costs != 0 && gains != 0 ? ", for " : "");
     claims_list(claims, costs, text);
     results_text_char(text, '.');
 }

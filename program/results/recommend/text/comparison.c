@@ -204,6 +204,19 @@ static void name_condition(const struct study *study, uint32_t index, struct res
     results_text_char(caption, ':');
 }
 
+void sweep_tables_init_sink(struct sweep_tables *tables, const struct sink_choice *choice)
+{
+    *tables = (struct sweep_tables){.tables = util_calloc(1, sizeof(*tables->tables))};
+    struct table_builder b = {.out = tables, .condition = SURVEY_NONE};
+    if (choice->status != SINK_NO_CHOICE) {
+        struct sweep_table *table =
+            table_begin_with(&b, 1, SINK_CHOICE_FIGURES, SWEEP_TABLE_ANSWER);
+        results_text_add(&table->caption, choice->reason);
+        sink_choice_add_cells(choice, &table->cells);
+        results_text_format(&table->lines, "%s\n", choice->next);
+    }
+}
+
 void sweep_comparison_init(struct sweep_tables *tables, const struct study *study)
 {
     *tables =

@@ -10,7 +10,6 @@
 #include "flink/hazards/print.h"
 #include "results/recommend/original.h"
 #include "results/recommend/text/parts.h"
-#include "scenarios/loader/vocabulary.h"
 #include "util/allocate.h"
 #include "util/shell.h"
 #include "util/shown.h"
@@ -164,6 +163,11 @@ void tradeoff_describe_rejection(const struct survey *survey, const struct surve
     table_begin_sentence(text);
     results_text_add(text, "Not recommended: ");
     describe_values(survey, test, text);
+    // Such a value was rejected without runs.
+    if (test->effects[test->swept].runs == 0) {
+        results_text_add(text, ", because `recoup advise` decides against it.");
+        return;
+    }
     results_text_add(text, ". That gives ");
     claims_describe_gains(&claims, gains, text);
     tradeoff_describe_harm(test, gains != 0 ? ", but " : "", text);
@@ -265,40 +269,6 @@ static void describe_sweep_with_fixes(const struct survey *survey, struct result
     } else {
         original_command(survey, "sweep", text);
     }
-}
-
-// The default sweep has asked for no curve in particular.
-void study_describe_missing_curve(const struct study *study, struct results_text *text)
-{
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const struct survey *survey = t->survey;
-    if (!survey->adds_current || t->setup.recovers || survey->has_steps) {
-        return;
-    }
-    struct results_text flags = {0};
-    bool varies_recovery = false;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        struct results_text vary = {0};
-        if (axis->is_log_setting) {
-            results_text_format(&vary, "%s=", scenario_option_short_name(axis->path));
-            for (uint32_t v = 0; v < axis->n_values; v++) {
-                results_text_format(&vary, "%s%s", v > 0 ? "," : "",
-                                    survey_stored_value(survey, a, v));
-            }
-            results_text_add(&flags, " --vary ");
-            results_shell_word(&flags, results_text_string(&vary));
-        }
-        varies_recovery |= axis->key != NULL && strcmp(axis->key, KEY_RECOVERY) == 0;
-        results_text_release(&vary);
-    }
-    if (flags.size > 0 && !varies_recovery) {
-        results_text_add(text, "These rows have no job recovery. For the curve with it, run: ");
-        original_command(survey, "sweep", text);
-        results_shown(text, results_text_string(&flags));
-        results_text_add(text, " --vary " KEY_RECOVERY "=true");
-    }
-    results_text_release(&flags);
 }
 
 void study_describe_missing_test(const struct study *study, const struct tradeoff_changes *changes,

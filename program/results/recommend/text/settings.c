@@ -318,7 +318,7 @@ static void add_axis_table(struct table_builder *b, uint32_t a)
 static void summarize_axis(const struct table_builder *b, uint32_t a, struct results_text *text)
 {
     const struct survey_axis *axis = &b->survey->axes[a];
-    const bool is_fixed = (tradeoff_fixed_log_axes(b->tradeoff) & SURVEY_AXIS(a)) != 0;
+    const bool is_fixed = (tradeoff_fixed_axes(b->tradeoff) & SURVEY_AXIS(a)) != 0;
     if (b->effects[a] <= EFFECT_SMALL && !is_fixed) {
         table_note_no_effect(b, a, text);
         return;

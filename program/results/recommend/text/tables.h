@@ -59,6 +59,8 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
 // The same for the screen of an answer, which has the general notes only if it is verbose.
 bool sweep_tables_init_screen(struct sweep_tables *tables, const struct study *study,
                               const struct results_style *style);
+// Makes the table of the choice on duplicate rows, or none. To be released.
+void sweep_tables_init_sink(struct sweep_tables *tables, const struct sink_choice *choice);
 // Frees the tables. Accepts zeroed ones.
 void sweep_tables_release(struct sweep_tables *tables);
 // Appends an empty line and the tables.

@@ -251,8 +251,8 @@ static void add_timeout_rows(struct table_builder *b)
             has_row = true;
         }
     }
-    // The notes of a final answer have the runs that still end badly.
-    if (!is_final) {
+    // The notes of a final answer have the runs that still end badly, and so has a sink's table.
+    if (!is_final && b->tradeoff->recommendation.blocker != hazard_find("SINK-TWICE")) {
         tradeoff_describe_remaining(b->tradeoff, effects, false, &table->notes);
         table_begin_sentence(&table->notes);
     }

@@ -56,7 +56,8 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
                !survey_test_ran_under(test, &survey->points[point])) {
         results_text_add(text, "it does harm with ");
         results_shown(text, test->condition_label);
-    } else if (row.grade == TRADEOFF_OVERRULED && test != NULL) {
+    } else if (row.grade == TRADEOFF_OVERRULED && test != NULL &&
+               test->effects[test->swept].runs > 0) {
         tradeoff_describe_harm(test, "it does harm: ", text);
     } else if (row.grade == TRADEOFF_OVERRULED && point == survey->rejected) {
         results_text_format(text, "it adds failures or delay %s",
