@@ -152,6 +152,31 @@ static uint32_t find_listed_value(struct sweep_reader *reader, const struct scen
     return SWEEP_NO_VALUE;
 }
 
+static bool has_axis(const struct sweep_reader *reader, bool is_condition)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].is_condition == is_condition) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Without this value, the rows of `with-fixes` would be compared with options other than those that
+// are printed. Another condition may have other values, and then has no such comparison.
+static uint32_t find_required_value(struct sweep_reader *reader, const struct scenario *scenario,
+                                    const struct sweep_axis *axis, bool with_fixes)
+{
+    const uint32_t value = find_listed_value(reader, scenario, axis, with_fixes);
+    if (value == SWEEP_NO_VALUE && !has_axis(reader, true)) {
+        scenario_error(&reader->loader, axis->map->place,
+                       "an axis with 'with-fixes' must list the values that the scenario has %s "
+                       "its fixes; add them",
+                       with_fixes ? "with" : "without");
+    }
+    return value;
+}
+
 // Whether the selection leaves open which of several scenario files it means.
 static bool lacks_file(const struct sweep_reader *reader, struct sweep_selection selection)
 {
@@ -213,11 +238,13 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
     }
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        const bool is_needed = is_valid && (!adds_values || axis->with_needs_fixes) &&
-                               !axis->is_condition && !axis->sampled;
-        const bool is_exact = !axis->with_needs_fixes;
-        start->values[a] =
-            is_needed ? find_listed_value(reader, &scenario, axis, is_exact) : SWEEP_NO_VALUE;
+        const bool is_needed = is_valid && !axis->is_condition && !axis->sampled;
+        start->values[a] = SWEEP_NO_VALUE;
+        if (is_needed && axis->with_needs_fixes) {
+            start->values[a] = find_required_value(reader, &scenario, axis, selection.with_fixes);
+        } else if (is_needed && !adds_values) {
+            start->values[a] = find_listed_value(reader, &scenario, axis, true);
+        }
     }
     finish(reader, &scenario);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
@@ -247,16 +274,6 @@ static void load_starts(struct sweep_reader *reader, bool with_fixes, bool adds_
             load_start(reader, condition, adds_values, start);
         }
     }
-}
-
-static bool has_axis(const struct sweep_reader *reader, bool is_condition)
-{
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        if (reader->axes[a].is_condition == is_condition) {
-            return true;
-        }
-    }
-    return false;
 }
 
 // If the fixes change the path of a condition axis, both of its values become conditions.
