@@ -64,6 +64,21 @@ class Timeouts(Case):
         self.sweep('printed.yaml')
         self.assertEqual(self.query('SELECT label, point_key FROM point ORDER BY label'), points)
 
+    def test_an_axis_with_fixes_must_list_the_values_of_the_fixes(self):
+        printed = self.user.run('sweep', 'job.yaml', f'--vary={HEARTBEAT}=20s,2min',
+                                '--print-sweep').stdout
+        for listed, other in ('2min, 50 s]', '2min, 70 s]'), ('145 s, 75 s]', '145 s, 200 s]'):
+            self.assertIn(listed, printed)
+            self.user.write('printed.yaml', printed.replace(listed, other))
+            self.assertRegex(self.user.run('sweep', 'printed.yaml', codes=(2,)).stderr,
+                             r'printed.yaml:\d+:\d+: .* must list the values')
+
+    def test_a_shorter_session_moves_no_other_timeout(self):
+        self.user.write('flink.yaml', FIXED)
+        printed = self.user.run('sweep', 'job.yaml', '--vary=session-timeout=10s,30s',
+                                '--print-sweep').stdout
+        self.assertNotIn('with-fixes', printed)
+
     def test_an_axis_takes_one_kind_of_with(self):
         moving = f'[{{path: {LEASE}, values: [75 s]}}]'
         self.user.write('study.yaml', 'version: 1\nname: study\nscenario: job.yaml\naxes:\n'
@@ -107,6 +122,13 @@ class Curve(Case):
             # Without the fixes of job recovery, many of these runs would fail.
             self.assertEqual([row['failed'] for row in curve], [0, 0, 0])
             self.assertLess(curve[0]['lost'], curve[2]['lost'])
+
+    def test_there_is_no_curve_without_high_availability(self):
+        self.user.write('flink.yaml', 'parallelism.default: 4\n')
+        self.user.write('job.yaml', JOB.replace('name: write,', 'name: write, sink: kafka,'))
+        screen = unwrapped(self.sweep('job.yaml', '--vary=min-pause=5s', '--runs=4'))
+        self.assertIn('Job recovery is disabled.', screen)
+        self.assertNotIn('job-recovery.enabled', screen)
 
 
 if __name__ == '__main__':

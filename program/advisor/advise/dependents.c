@@ -270,7 +270,10 @@ bool advice_needs_recovery_axis(const struct advice *advice)
         const char *axis = find_axis(input, keys[i]);
         is_varied = is_varied || (axis != NULL && values_of(axis)[0] != '\0');
     }
-    return is_varied && find_axis(input, KEY_RECOVERY) == NULL &&
+    // Without high availability, no JobManager would recover the job.
+    const struct hazard_context planned = advice_context_with_plan(advice);
+    return is_varied && hazard_ha(&(struct hazard_check){.context = &planned}) != MODEL_HA_NONE &&
+           find_axis(input, KEY_RECOVERY) == NULL &&
            !advise_job_varies(&advice->job, SCENARIO_SWEEP_CONFIG_AXIS) &&
            value_with(advice, &advice->plan, KEY_RECOVERY).number == 0;
 }

@@ -162,7 +162,7 @@ struct advice_tolerances advice_tolerances_for_value(const struct hazard_context
     if (ns > hazard_value(&check, key).number) {
         chosen.raised_for_ns = larger(chosen.raised_for_ns, tolerated_ns);
         chosen.lowered_to_ns = chosen.lowered_to_ns > 0 ? chosen.raised_for_ns : 0;
-    } else {
+    } else if (needed != MODEL_HA_ZOOKEEPER) { // no other timeout has to fit into a session
         chosen.raised_for_ns =
             chosen.raised_for_ns < tolerated_ns ? chosen.raised_for_ns : tolerated_ns;
         chosen.lowered_to_ns = tolerated_ns;
