@@ -117,8 +117,8 @@ static bool has_rise(const struct tally *tally)
     return net > 0 && (tally->turned > 0 || net >= sqrt(tally->added + tally->removed));
 }
 
-// Most known issues follow a crash, and some are too rare for its first block. Under another type,
-// a change that has altered no run so far gets no further block.
+// Some known issues are too rare for the first block. They matter after a crash, which most of them
+// follow, and wherever runs give wrong output, because a run that a fix saves can then do so too.
 static uint32_t count_needed_blocks(const struct advise_job *job,
                                     const struct advise_output_test *test,
                                     const struct tally *tally, enum scenario_failure_type type)
@@ -130,7 +130,9 @@ static uint32_t count_needed_blocks(const struct advise_job *job,
     if (test->screening_blocks != NULL) {
         return test->screening_blocks[type];
     }
-    return tally->has_effect || type == SCENARIO_FAILURE_KILLED ? USUAL_BLOCKS : 1;
+    const bool is_suspect =
+        tally->has_effect || tally->wrong > 0 || type == SCENARIO_FAILURE_KILLED;
+    return is_suspect ? USUAL_BLOCKS : 1;
 }
 
 // Closes the types that are decided after n blocks, and returns the largest harm among them.
