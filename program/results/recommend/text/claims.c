@@ -82,10 +82,10 @@ void study_describe_gain(const struct study *study, const char *lead, struct res
     const enum recommendation_status status = study_status(study);
     const struct claims *claims = t->overall.baseline != NULL ? &t->overall : &t->change;
     // Job recovery is never disabled for the sake of its I/O.
-    const unsigned gains =
-        claims_select_gains(claims, false) & (t->setup.recovers ? ~0u : ~CLAIM_IO);
+    const unsigned all_gains = claims_select_gains(claims, false);
+    const unsigned gains = all_gains & (t->setup.recovers ? ~0u : ~CLAIM_IO);
     const unsigned costs = claims_with_state(claims, CLAIM_WORSE);
-    if ((gains == 0 && (costs == 0 || t->setup.recovers)) ||
+    if (all_gains == 0 || (gains | costs) == 0 ||
         (status != RECOMMENDATION_CHANGE && status != RECOMMENDATION_UNTESTED)) {
         return;
     }
