@@ -23,6 +23,23 @@ FILES = ('parallelism: 16, duration: 250 ms, sink: filesystem, '
          'inputs: [{from: write, exchange: pointwise}]')
 ICEBERG = ('parallelism: 1, duration: 2 s, sink: iceberg-append, '
            'inputs: [{from: write, exchange: all-to-all}]')
+RARE_HARM = f'''version: 1
+name: job
+profile: flink-1.20
+preset: standalone-zookeeper
+master: {{standby: false}}
+cluster: {{workers: 4, slots: 2}}
+storage: s3
+job:
+  stages:
+    - {{name: scan, parallelism: 19, source: {{connector: filesystem, splits: 299}},
+       duration: {{lognormal: {{median: 22 s, sigma: 0.4}}}}}}
+    - {{name: write, parallelism: 15, inputs: [scan], sink: kafka,
+       duration: {{lognormal: {{median: 26 s, sigma: 0.3}}}}}}
+config:
+  high-availability.type: zookeeper
+  {RECOVERY}: true
+'''
 
 
 def job(sink='', committer='', profile='flink-1.20', preset='kubernetes', storage='hdfs',
@@ -139,13 +156,27 @@ class Rule(Case):
                                 **kind)
             self.assertEqual(pasted(again), {})
 
+    def test_a_harm_that_40_runs_can_miss_is_found_on_every_seed(self):
+        """The fix of REG-TWICE saves under 2% of the paused runs, which then repeat their rows."""
+        self.user.write('job.yaml', RARE_HARM)
+        for seed in range(1, 5):
+            advice = self.user.json('advise', 'job.yaml', '--no-tune', '--choice-seed', seed)
+            self.assertIn('REG-TWICE', withheld(advice), seed)
+
+    def test_options_that_assume_compaction_say_so(self):
+        self.user.write('job.yaml', job(committer=FILES, options=FIXED))
+        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--set',
+                               'job.stages.commit.inputs.0.exchange=all-to-all').stdout
+        self.assertIn('Change the job first', ' '.join(screen.split()))
+
     def test_a_committer_without_an_exchange_gets_nothing_on_any_route(self):
         unstated = FILES.replace('{from: write, exchange: pointwise}', 'write')
         for options in {}, FIXED:
             advice = self.advise(committer=unstated, options=options)
             self.assertEqual((pasted(advice), advice['sink_choice']['status']),
                              ({}, 'exchange-unstated'))
-            self.assertNotIn('Fix, for', self.user.run('advise', 'job.yaml').stdout)
+            screen = self.user.run('advise', 'job.yaml', '--accept', 'SINK-TWICE').stdout
+            self.assertNotRegex(screen, 'Fix, for|recoup: allow')
             self.user.write('file.yaml', 'version: 1\nname: file\nscenario: job.yaml\n'
                             'failure: crash\nreplications: 20\n'
                             'axes: [{path: min-pause, values: [2 s, 3 min]}]\n')

@@ -97,6 +97,25 @@ static void add_silent_host(struct advice *advice)
     }
 }
 
+// The command of the row with compaction simulates a job that the user does not have yet.
+static void add_assumed_compaction(struct advice *advice)
+{
+    const struct scenario *scenario = &advice->job.scenario;
+    struct hazard_finding finding = {.hazard = hazard_find("SINK-TWICE"),
+                                     .severity = HAZARD_WARNING};
+    bool is_assumed = false;
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        is_assumed |= value->origin == SCENARIO_OVERRIDE && strcmp(value->value, "all-to-all") == 0;
+    }
+    if (is_assumed && hazard_job_has(&advice->job.context.job, JOB_COMMITTER)) {
+        (void)snprintf(finding.message, sizeof(finding.message),
+                       "These options assume the all-to-all exchange of --set. Change the job "
+                       "first, as with enableCompact, or they can add duplicate rows.");
+        hazard_report_add(&advice->risks, &finding);
+    }
+}
+
 void advice_review_plan(struct advice *advice)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
@@ -108,10 +127,12 @@ void advice_review_plan(struct advice *advice)
     const struct hazard_finding acceptance = {.hazard = hazard_find("SINK-TWICE")};
     struct hazard_context undecided = context;
     undecided.accepts_duplicates = false;
-    if (context.accepts_duplicates && hazard_forbids_duplicates(&undecided)) {
+    if (context.accepts_duplicates && hazard_forbids_duplicates(&undecided) &&
+        !hazard_job_has(&context.job, JOB_UNSTATED_EXCHANGE)) {
         hazard_report_add(&advice->changes, &acceptance);
     }
     add_findings(advice, &context);
+    add_assumed_compaction(advice);
     // STOP remains if -Xrs cannot be recommended. lint does not report it.
     struct hazard_finding stop;
     hazard_remedy(&context, hazard_find("STOP"), &stop);
@@ -141,7 +162,7 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
     hazard_remedy(&context, hazard, &finding);
     finding.severity = HAZARD_WARNING;
     results_text_format(&text, "Caused %" PRIu32 " of the bad outcomes: %s.", runs, hazard->title);
-    if (finding.accepted != NULL) {
+    if (finding.accepted != NULL && !hazard->is_manual) {
         results_text_format(&text,
                             " Line %" PRIu32 " suppresses the fix. If the job sets the fix itself, "
                             "add it to the scenario's `config`.",

@@ -413,6 +413,9 @@ static void describe_changes(struct headline *h)
         h->text.data[start] = h->text.data[start - 2] == '.' ? 'T' : 't';
     } else if (advice->has_accepted_plan) {
         results_text_add(&h->text, "The fixes can duplicate rows, so they are your decision.");
+    } else if (advice->duplicates.choice.status != SINK_NO_CHOICE) {
+        sink_choice_describe_action(&advice->duplicates.choice, &h->text);
+        results_text_char(&h->text, '.');
     } else if (advice->effects[advice_worst_type(advice, false)].current.outcomes.bad > 0) {
         results_text_add(&h->text, "Recoup found no safe option that prevents the failures. The "
                                    "warnings below name the causes.");
