@@ -40,6 +40,26 @@ config:
   high-availability.type: zookeeper
   {RECOVERY}: true
 '''
+FREQUENT_LOSSES = '''version: 1
+name: job
+profile: flink-1.20
+preset: yarn-zookeeper
+master: {standby: true}
+cluster: {workers: 3, slots: 2}
+storage: s3
+faults: [{every: {exponential: {mean: 4 min}}, kill: taskmanager}]
+job:
+  stages:
+    - {name: scan, parallelism: 14, source: {connector: filesystem, splits: 275},
+       duration: {lognormal: {median: 76 s, sigma: 0.6}}}
+    - {name: write, parallelism: 30, inputs: [scan],
+       duration: {lognormal: {median: 32 s, sigma: 0.4}}}
+    - {name: commit, parallelism: 30, duration: 1 s, sink: filesystem,
+       inputs: [{from: write, exchange: pointwise}]}
+config:
+  high-availability.type: zookeeper
+  execution.batch.job-recovery.enabled: true
+'''
 
 
 def job(sink='', committer='', profile='flink-1.20', preset='kubernetes', storage='hdfs',
@@ -162,6 +182,12 @@ class Rule(Case):
         for seed in range(1, 5):
             advice = self.user.json('advise', 'job.yaml', '--no-tune', '--choice-seed', seed)
             self.assertIn('REG-TWICE', withheld(advice), seed)
+
+    def test_job_recovery_that_other_fixes_make_harmful_stays_disabled(self):
+        self.user.write('job.yaml', FREQUENT_LOSSES)
+        advice = self.user.json('advise', 'job.yaml')
+        self.assertEqual([line['value'] for line in advice['lines'] if line['key'] == RECOVERY],
+                         ['false'])
 
     def test_options_that_assume_compaction_say_so(self):
         self.user.write('job.yaml', job(committer=FILES, options=FIXED))

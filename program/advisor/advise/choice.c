@@ -53,6 +53,7 @@ static void build_fixes(const struct hazard_context *context, const struct advic
     const struct hazard *restart = hazard_find("NO-RESTART");
     // First, because it makes the fixes of a recovery unnecessary.
     if (choice->disables_recovery) {
+        SIM_ASSERT(advice_choice_skips(choice, hazard_find("RECOVERY-OFF")));
         const struct hazard_finding removal =
             advice_recovery_removal(context, choice->disables_recovery);
         hazard_report_add(plan, &removal);

@@ -127,6 +127,9 @@ static bool try_fix(struct search *s, uint32_t index)
     const struct advice_choice candidate = advice_choice_with(s->kept, hazard);
     struct hazard_finding finding;
     s->rejected[index].is_held = false;
+    if (hazard->enables_recovery && s->kept.disables_recovery != ADVICE_KEEPS_RECOVERY) {
+        return false;
+    }
     return advice_choice_skips(&s->kept, hazard) && !advice_choice_skips(&s->wanted, hazard) &&
            advice_find_fix(s->advice, &candidate, hazard, &finding) &&
            try_candidate(s, &candidate, &finding, &s->rejected[index]);
