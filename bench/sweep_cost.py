@@ -21,7 +21,23 @@ from scale import SCENARIO
 
 PLAIN_RUNS = 200
 # The input of the sweep, and its job.
-SWEEPS = {'orders-grid.yaml': 'orders.yaml', 'daily.yaml': 'daily.yaml', 'wide.yaml': 'wide.yaml'}
+SWEEPS = {'orders-grid.yaml': 'orders.yaml', 'daily.yaml': 'daily.yaml', 'wide.yaml': 'wide.yaml',
+          'sink.yaml': 'sink.yaml'}
+SINK_JOB = '''version: 1
+name: sink
+profile: flink-1.20
+cluster: {workers: 6, slots: 2}
+config: {high-availability.type: kubernetes, execution.batch.job-recovery.enabled: true}
+job:
+  fixed-parallelism: true
+  stages:
+    - {name: scan, parallelism: 24, duration: {lognormal: {median: 2 min, sigma: 0.4}},
+       source: {connector: filesystem, splits: 96}}
+    - {name: write, parallelism: 32, duration: {lognormal: {median: 1 min, sigma: 0.4}},
+       inputs: [scan]}
+    - {name: commit, parallelism: 32, duration: 250 ms, sink: filesystem,
+       inputs: [{from: write, exchange: pointwise}]}
+'''
 
 
 def measure_cpu_s(folder: pathlib.Path, *command: str) -> float:
@@ -66,6 +82,7 @@ def main() -> None:
         # Two stages of 900 subtasks, each of which runs in five waves.
         (folder / 'wide.yaml').write_text(
             SCENARIO % {'width': 900, 'splits': 7200, 'workers': 45, 'pause': '3 min'})
+        (folder / 'sink.yaml').write_text(SINK_JOB)
         for name in list(SWEEPS)[:1 if given.quick else None]:
             rounds = [{label: measure_sweep(program, folder, name, given.quick)
                        for label, program in programs.items()}
