@@ -57,6 +57,29 @@ class Order(Case):
             screen = self.recoup('run', 'job.yaml', '--fault', f'{{at: {HISTORY}, {effect}}}')
             self.assertIn('skipped at 1 of its 4 times', screen)
 
+    def test_many_runs_and_json_count_the_skipped_times(self):
+        words = 'run', 'job.yaml', '--fault', f'{{at: {HISTORY}, kill: jobmanager}}'
+        self.assertEqual(self.json(*words)['faults'][0]['skipped'], 1)
+        summary = self.json(*words, '--runs', 3)['summary']
+        self.assertEqual(summary['faults'][0]['skipped_times'], 3)
+        self.assertIn('skipped at 3 of its 12 times', self.recoup(*words, '--runs', 3))
+
+    def test_a_time_keeps_its_length_after_a_skipped_one(self):
+        def run(times, lengths):
+            pauses = f'{{at: {{values: {times}}}, freeze: jobmanager, for: {{values: {lengths}}}}}'
+            job = self.json('run', 'job.yaml', '--fault', '{at: 150 s, kill: jobmanager}',
+                            '--fault', pauses)['job']
+            return job['failovers'], job['makespan_ns'], job['lost_work_ns']
+
+        self.assertEqual(run('[155 s, 420 s]', '[300 s, 3 s]'), run('[420 s]', '[3 s]'))
+        self.assertEqual(run('[155 s, 420 s]', '[3 s, 300 s]'), run('[420 s]', '[300 s]'))
+
+    def test_a_pause_of_a_paused_taskmanager_is_skipped(self):
+        fault = ('{at: {values: [150 s, 160 s, 200 s]}, freeze: taskmanager, target: 0, '
+                 'for: {values: [15 s, 30 s, 1 s]}}')
+        result = self.json('run', 'job.yaml', '--fault', fault)['faults'][0]
+        self.assertEqual((result['times'], result['skipped']), (2, 1))
+
     def test_each_taskmanager_takes_one_time(self):
         fault = 'at: {values: [90 s, 30 s, 60 s, 2 min, 3 min]}, kill: taskmanager, target: each'
         self.assertEqual(self.injected_s(fault), [30, 60, 90, 120])

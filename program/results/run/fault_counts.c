@@ -26,6 +26,8 @@ void results_fault_counts_add(struct results_fault_counts *counts,
         memcpy(count->name, fault->name, sizeof(count->name));
         count->is_storage = fault->is_storage;
         count->runs++;
+        count->injections += fault->injections;
+        count->skipped += fault->skipped;
         count->idle[RESULTS_NOT_INJECTED] += fault->injections == 0;
         count->idle[RESULTS_NO_OPERATION] +=
             fault->is_storage && fault->injections > 0 && fault->operations == 0;
@@ -51,6 +53,16 @@ void results_fault_count_describe(const struct results_fault_count *count,
                         count->runs, count->runs == 1 ? "" : "s");
 }
 
+static void describe_skipped(const struct results_fault_count *count, struct results_text *text)
+{
+    results_text_char(text, '\'');
+    results_shown(text, count->name);
+    results_text_format(text,
+                        "' was skipped at %" PRIu64 " of its %" PRIu64
+                        " times within the runs, because its target was not running.",
+                        count->skipped, count->skipped + count->injections);
+}
+
 void results_fault_counts_describe(const struct results_fault_counts *counts,
                                    struct results_text *text)
 {
@@ -63,6 +75,11 @@ void results_fault_counts_describe(const struct results_fault_counts *counts,
                 results_fault_count_describe(&counts->list[i], k, text);
                 results_text_char(text, '.');
             }
+        }
+        // A replay with skipped times is milder than the history that it stands for.
+        if (counts->list[i].skipped > 0 && n++ < SENTENCES_MAX) {
+            results_text_add(text, n > 1 ? " " : "");
+            describe_skipped(&counts->list[i], text);
         }
     }
     if (n > SENTENCES_MAX) {
@@ -83,6 +100,9 @@ void results_fault_counts_json(const struct results_fault_counts *counts, struct
         results_json_put_u64(json, "injected", count->runs - count->idle[RESULTS_NOT_INJECTED]);
         results_json_put_optional(json, "without_operation", count->is_storage,
                                   count->idle[RESULTS_NO_OPERATION]);
+        if (count->skipped > 0) {
+            results_json_put_u64(json, "skipped_times", count->skipped);
+        }
         results_json_end_object(json);
     }
     results_json_end_array(json);

@@ -15,6 +15,7 @@ struct results_fault_count {
     bool is_storage;
     uint32_t runs;
     uint32_t idle[RESULTS_IDLENESS_COUNT]; // runs
+    uint64_t injections, skipped;          // in all runs; 0 if the runs come from a database
 };
 
 struct results_fault_counts {

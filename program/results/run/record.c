@@ -67,6 +67,7 @@ static void write_faults(const struct results_run *run, struct results_text *byt
         memcpy(out.name, fault->name, sizeof(out.name));
         out.is_storage = fault->process == MODEL_PROCESS_STORAGE;
         out.injections = fired->times;
+        out.skipped = fault->trigger == MODEL_TRIGGER_AT_TIMES ? fired->misses : 0;
         out.at_ns = fired->at_ns;
         for (uint32_t use = 0; use < MODEL_USES; use++) {
             out.operations += fired->hits[use].count;

@@ -33,6 +33,7 @@ struct results_record_fault {
     char name[MODEL_NAME_MAX];
     bool is_storage;
     uint64_t injections;
+    uint64_t skipped;    // listed times at which its target was not running; not stored
     int64_t at_ns;       // of the first one
     uint64_t operations; // that a storage fault failed or delayed
 };

@@ -228,6 +228,9 @@ static void write_faults(const struct results_run *run, struct results_json *jso
         results_json_put_optional(json, "at_ns", fired->fired, fired->at_ns);
         results_json_put_bool(json, "fired", fired->fired);
         results_json_put_u64(json, "times", fired->times);
+        if (fault->trigger == MODEL_TRIGGER_AT_TIMES) {
+            results_json_put_u64(json, "skipped", fired->misses);
+        }
         if (fault->process == MODEL_PROCESS_STORAGE) {
             write_storage_hits(fault, fired, json);
         }
