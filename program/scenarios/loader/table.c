@@ -77,6 +77,12 @@ static uint32_t name_count(struct scenario_table *table, uint32_t line, char sep
     return count;
 }
 
+// Whether a cell holds a number, a time or a date. A name rarely begins with a digit.
+static bool is_data(const char *text)
+{
+    return text[0] >= '0' && text[0] <= '9';
+}
+
 static void no_column(struct scenario_loader *loader, const struct scenario_file *file,
                       const struct scenario_node *node, const char *path, const char *name)
 {
@@ -85,6 +91,7 @@ static void no_column(struct scenario_loader *loader, const struct scenario_file
     struct scenario_cell cell;
     char best = ',';
     uint32_t most = 0;
+    bool has_data = false;
     for (const char *s = separators; *s != '\0'; s++) {
         uint32_t n = cells_in(file, 1, *s);
         if (n > most) {
@@ -95,10 +102,44 @@ static void no_column(struct scenario_loader *loader, const struct scenario_file
     struct util_csv_row row = row_at(file, 1, best);
     scenario_nearest_init(&nearest, name);
     for (uint32_t i = 0; i < 64 && cell_next(&row, &cell); i++) {
-        scenario_nearest_offer(&nearest, scenario_copy_text(&loader->memory, cell.text));
+        has_data = has_data || is_data(cell.text);
+        if (!is_data(cell.text)) {
+            scenario_nearest_offer(&nearest, scenario_copy_text(&loader->memory, cell.text));
+        }
     }
     scenario_error(loader, node->place, "'%s' has no column '%s'%s", scenario_quote(loader, path),
-                   scenario_quote(loader, name), scenario_nearest_text(loader, &nearest));
+                   scenario_quote(loader, name),
+                   has_data && nearest.best == NULL ? "; its first row must name the columns"
+                                                    : scenario_nearest_text(loader, &nearest));
+}
+
+static void no_header(struct scenario_loader *loader, const struct scenario_file *file,
+                      const struct scenario_node *node, const char *path, const char *name)
+{
+    const char first = file->text[strspn(file->text, " \t\r\n")];
+    if (first == '\0') {
+        scenario_error(loader, node->place,
+                       "'%s' is empty; it needs a row that names the columns, and then the values",
+                       scenario_quote(loader, path));
+    } else if (strchr("[{<", first) != NULL) {
+        scenario_error(loader, node->place,
+                       "'%s' is not CSV; convert it to a table whose first row names the columns",
+                       scenario_quote(loader, path));
+    } else {
+        no_column(loader, file, node, path, name);
+    }
+}
+
+// Earlier releases read such a file, so this is no error.
+static void warn_of_data_as_name(struct scenario_loader *loader, const struct scenario_node *node,
+                                 const char *path, const char *name)
+{
+    if (is_data(name) && name[strspn(name, "0123456789.,:-+/TZ ")] == '\0') {
+        scenario_warning(loader, node->place,
+                         "'%s' is taken as a column's name, so its row is not used; the first row "
+                         "of '%s' must name the columns",
+                         scenario_quote(loader, name), scenario_quote(loader, path));
+    }
 }
 
 static bool find_header(struct scenario_loader *loader, struct scenario_table *table,
@@ -122,11 +163,12 @@ static bool find_header(struct scenario_loader *loader, struct scenario_table *t
                 if (table->n_columns == 1) {
                     table->separator = '\0';
                 }
+                warn_of_data_as_name(loader, node, path, name);
                 return true;
             }
         }
     }
-    no_column(loader, file, node, path, name);
+    no_header(loader, file, node, path, name);
     return false;
 }
 
