@@ -6,6 +6,7 @@ import itertools
 import json
 import os
 import pathlib
+import re
 import shutil
 
 import workspace
@@ -133,6 +134,18 @@ class Files(Case):
                         codes=(2,))
             self.assertIn(message, self.errors)
 
+    def test_a_file_without_a_header_is_named_as_such(self):
+        rows = '240000,remove,node4\n600000,remove,node2\n'
+        for text, column, code, message in (
+                (rows, 240000, 0, 'its row is not used; the first row of'),
+                ('0,remove\n' + rows, 1, 2, 'its first row must name the columns'),
+                ('[\n  {"node": "a", "time_s": 240}\n]\n', 'time_s', 2, 'is not CSV'),
+                ('', 'time_s', 2, 'is empty'), ('\n\n', 'time_s', 2, 'is empty')):
+            self.write('spot', text)
+            fault = f'{{at: {{trace: spot, column: {column}, unit: ms}}, kill: taskmanager}}'
+            self.output('run', 'job.yaml', '--fault', fault, codes=(code,))
+            self.assertIn(message, self.errors)
+
     def test_times_in_place_of_intervals_get_a_warning(self):
         self.history(range(100, 1000, 100))
         self.injected_s(f'every: {HISTORY}, kill: taskmanager')
@@ -185,6 +198,25 @@ class Commands(Case):
         self.output('check', '--strict', f'copy/{job}')
         self.history([60, 200, 200, 430, 500, 600, 700, 800])
         self.output('check', job, codes=(1,))
+
+    def test_shards_from_two_folders_merge(self):
+        self.describe('{at: {trace: spot.csv, column: time_s}, kill: taskmanager}')
+        (self.folder / 'jobs').mkdir()
+        self.write('jobs/derived.yaml', '{version: 1, name: derived, base: ../history/job.yaml}')
+        self.write('sweep.yaml', '{version: 1, name: s, scenario: jobs/derived.yaml, '
+                   'failure: crash, axes: [{path: min-pause, values: [5 s, 3 min]}], '
+                   'replications: 4}')
+        shutil.copytree(self.folder, self.folder / 'copy')
+        self.output('sweep', 'sweep.yaml', '--db', 'whole.db')
+        self.output('sweep', 'sweep.yaml', '--shard', '1/2', '--db', '1.db')
+        self.folder /= 'copy'
+        self.output('sweep', 'sweep.yaml', '--shard', '2/2', '--db', '../2.db')
+        self.folder = self.folder.parent
+        hashes = [re.findall(r'\b[0-9a-f]{32}\b', self.output('merge', *files))
+                  for files in (('one.db', 'whole.db'), ('all.db', '1.db', '2.db'))]
+        self.assertTrue(hashes[0])
+        self.assertEqual(hashes[0], hashes[1])
+        self.assertNotIn(self.folder.name.encode(), (self.folder / 'all.db').read_bytes())
 
     def test_a_sweep_does_not_tune_to_recorded_moments(self):
         for trigger in 'at: {trace: spot.csv, column: time_s}', 'every: {values: [7 min, 1 h]}':

@@ -547,14 +547,22 @@ const char *scenario_law_text(struct scenario_loader *loader, const struct sim_l
     return text.text;
 }
 
-// A scenario, its base and a sweep each resolve relative paths from their own folder.
-static const char *absolute_path(struct scenario_loader *loader, const char *path)
+// Overrides and sweeps resolve a path from the scenario's folder, whereas a base resolves it from
+// its own. The result must not depend on where the files are, because it identifies a point.
+static const char *path_from_scenario(struct scenario_loader *loader, const char *written,
+                                      const char *opened)
 {
-    char *from_root = util_relative_path("/", path);
-    const char *absolute =
-        from_root != NULL ? scenario_print(&loader->memory, "/%s", from_root) : path;
-    free(from_root);
-    return absolute;
+    const char *folder = scenario_folder_of(loader, loader->scenario->path);
+    if (written[0] == '/' || util_is_url(written)) {
+        return written;
+    }
+    if (util_starts_with(opened, folder)) {
+        return opened + strlen(folder);
+    }
+    char *relative = util_relative_path(folder, opened);
+    const char *path = relative != NULL ? scenario_copy_text(&loader->memory, relative) : opened;
+    free(relative);
+    return path;
 }
 
 // The loadable text of every law but a mixture.
@@ -564,8 +572,9 @@ static const char *plain_loadable(struct scenario_loader *loader, const struct s
     if (column == NULL) {
         return scenario_node_text(loader, node);
     }
-    const struct scenario_node path = {.kind = SCENARIO_NODE_SCALAR,
-                                       .text = absolute_path(loader, column->file)};
+    const struct scenario_node path = {
+        .kind = SCENARIO_NODE_SCALAR,
+        .text = path_from_scenario(loader, scenario_node_find(node, "trace")->text, column->file)};
     const struct scenario_node *unit = scenario_node_find(node, "unit");
     return scenario_print(&loader->memory, "{trace: %s, column: %s%s%s}",
                           scenario_node_text(loader, &path),

@@ -403,7 +403,7 @@ bool scenario_law_has_list(const struct sim_law *law, uint32_t count);
 // Warns if a law that is sampled only once per run has a list. `node` has been parsed into `law`.
 void scenario_law_warn_of_list(struct scenario_loader *loader, const struct scenario_node *node,
                                const struct sim_law *law);
-// The parsed `node` as the value of an override or of a sweep, in any folder.
+// The parsed `node` as the value of an override or of a sweep.
 const char *scenario_law_loadable(struct scenario_loader *loader, const struct scenario_node *node);
 const char *scenario_law_text(struct scenario_loader *loader, const struct sim_law *law,
                               enum scenario_law_unit unit);
