@@ -4,6 +4,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "util/date.h"
+
 #define WITHIN 200u      // bytes of a line in which its time is looked for
 #define SHORTEST 14u     // bytes of a date with its time
 #define SERVICE_MAX 120u // bytes of "host java[123]: ", as journalctl and syslog have it
@@ -20,15 +22,6 @@ static int64_t digits(const char *text, size_t count)
         value = 10 * value + (text[i] - '0');
     }
     return value;
-}
-
-// Days from 1970-01-01 in the Gregorian calendar, counted in years that begin in March.
-static int64_t days_until(int64_t year, int64_t month, int64_t day)
-{
-    int64_t y = month <= 2 ? year - 1 : year;
-    int64_t m = month <= 2 ? month + 9 : month - 3;
-
-    return 365 * y + y / 4 - y / 100 + y / 400 + (153 * m + 2) / 5 + day - 1 - 719468;
 }
 
 // 1 for "Jan"; -1 for none.
@@ -93,8 +86,15 @@ static size_t read_layout(const char *at, const char *layout, int64_t *at_ms)
         found[i] = value;
         size += parts[i].size;
     }
-    *at_ms = (((days_until(found[0] > 0 ? found[0] : 2000 + found[1], found[2] + found[3],
-                           found[4]) * 24 + found[5]) * 60 + found[6]) * 60 + found[7]) * 1000;
+    *at_ms = (((util_days_until(found[0] > 0 ? found[0] : 2000 + found[1], found[2] + found[3],
+                                found[4]) *
+                    24 +
+                found[5]) *
+                   60 +
+               found[6]) *
+                  60 +
+              found[7]) *
+             1000;
     return size;
 }
 
