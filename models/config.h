@@ -392,6 +392,16 @@ struct model_fault {
     bool drains_node;      // TERMINATE: the workers on the node get SIGTERM, too
     uint32_t node_workers; // that end with the node
     bool stays_on_node;    // if that node has fewer, no other worker makes up the number
+    bool is_recorded;      // AT_TIMES: the times are those of the history, and not of the job
+    uint64_t lists_digest; // with is_recorded: model_digest_lists
+};
+
+struct model_history { // see history.h
+    bool has_start;    // some fault is recorded; otherwise all members are 0
+    bool is_random;    // the seed decides where the job starts
+    int64_t start_ns;  // otherwise it starts here
+    int64_t first_ns, last_ns;
+    int64_t gap_ns; // the mean between two different times, in whole seconds
 };
 
 // Whether the fault waits for something that happens in the run, instead of for a time.
@@ -454,6 +464,7 @@ struct model_config {
     struct model_restart restart;
     const struct model_fault *faults;
     uint32_t n_faults;
+    struct model_history history;
     int64_t stop_at_ns;  // 0: 20 times the fault-free makespan plus all timeouts
     uint64_t events_max; // 0: without a limit; else the run ends as TIMEOUT, `limited` set
 };

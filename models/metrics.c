@@ -106,6 +106,8 @@ static bool is_known(enum model_metric_id id, const struct model_result *result,
         return faultless_ns >= 0;
     case MODEL_KNOWN_HEAP_MODEL:
         return result->jobmanager.heap_peak_bytes > 0;
+    case MODEL_KNOWN_HISTORY:
+        return result->history.has_start;
     case MODEL_KNOWN_NOT_ZERO:
         return compute(id, result, faultless_ns) != 0;
     case MODEL_KNOWN_ALWAYS:

@@ -14,6 +14,7 @@ enum model_known {
     MODEL_KNOWN_FAULTLESS_RUN, // the job was also run without faults
     MODEL_KNOWN_FAULTLESS_END, // and that run finished
     MODEL_KNOWN_HEAP_MODEL,    // model_heap_applies
+    MODEL_KNOWN_HISTORY,       // the job started within a failure history
     MODEL_KNOWN_NOT_ZERO       // the result has 0 in place of a missing value
 };
 
@@ -170,7 +171,11 @@ enum model_known {
       r->jobmanager.heap_replayed_bytes,                                                           \
       "Heap in use after the last replay.")                                                        \
     X(jobmanager_heap_limit_bytes, NULL, SIZE, NEITHER, NOT_ZERO, r->jobmanager.heap_limit_bytes,  \
-      "The stated heap.")
+      "The stated heap.")                                                                          \
+    X(history_start_ns, NULL, DURATION, NEITHER, HISTORY, r->history.start_ns,                     \
+      "Where in the failure history the job started. A date counts from 1970.")                    \
+    X(history_failures, NULL, COUNT, NEITHER, HISTORY, r->history.failures,                        \
+      "Failures of the history that were injected.")
 
 #define MODEL_METRIC_ID(column, ...) MODEL_METRIC_##column,
 enum model_metric_id {

@@ -200,6 +200,11 @@ struct model_result {
 
     struct model_fired *fired;
     uint32_t n_fired;
+    struct { // no part of the fingerprint
+        bool has_start;
+        int64_t start_ns;
+        uint64_t failures; // injections of the recorded faults
+    } history;
     struct model_finding *findings;
     uint32_t n_findings; // kept
     uint64_t findings_total;

@@ -129,13 +129,36 @@ struct model_digest model_digest_setup(const struct model_config *config)
     return digest;
 }
 
+uint64_t model_digest_lists(const struct model_fault *fault)
+{
+    struct model_digest digest = {0, 0};
+    struct sim_law times = fault->law;
+    struct sim_law lengths = fault->length;
+
+    take_law(&digest, &times);
+    take_law(&digest, &lengths);
+    return digest.low;
+}
+
+// A history can have millions of rows, and a run meets few of them. They are hashed only once.
+static void take_fault_law(struct model_digest *digest, const struct model_fault *fault,
+                           struct sim_law *law)
+{
+    if (fault->is_recorded && law->kind == SIM_LAW_TRACE) {
+        model_digest_add(digest, &fault->lists_digest, sizeof(fault->lists_digest));
+        law->points = NULL;
+    } else {
+        take_law(digest, law);
+    }
+}
+
 static void add_fault(struct model_digest *digest, const struct model_fault *original)
 {
     struct model_fault fault;
 
     memcpy(&fault, original, sizeof(fault));
-    take_law(digest, &fault.length);
-    take_law(digest, &fault.law);
+    take_fault_law(digest, original, &fault.length);
+    take_fault_law(digest, original, &fault.law);
     model_digest_add(digest, &fault, sizeof(fault));
 }
 
@@ -168,7 +191,7 @@ void model_digest_fault_times(struct model_digest *digest, const struct model_co
     for (uint32_t i = 0; i < config->n_faults; i++) {
         struct sim_law when = config->faults[i].law;
 
-        take_law(digest, &when);
+        take_fault_law(digest, &config->faults[i], &when);
         model_digest_add(digest, &when, sizeof(when));
     }
 }

@@ -77,5 +77,7 @@ void model_digest_faults(struct model_digest *digest, const struct model_config 
 void model_digest_sleeping_faults(struct model_digest *digest, const struct model_config *config);
 // Adds what else decides when they strike.
 void model_digest_fault_times(struct model_digest *digest, const struct model_config *config);
+// Hashes the listed times and lengths of a fault.
+uint64_t model_digest_lists(const struct model_fault *fault);
 
 #endif

@@ -19,7 +19,7 @@ class Digest(unittest.TestCase):
         members = re.sub(r'//.*', '', ''.join(re.findall(r'^struct \w+ {.*?^};', header,
                                                          re.MULTILINE | re.DOTALL)))
         laws = re.findall(r'\w+(?=[,;\[])', ''.join(re.findall(r'struct sim_law (.*;)', members)))
-        taken = re.findall(r'take_law\(&?digest, &[\w.]+\.(\w+)', source)
+        taken = re.findall(r'take_(?:fault_)?law\(&?digest, (?:original, )?&[\w.]+\.(\w+)', source)
         self.assertEqual(collections.Counter(laws), collections.Counter(taken))
         self.assertCountEqual(re.findall(r'\*(\w+)', members),
                               re.findall(r'\.(\w+) = NULL;', source))

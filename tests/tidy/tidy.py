@@ -51,6 +51,7 @@ ROOMS = {
     'models/master': {'models'},
     'models/worker': {'models'},
     'models/storage': {'models'},
+    'models/faults': {'models'},
     'models/checks': {'models'},
     'util/input': {'util'},
     'scenarios/config': {'scenarios/config/sql/sql.h'},

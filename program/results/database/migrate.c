@@ -193,6 +193,15 @@ static void from_version_11(struct results_database *database)
     struct results_text sql = {0};
 
     results_schema_trials(&sql);
+    results_script_text(database, &sql);
+}
+
+// Version 12 had no failure histories.
+static void from_version_12(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    add_missing_columns(database);
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     results_script_text(database, &sql);
@@ -233,6 +242,9 @@ void results_database_migrate(struct results_database *database, int64_t version
     }
     if (version <= 11) {
         from_version_11(database);
+    }
+    if (version <= 12) {
+        from_version_12(database);
     }
     results_database_metrics(database);
     results_database_views(database);

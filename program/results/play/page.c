@@ -81,7 +81,7 @@ static void put_failures(struct results_json *json, const struct scenario *scena
             continue;
         }
         results_text_add(&set, "faults=");
-        scenario_failure_faults(scenario, &failure, &set);
+        scenario_export_faults(scenario, &failure, &set);
         results_json_object(json);
         results_json_put_string(json, "name", scenario_failure_info(failure.type)->name);
         results_json_put_string(json, "label", scenario_failure_info(failure.type)->label);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/config.h"
+#include "scenarios/loader/failure.h"
 #include "scenarios/loader/loader.h"
 
 #define SCENARIO_NAME "scenario.yaml"
@@ -184,6 +185,24 @@ static void put_scenario(const struct scenario *scenario, struct results_json *j
     results_text_add(&text, "config: {");
     add_options(scenario, SCENARIO_GIVEN, SCENARIO_BASE, &text);
     put_file(json, SCENARIO_NAME, &text);
+}
+
+void scenario_export_faults(const struct scenario *scenario, const struct scenario_failure *failure,
+                            struct results_text *faults)
+{
+    const struct scenario_loader *loader = scenario->memory;
+    const struct scenario_node *list = scenario_node_find(loader->root, "faults");
+    const struct model_fault *fault = scenario->config.faults;
+    results_text_char(faults, '[');
+    scenario_failure_append(scenario, failure, faults);
+    for (const struct scenario_node *item = list != NULL ? list->first : NULL; item != NULL;
+         item = item->next, fault++) {
+        if (!scenario_failure_replaces(fault)) {
+            results_text_add(faults, ", ");
+            add_node(loader, item, faults);
+        }
+    }
+    results_text_char(faults, ']');
 }
 
 void scenario_export(const struct scenario *scenario, struct results_json *json)

@@ -12,5 +12,8 @@
 // Adds three members to a JSON object: "files" maps names to contents, "scenario" names the file to
 // load, and "sets" lists the overrides to load it with. Errors go to the JSON writer's text.
 void scenario_export(const struct scenario *scenario, struct results_json *json);
+// As scenario_failure_faults for one failure, but the faults refer to the exported files.
+void scenario_export_faults(const struct scenario *scenario, const struct scenario_failure *failure,
+                            struct results_text *faults);
 
 #endif

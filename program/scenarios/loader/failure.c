@@ -72,8 +72,9 @@ int64_t scenario_failure_pause_ns(const struct scenario_failure *failure)
 
 bool scenario_failure_replaces(const struct model_fault *fault)
 {
+    // Without one of its lists, a history would span another time and have other starts.
     return fault->process == MODEL_PROCESS_MASTER && fault->kind != MODEL_FAULT_RESTART &&
-           fault->kind != MODEL_FAULT_GLOBAL;
+           fault->kind != MODEL_FAULT_GLOBAL && !fault->is_recorded;
 }
 
 struct scenario_failure scenario_failure_of(const struct scenario *scenario)
@@ -282,8 +283,8 @@ static void append_fault(const struct scenario *scenario, uint32_t index, struct
     results_text_char(text, '}');
 }
 
-static void append_failure(const struct scenario *scenario, const struct scenario_failure *failure,
-                           struct results_text *text)
+void scenario_failure_append(const struct scenario *scenario,
+                             const struct scenario_failure *failure, struct results_text *text)
 {
     char time[SCENARIO_UNITS_TEXT];
     results_text_format(
@@ -313,7 +314,7 @@ void scenario_failure_faults(const struct scenario *scenario,
     for (; failure != NULL && failure->type != SCENARIO_FAILURE_NONE; failure = failure->next) {
         SIM_ASSERT(failure->type != SCENARIO_FAILURE_SCENARIO);
         results_text_add(faults, separator);
-        append_failure(scenario, failure, faults);
+        scenario_failure_append(scenario, failure, faults);
         separator = ", ";
     }
     for (uint32_t i = 0; i < scenario->config.n_faults; i++) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The failure types that every command simulates. A failure replaces the scenario's JobManager
-// faults and becomes its first fault. The scenario's other faults stay. The type SCENARIO changes
-// nothing.
+// faults and becomes its first fault. The scenario's other faults stay, and so does a failure
+// history. The type SCENARIO changes nothing.
 #ifndef RECOUP_SCENARIOS_LOADER_FAILURE_H
 #define RECOUP_SCENARIOS_LOADER_FAILURE_H
 
@@ -95,6 +95,9 @@ uint32_t scenario_count_kept_faults(const struct scenario *scenario);
 bool scenario_failure_is_of_workers(enum scenario_failure_type type);
 // The number of TaskManagers on the JobManager's node; 0 if none would be left for good.
 unsigned scenario_node_workers(const struct model_config *config);
+// Appends the fault of one failure, which must have one.
+void scenario_failure_append(const struct scenario *scenario,
+                             const struct scenario_failure *failure, struct results_text *text);
 // Appends a value for the path `faults`: the failure, followed by the faults that it does not
 // replace. These include the faults of `--fault`, which must not be applied again. `failure` may be
 // NULL, which is like NONE. It must not be SCENARIO.

@@ -56,18 +56,27 @@ static bool contains_share(const struct scenario_node *node)
 bool scenario_law_value(struct scenario_loader *loader, const struct scenario_node *node,
                         enum scenario_law_unit unit, int64_t *value)
 {
-    enum scenario_type type = unit == SCENARIO_LAW_NS      ? SCENARIO_DURATION
+    enum scenario_type type = unit == SCENARIO_LAW_SHARE   ? SCENARIO_SHARE
                               : unit == SCENARIO_LAW_BYTES ? SCENARIO_SIZE
-                                                           : SCENARIO_SHARE;
+                                                           : SCENARIO_DURATION;
     if (node->kind != SCENARIO_NODE_SCALAR) {
         scenario_error(loader, node->place, "expected a %s, found %s", scenario_type_text(type),
                        scenario_node_kind_text(node));
         return false;
     }
-    enum scenario_units status =
-        unit == SCENARIO_LAW_NS      ? scenario_units_duration(node->text, value)
-        : unit == SCENARIO_LAW_BYTES ? scenario_units_size(node->text, value)
-                                     : scenario_units_share(node->text, value);
+    const enum scenario_date date =
+        scenario_read_date(loader, node->text, node->place, unit, value);
+    if (date != SCENARIO_NO_DATE) {
+        return date == SCENARIO_DATE;
+    }
+    enum scenario_units status = type == SCENARIO_DURATION
+                                     ? scenario_units_duration(node->text, value)
+                                 : type == SCENARIO_SIZE ? scenario_units_size(node->text, value)
+                                                         : scenario_units_share(node->text, value);
+    if (status == SCENARIO_UNITS_NO_UNIT && unit == SCENARIO_LAW_TIME &&
+        scenario_read_unix_time(node->text, value)) {
+        return true;
+    }
     if (status != SCENARIO_UNITS_OK) {
         scenario_type_error(loader, node, type, false, status);
     }
@@ -466,6 +475,7 @@ static void value_text(int64_t value, enum scenario_law_unit unit, char text[SCE
 {
     switch (unit) {
     case SCENARIO_LAW_NS:
+    case SCENARIO_LAW_TIME:
         scenario_units_duration_text(value, text);
         break;
     case SCENARIO_LAW_BYTES:

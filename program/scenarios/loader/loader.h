@@ -78,7 +78,12 @@ struct scenario_node {
     uint32_t count;
 };
 
-enum scenario_law_unit { SCENARIO_LAW_NS, SCENARIO_LAW_BYTES, SCENARIO_LAW_SHARE };
+enum scenario_law_unit {
+    SCENARIO_LAW_NS,
+    SCENARIO_LAW_BYTES,
+    SCENARIO_LAW_SHARE,
+    SCENARIO_LAW_TIME // of a failure history; see times.h
+};
 
 struct scenario_trace_column {  // a column of a CSV file, read once
     const char *file;
@@ -164,6 +169,9 @@ struct scenario_loader {
     struct scenario_trace_use *trace_uses;
     bool has_script_sink, has_script_overwrite; // as in struct scenario
     uint64_t listed_values; // in all {values: [...]} so far
+    bool reads_history;     // a recorded fault is being bound
+    bool has_offset_date;   // some date has a zone other than UTC
+    struct scenario_place zoneless_date; // the first one
 };
 
 // --- messages (message.c) ------------------------------------------------------------------------
@@ -416,6 +424,14 @@ const struct scenario_trace_column *scenario_trace_read(struct scenario_loader *
                                                         const char *path, const char *column,
                                                         const char *unit,
                                                         enum scenario_law_unit law);
+enum scenario_date { SCENARIO_NO_DATE, SCENARIO_DATE, SCENARIO_BAD_DATE };
+// Reads a text that looks like a date (times.c). A bad one is reported, and so is any date unless
+// `unit` is SCENARIO_LAW_TIME.
+enum scenario_date scenario_read_date(struct scenario_loader *loader, const char *text,
+                                      struct scenario_place place, enum scenario_law_unit unit,
+                                      int64_t *time_ns);
+// Reads a number without a unit if it is a Unix time in s, ms, us or ns.
+bool scenario_read_unix_time(const char *number, int64_t *time_ns);
 // FNV-1a over the values of a trace, so that a changed value changes the scenario's identity.
 #define SCENARIO_DIGEST_START UINT64_C(0xcbf29ce484222325)
 uint64_t scenario_digest_add(uint64_t digest, int64_t value);
@@ -487,6 +503,18 @@ void scenario_keep_fault_list(struct scenario_loader *loader, const struct scena
 // Checks a list in the `at` of the map `fault`. Returns whether the fault occurs at each time.
 bool scenario_check_fault_times(struct scenario_loader *loader, const struct scenario_node *fault,
                                 const struct scenario_law *times);
+// Whether the map `fault` has 'target: each'.
+bool scenario_fault_targets_each(const struct scenario_node *fault);
+// Binds `history-start`, which must precede the faults (faults/history.c).
+void scenario_bind_history_start(struct scenario_loader *loader);
+// Makes the fault at `map`, whose `at` lists `times`, a part of the history.
+void scenario_bind_recorded_times(struct scenario_loader *loader, const struct scenario_node *map,
+                                  const struct scenario_law *times, struct model_fault *fault);
+// Puts the oldest time and length of such a fault first. The fault must have no errors.
+void scenario_order_recorded_rows(struct scenario_loader *loader, const struct scenario_node *map,
+                                  struct model_fault *fault);
+// Measures the history, and checks it against its start and the job. There must be no errors.
+void scenario_check_history(struct scenario_loader *loader);
 // Warns if the `every` at `node` seems to list times.
 void scenario_check_fault_intervals(struct scenario_loader *loader,
                                     const struct scenario_node *node, const struct sim_law *law);

@@ -73,6 +73,11 @@ static const struct scenario_option rows[] = {
      "The probabilities of races in Flink. The defaults rest on few real runs.", NULL},
     {SCENARIO_SECTION_ROOT, "faults", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The faults to inject.", NULL},
+    {SCENARIO_SECTION_ROOT, "history-start", SCENARIO_SPECIAL, "random, a time or a date", 0, 0,
+     NULL, 0, NONE, NONE,
+     "Where the job starts in a failure history, which consists of the faults whose `at` is a list "
+     "or a trace. Without it, their times count from the job's start.",
+     NULL},
     {SCENARIO_SECTION_ROOT, "expect", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The expected result. By default, the job must finish, even if with wrong output. With only "
      "bounds, a harmful known issue also fails the run. With `state` or `findings`, any does.",
@@ -596,7 +601,7 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "at", SCENARIO_SPECIAL,
      "duration, percentage or a distribution of either", 0, 0, NULL, 0, NONE, NONE,
      "Trigger: a time, or a share of the fault-free duration. With values or trace, the fault "
-     "occurs at each time of that list, which cannot have shares.",
+     "occurs at each time of that list, which cannot have shares. See also `history-start`.",
      NULL},
     {SCENARIO_SECTION_FAULT, "every", SCENARIO_LAW, NULL, 0, 0, NULL, 0, MODEL(fault, law), NONE,
      "Trigger: repeatedly, with this time from the target's start, or from the end of a pause that "

@@ -109,10 +109,12 @@ void scenario_bind_root(struct scenario_loader *loader)
     bind_environment_sections(loader);
     scenario_limit_slots(loader);
     scenario_bind_environment(loader);
+    scenario_bind_history_start(loader);
     scenario_bind_faults(loader, scenario_node_find(root, "faults"));
     scenario_bind_expect(loader, scenario_node_find(root, "expect"));
     if (loader->errors_total == 0) {
         scenario_check(loader);
+        scenario_check_history(loader);
         check_engine(loader);
     }
 }

@@ -46,19 +46,6 @@ static bool clock_value(const char *text, int64_t *value)
     return n == 2 && digits != 0 && parts[1] < 60 && parts[2] < 60;
 }
 
-// Whether a text begins like 2026-01-31 or 1/31/2026.
-static bool is_date(const char *text)
-{
-    for (unsigned part = 0; part < 2; part++) {
-        size_t digits = strspn(text, "0123456789");
-        if (digits == 0 || (text[digits] != '-' && text[digits] != '/')) {
-            return false;
-        }
-        text += digits + 1;
-    }
-    return true;
-}
-
 static bool cell_value(struct scenario_loader *loader, const struct scenario_table *table,
                        struct scenario_cell *cell, const char *unit, enum scenario_law_unit law,
                        int64_t *value)
@@ -67,6 +54,10 @@ static bool cell_value(struct scenario_loader *loader, const struct scenario_tab
     const char *written = scenario_copy_text(&loader->memory, cell->text);
     if (law != SCENARIO_LAW_BYTES && clock_value(written, value)) {
         return true;
+    }
+    const enum scenario_date date = scenario_read_date(loader, written, cell->place, law, value);
+    if (date != SCENARIO_NO_DATE) {
+        return date == SCENARIO_DATE;
     }
     if (!scenario_table_number(loader, table, cell)) {
         return false;
@@ -78,19 +69,29 @@ static bool cell_value(struct scenario_loader *loader, const struct scenario_tab
     enum scenario_units status =
         cell->cut ? SCENARIO_UNITS_NO_NUMBER
                   : scenario_units_measured(text, law == SCENARIO_LAW_BYTES, value);
+    int64_t unix_ns = 0;
+    const bool is_unix_time =
+        status == SCENARIO_UNITS_NO_UNIT && scenario_read_unix_time(cell->text, &unix_ns);
+    if (is_unix_time && law == SCENARIO_LAW_TIME) {
+        *value = unix_ns;
+        return true;
+    }
     if (status == SCENARIO_UNITS_NO_UNIT) {
         scenario_error(
             loader, cell->place,
             "'%s' has no unit; add 'unit: ...' next to 'column', or end the column's name with the "
-            "unit",
-            scenario_quote(loader, written));
-    } else if (status != SCENARIO_UNITS_OK && is_date(written)) {
-        scenario_error(loader, cell->place,
-                       "'%s' is a date; write a duration, or the time since the job's start",
-                       scenario_quote(loader, written));
-    } else if (status != SCENARIO_UNITS_OK && strchr(written, ':') != NULL) {
+            "unit%s",
+            scenario_quote(loader, written),
+            is_unix_time && law == SCENARIO_LAW_NS ? ". For Unix times, set history-start" : "");
+    } else if (status != SCENARIO_UNITS_OK && strchr(written, ':') != NULL &&
+               written[strspn(written, "0123456789:.,")] == '\0') {
         scenario_error(loader, cell->place,
                        "'%s' may be minutes or hours; write hours:minutes:seconds, or a unit",
+                       scenario_quote(loader, written));
+    } else if (status != SCENARIO_UNITS_OK && law == SCENARIO_LAW_TIME) {
+        scenario_error(loader, cell->place,
+                       "'%s' is not a time; write a date such as 2027-01-31 14:05:00, a Unix time, "
+                       "or a duration such as '36 h'",
                        scenario_quote(loader, written));
     } else if (status != SCENARIO_UNITS_OK) {
         struct scenario_node node = {.text = written, .place = cell->place};
@@ -180,7 +181,9 @@ static bool read_column(struct scenario_loader *loader, const struct scenario_ta
             continue;
         }
         good = cell_value(loader, table, &cell, column->unit, law, &value) && good;
-        if (row == SCENARIO_ROW_DOUBT && is_total(column, value, sum, cell.alone)) {
+        // Any Unix time is close to the mean of the others, and a length must stay with its time.
+        if (row == SCENARIO_ROW_DOUBT && !loader->reads_history &&
+            is_total(column, value, sum, cell.alone)) {
             leave_out(loader, cell.place);
             continue;
         }

@@ -66,6 +66,13 @@ static bool is_of_storage(const struct fault_binding *b)
 
 // --- triggers ------------------------------------------------------------------------------------
 
+static bool is_recorded(const struct fault_binding *b)
+{
+    const struct scenario_node *at = field(b, "at");
+    return b->loader->draft.config.history.has_start &&
+           (scenario_node_find(at, "values") != NULL || scenario_node_find(at, "trace") != NULL);
+}
+
 static void bind_at(const struct fault_binding *b, const struct scenario_node *node)
 {
     struct scenario_law law;
@@ -78,13 +85,16 @@ static void bind_at(const struct fault_binding *b, const struct scenario_node *n
                        scenario_quote(b->loader, node->text));
         return;
     }
-    if (scenario_law_parse(b->loader, node, SCENARIO_LAW_SHARE, &law)) {
+    if (scenario_law_parse(b->loader, node, is_recorded(b) ? SCENARIO_LAW_TIME : SCENARIO_LAW_SHARE,
+                           &law)) {
         b->fault->law = law.law;
         b->fault->trigger =
             law.unit == SCENARIO_LAW_SHARE ? MODEL_TRIGGER_AT_SHARE : MODEL_TRIGGER_AT;
         record(b, "at", law.text, node);
         scenario_keep_fault_list(b->loader, node, &law.law);
-        if (scenario_check_fault_times(b->loader, b->map, &law)) {
+        if (is_recorded(b)) {
+            scenario_bind_recorded_times(b->loader, b->map, &law, b->fault);
+        } else if (scenario_check_fault_times(b->loader, b->map, &law)) {
             b->fault->trigger = MODEL_TRIGGER_AT_TIMES;
         }
     }
@@ -537,6 +547,8 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     b.fault->nth = 1;
     b.fault->stage = MODEL_NO_STAGE;
     (void)scenario_units_duration(fault_row("grace")->fallback, &b.fault->grace_ns);
+    const uint64_t errors = loader->errors_total;
+    loader->reads_history = is_recorded(&b);
     set_name(&b, faults, index);
     bind_trigger(&b);
     bind_effect(&b);
@@ -556,6 +568,10 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     bind_target(&b);
     check_combination(&b);
     warn_short_partition(&b);
+    loader->reads_history = false;
+    if (b.fault->is_recorded && loader->errors_total == errors) {
+        scenario_order_recorded_rows(loader, map, b.fault);
+    }
 }
 
 void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_node *list)

@@ -18,7 +18,7 @@ void scenario_keep_fault_list(struct scenario_loader *loader, const struct scena
     }
 }
 
-static bool targets_each(const struct scenario_node *fault)
+bool scenario_fault_targets_each(const struct scenario_node *fault)
 {
     const struct scenario_node *target = scenario_node_find(fault, "target");
     return target != NULL && target->kind == SCENARIO_NODE_SCALAR &&
@@ -33,7 +33,7 @@ bool scenario_check_fault_times(struct scenario_loader *loader, const struct sce
     if (!scenario_law_has_list(&times->law, 2)) {
         return false;
     }
-    if (targets_each(fault)) {
+    if (scenario_fault_targets_each(fault)) {
         if (scenario_law_has_list(&times->law, workers + 1)) {
             scenario_warning(loader, node->place,
                              "with 'target: each', each TaskManager takes one time, so only the "
@@ -48,8 +48,9 @@ bool scenario_check_fault_times(struct scenario_loader *loader, const struct sce
     }
     if (times->decrease != NULL) {
         scenario_error(loader, *times->decrease,
-                       "this time is earlier than the one before it; sort the times of 'at', or "
-                       "use 'every' if they are intervals");
+                       "this time is earlier than the one before it; sort the times of 'at', use "
+                       "'every' if they are intervals, or set history-start if the newest is "
+                       "first");
     }
     return true;
 }

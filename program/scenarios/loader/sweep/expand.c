@@ -429,6 +429,9 @@ static void resolve(struct combinations *c, struct scenario_point *point)
     }
     if (status == SCENARIO_OK) {
         c->has_faults = c->has_faults || scenario.config.n_faults > 0;
+        // Only a point shows whether the starts are random, which changes the default.
+        c->reader->sweep->stratified |=
+            scenario.config.history.is_random && !c->reader->states_random_numbers;
         scenario_point_key(scenario.canonical, point->key);
         point->setup = model_digest_setup(&scenario.config).low;
         forget_file_names(scenario.canonical);

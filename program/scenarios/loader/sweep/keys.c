@@ -70,7 +70,8 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent|stratified", 0, 0,
            false, "common",
            "common: replication r has the same seed at every point. independent: every run has its "
-           "own. stratified: common seeds that spread the time of the first fault evenly."),
+           "own. stratified: common seeds that spread the time of the first fault evenly, and the "
+           "starts in a history. `history-start: random` makes that the default."),
     SCALAR(SWEEP_ROOT, "seed", SCENARIO_COUNT64, NULL, 0, INT64_MAX, false, "1",
            "The seed from which the replications' seeds are derived."),
     OTHER(SWEEP_ROOT, "measure", SWEEP_MEASURES, NONE, false,

@@ -210,6 +210,7 @@ struct sweep_reader {
     struct scenario_failure failure; // of the flags or the file; type COUNT: neither has one
     bool has_contradiction;          // between it and a path; reported once
     const struct scenario_change *replaced_set; // that the failure of some point replaces; or NULL
+    bool states_random_numbers;
     bool keeps_faults;                          // some point has the scenario's own
     struct scenario_sweep_flags flags;          // valid only while the sweep is being loaded
     const struct scenario_node *plan; // has `fixes` and `reasons`: the root, or the advised plan

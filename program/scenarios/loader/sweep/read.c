@@ -370,6 +370,7 @@ static void read_random(struct sweep_reader *reader)
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "seed", &seed);
     reader->sweep->common = kind != INDEPENDENT;
     reader->sweep->stratified = kind == STRATIFIED;
+    reader->states_random_numbers = scenario_node_find(reader->root, "random-numbers") != NULL;
     reader->sweep->seed = reader->flags.seed != NULL ? *reader->flags.seed : (uint64_t)seed;
 }
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/history.h"
 #include "models/wide.h"
 #include "models/world.h"
 #include "recovery/imitation.h"
@@ -117,8 +118,8 @@ static void schedule_at(struct model_world *w, uint32_t fault, uint32_t target)
     SIM_ASSERT(f->trigger == MODEL_TRIGGER_AT || f->trigger == MODEL_TRIGGER_AT_SHARE);
     if (f->trigger == MODEL_TRIGGER_AT_SHARE) {
         makespan_ns = w->faults.asleep ? prefix_expected_ns(w) : makespan_ns;
-        at_ns = (int64_t)wide_muldiv((uint64_t)at_ns, (uint64_t)makespan_ns,
-                                     (uint64_t)SIM_LAW_NANO);
+        at_ns =
+            (int64_t)wide_muldiv((uint64_t)at_ns, (uint64_t)makespan_ns, (uint64_t)SIM_LAW_NANO);
     }
     SIM_ASSERT(at_ns >= 0);
     schedule(w, at_ns, fault, target, NULL);
@@ -149,9 +150,29 @@ static void arm_listed(struct model_world *w, uint32_t fault)
     struct model_fault_state *s = state_of(w, fault);
 
     SIM_ASSERT(f->trigger == MODEL_TRIGGER_AT_TIMES && f->law.kind == SIM_LAW_TRACE);
-    if (s->rows < f->law.count && !w->ended) {
-        schedule(w, f->law.points[s->rows++].value, fault, 0, NULL);
+    if (s->rows == f->law.count && f->is_recorded && w->config->history.is_random) {
+        s->rows = 0;
+        s->shift_ns += model_history_period_ns(&w->config->history);
     }
+    if (s->rows < f->law.count && !w->ended) {
+        const int64_t at_ns = f->law.points[s->rows++].value + s->shift_ns;
+
+        schedule(w, at_ns < SIM_LAW_MAX ? at_ns : SIM_LAW_MAX, fault, 0, NULL);
+    }
+}
+
+static void arm_first_listed(struct model_world *w, uint32_t fault)
+{
+    const struct model_fault *f = fault_of(w, fault);
+    struct model_fault_state *s = state_of(w, fault);
+
+    if (f->is_recorded) {
+        const int64_t start_ns = model_history_start_ns(w->config);
+
+        s->rows = model_history_find_row(f, start_ns);
+        s->shift_ns = -start_ns;
+    }
+    arm_listed(w, fault);
 }
 
 // The storage is always there, so the time counts from one injection to the next.
@@ -172,8 +193,7 @@ static int arm_every(struct model_world *w, uint32_t fault)
         arm_storage(w, fault);
         return w->error;
     }
-    if (f->process == MODEL_PROCESS_WORKER && f->target == MODEL_TARGET_EACH &&
-        !w->faults.waking) {
+    if (f->process == MODEL_PROCESS_WORKER && f->target == MODEL_TARGET_EACH && !w->faults.waking) {
         uint64_t *handles = world_alloc(w, w->config->cluster.workers, sizeof(uint64_t));
 
         if (handles == NULL) {
@@ -214,7 +234,7 @@ static int arm(struct model_world *w, uint32_t fault)
     case MODEL_TRIGGER_AT_SHARE:
         return arm_at(w, fault);
     case MODEL_TRIGGER_AT_TIMES:
-        arm_listed(w, fault);
+        arm_first_listed(w, fault);
         return w->error;
     case MODEL_TRIGGER_EVERY:
         return arm_every(w, fault);
@@ -694,8 +714,7 @@ void faults_worker_dead(struct model_world *w, uint32_t worker)
 {
     SIM_ASSERT(!w->workers.list[worker].alive);
     for (uint32_t i = 0; i < w->config->n_faults; i++) {
-        uint64_t *handle =
-            recurs(w, i, MODEL_PROCESS_WORKER) ? handle_of(w, i, worker) : NULL;
+        uint64_t *handle = recurs(w, i, MODEL_PROCESS_WORKER) ? handle_of(w, i, worker) : NULL;
 
         if (handle != NULL) {
             (void)sim_queue_cancel(&w->queue, *handle);
@@ -721,8 +740,7 @@ static void trigger(struct model_world *w, uint32_t fault)
     save_at_trigger(w);
 }
 
-void faults_progress(struct model_world *w, uint32_t stage, uint32_t finished,
-                     uint32_t parallelism)
+void faults_progress(struct model_world *w, uint32_t stage, uint32_t finished, uint32_t parallelism)
 {
     bool armed = false;
 
@@ -935,6 +953,10 @@ void faults_finish(struct model_world *w, struct model_result *result)
         return;
     }
     result->n_fired = n;
+    if (w->config->history.has_start && !w->options->without_faults) {
+        result->history.has_start = true;
+        result->history.start_ns = model_history_start_ns(w->config);
+    }
     for (uint32_t i = 0; i < n; i++) {
         const struct model_fault_state *s = state_of(w, i);
 
@@ -947,5 +969,6 @@ void faults_finish(struct model_world *w, struct model_result *result)
                                                 .misses = s->misses,
                                                 .worker = s->worker};
         memcpy(result->fired[i].hits, s->hits, sizeof(s->hits));
+        result->history.failures += fault_of(w, i)->is_recorded ? s->times : 0;
     }
 }
