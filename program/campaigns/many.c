@@ -219,7 +219,7 @@ static void read_answer(struct campaign_many *many, uint32_t seed, struct campai
     uint32_t size = campaign_reader_u32(reader);
     const unsigned char *bytes = campaign_reader_bytes(reader, size);
     run->ended = bytes != NULL && results_record_read(&run->record, bytes, size);
-    if (many->is_stratified) {
+    if (many->is_stratified && !many->cases[number].scenario.config.history.has_start) {
         run->record.position = model_crash_position(many->seeds[seed]);
     }
 }

@@ -63,6 +63,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .config_path = job->config_path,
         .today = cli_today(advisor->today),
         .seeds = advisor->shared.runs,
+        .has_given_seeds = cli_arguments_value(advisor->shared.arguments, "runs") != NULL,
         .choice_seed = cli_arguments_number(advisor->shared.arguments, "choice-seed", 1),
         .failure = advisor->shared.overrides.failure,
         .chooses_failure = cli_arguments_value(advisor->shared.arguments, "failure") == NULL,

@@ -66,7 +66,8 @@ static int prepare(struct many_command *c)
     }
     campaign_many_init(&c->campaign, 1, scenario.config.seed, c->shared.runs);
     c->campaign.cases[0].scenario = scenario;
-    if (c->shared.overrides.scenario.failure != NULL) { // the runs that `advise` makes of this type
+    // These are the runs that `advise` makes of this type.
+    if (c->shared.overrides.scenario.failure != NULL || scenario.config.history.is_random) {
         campaign_many_stratify(&c->campaign, scenario.config.seed);
     }
     c->campaign.invariants_on = !cli_arguments_is(c->shared.arguments, "invariants", "off");

@@ -47,6 +47,10 @@ recoup_test(cli.statistical IN release MERGE COST 30
 recoup_test(cli.findings IN release COST 10 PYTHON test_findings.py ${recoup})
 recoup_test(cli.omissions IN quick sanitized PYTHON test_omissions.py ${recoup})
 recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
+recoup_test(cli.history_start IN quick sanitized COST 15 PYTHON test_history_start.py ${recoup})
+# The number of seeds for the intervals, and of histories for the tuning.
+recoup_sample(histories "10;1" "10;5" "100;20")
+recoup_test(cli.history_costs IN release COST 30 PYTHON test_history_costs.py ${recoup} ${histories})
 recoup_test(cli.failure_history IN quick release COST 10 PYTHON test_failure_history.py ${recoup})
 recoup_test(cli.own_faults IN release COST 40 PYTHON test_own_faults.py ${recoup})
 recoup_test(cli.routes IN release COST 30 PYTHON test_routes.py ${recoup})

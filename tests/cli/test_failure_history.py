@@ -6,7 +6,6 @@ import itertools
 import json
 import os
 import pathlib
-import re
 import shutil
 
 import workspace
@@ -126,7 +125,7 @@ class Order(Case):
 class Files(Case):
     def test_bad_files_are_rejected_with_their_place(self):
         for values, message in (([], "'history/spot.csv' has no rows"),
-                                (['2026-01-01T10:00:00Z'], "since the job's start"),
+                                (['2026-01-01T10:00:00Z'], 'or set history-start'),
                                 ([60, -5], 'spot.csv:3:1: '),
                                 ([60, 200, 100], 'spot.csv:4:1: this time is earlier')):
             self.history(values)
@@ -212,10 +211,9 @@ class Commands(Case):
         self.folder /= 'copy'
         self.output('sweep', 'sweep.yaml', '--shard', '2/2', '--db', '../2.db')
         self.folder = self.folder.parent
-        hashes = [re.findall(r'\b[0-9a-f]{32}\b', self.output('merge', *files))
-                  for files in (('one.db', 'whole.db'), ('all.db', '1.db', '2.db'))]
-        self.assertTrue(hashes[0])
-        self.assertEqual(hashes[0], hashes[1])
+        self.output('merge', 'all.db', '1.db', '2.db')
+        self.assertEqual(self.output('sweep', '--hash', 'all.db'),
+                         self.output('sweep', '--hash', 'whole.db'))
         self.assertNotIn(self.folder.name.encode(), (self.folder / 'all.db').read_bytes())
 
     def test_a_sweep_does_not_tune_to_recorded_moments(self):

@@ -11,6 +11,8 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "models/heap.h"
+#include "models/history.h"
+#include "results/run/history.h"
 #include "scenarios/loader/failure.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
@@ -22,6 +24,7 @@
 
 #define PAUSES_MAX 9u // besides 0 s and the current value
 #define AXIS_VALUES_MAX (PAUSES_MAX + 2)
+#define HISTORY_RUNS_MAX 1000u // of a row, unless the user asks for more
 #define FLUSH_INTERVAL_MAX_NS (24 * NS_PER_HOUR)
 #define BUFFER_BYTES_MAX (1 << 30) // Flink allocates the buffer as one array
 // This profile handles every byte of its snapshots, which takes about a second for so many.
@@ -406,6 +409,27 @@ const char *advice_sweep_name(const struct advise_job *job)
     return job->scenario.name[0] != '\0' ? job->scenario.name : "job";
 }
 
+// Most starts in a history meet no failure, so tuning for one takes more runs. Beyond a limit, the
+// user has to ask for them. The choice of `advise` is never shortened.
+static uint32_t count_replications(const struct advise_job *job, uint32_t usual)
+{
+    const struct model_config *config = &job->scenario.config;
+    if (!config->history.is_random || job->input.failure.type != SCENARIO_FAILURE_SCENARIO ||
+        (job->input.has_given_seeds && !job->is_choosing)) {
+        return usual;
+    }
+    const int64_t exposure_ns =
+        model_history_exposure_ns(config, job->context.job.min_duration_ns + 1);
+    const uint32_t runs = results_runs_for_share((double)exposure_ns /
+                                                 (double)model_history_period_ns(&config->history));
+    // A row of --vary gets twice the replications.
+    const uint32_t needed = runs > HISTORY_RUNS_MAX ? usual
+                            : job->input.n_vary > 0 ? runs / 2
+                                                    : runs;
+    const uint32_t least = job->input.seeds > usual ? job->input.seeds : usual;
+    return needed > least ? needed : least;
+}
+
 void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
                         struct results_text *text)
 {
@@ -437,7 +461,8 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     write_plan(advice, text);
     results_text_format(
         text, "%s%sreplications: %" PRIu32 "\nrandom-numbers: stratified\nseed: %" PRIu64 "\n",
-        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes), sample.runs, sample.seed);
+        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes),
+        count_replications(job, sample.runs), sample.seed);
     if (has_timeouts && n_vary == 0) {
         advice_write_timeout_sweeps(advice, text);
     }

@@ -40,6 +40,15 @@ static void note_best_guess(struct advice *advice, const struct tradeoff *tradeo
     results_text_release(&text);
 }
 
+static void note_few_hits(struct advice *advice, const struct tradeoff *tradeoff)
+{
+    struct results_text text = {0};
+    tradeoff_describe_few_hits(tradeoff, &text);
+    (void)snprintf(advice->best_guess, sizeof(advice->best_guess),
+                   "The event log is not tuned, because %s.", results_text_string(&text));
+    results_text_release(&text);
+}
+
 // The advice names the first setting that did harm, which was the best one under the swept failure.
 static void note_withheld(struct advice *advice, const struct survey *survey,
                           const struct hazard_report *first_choice)
@@ -85,6 +94,9 @@ static int adopt(void *context, struct survey *survey, struct study *study)
         if (has_choice) {
             note_good_pauses(advice, tradeoff);
             note_best_guess(advice, tradeoff);
+        }
+        if (tradeoff->verdict == TRADEOFF_FEW_HITS) {
+            note_few_hits(advice, tradeoff);
         }
         note_withheld(advice, survey, &first_choice);
         code = add_choice(advice, study, &advice->plan);

@@ -8,6 +8,7 @@
 #include "campaigns/explain/explain_timeline.h"
 #include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
+#include "results/run/history.h"
 #include "results/run/backlog.h"
 #include "results/run/diagnosis.h"
 #include "results/run/loss_causes.h"
@@ -381,6 +382,8 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
     }
     results_diagnosis_describe(&e->scenario->config, &result->diagnosis, &text);
     results_describe_failure(e->scenario, &text);
+    results_text_add(&text, result->history.has_start ? " " : "");
+    results_describe_start(&e->scenario->config, result->makespan_ns, &text);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     results_page_line(page);
 }

@@ -63,8 +63,28 @@ static void warn_of_plain_bound(const struct campaign_sample *sample,
     results_text_add(text, "}`\n");
 }
 
-static void count_faults(const struct campaign_sample *sample, struct results_text *warnings,
-                         struct results_json *json)
+// One seed stands for no other start in a history, and mostly meets no failure.
+static void judge_all_starts(struct campaign_bounds *own, const struct campaign_sample *sample,
+                             const struct scenario *scenario)
+{
+    uint32_t n = 0;
+    uint32_t first = 0;
+
+    for (uint32_t i = 0; scenario->expects && i < sample->request.runs; i++) {
+        if (!sample->own_records[i]->facts.expectations_met && n++ == 0) {
+            first = i;
+        }
+    }
+    if (n > 0) {
+        results_text_format(&own->misses,
+                            "%" PRIu32 " of %" PRIu32 " starts in the history miss 'expect'\n", n,
+                            sample->request.runs);
+        campaign_sample_repeat(sample, SCENARIO_FAILURE_SCENARIO, first, &own->misses);
+    }
+}
+
+static void count_faults(struct campaign_bounds *own, const struct campaign_sample *sample,
+                         bool is_strict, struct results_json *json)
 {
     struct results_fault_counts counts = {0};
     struct results_text sentences = {0};
@@ -74,7 +94,16 @@ static void count_faults(const struct campaign_sample *sample, struct results_te
     }
     results_fault_counts_describe(&counts, &sentences);
     if (sentences.size > 0) {
-        results_text_format(warnings, "warning: %s\n", results_text_string(&sentences));
+        results_text_format(&own->warnings, "warning: %s\n", results_text_string(&sentences));
+    }
+    if (results_hits_are_few(counts.hits)) {
+        struct results_text *text = is_strict ? &own->misses : &own->warnings;
+
+        own->has_untested = true;
+        results_text_add(text, is_strict ? "" : "warning: ");
+        results_text_add(text, "the history is not tested, because ");
+        results_hits_describe_lack(counts.hits, text);
+        results_text_add(text, " (bless --runs)\n");
     }
     if (json != NULL) {
         results_fault_counts_json(&counts, json);
@@ -93,10 +122,14 @@ void campaign_bounds_judge(struct campaign_bounds *own, const struct campaign_sa
         return;
     }
     judge_statistical_bounds(own, sample, scenario, is_strict, json);
-    for (uint32_t i = 0; i < scenario->n_expectations; i++) {
-        warn_of_plain_bound(sample, &scenario->expectations[i], &own->warnings);
+    if (scenario->config.history.is_random) {
+        judge_all_starts(own, sample, scenario);
+    } else {
+        for (uint32_t i = 0; i < scenario->n_expectations; i++) {
+            warn_of_plain_bound(sample, &scenario->expectations[i], &own->warnings);
+        }
     }
-    count_faults(sample, &own->warnings, json);
+    count_faults(own, sample, is_strict, json);
 }
 
 void campaign_bounds_release(struct campaign_bounds *own)

@@ -364,6 +364,16 @@ static void tell_unclear(const struct campaign_check *check, struct campaign_che
     results_text_release(&differences);
 }
 
+static uint32_t tell_untested_history(const struct campaign_check *check,
+                                      struct campaign_check_item *item)
+{
+    item->report.has_untested_bound = true;
+    results_text_add(&item->report.details, check->options.strict ? "" : "warning: ");
+    tell_bless(check, item, "the history is not tested, because that needs many starts: ",
+               CAMPAIGN_SAMPLE_RUNS_ADVISED);
+    return check->options.strict ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
+}
+
 static uint32_t check_runs(const struct campaign_check *check, struct campaign_check_item *item,
                            struct sim_arena *arena, struct results_json *json)
 {
@@ -383,6 +393,9 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
         results_shown(&item->report.details, item->baseline_path);
         results_text_add(&item->report.details, " does not exist\n");
         code = worse(code, CAMPAIGN_CODE_FAILED);
+    }
+    if (item->scenario.config.history.is_random) {
+        code = worse(code, tell_untested_history(check, item));
     }
     if (item->report.is_unclear && code == CAMPAIGN_CODE_DONE) {
         tell_unclear(check, item);

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "campaigns/regression/check.h"
-#include "models/strata.h"
 #include "models/version.h"
 #include "util/allocate.h"
 
@@ -143,7 +142,7 @@ static void compare_type(const struct campaign_paired *paired, struct campaign_p
         struct results_observation *run = &before[i];
 
         run->seed = row->seed;
-        run->position = model_crash_position(row->seed);
+        run->position = type->after[i].position;
         run->outcome = (enum model_outcome)row->values[SCENARIO_MEASURE_OUTCOME];
         bool has_changed = run->outcome != type->after[i].outcome;
         for (uint32_t k = SCENARIO_MEASURE_DELAY; k < scenario_measure_count(type->type); k++) {
@@ -299,11 +298,12 @@ static enum campaign_rating rate_shifts(const struct shift_context *context,
     return CAMPAIGN_RATING_TOLERATED;
 }
 
-static struct results_observation observe_leniently(uint64_t seed, enum model_outcome outcome)
+static struct results_observation observe_leniently(const struct results_observation *run,
+                                                    enum model_outcome outcome)
 {
     return (struct results_observation){
-        .seed = seed,
-        .position = model_crash_position(seed),
+        .seed = run->seed,
+        .position = run->position,
         .outcome = outcome == MODEL_OUTCOME_WRONG_OUTPUT ? MODEL_OUTCOME_FAILED : outcome};
 }
 
@@ -318,9 +318,9 @@ static void compare_leniently(const struct campaign_paired *paired,
     for (uint32_t i = 0; i < n; i++) {
         const struct scenario_baseline_crash *row = &type->before[i];
 
-        runs[i] =
-            observe_leniently(row->seed, (enum model_outcome)row->values[SCENARIO_MEASURE_OUTCOME]);
-        runs[n + i] = observe_leniently(row->seed, type->after[i].outcome);
+        runs[i] = observe_leniently(&type->after[i],
+                                    (enum model_outcome)row->values[SCENARIO_MEASURE_OUTCOME]);
+        runs[n + i] = observe_leniently(&type->after[i], type->after[i].outcome);
     }
     results_compare_runs_with(runs, n, runs + n, n, RESULTS_STUDENT, RESULTS_COMPARE_ALL,
                               comparison);

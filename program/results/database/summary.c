@@ -56,8 +56,8 @@ static void matrix_release(struct matrix *m)
 static void runs_query(struct results_text *sql)
 {
     results_text_add(sql, "SELECT id, job_failovers > 0, state = 'TIMEOUT', (SELECT seed FROM sweep"
-                          " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1) "
-                          "AND " RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
+                          " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1)"
+                          " AND history_failures IS NULL AND " RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         const struct model_metric *metric = scenario_metric_at(i);
 

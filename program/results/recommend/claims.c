@@ -23,8 +23,8 @@ struct claim claims_judge(const struct survey_point *baseline, const struct surv
 enum scenario_failure_type claims_find_scope(const struct survey_point *point,
                                              const struct survey_setup *setup)
 {
-    const bool has_one_type = setup != NULL && setup->n_faults == 1 && point->n_members == 0 &&
-                              setup->failure != SCENARIO_FAILURE_COUNT &&
+    const bool has_one_type = setup != NULL && (setup->n_faults == 1 || setup->adds_failure) &&
+                              point->n_members == 0 && setup->failure != SCENARIO_FAILURE_COUNT &&
                               setup->failure != SCENARIO_FAILURE_NONE;
     return has_one_type ? setup->failure : SCENARIO_FAILURE_SCENARIO;
 }

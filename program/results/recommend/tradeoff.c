@@ -77,10 +77,21 @@ static bool has_failures(const struct survey *survey)
             survey->n_causes > 0);
 }
 
+// A slower row meets more failures, so the choice must not select the row that is counted.
+const struct survey_point *tradeoff_sampled_point(const struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
+    const struct survey_point *point = &survey->points[has_fixed ? survey->fixed : t->balanced];
+    return point->n_members > 0 ? point->members[0] : point;
+}
+
 void tradeoff_check_runs(struct tradeoff *t)
 {
     if (tradeoff_is_incomplete(t->survey)) {
         t->verdict = TRADEOFF_INCOMPLETE;
+    } else if (results_fault_counts_lack_hits(&tradeoff_sampled_point(t)->faults)) {
+        t->verdict = TRADEOFF_FEW_HITS;
     } else if (!has_failures(t->survey)) {
         t->verdict = TRADEOFF_NO_FAILOVER;
     }

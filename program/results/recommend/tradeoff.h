@@ -27,6 +27,7 @@ enum tradeoff_verdict {
     // In the following cases, no change is recommended.
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
+    TRADEOFF_FEW_HITS, // too few runs met a failure of the history
     TRADEOFF_ALL_FLAGGED,
     TRADEOFF_HARMFUL,  // every point that could be chosen ends badly too often
     TRADEOFF_NO_CHOICE // the sweep varies only conditions, or an objective chose another one
@@ -96,6 +97,8 @@ int tradeoff_grade_rows(struct tradeoff *tradeoff);
 int tradeoff_recommend(struct tradeoff *tradeoff, bool has_objective);
 // Fills in the comparisons that describe it.
 void tradeoff_measure(struct tradeoff *tradeoff);
+// The point whose runs show how often a history is met.
+const struct survey_point *tradeoff_sampled_point(const struct tradeoff *t);
 // Whether the verdict allows a recommendation.
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff);
 // Whether no tuning may be printed to paste, because all runs fail at the same moment. A snapshot
@@ -248,6 +251,8 @@ void tradeoff_describe_values(const struct survey *survey, uint32_t index,
 void tradeoff_describe_guesses(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences if all runs fail at the same moment.
 void tradeoff_describe_moment(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends a clause on how few runs met a failure of the history, and the --runs that suffice.
+void tradeoff_describe_few_hits(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends a sentence if the sweep lacks runs.
 void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text);
 // Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.

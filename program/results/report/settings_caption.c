@@ -63,7 +63,8 @@ static void describe_runs(const struct settings_builder *b, struct results_text 
             most = point != NULL && point->n_runs > most ? point->n_runs : most;
         }
     }
-    bool has_one_type = setup->failure < SCENARIO_FAILURE_SCENARIO && setup->n_faults == 1;
+    bool has_one_type =
+        setup->failure < SCENARIO_FAILURE_SCENARIO && (setup->n_faults == 1 || setup->adds_failure);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const char *path = survey->axes[a].path;
         has_one_type = has_one_type && strcmp(path, "failure") != 0 &&

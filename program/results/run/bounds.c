@@ -45,6 +45,19 @@ void results_bound_set_cut_off(struct results_bound *bound,
     }
 }
 
+void results_bound_set_hits(struct results_bound *bound, struct results_hits hits)
+{
+    struct results_text reason = {0};
+
+    if (bound->state == RESULTS_BOUND_MET && results_hits_are_few(hits)) {
+        results_hits_describe_lack(hits, &reason);
+        (void)snprintf(bound->detail, sizeof(bound->detail), "%s", results_text_string(&reason));
+        bound->state = RESULTS_BOUND_UNTESTED;
+        bound->has_value = false;
+    }
+    results_text_release(&reason);
+}
+
 void results_bound_describe(const struct results_bound *bound, struct results_text *text)
 {
     results_shown(text, bound->name);

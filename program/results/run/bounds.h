@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_RUN_BOUNDS_H
 #define RECOUP_RESULTS_RUN_BOUNDS_H
 
+#include "results/run/history.h"
 #include "scenarios/loader/metrics.h"
 #include "util/json.h"
 
@@ -18,7 +19,7 @@ struct results_bound { // it outlives its scenario
     uint32_t runs;
     bool has_value;  // false if it is untested, or if it is the duration of a job that did not end
     int64_t value;   // of the statistic, rounded; a percentage is in 1e-9
-    char detail[96]; // that value as text, or why the bound is untested
+    char detail[112]; // that value as text, or why the bound is untested
 };
 
 // Why a bound is untested in runs whose faults a failure type has changed.
@@ -36,6 +37,9 @@ void results_bound_set_unmeasured(struct results_bound *bound);
 // values meet is untested. The exit code stays.
 void results_bound_set_cut_off(struct results_bound *bound,
                                const struct scenario_expectation *expectation);
+// Corrects the result of a bound if too few runs met a failure of a history: it is then not met,
+// but untested.
+void results_bound_set_hits(struct results_bound *bound, struct results_hits hits);
 // Appends "lost-work p95 at most 2 slot-h: missed, with 2.4 slot-h in 200 runs".
 void results_bound_describe(const struct results_bound *bound, struct results_text *text);
 // Writes one object.

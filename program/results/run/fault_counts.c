@@ -14,6 +14,8 @@
 void results_fault_counts_add(struct results_fault_counts *counts,
                               const struct results_record *record)
 {
+    bool has_random_start = false;
+
     if (counts->list == NULL) {
         counts->n = record->facts.n_faults;
         counts->list = util_calloc((size_t)counts->n + 1, sizeof(*counts->list));
@@ -25,6 +27,8 @@ void results_fault_counts_add(struct results_fault_counts *counts,
 
         memcpy(count->name, fault->name, sizeof(count->name));
         count->is_storage = fault->is_storage;
+        count->has_random_start = fault->has_random_start;
+        has_random_start = has_random_start || fault->has_random_start;
         count->runs++;
         count->injections += fault->injections;
         count->skipped += fault->skipped;
@@ -32,6 +36,34 @@ void results_fault_counts_add(struct results_fault_counts *counts,
         count->idle[RESULTS_NO_OPERATION] +=
             fault->is_storage && fault->injections > 0 && fault->operations == 0;
     }
+    if (has_random_start) {
+        counts->hits.runs++;
+        counts->hits.hit += record->facts.values[RESULTS_COLUMN_history_failures].value > 0;
+    }
+}
+
+bool results_fault_counts_lack_hits(const struct results_fault_counts *counts)
+{
+    for (uint32_t i = 0; i < counts->n; i++) {
+        const struct results_fault_count *count = &counts->list[i];
+
+        if (!count->has_random_start && 2 * count->idle[RESULTS_NOT_INJECTED] < count->runs) {
+            return false;
+        }
+    }
+    return results_hits_are_few(counts->hits);
+}
+
+// Most random starts meet nothing. That only matters for a list that is never met while others are.
+bool results_fault_is_idle(const struct results_fault_counts *counts, uint32_t fault,
+                           enum results_idleness idleness)
+{
+    const struct results_fault_count *count = &counts->list[fault];
+
+    if (count->has_random_start && idleness == RESULTS_NOT_INJECTED) {
+        return count->idle[idleness] == count->runs && counts->hits.hit > 0;
+    }
+    return count->idle[idleness] > 0;
 }
 
 void results_fault_counts_release(struct results_fault_counts *counts)
@@ -70,7 +102,7 @@ void results_fault_counts_describe(const struct results_fault_counts *counts,
 
     for (uint32_t i = 0; i < counts->n; i++) {
         for (enum results_idleness k = 0; k < RESULTS_IDLENESS_COUNT; k++) {
-            if (counts->list[i].idle[k] > 0 && n++ < SENTENCES_MAX) {
+            if (results_fault_is_idle(counts, i, k) && n++ < SENTENCES_MAX) {
                 results_text_add(text, n > 1 ? " " : "");
                 results_fault_count_describe(&counts->list[i], k, text);
                 results_text_char(text, '.');
@@ -106,4 +138,12 @@ void results_fault_counts_json(const struct results_fault_counts *counts, struct
         results_json_end_object(json);
     }
     results_json_end_array(json);
+    if (counts->hits.runs > 0) {
+        results_json_put_object(json, "history");
+        results_json_put_u64(json, "runs", counts->hits.runs);
+        results_json_put_u64(json, "met_failure", counts->hits.hit);
+        results_json_put_optional(json, "runs_needed", results_hits_are_few(counts->hits),
+                                  results_hits_runs_needed(counts->hits));
+        results_json_end_object(json);
+    }
 }

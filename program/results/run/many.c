@@ -71,6 +71,9 @@ static void count_run(struct results_many_summary *s, const struct results_recor
     s->states[facts->state] += facts->state < sizeof(s->states) / sizeof(s->states[0]) ? 1 : 0;
     s->hit += facts->n_failovers > 0 ? 1 : 0;
     s->censored += results_record_outcome(record) == MODEL_OUTCOME_HUNG ? 1 : 0;
+    if (facts->values[RESULTS_COLUMN_job_makespan_ns].value > s->longest_ns) {
+        s->longest_ns = facts->values[RESULTS_COLUMN_job_makespan_ns].value;
+    }
     s->limited = s->limited || facts->limited;
     s->bug = s->bug || facts->unexplained;
     s->lacks_heap_model |= !results_record_has_heap_model(record);

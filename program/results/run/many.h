@@ -56,7 +56,9 @@ struct results_many_summary {
     uint64_t unmet_seed, failed_seed; // the first
     uint64_t cause_seeds[MODEL_ROOT_COUNT]; // the first of each cause of a bad outcome
     uint64_t worst_seed;              // the largest delay, or makespan
+    int64_t longest_ns;               // of any run, even if it did not finish
     struct results_summary overall;
+    struct results_spread hit_delay; // of the random starts that met a failure of the history
     struct results_many_cause causes[MODEL_CAUSE_COUNT];
     struct results_backlog backlog;
     struct results_many_finding findings[RESULTS_MANY_FINDINGS_MAX];
@@ -65,7 +67,7 @@ struct results_many_summary {
     bool limited; // a run was cut at its limit of events
 };
 
-// Everything of the summary but `overall`, which results_many_summarize adds
+// Everything of the summary but `overall` and `hit_delay`, which results_many_summarize adds
 // (results/statistics/compare.h).
 void results_many_count(const struct results_many *many, struct results_many_summary *summary);
 

@@ -159,6 +159,11 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     put_findings(json, many, s);
     put_untested(json, many->scenario, s);
     results_fault_counts_json(&many->faults, json);
+    if (many->scenario->config.history.is_random) {
+        results_json_put_object(json, "metrics_if_hit");
+        put_metric(json, &s->hit_delay, RESULTS_COST_EFFECTIVE_DELAY);
+        results_json_end_object(json);
+    }
     results_bounds_json(many->bounds, many->scenario->n_statistical_bounds, json);
     results_json_end_object(json);
 }

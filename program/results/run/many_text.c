@@ -25,6 +25,14 @@ static void runs_text(struct results_text *words, uint32_t runs)
 
 // --- verdict -------------------------------------------------------------------------------------
 
+static void describe_bad_share(const struct results_outcomes *outcomes, struct results_text *words)
+{
+    if (outcomes->bad > 0) {
+        results_text_format(words, " %.3g%% of the jobs ended badly.",
+                            100.0 * outcomes->bad / outcomes->runs);
+    }
+}
+
 static void verdict(struct results_page *page, const struct results_many *many,
                     const struct results_many_summary *s, struct results_text *words)
 {
@@ -32,6 +40,16 @@ static void verdict(struct results_page *page, const struct results_many *many,
                         results_scenario_profile(many->scenario));
     if (s->n == 0) {
         results_text_add(words, "no run produced a result.");
+    } else if (results_fault_counts_lack_hits(&many->faults)) {
+        results_text_add(words, "the sample is too small: ");
+        results_hits_describe_lack(many->faults.hits, words);
+        results_text_char(words, '.');
+        describe_bad_share(&s->overall.outcomes, words);
+    } else if (many->faults.hits.runs > 0) {
+        results_hits_describe(many->faults.hits, words);
+        results_text_add(words, ". ");
+        results_summary_describe(&s->overall, &page->style, words);
+        describe_bad_share(&s->overall.outcomes, words);
     } else {
         results_summary_describe(&s->overall, &page->style, words);
     }
@@ -72,7 +90,8 @@ static void facts(struct results_page *page, const struct results_many *many,
 // --- metrics -------------------------------------------------------------------------------------
 
 static void metric_row(struct util_table *table, const struct results_style *style,
-                       const struct results_spread *spread, enum results_cost metric)
+                       const struct results_spread *spread, enum results_cost metric,
+                       const char *label)
 {
     const double quantiles[] = {spread->p50, spread->p95, (double)spread->max};
     struct util_unit unit = results_cost_unit(metric, fabs(spread->mean));
@@ -80,8 +99,8 @@ static void metric_row(struct util_table *table, const struct results_style *sty
     if (spread->n == 0 || (metric == RESULTS_COST_PRICE && spread->max == 0)) {
         return;
     }
-    util_table_format(table, "%s%s%s%s", results_cost_label(metric), *unit.name ? " (" : "",
-                      unit.name, *unit.name ? ")" : "");
+    util_table_format(table, "%s%s%s%s", label, *unit.name ? " (" : "", unit.name,
+                      *unit.name ? ")" : "");
     util_table_add(
         table,
         util_estimate(style, unit, spread->mean, (spread->high_95 - spread->low_95) / 2).text);
@@ -126,7 +145,10 @@ static void metrics(struct results_page *page, const struct results_many_summary
     }
     for (enum results_cost m = 0; m < RESULTS_COST_COUNT; m++) {
         if (is_shown(m, page->style.verbose)) {
-            metric_row(&table, &page->style, &s->overall.costs[m], m);
+            metric_row(&table, &page->style, &s->overall.costs[m], m, results_cost_label(m));
+        }
+        if (m == RESULTS_COST_EFFECTIVE_DELAY) {
+            metric_row(&table, &page->style, &s->hit_delay, m, "  if hit by the history");
         }
     }
     results_page_line(page);
@@ -251,7 +273,8 @@ static void findings(struct results_page *page, const struct results_many *many,
 
 static bool has_fixed_failure_time(const struct model_config *config)
 {
-    bool is_fixed = config->n_faults > 0;
+    // A start within a history is either random or the user's choice.
+    bool is_fixed = config->n_faults > 0 && !config->history.has_start;
 
     for (uint32_t i = 0; i < config->n_faults; i++) {
         const struct model_fault *fault = &config->faults[i];
@@ -275,6 +298,22 @@ static void bounds(struct results_page *page, const struct results_many *many,
         results_bound_describe(&many->bounds[i], words);
         results_report_paragraph(page, i == 0 ? "Bounds" : "", colors[many->bounds[i].state],
                                  words);
+    }
+}
+
+static void describe_late_list(const struct results_many *many,
+                               const struct results_many_summary *s, struct results_text *words)
+{
+    for (uint32_t i = 0; i < many->faults.n; i++) {
+        const struct model_fault *fault = &many->scenario->config.faults[i];
+
+        if (fault->trigger == MODEL_TRIGGER_AT_TIMES && !fault->is_recorded &&
+            fault->law.points[0].value > s->longest_ns) {
+            results_text_format(words, " The job ends before '%s' begins; ", fault->name);
+            results_describe_late_list(fault, words);
+            results_text_char(words, '.');
+            return;
+        }
     }
 }
 
@@ -307,10 +346,11 @@ static void warnings(struct results_page *page, const struct results_many *many,
         note(page, RESULTS_RED, words);
     }
     results_fault_counts_describe(&many->faults, words);
+    describe_late_list(many, s, words);
     if (words->size > 0) {
         note(page, RESULTS_YELLOW, words);
     }
-    if (s->n > 0 && s->hit == 0) {
+    if (s->n > 0 && s->hit == 0 && !many->scenario->config.history.has_start) {
         results_text_format(words, "No %s failed, so these runs say nothing about recovery.",
                             results_master(many->scenario->config.profile));
         note(page, RESULTS_YELLOW, words);
@@ -354,6 +394,10 @@ void results_many_report(const struct results_many *many,
     bounds(&page, many, &words);
     findings(&page, many, summary);
     warnings(&page, many, summary, &words);
+    results_describe_starts(&many->scenario->config, summary->longest_ns, &words);
+    if (words.size > 0) {
+        results_report_paragraph(&page, "Start", RESULTS_PLAIN, &words);
+    }
     results_describe_assumed_storage(many->scenario, &words);
     if (words.size > 0) {
         results_report_paragraph(&page, "Assumed", RESULTS_PLAIN, &words);

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "results/run/run.h"
+#include "scenarios/loader/times.h"
 #include "sim/assert.h"
 #include "util/units.h"
 
@@ -28,6 +29,14 @@ static void say_missed(const struct model_config *config, const struct model_fau
     }
 }
 
+void results_describe_late_list(const struct model_fault *fault, struct results_text *text)
+{
+    results_text_format(text,
+                        "its first time is %s. To start the job anywhere in this history, set "
+                        "`history-start: random`",
+                        scenario_time_text(fault->law.points[0].value).text);
+}
+
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,
                            const struct model_fired *fired, struct results_text *text)
 {
@@ -40,6 +49,8 @@ void results_why_not_fired(const struct model_config *config, const struct model
     (void)results_duration(time, result->makespan_ns);
     if (fired->missed) {
         say_missed(config, fault, fired->at_ns, text);
+    } else if (fault->is_recorded) {
+        results_text_format(text, "because its list has no time in the %s of this run", time);
     } else if (fault->trigger == MODEL_TRIGGER_DURING) {
         results_text_format(text, "because the run ended before step %" PRIu64 " of that activity",
                             fault->nth);
@@ -59,5 +70,9 @@ void results_why_not_fired(const struct model_config *config, const struct model
                                 ? "at the same instant"
                                 : "earlier",
                             time);
+        if (fault->trigger == MODEL_TRIGGER_AT_TIMES) {
+            results_text_add(text, "; ");
+            results_describe_late_list(fault, text);
+        }
     }
 }

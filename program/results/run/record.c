@@ -66,6 +66,7 @@ static void write_faults(const struct results_run *run, struct results_text *byt
         memset(&out, 0, sizeof(out));
         memcpy(out.name, fault->name, sizeof(out.name));
         out.is_storage = fault->process == MODEL_PROCESS_STORAGE;
+        out.has_random_start = fault->is_recorded && run->scenario->config.history.is_random;
         out.injections = fired->times;
         out.skipped = fault->trigger == MODEL_TRIGGER_AT_TIMES ? fired->misses : 0;
         out.at_ns = fired->at_ns;

@@ -32,6 +32,7 @@ struct results_record_finding {
 struct results_record_fault {
     char name[MODEL_NAME_MAX];
     bool is_storage;
+    bool has_random_start; // it is part of a history in which the job starts at random
     uint64_t injections;
     uint64_t skipped;    // listed times at which its target was not running; not stored
     int64_t at_ns;       // of the first one

@@ -10,6 +10,7 @@
 #include "models/outcome.h"
 #include "results/run/bounds.h"
 #include "results/run/diagnosis.h"
+#include "results/run/history.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
 #include "results/run/assumptions.h"
@@ -749,6 +750,10 @@ static void report_page(const struct results_run *run, const struct results_styl
     results_page_init(&page, text, style);
     results_text_init(&words);
     report_verdict(&page, run, &words);
+    results_describe_start(&run->scenario->config, run->result->makespan_ns, &words);
+    if (words.size > 0) {
+        results_report_paragraph(&page, "Start", RESULTS_PLAIN, &words);
+    }
     if (run->result->n_failovers > 0) {
         report_recovered(&page, run, &words);
         report_outage(&page, run, limits, &words);

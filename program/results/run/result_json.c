@@ -7,6 +7,7 @@
 #include "results/run/diagnosis.h"
 #include "flink/hazards/print.h"
 #include "results/run/rules.h"
+#include "scenarios/loader/times.h"
 #include "util/json.h"
 
 #define RESULT_SCHEMA 1
@@ -239,6 +240,17 @@ static void write_faults(const struct results_run *run, struct results_json *jso
     results_json_end_array(json);
 }
 
+static void write_history(const struct model_result *r, struct results_json *json)
+{
+    if (r->history.has_start) {
+        results_json_put_object(json, "history");
+        results_json_put_string(json, "start", scenario_time_text(r->history.start_ns).text);
+        results_json_put_i64(json, "start_ns", r->history.start_ns);
+        results_json_put_u64(json, "failures", r->history.failures);
+        results_json_end_object(json);
+    }
+}
+
 static void write_findings(const struct results_run *run, struct results_json *json)
 {
     const struct model_result *r = run->result;
@@ -368,6 +380,7 @@ void results_run_json(const struct results_run *run, struct results_text *text)
     write_protection(run->result, &json);
     write_jobmanager(run->result, &json);
     write_faults(run, &json);
+    write_history(run->result, &json);
     write_findings(run, &json);
     write_expectations(run->verdict, &json);
     write_untested_bounds(run->scenario, &json);

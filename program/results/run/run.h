@@ -48,5 +48,7 @@ void results_why_not_fired(const struct model_config *config, const struct model
 // "store".
 const char *results_fault_target(char buffer[RESULTS_TARGET_SIZE], const struct model_fault *fault,
                                  const struct model_fired *fired);
+// Appends the first time of a list that the job does not reach, and how to reach it.
+void results_describe_late_list(const struct model_fault *fault, struct results_text *text);
 
 #endif

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "results/run/cost.h"
+#include "results/run/fault_counts.h"
 #include "results/statistics/statistics.h"
 #include "util/allocate.h"
 
@@ -170,7 +171,13 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
         util_calloc((size_t)scenario->n_statistical_bounds + 1, sizeof(*bounds));
     struct results_value *values = util_calloc(2 * (size_t)n + 1, sizeof(*values));
     struct results_value *wholes = values + n;
+    struct results_fault_counts faults = {0};
 
+    for (uint32_t i = 0; i < n; i++) {
+        if (records[i] != NULL) {
+            results_fault_counts_add(&faults, records[i]);
+        }
+    }
     for (uint32_t b = 0; b < scenario->n_statistical_bounds; b++) {
         const struct scenario_expectation *expectation = &scenario->statistical_bounds[b];
 
@@ -195,7 +202,9 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
                 results_bound_set_cut_off(&bounds[b], expectation);
             }
         }
+        results_bound_set_hits(&bounds[b], faults.hits);
     }
+    results_fault_counts_release(&faults);
     free(values);
     return bounds;
 }

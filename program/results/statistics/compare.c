@@ -102,10 +102,26 @@ void results_summarize(const struct results_record *const *records, size_t n,
     summarize_records(records, n, 0, summary);
 }
 
+static void summarize_hit_delay(const struct results_many *many, struct results_spread *spread)
+{
+    int64_t *delays_ns = util_calloc((size_t)many->n + 1, sizeof(*delays_ns));
+    size_t n = 0;
+
+    for (uint32_t i = 0; many->scenario->config.history.is_random && i < many->n; i++) {
+        const struct results_record *record = many->records[i];
+
+        n += record != NULL && record->facts.values[RESULTS_COLUMN_history_failures].value > 0 &&
+             results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delays_ns[n]);
+    }
+    results_spread_of(delays_ns, NULL, n, spread);
+    free(delays_ns);
+}
+
 void results_many_summarize(const struct results_many *many, struct results_many_summary *summary)
 {
     results_many_count(many, summary);
     summarize_records(many->records, many->n, many->deadline_ns, &summary->overall);
+    summarize_hit_delay(many, &summary->hit_delay);
 }
 
 bool results_is_clear(double difference, struct results_interval interval, double baseline_mean)

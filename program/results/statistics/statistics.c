@@ -85,6 +85,10 @@ double results_t_half_width(double sd, size_t n, double confidence)
 static struct results_mean_error stratified_error(const double *observed,
                                                   const uint32_t *crash_positions, size_t n)
 {
+    if (n >= 2 && crash_positions[0] == 0) {
+        return (struct results_mean_error){gsl_stats_variance(observed, 1, n) / (double)n,
+                                           (double)(n - 1)};
+    }
     double *positions = util_calloc(2 * n, sizeof(*positions));
     double sum = 0;
     double sum_of_squares = 0;

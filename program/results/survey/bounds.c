@@ -69,6 +69,7 @@ static int test(const struct survey *survey, const struct survey_point *point,
     if (results_cut_off_count(&point->outcomes) > 0) {
         results_bound_set_cut_off(bound, expectation);
     }
+    results_bound_set_hits(bound, point->faults.hits);
     free(values);
     return code;
 }

@@ -74,6 +74,7 @@ double survey_shown_low(const struct survey_estimate *estimate)
 static double value_of(const struct survey_run *run, enum survey_metric metric, unsigned filter)
 {
     bool excluded = ((filter & SURVEY_WITH_FAILOVER) != 0 && run->failovers == 0) ||
+                    ((filter & SURVEY_HIT) != 0 && !run->is_hit) ||
                     ((filter & SURVEY_NOT_HUNG) != 0 && run->outcome == MODEL_OUTCOME_HUNG);
 
     return excluded ? RESULTS_UNKNOWN : run->values[metric];

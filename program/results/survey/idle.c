@@ -7,15 +7,23 @@
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 
+// Conditions on a point's resolved scenario. A path has a fault's name, or else its index.
+#define IS_RANDOM_SQL "instr(point.scenario, char(10) || 'history-start = random')"
+#define LISTS_SQL(fault) "point.scenario GLOB '*faults.' || " fault " || '.at = {[tv]*'"
+
 static int load_faults(struct survey *survey)
 {
     struct results_statement s;
-    survey_statement(survey, &s,
-                     "SELECT point_id, fault.name, count(operations) > 0, count(*),"
-                     " sum(injections = 0), total(injections > 0 AND operations = 0),"
-                     " count(*) OVER (PARTITION BY point_id) FROM fault JOIN run ON run.id = run_id"
-                     " JOIN point ON point.id = point_id WHERE %s GROUP BY point_id, fault.n"
-                     " ORDER BY point_id, fault.n");
+    survey_statement(
+        survey, &s,
+        "SELECT point_id, fault.name, count(operations) > 0, count(*),"
+        " sum(injections = 0), total(injections > 0 AND operations = 0),"
+        " count(*) OVER (PARTITION BY point_id), total(history_failures > 0),"
+        " " IS_RANDOM_SQL " AND (" LISTS_SQL("fault.name") " OR " LISTS_SQL(
+            "fault.n") ")"
+                       " FROM fault JOIN run ON run.id = run_id"
+                       " JOIN point ON point.id = point_id WHERE %s GROUP BY point_id, fault.n"
+                       " ORDER BY point_id, fault.n");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
         if (index == SURVEY_NONE) {
@@ -32,6 +40,11 @@ static int load_faults(struct survey *survey)
         count->runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
         count->idle[RESULTS_NOT_INJECTED] = (uint32_t)sqlite3_column_int64(s.statement, 4);
         count->idle[RESULTS_NO_OPERATION] = (uint32_t)sqlite3_column_int64(s.statement, 5);
+        count->has_random_start = sqlite3_column_int(s.statement, 8) != 0;
+        if (count->has_random_start) {
+            counts->hits =
+                (struct results_hits){count->runs, (uint32_t)sqlite3_column_int64(s.statement, 7)};
+        }
     }
     return results_statement_release(&s);
 }

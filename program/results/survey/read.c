@@ -177,7 +177,7 @@ static enum model_outcome outcome_named(const char *name)
     return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
 }
 
-#define FIRST_METRIC_COLUMN 12 // of runs_query
+#define FIRST_METRIC_COLUMN 13 // of runs_query
 
 static double real_or_unknown(sqlite3_stmt *row, int column)
 {
@@ -192,8 +192,11 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
     run->id = sqlite3_column_int64(row, 0);
     run->seed = sqlite3_column_int64(row, 2);
     run->replication = (uint32_t)sqlite3_column_int64(row, 7);
-    run->position = survey->is_stratified ? model_crash_position((uint64_t)run->seed) : 0;
+    const bool has_history = sqlite3_column_type(row, 12) != SQLITE_NULL;
+    run->position =
+        survey->is_stratified && !has_history ? model_crash_position((uint64_t)run->seed) : 0;
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
+    run->is_hit = sqlite3_column_int64(row, 12) > 0;
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         int column = FIRST_METRIC_COLUMN + (int)m;
         bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
@@ -276,7 +279,7 @@ static void runs_query(const struct survey *survey, struct results_text *sql)
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
                           " expectations_met, findings_total, replication, job_cause_name,"
                           " jobmanager_heap_peak_bytes IS NULL, job_makespan_ns,"
-                          " job_faultless_makespan_ns");
+                          " job_faultless_makespan_ns, history_failures");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
     }

@@ -13,6 +13,7 @@
 #include "util/stored.h"
 
 #define FAULTS "faults."
+#define HISTORY_START "history-start"
 #define UNORDERED_FAULTS_MODEL_MIN 10u // earlier sweeps keep the type of their first fault
 #define LISTED_TIMES_MODEL_MIN 15u     // earlier sweeps used only the first time of a list
 #define WINDOW_SHARE_MAX 0.25          // of the job's duration
@@ -22,7 +23,7 @@ struct faults {
     char first[MODEL_NAME_MAX + 16];     // "faults.NAME."
     char of_master[MODEL_NAME_MAX + 16]; // the same for one that strikes the JobManager
     uint32_t n, n_of_master;
-    bool has_repeated;
+    bool has_repeated, lists_times;
 };
 
 // Copies the value of the path that is `prefix` followed by `key`, or "". Returns whether there is
@@ -62,23 +63,34 @@ static bool is_list(const char *value)
     return util_starts_with(value, "{values: ") || util_starts_with(value, "{trace: ");
 }
 
+// Whether the fault of this line belongs to a history, which no failure type replaces.
+static bool is_recorded(const char *lines, const struct stored_line *line)
+{
+    char fault[MODEL_NAME_MAX + 16];
+    char value[16];
+    (void)snprintf(fault, sizeof(fault), "%.*s", (int)(key_of(line) - line->path) + 1, line->path);
+    return get(lines, "", HISTORY_START, value, sizeof(value)) &&
+           get(lines, fault, "at", value, sizeof(value)) && is_list(value);
+}
+
 static struct faults find_faults(const char *lines, bool has_listed_times)
 {
     struct faults faults = {0};
     const char *previous = "";
-    for (struct stored_line line; stored_next(&lines, FAULTS, &line); previous = line.path) {
+    const char *at = lines;
+    for (struct stored_line line; stored_next(&at, FAULTS, &line); previous = line.path) {
         const char *key = key_of(&line);
         int size = (int)(key - line.path) + 1;
         if (strncmp(previous, line.path, (size_t)size) != 0 && faults.n++ == 0) {
             (void)snprintf(faults.first, sizeof(faults.first), "%.*s", size, line.path);
         }
-        if (strikes(&line, "master")) {
+        if (strikes(&line, "master") && !is_recorded(lines, &line)) {
             (void)snprintf(faults.of_master, sizeof(faults.of_master), "%.*s", size, line.path);
             faults.n_of_master++;
         }
-        faults.has_repeated |= util_starts_with(key, ".every ") ||
-                               (has_listed_times && util_starts_with(key, ".at ") &&
-                                is_list(line.value));
+        faults.lists_times |=
+            has_listed_times && util_starts_with(key, ".at ") && is_list(line.value);
+        faults.has_repeated |= faults.lists_times || util_starts_with(key, ".every ");
     }
     return faults;
 }
@@ -129,6 +141,10 @@ static void read_failure(const struct survey *survey, const struct survey_point 
     setup->first = faults.n > 0 ? type_of_fault(lines, fault) : SCENARIO_FAILURE_NONE;
     setup->repeats = setup->n_faults > 0 && get(lines, fault, "every", interval, sizeof(interval));
     setup->failure = selected_type(survey, point, lines, &faults);
+    setup->lists_times = faults.lists_times;
+    setup->has_random_start = faults.lists_times && is(lines, "", HISTORY_START, "random");
+    setup->adds_failure =
+        setup->failure != SCENARIO_FAILURE_SCENARIO && setup->failure != SCENARIO_FAILURE_NONE;
     if (setup->failure == SCENARIO_FAILURE_SCENARIO && !faults.has_repeated &&
         faults.n_of_master <= 1) {
         setup->failure = faults.n_of_master == 1 && survey->model >= UNORDERED_FAULTS_MODEL_MIN
@@ -178,11 +194,13 @@ static bool list_triggers(const char *lines, const char *process, struct results
             if (!get(lines, fault, keys[k], value, sizeof(value))) {
                 continue;
             }
-            if (is_list(value)) {
+            const bool is_shifted = is_list(value) && strcmp(keys[k], "at") == 0 &&
+                                    is(lines, "", HISTORY_START, "random");
+            if (is_list(value) && !is_shifted) {
                 add_list(lines, fault, keys[k], triggers);
                 continue;
             }
-            if (strcmp(value, SCENARIO_FAILURE_RANDOM_TIME) == 0 ||
+            if (is_shifted || strcmp(value, SCENARIO_FAILURE_RANDOM_TIME) == 0 ||
                 (value[0] == '{' && strcmp(keys[k], "every") == 0)) {
                 return false;
             }

@@ -87,13 +87,15 @@ struct survey_run {
     uint32_t replication;
     uint32_t position; // model_crash_position if the sweep is stratified; otherwise 0
     uint32_t failovers;
+    bool is_hit; // by a failure of a history
     enum model_outcome outcome;
     enum model_root_cause cause; // of a bad outcome
 };
 
 enum survey_filter { // flags that select runs; 0 selects all
     SURVEY_WITH_FAILOVER = 1,
-    SURVEY_NOT_HUNG = 2
+    SURVEY_NOT_HUNG = 2,
+    SURVEY_HIT = 4
 };
 
 struct survey_with { // a path that changes together with an axis, and its value
@@ -312,6 +314,9 @@ struct survey_setup {                   // what a point was simulated with
     enum scenario_failure_type failure;
     uint32_t n_faults;
     bool repeats;          // the first fault
+    bool lists_times;      // some fault
+    bool has_random_start; // in those lists
+    bool adds_failure;     // `failure` is the first fault, and has a random time
     char failure_time[32]; // "" if it is random or follows from an event
     // A phrase such as "at 12 min" if all runs fail at the same moment; otherwise "".
     char moment[48];

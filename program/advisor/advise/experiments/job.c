@@ -172,7 +172,8 @@ static bool prefers_own_faults(const struct advise_job *job)
         model_fault_follows_event(first)) {
         return false;
     }
-    return varies_own_failure(job) ||
+    return varies_own_failure(job) || scenario->config.history.has_start ||
+           advise_job_varies(job, "history-start") ||
            (scenario_failure_changes(scenario, &job->input.failure) &&
             (scenario_has_many_failures(scenario) || scenario->n_statistical_bounds > 0 ||
              scenario_failure_replaces_override(scenario)));

@@ -32,6 +32,7 @@ struct advise_input { // everything is borrowed
     const char *config_path;     // how a scenario refers to it: "FILE" or "FILE#NAME"
     const char *today;           // as in struct hazard_context
     uint32_t seeds;              // the runs of each trial whose figures are reported
+    bool has_given_seeds;        // the user has chosen that number
     uint64_t choice_seed;        // of the runs that choose the options
     struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
     bool chooses_failure;            // it becomes SCENARIO if that suits the job better

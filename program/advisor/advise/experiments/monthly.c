@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 #include "advisor/advise/experiments/sequence.h"
-#include "models/strata.h"
 #include "sim/det_math.h"
 #include "util/allocate.h"
 
@@ -109,7 +108,7 @@ static double margin_of(const struct seed_totals *seeds, const struct advise_run
     uint32_t *positions = util_calloc(usual->n, sizeof(*positions));
     for (uint64_t i = 0; i < usual->n; i++) {
         values[i] = seeds[i].of[total];
-        positions[i] = model_crash_position(usual->runs[i].seed);
+        positions[i] = usual->runs[i].position;
     }
     double margin = results_stratified_half_width(values, positions, usual->n, RESULTS_CONFIDENCE);
     free(values);

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "models/strata.h"
 #include "sim/time_units.h"
 
 #define START_WINDOW_S 2 // covers the default flush interval
@@ -47,7 +48,7 @@ static bool has_wrong_output_before(const struct advise_job *job, const struct a
         const struct advise_runs *runs = advise_trial_runs(trial, i);
         for (uint64_t k = 0; k < runs->n; k++) {
             if (runs->runs[k].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-                runs->runs[k].position < share * UINT32_MAX) {
+                model_crash_position(runs->runs[k].seed) < share * UINT32_MAX) {
                 return true;
             }
         }

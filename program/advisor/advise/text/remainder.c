@@ -348,6 +348,18 @@ static void print_tuning(const struct advice *advice, struct results_page *page)
     print_line(page, "Tuning", RESULTS_PLAIN, &text);
 }
 
+static void describe_hits(struct results_hits hits, struct results_text *text)
+{
+    if (results_hits_are_few(hits)) {
+        results_text_add(text, "The sample is too small to show what the history costs: ");
+        results_hits_describe_lack(hits, text);
+        results_text_add(text, " (--runs). ");
+    } else if (hits.runs > 0) {
+        results_hits_describe(hits, text);
+        results_text_add(text, ". ");
+    }
+}
+
 static bool has_cost(const struct advice *advice)
 {
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
@@ -376,6 +388,7 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
     }
     advice_describe_remaining(advice, &next);
     print_line(page, "Remains", RESULTS_YELLOW, &next);
+    describe_hits(advice->faults.hits, &next);
     results_fault_counts_describe(&advice->faults, &next);
     print_line(page, "Faults", RESULTS_YELLOW, &next);
     print_not_modelled(advice, page);

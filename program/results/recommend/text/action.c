@@ -129,6 +129,10 @@ static void describe_no_advice(const struct study *study, struct results_text *t
     } else if (t->recommendation.blocker != NULL) {
         results_text_format(text, ": %s spoils these runs, and `recoup advise` withholds its fix",
                             t->recommendation.blocker->name);
+    } else if (t->verdict == TRADEOFF_FEW_HITS) {
+        describe_scope(study, false, text);
+        results_text_add(text, ": ");
+        tradeoff_describe_few_hits(t, text);
     } else {
         describe_scope(study, false, text);
         results_text_format(text, ": %s", explain_no_advice(t));

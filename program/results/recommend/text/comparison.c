@@ -90,8 +90,39 @@ static const char *name_scope(const struct tradeoff *t)
     const enum scenario_failure_type type = claims_find_scope(point, &t->setup);
     return point->n_members > 0                ? "All conditions"
            : t->setup.n_faults == 0            ? "No failure"
-           : type == SCENARIO_FAILURE_SCENARIO ? "Simulated faults"
-                                               : scenario_failure_info(type)->label;
+           : type != SCENARIO_FAILURE_SCENARIO ? scenario_failure_info(type)->label
+           : t->setup.has_random_start         ? "Failure history"
+                                               : "Simulated faults";
+}
+
+static bool has_hits(const struct comparison *c)
+{
+    const struct survey_point *point = c->columns[0].point;
+    return point != NULL && point->n_members == 0 && point->faults.hits.runs > 0;
+}
+
+static void add_share(uint32_t n, uint32_t runs, struct util_table *cells)
+{
+    const double percent = 100.0 * n / runs;
+    if (n == 0) {
+        util_table_add(cells, "0");
+    } else {
+        util_table_format(cells, "%" PRIu32 " (%.*f%%)", n, percent < 10 ? 1 : 0, percent);
+    }
+}
+
+// A percentile of all runs would be 0 for a history that is rarely met.
+static void add_hit_delay(const struct comparison *c, struct util_unit unit,
+                          struct util_table *cells)
+{
+    util_table_add(cells, "  p95 if hit by the history");
+    for (uint32_t i = 0; i < c->n_columns; i++) {
+        struct survey_estimate delay;
+        survey_estimate_runs(c->columns[i].point, SURVEY_DELAY, SURVEY_HIT, &delay);
+        util_table_add(cells,
+                       delay.n > 0 ? util_estimate(NULL, unit, delay.p95, (double)NAN).text : "-");
+    }
+    util_table_end_row(cells);
 }
 
 static void add_outcomes(const struct tradeoff *t, const struct comparison *c,
@@ -111,9 +142,18 @@ static void add_outcomes(const struct tradeoff *t, const struct comparison *c,
     if (c->n_columns == 2) {
         util_table_add(cells, runs > 1 ? "Change (95% CI)" : "Change");
     }
+    if (has_hits(c)) {
+        util_table_add(cells, "Runs hit by the history");
+        for (uint32_t i = 0; i < c->n_columns; i++) {
+            add_share(c->columns[i].point->faults.hits.hit, c->columns[i].runs, cells);
+        }
+        util_table_end_row(cells);
+    }
     util_table_add(cells, "Failed or wrong runs");
     for (uint32_t i = 0; i < c->n_columns; i++) {
-        if (has_same_runs) {
+        if (has_hits(c)) {
+            add_share(c->columns[i].bad, c->columns[i].runs, cells);
+        } else if (has_same_runs) {
             util_table_format(cells, "%" PRIu32, c->columns[i].bad);
         } else {
             util_table_format(cells, "%" PRIu32 "/%" PRIu32, c->columns[i].bad, c->columns[i].runs);
@@ -186,6 +226,9 @@ static void add_costs(const struct survey *whole, const struct comparison *c,
         }
         if (metric == SURVEY_LOST_WORK) {
             add_loss_groups(c, unit, cells);
+        }
+        if (metric == SURVEY_DELAY && has_hits(c)) {
+            add_hit_delay(c, unit, cells);
         }
     }
 }

@@ -39,6 +39,7 @@ static struct columns list_columns(const struct study *study)
 static const char *explain_no_choice(const struct tradeoff *t)
 {
     return t->verdict == TRADEOFF_NO_FAILOVER   ? "no loss"
+           : t->verdict == TRADEOFF_FEW_HITS    ? "few runs"
            : t->verdict == TRADEOFF_KEEP        ? "any"
            : t->verdict == TRADEOFF_ALL_FLAGGED ? "avoid all"
            : t->verdict == TRADEOFF_HARMFUL     ? "avoid all"

@@ -110,6 +110,10 @@ static const struct survey_axis *find_fault_key(const struct survey *survey)
 static void describe_faults(const struct survey_setup *c, bool has_values, uint32_t n_replaced,
                             struct results_text *text)
 {
+    if (c->has_random_start && !c->adds_failure) {
+        results_text_add(text, "random starts in the failure history, which repeats at its end");
+        return;
+    }
     if (c->first == SCENARIO_FAILURE_COUNT) {
         results_text_add(text, scenario_failure_info(SCENARIO_FAILURE_SCENARIO)->phrase);
         scenario_describe_replaced(n_replaced, text);

@@ -65,7 +65,8 @@ static bool must_describe_runs(const struct table_builder *b)
         survey->tuning > 0 &&
         (survey->n_replaced_faults > 0 || b->setup.failure == SCENARIO_FAILURE_SCENARIO ||
          b->setup.moment[0] != '\0');
-    return !b->is_brief || has_chosen_faults || survey->current == SURVEY_NONE ||
+    return !b->is_brief || has_chosen_faults || b->setup.has_random_start ||
+           (b->setup.adds_failure && b->setup.n_faults > 1) || survey->current == SURVEY_NONE ||
            survey->source != NULL || !survey->has_usual_io || b->setup.has_lower_bounds ||
            study_is_incomplete(b->study);
 }

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The names, reasons, failures and notes of the trade-off of one condition.
+#include <inttypes.h>
+
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
 const char *tradeoff_verdict_name(enum tradeoff_verdict verdict)
 {
-    static const char *const names[] = {"keep",       "unclear",     "confirmed",   "unconfirmed",
-                                        "refuted",    "chosen",      "one-moment",  "known-issue",
-                                        "incomplete", "no-failover", "all-flagged", "harmful",
-                                        "no-settings"};
+    static const char *const names[] = {"keep",       "unclear",     "confirmed",  "unconfirmed",
+                                        "refuted",    "chosen",      "one-moment", "known-issue",
+                                        "incomplete", "no-failover", "few-hits",   "all-flagged",
+                                        "harmful",    "no-settings"};
     return names[verdict];
 }
 
@@ -137,11 +139,27 @@ void tradeoff_describe_moment(const struct tradeoff *tradeoff, struct results_te
                           scenario_failure_info(setup->failure)->action != NULL;
     table_begin_sentence(text);
     results_text_format(
-        text,
-        "Every run has its failure %s, so the results hold for that moment only%s. For "
-        "random times, use `recoup sweep` with --failure %s.",
-        setup->moment, tradeoff_is_for_one_moment(tradeoff) ? ", and no tuning is recommended" : "",
+        text, "Every run has its failure %s, so the results hold for that moment only%s. ",
+        setup->moment,
+        tradeoff_is_for_one_moment(tradeoff) ? ", and no tuning is recommended" : "");
+    if (setup->lists_times) {
+        results_text_add(text, "To tune for the whole history, set `history-start: random`.");
+        return;
+    }
+    results_text_format(
+        text, "For random times, use `recoup sweep` with --failure %s.",
         scenario_failure_info(has_type ? setup->failure : SCENARIO_FAILURE_KILLED)->word);
+}
+
+void tradeoff_describe_few_hits(const struct tradeoff *tradeoff, struct results_text *text)
+{
+    const struct survey *survey = tradeoff->survey;
+    const struct results_hits hits = tradeoff_sampled_point(tradeoff)->faults.hits;
+    const uint32_t needed = results_hits_runs_needed(hits);
+    results_hits_describe_lack(hits, text);
+    // A tuning grid doubles the runs that the user asks for.
+    results_text_format(text, " (--runs %" PRIu32 ")",
+                        survey->tuning > 0 && !survey->has_steps ? needed / 2 : needed);
 }
 
 static void describe_other_change(const char *path, const char *value, struct results_text *text)

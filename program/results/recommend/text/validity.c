@@ -147,7 +147,7 @@ static uint32_t find_idle_faults(const struct survey *survey,
         for (uint32_t k = 0; k < faults->n * RESULTS_IDLENESS_COUNT && n <= FAULTS_NAMED_MAX; k++) {
             const struct idle_fault fault = {&faults->list[k / RESULTS_IDLENESS_COUNT],
                                              (enum results_idleness)(k % RESULTS_IDLENESS_COUNT)};
-            bool is_new = fault.count->idle[fault.idleness] > 0;
+            bool is_new = results_fault_is_idle(faults, k / RESULTS_IDLENESS_COUNT, fault.idleness);
             for (uint32_t j = 0; is_new && j < n; j++) {
                 is_new = found[j].idleness != fault.idleness ||
                          strcmp(found[j].count->name, fault.count->name) != 0;
@@ -178,7 +178,8 @@ bool study_has_often_idle_fault(const struct survey *survey)
         const struct results_fault_counts *faults = &survey->points[i].faults;
         for (uint32_t k = 0; k < faults->n; k++) {
             for (enum results_idleness how = 0; how < RESULTS_IDLENESS_COUNT; how++) {
-                if (idle_share(&faults->list[k], how) >= SAME_SHARE) {
+                if (results_fault_is_idle(faults, k, how) &&
+                    idle_share(&faults->list[k], how) >= SAME_SHARE) {
                     return true;
                 }
             }

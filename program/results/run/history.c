@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/history.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+#include "models/history.h"
+#include "models/strata.h"
+#include "scenarios/loader/times.h"
+#include "sim/assert.h"
+#include "util/units.h"
+
+#define BLOCKS_MAX 1e7 // their runs fit into 32 bits
+
+bool results_hits_are_few(struct results_hits hits)
+{
+    return hits.runs > 0 && hits.hit < RESULTS_HITS_MIN;
+}
+
+// The margin is two standard deviations of the hits. Whole blocks cover the history evenly.
+uint32_t results_runs_for_share(double share)
+{
+    SIM_ASSERT(share > 0);
+    const double hits = RESULTS_HITS_MIN + 2 * sqrt(RESULTS_HITS_MIN * fmax(1 - share, 0));
+    return MODEL_STRATA * (uint32_t)fmin(ceil(hits / share / MODEL_STRATA), BLOCKS_MAX);
+}
+
+uint32_t results_hits_runs_needed(struct results_hits hits)
+{
+    SIM_ASSERT(hits.runs > 0);
+    return results_runs_for_share((hits.hit > 0 ? hits.hit : 1) / (double)hits.runs);
+}
+
+void results_hits_describe(struct results_hits hits, struct results_text *text)
+{
+    SIM_ASSERT(hits.runs > 0);
+    const double percent = 100.0 * hits.hit / hits.runs;
+    results_text_format(text,
+                        "%" PRIu32 " of %" PRIu32 " runs (%.*f%%) met a failure of the history",
+                        hits.hit, hits.runs, percent < 10 ? 1 : 0, percent);
+}
+
+void results_hits_describe_lack(struct results_hits hits, struct results_text *text)
+{
+    results_text_format(text,
+                        "%s%" PRIu32 " of %" PRIu32 " run%s met a failure of the history; %s "
+                        "%" PRIu32 " runs are needed",
+                        hits.hit > 0 ? "only " : "", hits.hit, hits.runs, hits.runs == 1 ? "" : "s",
+                        hits.hit > 0 ? "about" : "at least", results_hits_runs_needed(hits));
+}
+
+// --- the start -----------------------------------------------------------------------------------
+
+// The exact text can be pasted into `history-start`, but 65387 s is hard to place.
+static void add_time(int64_t time_ns, struct results_text *text)
+{
+    char rounded[RESULTS_UNITS_SIZE];
+    results_text_add(text, scenario_time_text(time_ns).text);
+    if (!scenario_time_is_date(time_ns) &&
+        strcmp(results_duration(rounded, time_ns), scenario_time_text(time_ns).text) != 0) {
+        results_text_format(text, " (%s)", rounded);
+    }
+}
+
+static void describe_repetition(const struct model_history *history, struct results_text *text)
+{
+    char gap[RESULTS_UNITS_SIZE];
+    results_text_format(text, "repeats after its mean gap of %s.",
+                        results_duration(gap, history->gap_ns));
+}
+
+void results_describe_start(const struct model_config *config, int64_t duration_ns,
+                            struct results_text *text)
+{
+    const struct model_history *history = &config->history;
+    if (!history->has_start) {
+        return;
+    }
+    const int64_t start_ns = model_history_start_ns(config);
+    results_text_add(text, "The job starts at ");
+    add_time(start_ns, text);
+    results_text_add(text, " in the history.");
+    if (duration_ns <= history->last_ns - start_ns) {
+        return;
+    }
+    results_text_format(text, " The history ends at %s, before the job does",
+                        scenario_time_text(history->last_ns).text);
+    if (history->is_random) {
+        results_text_add(text, ", and ");
+        describe_repetition(history, text);
+    } else {
+        results_text_add(text, "; no later failure is simulated.");
+    }
+}
+
+void results_describe_starts(const struct model_config *config, int64_t duration_ns,
+                             struct results_text *text)
+{
+    const struct model_history *history = &config->history;
+    if (!history->is_random) {
+        results_describe_start(config, duration_ns, text);
+        return;
+    }
+    results_text_format(
+        text, "The runs start anywhere in the history. It lasts from %s to %s, and ",
+        scenario_time_text(history->first_ns).text, scenario_time_text(history->last_ns).text);
+    describe_repetition(history, text);
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Runs that start within a failure history. Most random starts meet no failure, so only the runs
+// that do say anything about its cost.
+#ifndef RECOUP_RESULTS_RUN_HISTORY_H
+#define RECOUP_RESULTS_RUN_HISTORY_H
+
+#include "models/config.h"
+#include "util/text.h"
+
+// With fewer runs that meet a failure, the interval of a mean is too often wrong.
+#define RESULTS_HITS_MIN 20u
+
+struct results_hits {
+    uint32_t runs; // with a random start
+    uint32_t hit;  // that met a failure of the history
+};
+
+// Whether there are runs with random starts, and too few of them met a failure.
+bool results_hits_are_few(struct results_hits hits);
+// The runs that very probably have enough hits if this share (more than 0) meets a failure.
+uint32_t results_runs_for_share(double share);
+// The same for the share that some runs had. Without any hit, it is a lower bound.
+uint32_t results_hits_runs_needed(struct results_hits hits);
+// Appends "26 of 400 runs (6.5%) met a failure of the history".
+void results_hits_describe(struct results_hits hits, struct results_text *text);
+// Appends "only 5 of 100 runs met a failure of the history; about 600 runs are needed".
+void results_hits_describe_lack(struct results_hits hits, struct results_text *text);
+
+// Appends where the run with the config's seed starts, and whether it passes the history's end.
+// It appends nothing without `history-start`.
+void results_describe_start(const struct model_config *config, int64_t duration_ns,
+                            struct results_text *text);
+// The same for many runs, the longest of which has this duration.
+void results_describe_starts(const struct model_config *config, int64_t duration_ns,
+                             struct results_text *text);
+
+#endif

@@ -1,0 +1,176 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Random starts give a history's true cost, and options that suit its future too.
+
+    test_history_costs.py RECOUP SEEDS HISTORIES
+
+The true cost comes from a script that shifts the list for each start, without `history-start`.
+"""
+import bisect
+import csv
+import os
+import pathlib
+import random
+import re
+import statistics
+import sys
+
+import workspace
+
+SEEDS, HISTORIES = int(sys.argv.pop(2)), int(sys.argv.pop(2))
+JOB = """version: 1
+name: job
+profile: flink-1.20
+config-file: flink.yaml
+cluster: {{workers: 8, slots: 1}}
+job:
+  fixed-parallelism: true
+  stages:
+    - {{name: read, parallelism: 16, duration: {{lognormal: {{median: 4 min, sigma: 0.3}}}},
+       source: {{connector: filesystem, splits: 64}}}}
+    - {{name: write, parallelism: 16, duration: {{lognormal: {{median: 5 min, sigma: 0.3}}}},
+       inputs: [read]{sink}}}
+"""
+SINKS = ('', '', '', ', sink: kafka',
+         '}\n    - {name: commit, parallelism: 16, duration: 250 ms, sink: filesystem, '
+         'inputs: [{from: write, exchange: pointwise}]')
+FLINK_DEFAULTS = {'high-availability.type': 'zookeeper',
+                  'high-availability.zookeeper.quorum': 'zookeeper:2181',
+                  'high-availability.storageDir': 'hdfs:///ha'}
+LOSSES = '{at: {trace: losses.csv, column: time_s}, terminate: taskmanager}'
+CRASHES = '{at: {trace: crashes.csv, column: time_s}, kill: jobmanager}'
+RUNS = 1200
+HOUR_S = 3600
+DAY_S = 24 * HOUR_S
+
+
+def draw_bursts(generator, days, per_day):
+    """Several TaskManagers are reclaimed together, in waves that are minutes apart."""
+    times_s = []
+    for _ in range(days * per_day):
+        time_s = generator.randrange(days * DAY_S)
+        for _ in range(generator.choice((1, 1, 2, 5))):
+            times_s += [time_s] * generator.choice((1, 2, 8))
+            time_s += generator.randrange(120, 900)
+    return sorted(times_s)
+
+
+class Case(workspace.Workspace):
+    def record(self, name, times_s):
+        self.write(name, 'time_s\n' + ''.join(f'{time_s}\n' for time_s in times_s))
+
+    def describe(self, faults, sink=''):
+        self.write('job.yaml', JOB.format(sink=sink) + f'history-start: random\nfaults: [{faults}]')
+
+
+class Means(Case):
+    def shift_by_script(self, times_s, n_starts):
+        """The mean delay in seconds, and half the width of its 95% interval."""
+        distinct_s = sorted(set(times_s))
+        period_s = (distinct_s[-1] - distinct_s[0]) * len(distinct_s) // (len(distinct_s) - 1)
+        twice_s = times_s + [time_s + period_s for time_s in times_s]
+        self.write('plain.yaml', JOB.format(sink='') + f'faults: [{LOSSES}]')
+        delays_s = []
+        for number in range(n_starts):
+            start_s = times_s[0] + period_s * number // n_starts
+            later_s = twice_s[bisect.bisect_left(twice_s, start_s):][:200]
+            if not later_s or later_s[0] > start_s + HOUR_S:  # the job has ended by then
+                delays_s.append(0)
+                continue
+            self.record('losses.csv', [time_s - start_s for time_s in later_s] + [10**8])
+            run = self.json('run', 'plain.yaml', '--seed', number, codes=(0, 1))
+            delays_s.append(run['job']['effective_delay_ns'] / 1e9)
+        return statistics.fmean(delays_s), 1.96 * statistics.stdev(delays_s) / n_starts**0.5
+
+    def read_interval(self, runs, seed):
+        """The printed mean and margin in seconds; None if the screen calls the sample too small."""
+        screen = self.recoup('run', 'job.yaml', '--runs', runs, '--seed', seed, codes=(0, 1))
+        if 'too small' in screen:
+            return None
+        unit, mean, margin = re.search(r'effective delay \((\w+)\) (\S+) ± (\S+)', screen).groups()
+        return [float(value) * {'s': 1, 'min': 60}[unit] for value in (mean, margin)]
+
+    def compare(self, times_s, sizes):
+        self.configure(workspace.ADVISED)
+        true_s, true_margin_s = self.shift_by_script(times_s, 200 * SEEDS)
+        self.record('losses.csv', times_s)
+        self.describe(LOSSES)
+        mean_s, margin_s = self.read_interval(200 * SEEDS, 1)
+        print(f'script {true_s:.1f} ± {true_margin_s:.1f} s, run {mean_s:.1f} ± {margin_s:.1f} s')
+        self.assertAlmostEqual(mean_s, true_s, delta=margin_s + true_margin_s)
+        # A small sample of the script is too vague to judge the intervals by.
+        slack_s = true_margin_s if SEEDS < 100 else 0
+        for runs in sizes:
+            printed = [self.read_interval(runs, seed) for seed in range(2, SEEDS + 2)]
+            given = [interval for interval in printed if interval is not None]
+            n_wrong = sum(abs(mean_s - true_s) > margin_s + slack_s for mean_s, margin_s in given)
+            print(f'{runs} runs: {SEEDS - len(given)} too small, {n_wrong} of {len(given)} wrong')
+            self.assertLessEqual(n_wrong, max(2, SEEDS // 10))
+        self.assertGreater(len(given), SEEDS // 2)
+
+    def test_bursts(self):
+        self.compare(draw_bursts(random.Random(1), 14, 3), (40, 240, 600))
+
+    def test_real_failure_records(self):
+        data = os.environ.get('RECOUP_TEST_DATA')
+        if not data:
+            self.skipTest('set RECOUP_TEST_DATA to the folder of the third-party recordings')
+        with pathlib.Path(data, 'lanl', 'lanl_min.csv').open() as stream:
+            times_s = [60 * int(row['start_min_since_1996']) for row in csv.DictReader(stream)
+                       if row['system'] == '18']
+        self.compare(sorted(times_s), (40, 400, 800))
+
+
+class Tuning(Case):
+    def measure(self):
+        runs = self.json('run', 'job.yaml', '--runs', RUNS, codes=(0, 1))['runs']
+        return (sum(run['outcome'] != 'finished' for run in runs),
+                sum(run['outcome'] == 'wrong-output' for run in runs),
+                {run['seed']: run['metrics']['effective_delay_ns'] / 1e9 for run in runs
+                 if run['outcome'] == 'finished'})
+
+    def test_options_from_the_first_half_do_no_harm_in_the_second(self):
+        for number in range(HISTORIES):
+            generator = random.Random(100 + number)
+            # The snapshot pause matters only if the JobManager fails more often.
+            bursts, crashes = (6, 2) if number % 4 == 0 else (1, 16)
+            lists = {'losses.csv': draw_bursts(generator, 28, bursts),
+                     'crashes.csv': sorted(generator.sample(range(28 * DAY_S), 28 * crashes))}
+            self.configure({**FLINK_DEFAULTS, **(workspace.ADVISED if number % 2 else {})})
+            self.describe(f'{LOSSES}, {CRASHES}', SINKS[number % len(SINKS)])
+            results = []
+            for is_first in False, True, False:
+                for name, times_s in lists.items():
+                    self.record(name, [t for t in times_s if (t < 14 * DAY_S) == is_first])
+                if is_first:
+                    self.output('advise', 'job.yaml', '--write', codes=(0, 1))
+                else:
+                    results.append(self.measure())
+            is_tuned = 'min-pause' in (self.folder / 'flink.yaml').read_text()
+            (bad, wrong, before), (bad_after, wrong_after, after) = results
+            # A job that fails early has little delay, so only finished ones are compared.
+            delays_s = [statistics.fmean(each[seed] for seed in before.keys() & after.keys())
+                        for each in (before, after)]
+            print(f'history {number}: bad runs {bad} -> {bad_after}, wrong {wrong} -> '
+                  f'{wrong_after}, delay {delays_s[0]:.1f} -> {delays_s[1]:.1f} s, '
+                  f'tuned: {is_tuned}')
+            with self.subTest(number):
+                self.assertLessEqual(bad_after, bad)
+                # The advice accepts a fix that adds wrong output to under 0.3% of the runs.
+                self.assertLess(wrong_after - wrong, 0.003 * RUNS)
+                self.assertLessEqual(delays_s[1], 1.05 * delays_s[0] + 5)
+
+    def test_the_restart_limit_is_raised_for_a_rare_storm(self):
+        key = 'restart-strategy.exponential-delay.attempts-before-reset-backoff'
+        self.configure({**FLINK_DEFAULTS, **workspace.ADVISED})
+        self.record('losses.csv', [0, *range(DAY_S, DAY_S + 3 * HOUR_S, 240), 2 * DAY_S])
+        self.describe(LOSSES)
+        self.assertGreater(self.measure()[0], 0)
+        self.assertIn(f'{key}: 100', self.output('sweep', 'job.yaml', '--vary', f'{key}=30,100',
+                                                 '--db', 'limit.db'))
+        self.output('advise', 'job.yaml', '--write')
+        self.assertEqual(self.measure()[0], 0)
+
+
+if __name__ == '__main__':
+    workspace.main()
