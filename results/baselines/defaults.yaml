@@ -4,13 +4,14 @@ baseline: defaults
 scenario: 38dd94cc57a16f5e3fabb43f0a4c36e1
 scenario-file: '../../scenarios/defaults.yaml'
 not-simulated: []
-recoup: '0.11.0'
-model: 15
-source-digest: 'f5883b1150b11a91'
+recoup: '0.12.0'
+model: 16
+source-digest: '7cbf39404d3eabd4'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
   - {recoup: '0.11.0', why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.'}
+  - {recoup: '0.12.0', why: 'Model version 16.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -4,13 +4,14 @@ baseline: q72-faultless
 scenario: 47cfe118511af4b65636458b3f32152f
 scenario-file: '../../scenarios/tpcds/q72-faultless.yaml'
 not-simulated: []
-recoup: '0.11.0'
-model: 15
-source-digest: 'f5883b1150b11a91'
+recoup: '0.12.0'
+model: 16
+source-digest: '7cbf39404d3eabd4'
 reasons:
   - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
   - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
   - {recoup: '0.11.0', why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.'}
+  - {recoup: '0.12.0', why: 'Model version 16.'}
 runs:
   - seed: 1
     state: FINISHED
