@@ -160,6 +160,19 @@ class Tuning(Case):
                 self.assertLess(wrong_after - wrong, 0.003 * RUNS)
                 self.assertLessEqual(delays_s[1], 1.05 * delays_s[0] + 5)
 
+    def test_no_fix_turns_repeated_crashes_into_wrong_output(self):
+        self.configure({'high-availability.type': 'kubernetes',
+                        'high-availability.storageDir': 'hdfs:///ha'})
+        for seed, name in enumerate(('losses.csv', 'crashes.csv')):
+            self.record(name, sorted(random.Random(seed).sample(range(DAY_S), 72)))
+        self.describe(f'{LOSSES}, {CRASHES}')
+        words = 'run', 'job.yaml', '--failure', 'node-loss', '--runs', RUNS
+        before = self.json(*words, codes=(0, 1))['runs']
+        self.output('advise', 'job.yaml', '--write', codes=(0, 1))
+        wrong = [sum(run['outcome'] == 'wrong-output' for run in runs)
+                 for runs in (before, self.json(*words, codes=(0, 1))['runs'])]
+        self.assertLess(wrong[1] - wrong[0], 0.003 * RUNS, wrong)
+
     def test_the_restart_limit_is_raised_for_a_rare_storm(self):
         key = 'restart-strategy.exponential-delay.attempts-before-reset-backoff'
         self.configure({**FLINK_DEFAULTS, **workspace.ADVISED})

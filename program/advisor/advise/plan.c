@@ -195,6 +195,20 @@ static void veto_fixes(struct chooser *c, enum hazard_harm harm)
     }
 }
 
+// Without a sink that can duplicate rows, wrong output takes two JobManager failures in one run. A
+// history adds those to the failure of each type.
+static bool needs_output_test(const struct advise_job *job)
+{
+    const struct model_config *config = &job->scenario.config;
+    bool has_recorded_failover = false;
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        has_recorded_failover |=
+            config->faults[i].is_recorded && config->faults[i].process == MODEL_PROCESS_MASTER;
+    }
+    return hazard_can_duplicate(&job->context.job) ? hazard_forbids_duplicates(&job->context)
+                                                   : has_recorded_failover;
+}
+
 // These are the steps whose result depends on whether the user accepts duplicate rows.
 static void veto(struct chooser *c)
 {
@@ -206,7 +220,7 @@ static void veto(struct chooser *c)
     if (reason != ADVICE_KEEPS_RECOVERY) {
         c->choice = advice_choice_without_recovery(c->choice, reason);
     }
-    if (hazard_forbids_duplicates(&c->advice->job.context)) {
+    if (needs_output_test(&c->advice->job)) {
         advice_keep_harmless_fixes(c->advice, &c->choice);
     }
 }

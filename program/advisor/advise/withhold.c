@@ -217,9 +217,16 @@ void advice_keep_harmless_fixes(struct advice *advice, struct advice_choice *cho
         search_from(&s, &start);
     }
     for (uint32_t i = 0; i <= hazard_count(); i++) {
-        if (s.rejected[i].is_held) {
-            advice_withhold(advice, &s.rejected[i]);
+        struct advice_withheld *rejected = &s.rejected[i];
+        if (!rejected->is_held) {
+            continue;
         }
+        // Only the risk of a sink is the user's to accept.
+        rejected->is_held = hazard_can_duplicate(&advice->job.context.job);
+        if (!rejected->is_held && rejected->harm == ADVISE_HARM_SECOND_COMMIT) {
+            rejected->harm = ADVISE_HARM_WRONG_OUTPUT;
+        }
+        advice_withhold(advice, rejected);
     }
     *choice = s.kept;
     hazard_report_release(&s.required);

@@ -237,6 +237,8 @@ bool hazard_restart_limit_is_low(const struct hazard_context *context);
 // Whether a sink of the job can write rows twice, and the user has not accepted that risk. A fix
 // that turns failed runs into such runs is then the user's decision, for the reason below.
 bool hazard_forbids_duplicates(const struct hazard_context *context);
+// Whether the job has such a sink, whatever the user accepts.
+bool hazard_can_duplicate(const struct hazard_job *job);
 #define HAZARD_DUPLICATES_DECISION                                                                 \
     "A run that continues instead of failing can commit rows twice (SINK-TWICE), so that is "      \
     "your decision."

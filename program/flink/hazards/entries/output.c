@@ -269,13 +269,15 @@ static const struct hazard sink_twice = {
     .fix = sink_twice_fix,
 };
 
+bool hazard_can_duplicate(const struct hazard_job *job)
+{
+    return hazard_job_has(job, JOB_COMMITTER) || hazard_job_has(job, JOB_DIRECT_WRITER) ||
+           hazard_job_has(job, JOB_PUBLISHED_SOURCE);
+}
+
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
-    const struct hazard_job *job = &context->job;
-    const bool can_duplicate = hazard_job_has(job, JOB_COMMITTER) ||
-                               hazard_job_has(job, JOB_DIRECT_WRITER) ||
-                               hazard_job_has(job, JOB_PUBLISHED_SOURCE);
-    return can_duplicate && !context->accepts_duplicates &&
+    return hazard_can_duplicate(&context->job) && !context->accepts_duplicates &&
            !hazard_is_suppressed(context, &sink_twice);
 }
 
