@@ -125,7 +125,7 @@ class Order(Case):
 class Files(Case):
     def test_bad_files_are_rejected_with_their_place(self):
         for values, message in (([], "'history/spot.csv' has no rows"),
-                                (['2026-01-01T10:00:00Z'], 'or set history-start'),
+                                (['2026-01-01T10:00:00Z'], 'only with history-start'),
                                 ([60, -5], 'spot.csv:3:1: '),
                                 ([60, 200, 100], 'spot.csv:4:1: this time is earlier')):
             self.history(values)

@@ -84,8 +84,8 @@ enum scenario_date scenario_read_date(struct scenario_loader *loader, const char
     }
     if (unit != SCENARIO_LAW_TIME) {
         scenario_error(loader, place,
-                       "'%s' is a date; write a %s, or set history-start if a fault's 'at' lists "
-                       "dates",
+                       "'%s' is a date; write a %s. Only a list in a fault's 'at' can have dates, "
+                       "and only with history-start",
                        scenario_quote(loader, text),
                        unit == SCENARIO_LAW_BYTES ? "size" : "duration");
         return SCENARIO_BAD_DATE;

@@ -9,9 +9,11 @@
 #include "models/tracked.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/times.h"
+#include "sim/time_units.h"
 #include "util/units.h"
 
 #define KEY "history-start"
+#define LEAD_MIN_NS (7 * 24 * NS_PER_HOUR) // by which a start may always precede the first date
 
 static const char *time_text(struct scenario_loader *loader, int64_t time_ns)
 {
@@ -143,6 +145,41 @@ static void check_length(struct scenario_loader *loader, struct scenario_place p
     }
 }
 
+// A wrong year would give a run without any failure. Durations can have any distance from 0.
+static bool is_outside(const struct model_history *history)
+{
+    const int64_t span_ns = history->last_ns - history->first_ns;
+    const int64_t lead_ns = span_ns > LEAD_MIN_NS ? span_ns : LEAD_MIN_NS;
+    return history->start_ns > history->last_ns ||
+           (scenario_time_is_date(history->first_ns) &&
+            history->first_ns - history->start_ns > lead_ns);
+}
+
+// Lists from different periods would each seem quiet during the other's.
+static void warn_of_separate_lists(struct scenario_loader *loader, struct scenario_place place)
+{
+    const struct model_config *config = &loader->draft.config;
+    const struct model_history *history = &config->history;
+    const struct model_fault *first = NULL;
+    int64_t covered_ns = 0;
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+        if (fault->is_recorded && covered_ns < SIM_LAW_MAX) {
+            first = fault->law.points[0].value == history->first_ns ? fault : first;
+            covered_ns +=
+                fault->law.points[fault->law.count - 1].value - fault->law.points[0].value;
+        }
+    }
+    if (first != NULL && covered_ns < (history->last_ns - history->first_ns) / 2) {
+        scenario_warning(loader, place,
+                         "the lists cover different periods: '%s' ends at %s, and the history at "
+                         "%s; export all lists for the same period",
+                         first->name,
+                         time_text(loader, first->law.points[first->law.count - 1].value),
+                         time_text(loader, history->last_ns));
+    }
+}
+
 static void check_span(struct scenario_loader *loader, struct scenario_place place)
 {
     const struct model_history *history = &loader->draft.config.history;
@@ -155,8 +192,8 @@ static void check_span(struct scenario_loader *loader, struct scenario_place pla
                        first, last);
     } else if (history->is_random) {
         check_length(loader, place);
-    } else if (history->start_ns > history->last_ns ||
-               scenario_time_is_date(history->first_ns - history->start_ns)) {
+        warn_of_separate_lists(loader, place);
+    } else if (is_outside(history)) {
         scenario_error(loader, place,
                        "%s is outside the history, which spans from %s to %s; write a time within "
                        "it, or 'random'",
