@@ -265,7 +265,7 @@ void campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
     add_plan(w, base, input);
     think(w, base, input->path, input->overrides);
     campaign_many_init(&w->many, w->n_changes + 1, base->config.seed, input->runs);
-    if (input->overrides->failure != NULL) {
+    if (input->overrides->failure != NULL || base->config.history.is_random) {
         campaign_many_stratify(&w->many, base->config.seed);
     }
     w->many.cases[0].scenario = *base;

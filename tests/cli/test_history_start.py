@@ -167,6 +167,7 @@ class Times(Case):
         self.history(map(date, MINUTES))
         for start, message in (('rnadom', 'must be random'), ('[1 h]', 'must be random'),
                                ('5 min', 'outside the history'), (date(581), 'outside the history'),
+                               ('2026-01-01', 'outside the history'),
                                ('01/02/2027', 'the day or the month')):
             self.describe(start)
             self.rejects(message)
@@ -180,6 +181,9 @@ class Times(Case):
         self.describe('2027-01-01 05:00')
         self.output('run', 'job.yaml')
         self.assertIn('has no zone and is read as UTC', self.errors)
+        self.describe('random', SPOT + ', {at: {values: [2028-01-01T00:00Z]}, kill: jobmanager}')
+        self.output('run', 'job.yaml')
+        self.assertIn("the lists cover different periods: 'spot' ends at", self.errors)
         self.describe('random', '{at: 3 min, kill: jobmanager}')
         self.assertNotIn('history', self.json('run', 'job.yaml'))
         self.assertIn('history-start has no effect', self.errors)
@@ -207,6 +211,12 @@ class Answers(Case):
         screen = self.recoup(*words, '--runs', 10, '--db', 'few.db')
         self.assertEqual(self.sql('few.db', 'SELECT verdict, status FROM decision'),
                          [('few-hits', 'none')])
+        self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
+        self.assertIn('runs are needed', self.errors)
+        self.output(*words, '--runs', 10, '--db', 'strict.db', '--strict', '--set',
+                    'expect.delay.at-most=1h', codes=(1,))
+        self.assertIn('The sample is too small',
+                      self.recoup('run', 'job.yaml', '--what-if', '--no-tune', '--runs', 3))
         self.output(*words, '--runs', re.search(r'--runs (\d+)', screen)[1], '--db', 'more.db')
         self.output(*words, '--db', 'default.db')
         for database in 'more.db', 'default.db':

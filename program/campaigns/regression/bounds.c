@@ -70,12 +70,19 @@ static void judge_all_starts(struct campaign_bounds *own, const struct campaign_
     uint32_t n = 0;
     uint32_t first = 0;
 
-    for (uint32_t i = 0; scenario->expects && i < sample->request.runs; i++) {
+    for (uint32_t i = 0; i < sample->request.runs; i++) {
         if (!sample->own_records[i]->facts.expectations_met && n++ == 0) {
             first = i;
         }
     }
-    if (n > 0) {
+    // Without `expect`, a baseline accepts the bad runs that it has recorded.
+    if (n > 0 && !scenario->expects) {
+        results_text_format(&own->warnings,
+                            "warning: the job does not finish from %" PRIu32 " of %" PRIu32
+                            " starts in the history; to fail for that, add `expect: {outcome: "
+                            "finished}`\n",
+                            n, sample->request.runs);
+    } else if (n > 0) {
         results_text_format(&own->misses,
                             "%" PRIu32 " of %" PRIu32 " starts in the history miss 'expect'\n", n,
                             sample->request.runs);

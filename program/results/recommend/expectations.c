@@ -15,7 +15,7 @@ static enum expectations_state judge_point(const struct survey_point *point)
         return EXPECTATIONS_MISSED;
     }
     const bool has_gap =
-        point->has_unmeasured_expectation ||
+        point->has_unmeasured_expectation || results_hits_are_few(point->faults.hits) ||
         results_bounds_have(point->bounds, point->n_bounds, RESULTS_BOUND_UNTESTED);
     return has_gap ? EXPECTATIONS_UNTESTED : EXPECTATIONS_MET;
 }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "results/run/history.h"
 #include "results/run/loss_causes.h"
 #include "results/run/report_parts.h"
 #include "scenarios/loader/loader.h"
@@ -138,6 +139,12 @@ static void heading(struct results_page *page, const struct results_crash_curve 
     }
     results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
     results_text_clear(words);
+    results_describe_start(config, curve->faultless_ns, words);
+    if (words->size > 0) {
+        results_text_add(words, " Every run also meets the failures from there on.");
+        results_page_wrap(page, "", 0, RESULTS_YELLOW, results_text_string(words));
+        results_text_clear(words);
+    }
 }
 
 static void crash_line(struct results_page *page, const struct results_crash_curve *curve,

@@ -88,6 +88,7 @@ static void count_run(struct results_many_summary *s, const struct results_recor
 void results_many_count(const struct results_many *many, struct results_many_summary *summary)
 {
     memset(summary, 0, sizeof(*summary));
+    summary->hits = many->faults.hits;
     for (uint32_t i = 0; i < many->n; i++) {
         if (many->records[i] != NULL) {
             count_run(summary, many->records[i], many->seeds[i]);
@@ -111,6 +112,10 @@ bool results_many_leaves_untested(const struct results_many_summary *summary,
 {
     *bound = results_bound_untested(expectation, SCENARIO_UNMEASURED_REASON);
     if (summary->lacks_heap_model && bound->metric->known == MODEL_KNOWN_HEAP_MODEL) {
+        return true;
+    }
+    if (summary->unmet == 0 && results_hits_are_few(summary->hits)) {
+        *bound = results_bound_untested(expectation, "too few runs met a failure of the history");
         return true;
     }
     *bound = results_bound_untested(expectation, "some runs were cut off");

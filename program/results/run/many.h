@@ -56,6 +56,7 @@ struct results_many_summary {
     uint64_t unmet_seed, failed_seed; // the first
     uint64_t cause_seeds[MODEL_ROOT_COUNT]; // the first of each cause of a bad outcome
     uint64_t worst_seed;              // the largest delay, or makespan
+    struct results_hits hits;
     int64_t longest_ns;               // of any run, even if it did not finish
     struct results_summary overall;
     struct results_spread hit_delay; // of the random starts that met a failure of the history

@@ -8,6 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/run/cut_off.h"
+#include "results/run/fault_counts.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
 #include "results/what_if/what_if.h"
@@ -320,8 +321,18 @@ static void verdict(struct results_page *page, const struct results_what_if *w,
                     struct results_text *words)
 {
     const struct results_outcome *best = results_what_if_best(w);
+    struct results_fault_counts faults = {0};
 
-    if (best == NULL) {
+    for (uint32_t i = 0; i < w->n_seeds; i++) {
+        if (w->base[i] != NULL) {
+            results_fault_counts_add(&faults, w->base[i]);
+        }
+    }
+    if (results_fault_counts_lack_hits(&faults)) {
+        results_text_add(words, "The sample is too small: ");
+        results_hits_describe_lack(faults.hits, words);
+        results_text_add(words, " (--runs).");
+    } else if (best == NULL) {
         results_text_add(words,
                          "In these runs, no recommended change clearly reduces failures or delay.");
     } else {
@@ -341,6 +352,7 @@ static void verdict(struct results_page *page, const struct results_what_if *w,
         results_text_add(words,
                          change->is_plan ? "." : ". It was not tested with other failure types.");
     }
+    results_fault_counts_release(&faults);
     results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
     results_text_clear(words);
 }

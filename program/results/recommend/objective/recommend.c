@@ -85,8 +85,18 @@ static bool check_answerable(struct recommendation *r)
             r->missing->known == MODEL_KNOWN_HEAP_MODEL
                 ? "select points with job recovery and a Flink profile by --where, or "
                 : "");
+        return false;
     }
-    return r->missing == NULL;
+    const struct survey_point *answer = r->points[recommend_answer(r)].source;
+    const struct results_fault_counts *faults =
+        answer->n_members > 0 ? &answer->members[0]->faults : &answer->faults;
+
+    if (results_fault_counts_lack_hits(faults)) {
+        results_text_format(&database->message, "%s: no point can be judged, because ",
+                            database->path);
+        results_hits_describe_lack(faults->hits, &database->message);
+    }
+    return !results_fault_counts_lack_hits(faults);
 }
 
 enum recommend_status recommend_open(struct recommendation *r, const char *path,
