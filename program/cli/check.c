@@ -109,6 +109,8 @@ static void fill_case(struct check_command *c, uint32_t index)
     out->tables_to = item->report.tables_to;
     out->wall_ns = item->wall_ns;
     out->drift = item->report.drift;
+    out->trend = &item->report.trend;
+    out->history = results_text_string(&item->report.history);
 }
 
 // Prints the summary once, and the lines of all items whose predecessors have ended.
@@ -366,6 +368,7 @@ static int report(struct check_command *c)
         for (uint32_t i = c->check.count; i < c->n_cases; i++) {
             results_check_line(&c->cases[i], &c->style, &screen.text);
         }
+        campaign_trend_summary(c->cases, c->n_cases, &screen.text);
         results_check_total(c->cases, c->n_cases, &c->style, &screen.text);
         break;
     }

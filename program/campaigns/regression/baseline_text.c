@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "campaigns/regression/own_run.h"
+#include "campaigns/regression/trend.h"
 #include "models/version.h"
 #include "results/database/source_digest.h"
 #include "scenarios/loader/loader.h"
@@ -68,13 +69,27 @@ static void put_quoted(struct results_text *text, const char *value)
     results_text_char(text, '\'');
 }
 
-static void put_reason(struct results_text *text, const char *recoup, const char *why)
+static void put_reason(struct results_text *text, const struct scenario_baseline_reason *reason)
 {
-    results_text_add(text, "  - {recoup: ");
-    put_quoted(text, recoup);
-    results_text_add(text, ", why: ");
-    put_quoted(text, why);
+    results_text_add(text, "  - {why: ");
+    put_quoted(text, reason->why);
+    campaign_means_text(&reason->means, text);
+    results_text_add(text, ", recoup: ");
+    put_quoted(text, reason->recoup);
     results_text_add(text, "}\n");
+}
+
+// If there is no room, the second oldest goes, because `check` compares with the first.
+static void put_reasons(struct results_text *text, const struct scenario_baseline *old,
+                        const struct scenario_baseline_reason *added)
+{
+    results_text_add(text, "reasons:\n");
+    for (uint32_t i = 0; old != NULL && i < old->n_reasons; i++) {
+        if (i != 1 || old->n_reasons < SCENARIO_BASELINE_REASONS_MAX) {
+            put_reason(text, &old->reasons[i]);
+        }
+    }
+    put_reason(text, added);
 }
 
 static void put_points(struct results_text *text, const struct results_trail *trail)
@@ -226,28 +241,24 @@ static void put_unsimulated(struct results_text *text, const struct campaign_opt
     }
 }
 
+// The reasons come first, so that the diff of a review begins with the new means.
 static void put_header(struct results_text *text, const struct results_baseline_new *baseline,
-                       const char *name, const char *digest, const char *recoup)
+                       const char *name, const char *digest,
+                       const struct scenario_baseline_reason *reason)
 {
-    const struct scenario_baseline *old = baseline->old;
-
     results_text_format(text, "%sversion: %u\nbaseline: ", baseline->head,
                         SCENARIO_BASELINE_VERSION);
     put_name(text, name);
-    results_text_format(text, "\nscenario: %s\nscenario-file: ", digest);
+    results_text_char(text, '\n');
+    put_reasons(text, baseline->old, reason);
+    results_text_format(text, "scenario: %s\nscenario-file: ", digest);
     put_quoted(text, baseline->scenario_file != NULL ? baseline->scenario_file : "");
     results_text_char(text, '\n');
     put_unsimulated(text, &baseline->unsimulated);
     results_text_add(text, "recoup: ");
-    put_quoted(text, recoup);
-    results_text_format(text, "\nmodel: %d\nsource-digest: '%s'\nreasons:\n", MODEL_VERSION,
+    put_quoted(text, reason->recoup);
+    results_text_format(text, "\nmodel: %d\nsource-digest: '%s'\n", MODEL_VERSION,
                         results_source_digest());
-    // The oldest goes when there is no more room.
-    for (uint32_t i = old != NULL && old->n_reasons == SCENARIO_BASELINE_REASONS_MAX ? 1 : 0;
-         old != NULL && i < old->n_reasons; i++) {
-        put_reason(text, old->reasons[i].recoup, old->reasons[i].why);
-    }
-    put_reason(text, recoup, baseline->why);
 }
 
 void results_baseline_text(const struct results_baseline_new *baseline, struct results_text *text)
@@ -255,7 +266,10 @@ void results_baseline_text(const struct results_baseline_new *baseline, struct r
     const struct results_trail *first = &baseline->trails[0];
 
     SIM_ALWAYS(baseline->n_trails > 0);
-    put_header(text, baseline, first->name, first->digest, first->version);
+    const struct scenario_baseline_reason reason = {
+        first->version, baseline->why,
+        campaign_means_of_seeds(baseline->trails, baseline->n_trails)};
+    put_header(text, baseline, first->name, first->digest, &reason);
     results_text_add(text, "runs:\n");
     for (uint32_t i = 0; i < baseline->n_trails; i++) {
         put_run(text, &baseline->trails[i]);
@@ -324,7 +338,9 @@ void results_baseline_sample_text(const struct results_baseline_new *baseline,
     char pause[SCENARIO_UNITS_TEXT];
 
     SIM_ALWAYS(sample->request.n_types >= SCENARIO_FAILURE_SCENARIO);
-    put_header(text, baseline, sample->scenario->name, sample->digest, RECOUP_VERSION);
+    const struct scenario_baseline_reason reason = {RECOUP_VERSION, baseline->why,
+                                                    campaign_means_of_sample(sample)};
+    put_header(text, baseline, sample->scenario->name, sample->digest, &reason);
     put_tolerances(text, baseline->old);
     scenario_units_duration_text(sample->request.pause_ns, pause);
     results_text_format(text, "longest-pause: %s\n", pause);

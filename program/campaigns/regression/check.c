@@ -181,6 +181,7 @@ static void release_item(struct campaign_check_item *item)
     results_text_release(&item->report.details);
     results_text_release(&item->report.json);
     results_text_release(&item->report.tables);
+    results_text_release(&item->report.history);
     free(item->baseline_path);
     free(item->report.drift);
     free(item->name);
@@ -296,6 +297,8 @@ static void worker_work(void *context, void *worker, uint64_t number, struct cam
     campaign_reply_u32(reply, item->report.is_unclear);
     campaign_reply_text(reply, results_text_string(&item->report.details));
     campaign_reply_text(reply, results_text_string(&item->report.json));
+    campaign_reply_text(reply, results_text_string(&item->report.history));
+    campaign_reply_add(reply, &item->report.trend, sizeof(item->report.trend));
     campaign_reply_u32(reply, item->report.drift != NULL);
     if (item->report.drift != NULL) {
         campaign_reply_add(reply, item->report.drift, sizeof(*item->report.drift));
@@ -317,6 +320,15 @@ static void take_text(struct campaign_reader *reader, struct results_text *text)
         results_text_add(text, copy);
     }
     free(copy);
+}
+
+static void take_trend(struct campaign_reader *reader, struct campaign_trend *trend)
+{
+    const unsigned char *bytes = campaign_reader_bytes(reader, sizeof(*trend));
+
+    if (bytes != NULL) {
+        memcpy(trend, bytes, sizeof(*trend));
+    }
 }
 
 static void take_drift(struct campaign_reader *reader, struct campaign_drift **drift)
@@ -378,6 +390,8 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
         item->report.is_unclear = campaign_reader_u32(&reader) != 0;
         take_text(&reader, &item->report.details);
         take_text(&reader, &item->report.json);
+        take_text(&reader, &item->report.history);
+        take_trend(&reader, &item->report.trend);
         take_drift(&reader, &item->report.drift);
     }
     if (outcome->end != CAMPAIGN_ANSWERED || reader.failed) {

@@ -8,6 +8,7 @@
 #include "campaigns/many.h"
 #include "campaigns/regression/baseline_check.h"
 #include "campaigns/regression/drift.h"
+#include "campaigns/regression/trend.h"
 #include "campaigns/scenario_files.h"
 #include "scenarios/loader/baseline.h"
 #include "sim/arena.h"
@@ -42,6 +43,8 @@ struct campaign_check_report {
     struct results_text tables;
     size_t tables_from, tables_to;
     struct campaign_drift *drift; // NULL unless a run differs from a single-seed baseline
+    struct campaign_trend trend;
+    struct results_text history; // of the baseline, in Markdown
 };
 
 struct campaign_check_item {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "campaigns/regression/drift.h"
+#include "campaigns/regression/trend.h"
 #include "util/json.h"
 #include "util/markup.h"
 #include "util/shown.h"
@@ -219,6 +220,7 @@ void results_check_markdown(const struct results_check_case *cases, uint32_t cou
             }
         }
     }
+    campaign_trend_markdown(cases, count, text);
 }
 
 // A '#' would begin a directive.

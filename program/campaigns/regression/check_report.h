@@ -15,6 +15,7 @@ enum results_check_gap {
 };
 
 struct campaign_drift;
+struct campaign_trend;
 
 struct results_check_case {
     const char *path; // of the scenario, or of a baseline without one
@@ -31,6 +32,8 @@ struct results_check_case {
     size_t tables_from, tables_to; // the bytes of `details` that show the same tables
     int64_t wall_ns;
     const struct campaign_drift *drift; // may be NULL
+    const struct campaign_trend *trend; // likewise
+    const char *history;                // with that trend: its table in Markdown
 };
 
 // "FAIL  PATH", in red, with the details indented below; "ok    PATH" where a pass has something to
@@ -45,6 +48,7 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text);
 // Markdown for a pull request: the total, and each scenario that has details, failures first.
+// The histories of the baselines follow.
 void results_check_markdown(const struct results_check_case *cases, uint32_t count,
                             struct results_text *text);
 // Test Anything Protocol, version 13, with the details as diagnostics.

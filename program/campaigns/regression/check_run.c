@@ -292,21 +292,19 @@ static void run_json(const struct results_trail *trail, uint32_t code,
 
 // One seed: run, judge, compare.
 static uint32_t check_seed(const struct campaign_check *check, struct campaign_check_item *item,
-                           uint64_t seed, struct sim_arena *arena, struct results_text *warnings,
-                           struct results_json *json)
+                           uint64_t seed, struct sim_arena *arena, struct results_trail *trail,
+                           struct results_text *warnings, struct results_json *json)
 {
     struct results_text *details = &item->report.details;
     struct results_baseline_check compared;
-    struct results_trail trail;
     uint32_t code;
     bool compare;
 
-    memset(&trail, 0, sizeof(trail));
-    code = campaign_check_run(item, seed, arena, &trail, details, warnings);
-    compare = item->has_baseline && trail.metrics != NULL;
+    code = campaign_check_run(item, seed, arena, trail, details, warnings);
+    compare = item->has_baseline && trail->metrics != NULL;
     if (compare) {
-        results_baseline_check(&item->baseline, &trail, check->options.strict, &compared);
-        results_baseline_check_text(&compared, &item->baseline, &trail, 0, details);
+        results_baseline_check(&item->baseline, trail, check->options.strict, &compared);
+        results_baseline_check_text(&compared, &item->baseline, trail, 0, details);
         results_baseline_check_warn(&compared, &item->baseline, warnings);
         campaign_drift_add(&item->report.drift, &compared);
         code = worse(code, compared.fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE);
@@ -322,8 +320,7 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
                    0);
     }
     item->report.is_unclear |= compare && compared.scenario_changed;
-    run_json(&trail, code, compare ? &compared : NULL, json);
-    results_trail_release(&trail);
+    run_json(trail, code, compare ? &compared : NULL, json);
     return code;
 }
 
@@ -364,6 +361,22 @@ static void tell_unclear(const struct campaign_check *check, struct campaign_che
     results_text_release(&differences);
 }
 
+static void note_means(struct campaign_check_item *item, const struct results_trail *trails,
+                       uint32_t n, struct results_json *json)
+{
+    bool has_means = item->has_baseline;
+
+    for (uint32_t i = 0; i < n; i++) {
+        has_means = has_means && trails[i].metrics != NULL;
+    }
+    if (has_means) {
+        const struct scenario_baseline_means now = campaign_means_of_seeds(trails, n);
+
+        campaign_trend_make(&item->report.trend, &item->baseline, &now, json,
+                            &item->report.history);
+    }
+}
+
 static uint32_t tell_untested_history(const struct campaign_check *check,
                                       struct campaign_check_item *item)
 {
@@ -380,12 +393,19 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
     uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX + 1];
     uint32_t n = campaign_check_seeds(item, seeds);
     uint32_t code = CAMPAIGN_CODE_DONE;
+    struct results_trail *trails = util_calloc(n, sizeof(*trails));
     struct results_text warnings;
 
     results_text_init(&warnings);
     for (uint32_t i = 0; i < n; i++) {
-        code = worse(code, check_seed(check, item, seeds[i], arena, &warnings, json));
+        code = worse(code, check_seed(check, item, seeds[i], arena, &trails[i], &warnings, json));
     }
+    results_json_end_array(json);
+    note_means(item, trails, n, json);
+    for (uint32_t i = 0; i < n; i++) {
+        results_trail_release(&trails[i]);
+    }
+    free(trails);
     if (!item->has_baseline && item->baseline.holder.n_errors > 0) {
         code = worse(code, tell_messages(&item->baseline.holder, &item->report.details));
     } else if (!item->has_baseline && check->options.strict) {
@@ -534,10 +554,12 @@ void campaign_check_one(const struct campaign_check *check, struct campaign_chec
     struct results_json json;
 
     begin_report(check, item, &json);
-    item->report.code = !item->loaded             ? tell_not_loaded(item)
-                        : check->options.runs > 0 ? tell_too_few(check, item)
-                                                  : check_runs(check, item, arena, &json);
-    results_json_end_array(&json);
+    if (item->loaded && check->options.runs == 0) {
+        item->report.code = check_runs(check, item, arena, &json);
+    } else {
+        item->report.code = item->loaded ? tell_too_few(check, item) : tell_not_loaded(item);
+        results_json_end_array(&json);
+    }
     end_report(check, item, &json);
 }
 
@@ -712,6 +734,9 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
         campaign_bounds_release(&bounds);
         results_json_key(json, "comparison");
         campaign_paired_json(&paired, json);
+        const struct scenario_baseline_means now = campaign_means_of_sample(&sample);
+        campaign_trend_make(&item->report.trend, &item->baseline, &now, json,
+                            &item->report.history);
     }
     campaign_extension_release(&extension);
     campaign_sample_release(&sample);

@@ -130,9 +130,75 @@ static const struct scenario_node *list_of(struct reader *r, const struct scenar
 
 // --- parts ---------------------------------------------------------------------------------------
 
+const struct scenario_mean_info *scenario_mean_info(enum scenario_mean mean)
+{
+    static const struct scenario_mean_info infos[SCENARIO_MEAN_COUNT] = {
+        {"bad-runs", "%", "Bad runs", "%", "bad_runs_ppm", 1e4},
+        {"lost-work", " slot-h", "Lost work", "slot-h", "lost_work_ns", 3.6e12},
+        {"delay", " min", "Delay", "min", "effective_delay_ns", 6e10},
+        {"taskmanager-loss", " slot-h", "TM loss", "slot-h", "taskmanager_lost_work_ns", 3.6e12},
+        {"written", " KiB", "Written", "KiB", "bytes", 1024},
+        {"requests", "", "Requests", "", "requests", 1}};
+    return &infos[mean];
+}
+
+static void read_mean(struct reader *r, const struct scenario_node *item, enum scenario_mean mean,
+                      struct scenario_baseline_means *means)
+{
+    const struct scenario_mean_info *info = scenario_mean_info(mean);
+    const struct scenario_node *node = scenario_node_find(item, info->key);
+    const char *text = scalar(r, item, info->key);
+    const size_t sign = text[0] == '-' ? 1 : 0;
+    const size_t size = strspn(text + sign, "0123456789.");
+    means->is_known[mean] = node != NULL;
+    if (node != NULL &&
+        (strcmp(text + sign + size, info->suffix) != 0 ||
+         scenario_units_decimal(scenario_copy(&r->loader->memory, text + sign, size),
+                                &means->values_nano[mean]) != SCENARIO_UNITS_OK)) {
+        scenario_error(r->loader, node->place, "%s must be a number such as '1.5%s'", info->key,
+                       info->suffix);
+    }
+    means->values_nano[mean] *= sign > 0 ? -1 : 1;
+}
+
+static uint32_t read_count(struct reader *r, const struct scenario_node *map, const char *key)
+{
+    const struct scenario_node *node = scenario_node_find(map, key);
+    int64_t count = integer(r, node, 1);
+    if (count > UINT32_MAX) {
+        scenario_error(r->loader, node->place, "%s is too large", key);
+        return 0;
+    }
+    return (uint32_t)count;
+}
+
+static void read_reason(struct reader *r, const struct scenario_node *item,
+                        struct scenario_baseline_reason *reason)
+{
+    enum { REQUIRED = 2, OTHERS = 5 };
+    const char *keys[OTHERS + SCENARIO_MEAN_COUNT] = {"recoup", "why", "runs", "seeds", "model"};
+    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
+        keys[OTHERS + mean] = scenario_mean_info(mean)->key;
+    }
+    *reason = (struct scenario_baseline_reason){.recoup = "", .why = ""};
+    if (!check_keys(r, item, "a reason", keys, OTHERS + SCENARIO_MEAN_COUNT, REQUIRED)) {
+        return;
+    }
+    reason->recoup = scalar(r, item, "recoup");
+    reason->why = scalar(r, item, "why");
+    reason->means.is_of_seeds = scenario_node_find(item, "seeds") != NULL;
+    reason->means.runs = read_count(r, item, reason->means.is_of_seeds ? "seeds" : "runs");
+    reason->means.model = read_count(r, item, "model");
+    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
+        read_mean(r, item, mean, &reason->means);
+    }
+    if ((reason->means.runs > 0) != (reason->means.model > 0)) {
+        scenario_error(r->loader, item->place, "a reason with means needs both 'runs' and 'model'");
+    }
+}
+
 static void read_reasons(struct reader *r, const struct scenario_node *root)
 {
-    static const char *const keys[] = {"recoup", "why"};
     const struct scenario_node *list = list_of(r, root, "reasons", SCENARIO_BASELINE_REASONS_MAX);
     if (list == NULL || list->count == 0) {
         return;
@@ -141,10 +207,7 @@ static void read_reasons(struct reader *r, const struct scenario_node *root)
         scenario_allocate_array(&r->loader->memory, list->count, sizeof(*reasons));
     uint32_t n = 0;
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
-        if (check_keys(r, item, "a reason", keys, 2, 2)) {
-            reasons[n].recoup = scalar(r, item, "recoup");
-            reasons[n++].why = scalar(r, item, "why");
-        }
+        read_reason(r, item, &reasons[n++]);
     }
     r->baseline->reasons = reasons;
     r->baseline->n_reasons = n;
@@ -559,17 +622,6 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
 
 // --- all versions --------------------------------------------------------------------------------
 
-static uint32_t read_model(struct reader *r, const struct scenario_node *root)
-{
-    const struct scenario_node *node = scenario_node_find(root, "model");
-    int64_t model = integer(r, node, 1);
-    if (model > UINT32_MAX) {
-        scenario_error(r->loader, node->place, "model is too large");
-        return 0;
-    }
-    return (uint32_t)model;
-}
-
 enum { SINGLE = 1, STATISTICAL = 2, BOTH = 3 };
 
 // A file must have exactly the keys of its kind and version. Only the digest is optional.
@@ -630,7 +682,7 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     if (!check_root(r, root, is_statistical ? STATISTICAL : SINGLE)) {
         return;
     }
-    baseline->model = format == 1 ? 1 : read_model(r, root);
+    baseline->model = format == 1 ? 1 : read_count(r, root, "model");
     baseline->name = scalar(r, root, "baseline");
     baseline->recoup = scalar(r, root, "recoup");
     baseline->source_digest = scalar(r, root, "source-digest");

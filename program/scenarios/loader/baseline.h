@@ -4,16 +4,17 @@
 // read as strictly as a scenario, with the same messages; written by
 // campaigns/regression/baseline_text.h.
 //
-//     version: 6                           # of this format
+//     version: 7                           # of this format
 //     baseline: trim                       # the scenario's name
+//     reasons:                             # of every change that was accepted, the oldest first
+//       - {why: First., bad-runs: 0%, lost-work: 1.2 slot-h, ..., seeds: 1, model: 1, recoup:
+//       0.1.0}
 //     scenario: 32 hex digits              # what it meant, whatever its seed
 //     scenario-file: ../ci/trim.yaml       # relative to this folder; '' if it is no file
 //     not-simulated: ['taskmanager.memory.process.size = 8g']
 //     recoup: 0.1.0                        # that made the runs
 //     model: 1                             # the version of the model in it (models/version.h)
 //     source-digest: '16 hex digits'       # of that program; optional
-//     reasons:                             # of every change that was accepted, the oldest first
-//       - {recoup: 0.1.0, why: First baseline.}
 //     runs:                                # one a seed
 //       - seed: 1
 //         state: FINISHED
@@ -38,6 +39,8 @@
 //       killed:                            # seed, outcome and the other measures of each run
 //         - [4711, finished, 491000000000, 29340000000000, 5127000, 690, 412]
 //
+// Its reasons have `runs` in place of `seeds`. Reasons from before version 7 have no means.
+//
 // Versions 1 and 2 have single seeds, and 3 to 5 are statistical. They keep `scenario-file`,
 // `not-simulated` and `own-outcome` in comments, if at all (campaigns/regression/notes.h), and have
 // only `expectations-met: false` for any miss. Version 1 has no `model`, which was 1. Version 3 has
@@ -49,7 +52,7 @@
 #include "scenarios/loader/failure.h"
 #include "scenarios/loader/metrics.h"
 
-#define SCENARIO_BASELINE_VERSION 6u // that is written; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION 7u // that is written; all from 1 on are read
 #define SCENARIO_BASELINE_VERSION_CRASHES 3u
 #define SCENARIO_BASELINE_VERSION_SIX_TYPES 4u
 #define SCENARIO_BASELINE_VERSION_COMMENTS 5u // the last one with data in comments
@@ -61,9 +64,35 @@
 #define SCENARIO_BASELINE_WHY_MAX 500u // bytes of one reason
 #define SCENARIO_BASELINE_DIGEST 33u
 
+enum scenario_mean {
+    SCENARIO_MEAN_BAD_RUNS,
+    SCENARIO_MEAN_LOST_WORK,
+    SCENARIO_MEAN_DELAY,
+    SCENARIO_MEAN_WORKER_LOSS, // the lost work after a TaskManager loss
+    SCENARIO_MEAN_BYTES,
+    SCENARIO_MEAN_REQUESTS,
+    SCENARIO_MEAN_COUNT
+};
+
+struct scenario_mean_info {
+    const char *key, *suffix; // in a baseline: "delay" and " min"
+    const char *title, *unit; // in tables
+    const char *field;        // in JSON
+    double unit_size;         // in the unit of that field
+};
+
+struct scenario_baseline_means {
+    uint32_t runs; // of each failure type, or the number of single seeds; 0: there are no means
+    bool is_of_seeds;
+    uint32_t model;
+    bool is_known[SCENARIO_MEAN_COUNT];
+    int64_t values_nano[SCENARIO_MEAN_COUNT]; // in 1e-9 of their units
+};
+
 struct scenario_baseline_reason {
     const char *recoup;
     const char *why;
+    struct scenario_baseline_means means;
 };
 
 struct scenario_baseline_point {
@@ -165,6 +194,8 @@ int scenario_baseline_parse(struct scenario_baseline *baseline, const char *file
                             size_t size);
 void scenario_baseline_release(struct scenario_baseline *baseline); // accepts a zeroed one
 
+// Describes a mean.
+const struct scenario_mean_info *scenario_mean_info(enum scenario_mean mean);
 // Whether a list has this item.
 bool scenario_baseline_lists(const struct scenario_baseline_list *list, const char *item);
 // The policy of a metric; NULL if the baseline does not name it.
