@@ -67,6 +67,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .choice_seed = cli_arguments_number(advisor->shared.arguments, "choice-seed", 1),
         .failure = advisor->shared.overrides.failure,
         .chooses_failure = cli_arguments_value(advisor->shared.arguments, "failure") == NULL,
+        .tests_expectations = cli_arguments_value(advisor->shared.arguments, "strict") != NULL,
         .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
         .tunes = tunes,
         .accepts_duplicates = cli_arguments_value(advisor->shared.arguments, "accept") != NULL,

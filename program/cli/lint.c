@@ -77,7 +77,8 @@ static void print_hazards(struct cli_lint_files *files, const struct scenario *s
     results_text_release(&shown);
 }
 
-static int print_summary(const char *path, uint32_t n_issues, bool suggests_strict)
+static int print_summary(const char *path, const struct scenario *scenario, uint32_t n_issues,
+                         bool suggests_strict)
 {
     struct results_text text = {0};
 
@@ -90,6 +91,10 @@ static int print_summary(const char *path, uint32_t n_issues, bool suggests_stri
     }
     if (suggests_strict) {
         results_text_add(&text, "To exit with 1 for an error or a warning, add --strict.\n");
+    }
+    if (scenario->expects) {
+        results_text_add(&text,
+                         "Its faults and `expect` are not tested. For that, use recoup run.\n");
     }
     results_text_add(&text, "To see every value with its origin, add --verbose.\n");
     int code = cli_output_page(&text);
@@ -130,7 +135,7 @@ static int lint_file(const struct cli_arguments *arguments, struct cli_lint_file
         print_hazards(files, &scenario, &n_issues, &fails_strict);
     }
     if (code == CLI_DONE && is_alone && !values) {
-        code = print_summary(path, n_issues, fails_strict && !is_strict);
+        code = print_summary(path, &scenario, n_issues, fails_strict && !is_strict);
     }
     if (fails_strict && is_strict) {
         code = cli_worse(code, CLI_FAILED);
@@ -249,10 +254,17 @@ static int lint_others(const struct cli_arguments *arguments, struct cli_lint_fi
     return code;
 }
 
+static unsigned count_checked(const struct cli_lint_files *files)
+{
+    const uint32_t *counts = files->counts;
+
+    return counts[CLI_LINT_CONFIG] + counts[CLI_LINT_SCENARIO] + counts[CLI_LINT_SWEEP];
+}
+
 static void print_counts(const struct cli_lint_files *files, bool quiet)
 {
     const uint32_t *counts = files->counts;
-    unsigned total = counts[CLI_LINT_CONFIG] + counts[CLI_LINT_SCENARIO] + counts[CLI_LINT_SWEEP];
+    unsigned total = count_checked(files);
 
     if (files->has_folder) {
         cli_complain("checked %u file%s (Flink configurations: %u, scenarios: %u, sweeps: %u); "
@@ -362,6 +374,12 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
         code = cli_worse(code, lint_others(arguments, &files));
     }
     print_counts(&files, cli_arguments_value(arguments, "quiet") != NULL);
+    // A wrong path in a CI job must not pass. A hook's list of unrelated files may.
+    if (code == CLI_DONE && files.has_folder && count_checked(&files) == 0 &&
+        cli_arguments_value(arguments, "strict") != NULL) {
+        cli_complain("--strict fails, because no Flink configuration, scenario or sweep was found");
+        code = CLI_FAILED;
+    }
     cli_lint_files_release(&files);
     return code;
 }

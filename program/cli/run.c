@@ -91,7 +91,8 @@ static int judge(struct run_command *c)
 {
     int code = CLI_DONE;
 
-    if (!c->single.verdict.ok) {
+    if (!c->single.verdict.ok ||
+        (results_lacks_injection(&c->single.result) && results_requires_injection(&c->scenario))) {
         code = cli_worse(code, CLI_FAILED);
     }
     if (c->single.verdict.unexplained) {
@@ -276,7 +277,7 @@ const struct cli_command cli_run = {
         "JOB is a scenario file, the name of a bundled scenario, a recorded job or URL that "
         "`recoup import` reads, or - for standard input. The job is simulated with and without its "
         "faults, using the same seed. The exit code is 1 if the run fails the scenario's "
-        "expectations.\n\n"
+        "expectations, or if it has `expect` and none of its faults can occur.\n\n"
         "--failure replaces the scenario's JobManager faults with one failure at a random time. "
         "Its other faults stay. With --runs, the times are spread evenly over the job, and the "
         "seeds are those of `recoup advise`.\n\n"

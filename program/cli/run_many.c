@@ -11,6 +11,7 @@
 #include "cli/output.h"
 #include "results/database/database.h"
 #include "results/run/many.h"
+#include "results/run/run.h"
 #include "results/statistics/bounds.h"
 #include "results/statistics/compare.h"
 #include "util/allocate.h"
@@ -123,6 +124,8 @@ static int print(struct many_command *c)
         }
     }
     results_many_summarize(&many, &summary);
+    const bool fails =
+        misses || (summary.lacks_injection && results_requires_injection(many.scenario));
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
         results_many_json(&many, &summary, &screen.text);
@@ -131,7 +134,7 @@ static int print(struct many_command *c)
     }
     results_fault_counts_release(&many.faults);
     free(bounds);
-    return cli_worse(misses ? CLI_FAILED : CLI_DONE, cli_screen_print(&screen));
+    return cli_worse(fails ? CLI_FAILED : CLI_DONE, cli_screen_print(&screen));
 }
 
 static int store(struct many_command *c)

@@ -39,7 +39,7 @@ static const struct cli_option sweep_options[] = {
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_WORKERS_MAX), false,
      "number of processes (one per "
      "processor)"},
-    {"dry-run", NULL, CLI_FLAG, false, "show points, runs, time and disk; run nothing"},
+    {"dry-run", NULL, CLI_FLAG, false, "show points, runs, time and disk; store nothing"},
     {"where", "EXPR", CLI_TEXT, false, "run only the points that match: 'min-pause > 30 s'"},
     {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
      "retry runs that ended in STATE"},
@@ -67,6 +67,7 @@ struct sweep_command {
     struct results_text screen, closing;
     bool misses_bound;                    // some point
     enum expectations_state expectations; // of the answer
+    struct results_text gap;              // why they are untested
 };
 
 // --- what was asked for --------------------------------------------------------------------------
@@ -207,17 +208,18 @@ static int judge(const struct sweep_command *c)
 }
 
 // A guard must not pass what it has not checked. The screen reports a miss.
-static int judge_strictly(const struct sweep_command *c)
+static int judge_strictly(struct sweep_command *c)
 {
     if (cli_arguments_value(c->arguments, "strict") == NULL ||
         c->expectations == EXPECTATIONS_MET) {
         return CLI_DONE;
     }
-    if (c->expectations != EXPECTATIONS_MISSED) {
-        cli_complain(c->expectations == EXPECTATIONS_UNTESTED || c->closing.size == 0
-                         ? "--strict fails, because these runs cannot test all of `expect`"
-                         : "--strict fails, because the scenario has no `expect`; add one, as in "
-                           "expect: {lost-work: {at-most: 2 h}}");
+    if (c->expectations == EXPECTATIONS_UNTESTED || c->closing.size == 0) {
+        cli_complain("--strict fails, because %s",
+                     c->gap.size > 0 ? results_text_string(&c->gap) : "the sweep lacks runs");
+    } else if (c->expectations == EXPECTATIONS_NOT_STATED) {
+        cli_complain("--strict fails, because the scenario has no `expect`; add one, as in "
+                     "expect: {lost-work: {at-most: 2 h}}");
     }
     return CLI_FAILED;
 }
@@ -252,7 +254,8 @@ static int describe_results(void *context, struct survey *survey, struct study *
     for (uint32_t i = 0; i < survey->n_points; i++) {
         c->misses_bound = c->misses_bound || survey_misses_bound(&survey->points[i]);
     }
-    c->expectations = expectations_judge(study);
+    results_text_clear(&c->gap);
+    c->expectations = expectations_judge(study, &c->gap);
     cli_style(&style, c->arguments);
     results_page_init(&page, &c->screen, &style);
     code = code == 0 ? study_changes_init(&changes, study, job != NULL ? &job->context : NULL,
@@ -487,6 +490,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     results_text_release(&c.resume_command);
     results_text_release(&c.screen);
     results_text_release(&c.closing);
+    results_text_release(&c.gap);
     advice_sweep_job_release(&c.advised);
     cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);

@@ -331,7 +331,7 @@ static void tell_bounds(const struct campaign_sample *sample, struct results_tex
 {
     struct campaign_bounds bounds;
 
-    campaign_bounds_judge(&bounds, sample, false, NULL);
+    campaign_bounds_judge(&bounds, sample, NULL);
     if (bounds.misses.size > 0) {
         results_text_format(lines, "warning: check fails until the scenario meets its bounds:\n%s",
                             results_text_string(&bounds.misses));

@@ -10,15 +10,13 @@
 
 static void judge_statistical_bounds(struct campaign_bounds *own,
                                      const struct campaign_sample *sample,
-                                     const struct scenario *scenario, bool is_strict,
-                                     struct results_json *json)
+                                     const struct scenario *scenario, struct results_json *json)
 {
     struct results_bound *bounds =
         results_bounds_test(scenario, sample->own_records, sample->request.runs);
 
     for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
-        bool fails =
-            bounds[i].state == RESULTS_BOUND_MISSED || (is_strict && !bounds[i].only_warns);
+        bool fails = bounds[i].state == RESULTS_BOUND_MISSED;
         struct results_text *text = fails ? &own->misses : &own->warnings;
 
         own->has_untested |= bounds[i].state == RESULTS_BOUND_UNTESTED;
@@ -91,7 +89,7 @@ static void judge_all_starts(struct campaign_bounds *own, const struct campaign_
 }
 
 static void count_faults(struct campaign_bounds *own, const struct campaign_sample *sample,
-                         bool is_strict, struct results_json *json)
+                         struct results_json *json)
 {
     struct results_fault_counts counts = {0};
     struct results_text sentences = {0};
@@ -103,14 +101,12 @@ static void count_faults(struct campaign_bounds *own, const struct campaign_samp
     if (sentences.size > 0) {
         results_text_format(&own->warnings, "warning: %s\n", results_text_string(&sentences));
     }
+    own->has_untested |= results_fault_counts_find_absent(&counts) != NULL;
     if (results_hits_are_few(counts.hits)) {
-        struct results_text *text = is_strict ? &own->misses : &own->warnings;
-
         own->has_untested = true;
-        results_text_add(text, is_strict ? "" : "warning: ");
-        results_text_add(text, "the history is not tested, because ");
-        results_hits_describe_lack(counts.hits, text);
-        results_text_add(text, " (bless --runs)\n");
+        results_text_add(&own->warnings, "warning: the history is not tested, because ");
+        results_hits_describe_lack(counts.hits, &own->warnings);
+        results_text_add(&own->warnings, " (bless --runs)\n");
     }
     if (json != NULL) {
         results_fault_counts_json(&counts, json);
@@ -120,7 +116,7 @@ static void count_faults(struct campaign_bounds *own, const struct campaign_samp
 }
 
 void campaign_bounds_judge(struct campaign_bounds *own, const struct campaign_sample *sample,
-                           bool is_strict, struct results_json *json)
+                           struct results_json *json)
 {
     const struct scenario *scenario = &sample->many.cases[sample->many.n_cases - 1].scenario;
 
@@ -128,7 +124,7 @@ void campaign_bounds_judge(struct campaign_bounds *own, const struct campaign_sa
     if (sample->own_records == NULL) {
         return;
     }
-    judge_statistical_bounds(own, sample, scenario, is_strict, json);
+    judge_statistical_bounds(own, sample, scenario, json);
     if (scenario->config.history.is_random) {
         judge_all_starts(own, sample, scenario);
     } else {
@@ -136,7 +132,7 @@ void campaign_bounds_judge(struct campaign_bounds *own, const struct campaign_sa
             warn_of_plain_bound(sample, &scenario->expectations[i], &own->warnings);
         }
     }
-    count_faults(own, sample, is_strict, json);
+    count_faults(own, sample, json);
 }
 
 void campaign_bounds_release(struct campaign_bounds *own)

@@ -11,13 +11,13 @@
 struct campaign_bounds {
     struct results_text misses;   // lines: the statistical bounds that fail the check
     struct results_text warnings; // lines
-    bool has_untested;
+    bool has_untested;            // a bound, a fault or the history
 };
 
-// Judges the runs. With `is_strict`, a bound that cannot be tested is a miss. `json` receives the
-// members "faults" and "statistical_bounds", and may be NULL. `own` must be released.
+// Judges the runs. `json` receives the members "faults" and "statistical_bounds", and may be NULL.
+// `own` must be released.
 void campaign_bounds_judge(struct campaign_bounds *own, const struct campaign_sample *sample,
-                           bool is_strict, struct results_json *json);
+                           struct results_json *json);
 // Frees the texts.
 void campaign_bounds_release(struct campaign_bounds *own);
 

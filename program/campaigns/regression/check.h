@@ -154,6 +154,10 @@ void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
 void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
                                        const struct model_result *result,
                                        struct results_text *warnings);
+// Warns of the faults that the run did not inject, and marks the item as not tested.
+void campaign_check_warn_of_absent_faults(struct campaign_check_item *item,
+                                          const struct model_result *result,
+                                          struct results_text *warnings);
 // Makes the run for campaign_check_run. `result` (zeroed) must be released; it and `faultless_ns`
 // are valid if the trail has metrics.
 uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,

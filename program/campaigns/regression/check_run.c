@@ -53,23 +53,30 @@ static uint32_t worse(uint32_t a, uint32_t b)
     return CAMPAIGN_CODE_DONE;
 }
 
-// A fault that never strikes tests nothing, and no expectation shows it. What strikes `every` so
-// often may stay away by chance. Several seeds say it once.
-static void tell_not_fired(const struct campaign_check_item *item,
-                           const struct model_result *result, struct results_text *warnings)
+// A fault that is never injected tests nothing, and no expectation shows it. One with a random time
+// may stay away by chance, which matters only if all faults do. Several seeds say it once.
+void campaign_check_warn_of_absent_faults(struct campaign_check_item *item,
+                                          const struct model_result *result,
+                                          struct results_text *warnings)
 {
+    const struct model_config *config = &item->scenario.config;
+    const bool lacks_injection = results_lacks_injection(result);
+
     for (uint32_t i = 0; i < result->n_fired; i++) {
-        const struct model_fault *fault = &item->scenario.config.faults[result->fired[i].fault];
+        const struct model_fault *fault = &config->faults[result->fired[i].fault];
         char head[MODEL_NAME_MAX + 48];
 
-        if (result->fired[i].fired || fault->trigger == MODEL_TRIGGER_EVERY) {
+        if (result->fired[i].fired ||
+            (results_fault_has_random_time(config, fault) && !lacks_injection)) {
             continue;
         }
+        // A job that an earlier fault has ended needs no later one.
+        item->report.has_untested_bound |= lacks_injection || result->state == MODEL_JOB_FINISHED;
         (void)snprintf(head, sizeof(head), "warning: the fault '%s' was not injected, ",
                        fault->name);
         if (strstr(results_text_string(warnings), head) == NULL) {
             results_text_add(warnings, head);
-            results_why_not_fired(&item->scenario.config, result, &result->fired[i], warnings);
+            results_why_not_fired(config, result, &result->fired[i], warnings);
             results_text_char(warnings, '\n');
         }
     }
@@ -203,7 +210,7 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
 
     if (trail->metrics != NULL) {
         campaign_check_warn_of_wrong_output(item, &result, warnings);
-        tell_not_fired(item, &result, warnings);
+        campaign_check_warn_of_absent_faults(item, &result, warnings);
         campaign_check_warn_of_unmeasured(item, &result, warnings);
         for (uint32_t i = 0; i < item->scenario.n_statistical_bounds; i++) {
             tell_untested(item, &item->scenario.statistical_bounds[i],
@@ -377,16 +384,6 @@ static void note_means(struct campaign_check_item *item, const struct results_tr
     }
 }
 
-static uint32_t tell_untested_history(const struct campaign_check *check,
-                                      struct campaign_check_item *item)
-{
-    item->report.has_untested_bound = true;
-    results_text_add(&item->report.details, check->options.strict ? "" : "warning: ");
-    tell_bless(check, item, "the history is not tested, because that needs many starts: ",
-               CAMPAIGN_SAMPLE_RUNS_ADVISED);
-    return check->options.strict ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
-}
-
 static uint32_t check_runs(const struct campaign_check *check, struct campaign_check_item *item,
                            struct sim_arena *arena, struct results_json *json)
 {
@@ -415,7 +412,10 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
         code = worse(code, CAMPAIGN_CODE_FAILED);
     }
     if (item->scenario.config.history.is_random) {
-        code = worse(code, tell_untested_history(check, item));
+        item->report.has_untested_bound = true;
+        tell_bless(check, item,
+                   "warning: the history is not tested, because that needs many starts: ",
+                   CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
     if (item->report.is_unclear && code == CAMPAIGN_CODE_DONE) {
         tell_unclear(check, item);
@@ -505,11 +505,31 @@ static void warn_of_output_risks(const struct scenario *scenario, struct results
     results_text_release(&text);
 }
 
+// CI systems show the first line as the reason. The warnings after it say what was not tested.
+static void fail_as_untested(struct campaign_check_report *report)
+{
+    struct results_text rest = report->details;
+
+    report->code = CAMPAIGN_CODE_FAILED;
+    report->details = (struct results_text){0};
+    results_text_add(&report->details,
+                     "a fault or a bound was not tested, which fails with --strict\n");
+    if (report->tables_to > 0) {
+        report->tables_from += report->details.size;
+        report->tables_to += report->details.size;
+    }
+    results_text_add(&report->details, results_text_string(&rest));
+    results_text_release(&rest);
+}
+
 static void end_report(const struct campaign_check *check, struct campaign_check_item *item,
                        struct results_json *json)
 {
     struct campaign_check_report *report = &item->report;
 
+    if (check->options.strict && report->has_untested_bound && report->code == CAMPAIGN_CODE_DONE) {
+        fail_as_untested(report);
+    }
     if (item->loaded && item->has_baseline) {
         report->code = worse(report->code, check_unsimulated(check, item, json));
         if (item->other_owner != NULL) {
@@ -728,7 +748,7 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
     }
     if (code == CAMPAIGN_CODE_DONE) {
         campaign_paired_compare(&paired, &extension.baseline, &sample);
-        campaign_bounds_judge(&bounds, &sample, check->options.strict, json);
+        campaign_bounds_judge(&bounds, &sample, json);
         code = judge_sample(check, item, &paired, &bounds);
         item->report.has_untested_bound |= bounds.has_untested;
         campaign_bounds_release(&bounds);

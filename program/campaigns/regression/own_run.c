@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "results/run/run.h"
 #include "util/array.h"
 #include "util/memory_limit.h"
 #include "util/shown.h"
@@ -58,6 +59,10 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
         campaign_check_warn_of_unmeasured(item, &result, &own->warnings);
     }
     if (trail.metrics != NULL && item->scenario.expects) {
+        // With a random time, the sample has runs of its own, which decide this.
+        if (results_requires_injection(&item->scenario)) {
+            campaign_check_warn_of_absent_faults(item, &result, &own->warnings);
+        }
         collect_misses(own, &item->scenario, &result, faultless_ns);
     }
     // The run was cut short, or has no result.

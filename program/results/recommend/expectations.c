@@ -6,18 +6,59 @@
 #include "sim/assert.h"
 #include "util/shown.h"
 
-static enum expectations_state judge_point(const struct survey_point *point)
+static bool misses(const struct survey_point *point)
+{
+    return point->states_expectations && (point->n_unmet > 0 || survey_misses_bound(point));
+}
+
+// Only `failure: none` asks for runs without a fault.
+static bool has_no_failure(const struct survey *survey, const struct survey_point *point)
+{
+    return point->faults.n == 0 && survey_keeps_own_faults(survey, point);
+}
+
+// Appends why the runs of a point that is not pooled leave `expect` untested, if they do.
+static void describe_gap(const struct survey *survey, const struct survey_point *point,
+                         struct results_text *text)
+{
+    const struct results_fault_count *absent = results_fault_counts_find_absent(&point->faults);
+
+    if (has_no_failure(survey, point)) {
+        results_text_add(text, "the runs have no failure; add --failure crash, or --failure none "
+                               "to test a job without one");
+    } else if (results_hits_are_few(point->faults.hits)) {
+        results_hits_describe_lack(point->faults.hits, text);
+    } else if (absent != NULL) {
+        results_text_add(text, "the fault ");
+        results_fault_count_describe(absent, RESULTS_NOT_INJECTED, text);
+    } else if (point->has_unmeasured_expectation) {
+        results_text_add(text, "a bound is not tested: " SCENARIO_UNMEASURED_REASON);
+    }
+    for (uint32_t i = 0; text->size == 0 && i < point->n_bounds; i++) {
+        if (point->bounds[i].state == RESULTS_BOUND_UNTESTED) {
+            results_text_add(text, "a bound is not tested: ");
+            results_text_add(text, point->bounds[i].detail);
+        }
+    }
+}
+
+// `gap` keeps the first reason of an untested row.
+static enum expectations_state
+judge_point(const struct survey *survey, const struct survey_point *point, struct results_text *gap)
 {
     if (!point->states_expectations) {
         return EXPECTATIONS_NOT_STATED;
     }
-    if (point->n_unmet > 0 || survey_misses_bound(point)) {
+    if (misses(point)) {
         return EXPECTATIONS_MISSED;
     }
-    const bool has_gap =
-        point->has_unmeasured_expectation || results_hits_are_few(point->faults.hits) ||
-        results_bounds_have(point->bounds, point->n_bounds, RESULTS_BOUND_UNTESTED);
-    return has_gap ? EXPECTATIONS_UNTESTED : EXPECTATIONS_MET;
+    if (point->n_members == 0 && gap->size == 0) {
+        describe_gap(survey, point, gap);
+    }
+    for (uint32_t i = 0; i < point->n_members && gap->size == 0; i++) {
+        describe_gap(survey_unpooled(survey), point->members[i], gap);
+    }
+    return gap->size > 0 ? EXPECTATIONS_UNTESTED : EXPECTATIONS_MET;
 }
 
 // Without a recommendation, the user stays with the current values. Returns NULL if the sweep has
@@ -35,7 +76,8 @@ static const struct survey_point *find_answer(const struct study *study, uint32_
     return study->has_choice ? NULL : &survey->points[t->balanced];
 }
 
-static enum expectations_state judge_condition(const struct study *study, uint32_t condition)
+static enum expectations_state judge_condition(const struct study *study, uint32_t condition,
+                                               struct results_text *gap)
 {
     if (!study_has_runs(study, condition)) {
         return EXPECTATIONS_NOT_STATED;
@@ -43,21 +85,29 @@ static enum expectations_state judge_condition(const struct study *study, uint32
     const struct tradeoff *t = &study->tradeoffs[condition];
     const struct survey_point *answer = find_answer(study, condition);
     if (answer != NULL) {
-        return judge_point(answer);
+        return judge_point(t->survey, answer, gap);
     }
-    return t->survey->points[t->balanced].states_expectations ? EXPECTATIONS_UNTESTED
-                                                              : EXPECTATIONS_NOT_STATED;
+    if (!t->survey->points[t->balanced].states_expectations) {
+        return EXPECTATIONS_NOT_STATED;
+    }
+    results_text_add(gap, gap->size == 0 ? "no row is recommended, and none has the current values"
+                                         : "");
+    return EXPECTATIONS_UNTESTED;
 }
 
-enum expectations_state expectations_judge(const struct study *study)
+enum expectations_state expectations_judge(const struct study *study, struct results_text *gap)
 {
     enum expectations_state worst = EXPECTATIONS_NOT_STATED;
+    SIM_ASSERT(gap->size == 0);
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        const enum expectations_state state = judge_condition(study, c);
+        const enum expectations_state state = judge_condition(study, c, gap);
         worst = state > worst ? state : worst;
     }
-    const bool lacks_runs = study_is_incomplete(study) || study->survey->lacks_runs;
-    return worst == EXPECTATIONS_MET && lacks_runs ? EXPECTATIONS_UNTESTED : worst;
+    if (worst == EXPECTATIONS_MET && (study_is_incomplete(study) || study->survey->lacks_runs)) {
+        results_text_add(gap, "the sweep lacks runs");
+        return EXPECTATIONS_UNTESTED;
+    }
+    return worst;
 }
 
 static void describe_point(const struct study *study, uint32_t condition, struct results_text *text)
@@ -89,7 +139,8 @@ void expectations_describe_miss(const struct study *study, struct results_text *
     // The action is about the shown condition, so that comes first.
     for (uint32_t i = 0; i < n; i++) {
         const uint32_t c = (study->shown + i) % n;
-        if (judge_condition(study, c) == EXPECTATIONS_MISSED) {
+        const struct survey_point *answer = study_has_runs(study, c) ? find_answer(study, c) : NULL;
+        if (answer != NULL && misses(answer)) {
             results_text_add(text, text->size > 0 && text->data[text->size - 1] != '\n' ? " " : "");
             describe_point(study, c, text);
             return;

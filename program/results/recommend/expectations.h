@@ -10,12 +10,13 @@
 enum expectations_state { // in ascending order of severity
     EXPECTATIONS_NOT_STATED,
     EXPECTATIONS_MET,
-    EXPECTATIONS_UNTESTED, // the answer has no row, or its runs cannot test a bound
+    EXPECTATIONS_UNTESTED, // the answer has no row, or its runs lack a fault or cannot test a bound
     EXPECTATIONS_MISSED
 };
 
-// The worst state of any condition.
-enum expectations_state expectations_judge(const struct study *study);
+// The worst state of any condition. If that is UNTESTED, `gap`, which must be empty, receives the
+// reason as a clause.
+enum expectations_state expectations_judge(const struct study *study, struct results_text *gap);
 // Appends a sentence on the first condition that misses them, if there is one.
 void expectations_describe_miss(const struct study *study, struct results_text *text);
 

@@ -29,7 +29,6 @@ void results_bound_set_unmeasured(struct results_bound *bound)
         (void)snprintf(bound->detail, sizeof(bound->detail), "no measured value");
         return;
     }
-    bound->only_warns = bound->state == RESULTS_BOUND_MET;
     bound->state = RESULTS_BOUND_UNTESTED;
     (void)snprintf(bound->detail, sizeof(bound->detail), SCENARIO_UNMEASURED_REASON);
 }
@@ -41,16 +40,20 @@ void results_bound_set_cut_off(struct results_bound *bound,
     if (bound->state == RESULTS_BOUND_MET && expectation->bound != SCENARIO_AT_LEAST &&
         bound->metric != scenario_metric_find("makespan")) {
         *bound = results_bound_untested(expectation, "some runs were cut off");
-        bound->only_warns = true;
     }
 }
 
-void results_bound_set_hits(struct results_bound *bound, struct results_hits hits)
+void results_bound_set_faults(struct results_bound *bound,
+                              const struct results_fault_counts *faults)
 {
     struct results_text reason = {0};
 
-    if (bound->state == RESULTS_BOUND_MET && results_hits_are_few(hits)) {
-        results_hits_describe_lack(hits, &reason);
+    if (results_hits_are_few(faults->hits)) {
+        results_hits_describe_lack(faults->hits, &reason);
+    } else if (results_fault_counts_are_zero(faults)) {
+        results_text_add(&reason, RESULTS_BOUND_NO_FAULT);
+    }
+    if (bound->state == RESULTS_BOUND_MET && reason.size > 0) {
         (void)snprintf(bound->detail, sizeof(bound->detail), "%s", results_text_string(&reason));
         bound->state = RESULTS_BOUND_UNTESTED;
         bound->has_value = false;

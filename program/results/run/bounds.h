@@ -5,7 +5,7 @@
 #ifndef RECOUP_RESULTS_RUN_BOUNDS_H
 #define RECOUP_RESULTS_RUN_BOUNDS_H
 
-#include "results/run/history.h"
+#include "results/run/fault_counts.h"
 #include "scenarios/loader/metrics.h"
 #include "util/json.h"
 
@@ -15,15 +15,19 @@ struct results_bound { // it outlives its scenario
     const struct model_metric *metric;
     char name[SCENARIO_EXPECTATION_NAME_SIZE]; // "lost-work p95 at most 2 slot-h"
     enum results_bound_state state;
-    bool only_warns; // it is untested, but does not fail a strict check
     uint32_t runs;
     bool has_value;  // false if it is untested, or if it is the duration of a job that did not end
     int64_t value;   // of the statistic, rounded; a percentage is in 1e-9
-    char detail[112]; // that value as text, or why the bound is untested
+    char detail[128]; // that value as text, or why the bound is untested
 };
 
 // Why a bound is untested in runs whose faults a failure type has changed.
-#define RESULTS_BOUND_OTHER_FAULTS "these runs lack the scenario's faults; use --failure scenario"
+#define RESULTS_BOUND_OTHER_FAULTS                                                                 \
+    "--failure replaced the scenario's faults; omit it, and give a fault " RESULTS_RANDOM_TIME
+// How a scenario gives a fault a random time.
+#define RESULTS_RANDOM_TIME "`at: {uniform: {from: 0%, to: 100%}}`"
+// Why a bound is untested in runs that all stayed free of faults.
+#define RESULTS_BOUND_NO_FAULT "no fault was injected"
 
 // Returns an untested bound. `reason` is a clause.
 struct results_bound results_bound_untested(const struct scenario_expectation *expectation,
@@ -34,12 +38,13 @@ struct results_bound results_bound_of_one_run(const struct scenario_expectation 
 // stored 0, and that still decides the exit code.
 void results_bound_set_unmeasured(struct results_bound *bound);
 // Corrects the result of a bound if some runs were cut off: an upper limit that their incomplete
-// values meet is untested. The exit code stays.
+// values meet is untested.
 void results_bound_set_cut_off(struct results_bound *bound,
                                const struct scenario_expectation *expectation);
-// Corrects the result of a bound if too few runs met a failure of a history: it is then not met,
-// but untested.
-void results_bound_set_hits(struct results_bound *bound, struct results_hits hits);
+// Corrects the result of a bound if no fault was injected, or if too few runs met a failure of a
+// history: it is then not met, but untested.
+void results_bound_set_faults(struct results_bound *bound,
+                              const struct results_fault_counts *faults);
 // Appends "lost-work p95 at most 2 slot-h: missed, with 2.4 slot-h in 200 runs".
 void results_bound_describe(const struct results_bound *bound, struct results_text *text);
 // Writes one object.

@@ -54,6 +54,27 @@ bool results_fault_counts_lack_hits(const struct results_fault_counts *counts)
     return results_hits_are_few(counts->hits);
 }
 
+bool results_fault_counts_are_zero(const struct results_fault_counts *counts)
+{
+    for (uint32_t i = 0; i < counts->n; i++) {
+        if (counts->list[i].idle[RESULTS_NOT_INJECTED] < counts->list[i].runs) {
+            return false;
+        }
+    }
+    return counts->n > 0;
+}
+
+const struct results_fault_count *
+results_fault_counts_find_absent(const struct results_fault_counts *counts)
+{
+    for (uint32_t i = 0; i < counts->n; i++) {
+        if (counts->list[i].idle[RESULTS_NOT_INJECTED] == counts->list[i].runs) {
+            return &counts->list[i];
+        }
+    }
+    return NULL;
+}
+
 // Most random starts meet nothing. That only matters for a list that is never met while others are.
 bool results_fault_is_idle(const struct results_fault_counts *counts, uint32_t fault,
                            enum results_idleness idleness)

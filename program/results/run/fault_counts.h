@@ -34,6 +34,11 @@ void results_fault_counts_release(struct results_fault_counts *counts);
 // Whether the runs say too little, because few met a failure of the history, and no other fault was
 // injected in most of them.
 bool results_fault_counts_lack_hits(const struct results_fault_counts *counts);
+// Whether the runs have faults, and none was injected in any run.
+bool results_fault_counts_are_zero(const struct results_fault_counts *counts);
+// Returns the first fault that was injected in no run, or NULL.
+const struct results_fault_count *
+results_fault_counts_find_absent(const struct results_fault_counts *counts);
 // Whether a fault was idle in some run, and the hits of a history do not already account for that.
 bool results_fault_is_idle(const struct results_fault_counts *counts, uint32_t fault,
                            enum results_idleness idleness);

@@ -89,6 +89,7 @@ void results_many_count(const struct results_many *many, struct results_many_sum
 {
     memset(summary, 0, sizeof(*summary));
     summary->hits = many->faults.hits;
+    summary->lacks_injection = results_fault_counts_are_zero(&many->faults);
     for (uint32_t i = 0; i < many->n; i++) {
         if (many->records[i] != NULL) {
             count_run(summary, many->records[i], many->seeds[i]);
@@ -116,6 +117,10 @@ bool results_many_leaves_untested(const struct results_many_summary *summary,
     }
     if (summary->unmet == 0 && results_hits_are_few(summary->hits)) {
         *bound = results_bound_untested(expectation, "too few runs met a failure of the history");
+        return true;
+    }
+    if (summary->unmet == 0 && summary->lacks_injection) {
+        *bound = results_bound_untested(expectation, RESULTS_BOUND_NO_FAULT);
         return true;
     }
     *bound = results_bound_untested(expectation, "some runs were cut off");

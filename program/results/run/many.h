@@ -50,6 +50,7 @@ struct results_many_summary {
     uint32_t states[8];               // by enum model_job_state
     uint32_t hit;                     // in which a master died
     uint32_t censored;                // cut by a limit of time or events
+    bool lacks_injection;             // the runs have faults, but none was injected
     bool lacks_heap_model;            // so bounds on its metrics were not tested
     uint32_t unmet;                   // that did not meet the expectations
     uint32_t failed;                  // that left no result

@@ -9,6 +9,36 @@
 #include "sim/assert.h"
 #include "util/units.h"
 
+bool results_fault_has_random_time(const struct model_config *config,
+                                   const struct model_fault *fault)
+{
+    if (fault->trigger == MODEL_TRIGGER_AT_TIMES) {
+        return fault->is_recorded && config->history.is_random;
+    }
+    return !model_fault_follows_event(fault) && fault->law.kind != SIM_LAW_CONSTANT &&
+           fault->law.kind != SIM_LAW_TRACE;
+}
+
+bool results_lacks_injection(const struct model_result *result)
+{
+    for (uint32_t i = 0; i < result->n_fired; i++) {
+        if (result->fired[i].fired) {
+            return false;
+        }
+    }
+    return result->n_fired > 0;
+}
+
+bool results_requires_injection(const struct scenario *scenario)
+{
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        if (results_fault_has_random_time(&scenario->config, &scenario->config.faults[i])) {
+            return false;
+        }
+    }
+    return scenario->expects;
+}
+
 // Its moment came, and there was nothing to strike.
 static void say_missed(const struct model_config *config, const struct model_fault *fault,
                        int64_t at_ns, struct results_text *text)

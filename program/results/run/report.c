@@ -505,6 +505,13 @@ static void report_expectations(struct results_page *page, const struct results_
     uint32_t untested = 0;
     uint32_t shown = 0;
 
+    if (verdict->ok && run->scenario->expects && results_lacks_injection(run->result)) {
+        results_text_add(words, "Not tested, because " RESULTS_BOUND_NO_FAULT);
+        results_report_paragraph(
+            page, "Checks",
+            results_requires_injection(run->scenario) ? RESULTS_RED : RESULTS_YELLOW, words);
+        return;
+    }
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         met += verdict->outcomes[i].ok && scenario_outcome_is_tested(&verdict->outcomes[i]);
         untested += verdict->outcomes[i].ok && !scenario_outcome_is_tested(&verdict->outcomes[i]);

@@ -292,7 +292,8 @@ static const char *bound_name(enum scenario_bound bound)
     return NULL;
 }
 
-static void write_bound(const struct scenario_outcome *outcome, struct results_json *json)
+static void write_bound(const struct scenario_outcome *outcome, bool lacks_injection,
+                        struct results_json *json)
 {
     const struct scenario_expectation *expectation = outcome->expectation;
 
@@ -306,13 +307,15 @@ static void write_bound(const struct scenario_outcome *outcome, struct results_j
         results_json_put_i64(json, "limit", expectation->a);
     }
     results_json_put_optional(json, "value", outcome->computed, outcome->value);
-    if (!scenario_outcome_is_tested(outcome)) {
+    if (!scenario_outcome_is_tested(outcome) || (outcome->ok && lacks_injection)) {
         results_json_put_bool(json, "not_tested", true);
     }
 }
 
-static void write_expectations(const struct scenario_verdict *verdict, struct results_json *json)
+static void write_expectations(const struct results_run *run, struct results_json *json)
 {
+    const struct scenario_verdict *verdict = run->verdict;
+
     results_json_put_array(json, "expectations");
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         const struct scenario_outcome *outcome = &verdict->outcomes[i];
@@ -321,7 +324,7 @@ static void write_expectations(const struct scenario_verdict *verdict, struct re
         results_json_put_string(json, "metric", outcome->metric);
         results_json_put_bool(json, "ok", outcome->ok);
         if (outcome->kind == SCENARIO_OUTCOME_BOUND && outcome->expectation != NULL) {
-            write_bound(outcome, json);
+            write_bound(outcome, results_lacks_injection(run->result), json);
         }
         if (outcome->invariant != NULL) {
             results_json_put_string(json, "invariant", outcome->invariant);
@@ -382,7 +385,7 @@ void results_run_json(const struct results_run *run, struct results_text *text)
     write_faults(run, &json);
     write_history(run->result, &json);
     write_findings(run, &json);
-    write_expectations(run->verdict, &json);
+    write_expectations(run, &json);
     write_untested_bounds(run->scenario, &json);
     write_basis(run->scenario, &json);
     results_json_end(&json);

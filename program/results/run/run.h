@@ -39,6 +39,14 @@ const char *results_fault_kind_name(const struct model_fault *fault);
 
 // Appends a sentence if a failure type has replaced faults of the scenario.
 void results_describe_failure(const struct scenario *scenario, struct results_text *text);
+// Whether the seed decides if the fault is injected, because its time is random.
+bool results_fault_has_random_time(const struct model_config *config,
+                                   const struct model_fault *fault);
+// Whether the run has faults, and none of them was injected.
+bool results_lacks_injection(const struct model_result *result);
+// Whether runs without any injection fail the scenario's `expect`: it has one, and no other seed
+// would inject a fault either.
+bool results_requires_injection(const struct scenario *scenario);
 // Appends why a fault never fired: "because the job ended earlier, at 35.6 s".
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,
                            const struct model_fired *fired, struct results_text *text);

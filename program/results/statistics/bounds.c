@@ -202,7 +202,7 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
                 results_bound_set_cut_off(&bounds[b], expectation);
             }
         }
-        results_bound_set_hits(&bounds[b], faults.hits);
+        results_bound_set_faults(&bounds[b], &faults);
     }
     results_fault_counts_release(&faults);
     free(values);

@@ -175,8 +175,8 @@ static bool prefers_own_faults(const struct advise_job *job)
     return varies_own_failure(job) || scenario->config.history.has_start ||
            advise_job_varies(job, "history-start") ||
            (scenario_failure_changes(scenario, &job->input.failure) &&
-            (scenario_has_many_failures(scenario) || scenario->n_statistical_bounds > 0 ||
-             scenario_failure_replaces_override(scenario)));
+            (job->input.tests_expectations || scenario_has_many_failures(scenario) ||
+             scenario->n_statistical_bounds > 0 || scenario_failure_replaces_override(scenario)));
 }
 
 static void choose_failure(struct advise_job *job)

@@ -36,6 +36,7 @@ struct advise_input { // everything is borrowed
     uint64_t choice_seed;        // of the runs that choose the options
     struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
     bool chooses_failure;            // it becomes SCENARIO if that suits the job better
+    bool tests_expectations;         // the result decides a guard, which needs the own faults
     int64_t deadline_ns;             // of the job's duration; 0: none
     struct advise_rates rates;
     const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes

@@ -146,6 +146,11 @@ void tradeoff_describe_moment(const struct tradeoff *tradeoff, struct results_te
         results_text_add(text, "To tune for the whole history, set `history-start: random`.");
         return;
     }
+    // A statistical bound is tested only with the scenario's own faults.
+    if (tradeoff->survey->points[tradeoff->balanced].n_bounds > 0) {
+        results_text_add(text, "For random times, give the fault " RESULTS_RANDOM_TIME ".");
+        return;
+    }
     results_text_format(
         text, "For random times, use `recoup sweep` with --failure %s.",
         scenario_failure_info(has_type ? setup->failure : SCENARIO_FAILURE_KILLED)->word);
