@@ -396,7 +396,7 @@ struct model_fault {
     uint64_t lists_digest; // with is_recorded: model_digest_lists
 };
 
-struct model_history { // see history.h
+struct model_history { // see faults/history.h
     bool has_start;    // some fault is recorded; otherwise all members are 0
     bool is_random;    // the seed decides where the job starts
     int64_t start_ns;  // otherwise it starts here

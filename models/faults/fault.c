@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "models/history.h"
+#include "models/faults/history.h"
 #include "models/wide.h"
 #include "models/world.h"
 #include "recovery/imitation.h"

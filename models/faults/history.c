@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "models/history.h"
+#include "models/faults/history.h"
 
 #include "models/strata.h"
 #include "models/wide.h"

@@ -11,7 +11,7 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "models/heap.h"
-#include "models/history.h"
+#include "models/faults/history.h"
 #include "results/run/history.h"
 #include "scenarios/loader/failure.h"
 #include "scenarios/loader/flink_keys.h"

@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/history.h"
+#include "models/faults/history.h"
 #include "models/strata.h"
 #include "scenarios/loader/times.h"
 #include "sim/assert.h"

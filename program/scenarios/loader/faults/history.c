@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The key `history-start`, and the faults whose listed times it applies to.
-#include "models/history.h"
+#include "models/faults/history.h"
 
 #include <inttypes.h>
 #include <string.h>

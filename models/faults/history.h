@@ -5,8 +5,8 @@
 // The lists do not tell when their recording began and ended. For random starts, the history
 // therefore repeats one mean gap after its last time. Every recorded failure is then equally likely
 // to be met, however long the job takes, and a start does not depend on any setting.
-#ifndef RECOUP_MODELS_HISTORY_H
-#define RECOUP_MODELS_HISTORY_H
+#ifndef RECOUP_MODELS_FAULTS_HISTORY_H
+#define RECOUP_MODELS_FAULTS_HISTORY_H
 
 #include "models/config.h"
 
