@@ -220,6 +220,9 @@ static const struct config *selection(const struct config_file *file, const char
 {
     const char *name = given + cli_lint_path_size(given);
     const struct config *config = *name != '\0' ? config_named(file, name + 1) : NULL;
+    if (config != NULL && config_is_guessed(config, name + 1)) {
+        return NULL;
+    }
     if (*code == CLI_DONE && *name != '\0' && config == NULL) {
         cli_complain("%s has no configuration '%s'; omit the name to list all of them", file->path,
                      name + 1);

@@ -95,6 +95,8 @@ struct config_process {
     uint32_t number; // from 1; 0: every process of the block's role reads it
     enum config_process_kind kind;
     const char *name;
+    const char *namespace_name, *object_kind; // of a Kubernetes object; otherwise ""
+    bool has_later_equal;                     // a later process of its role has the same options
 };
 
 // A place where keys stand, and where further ones would go.
@@ -196,6 +198,7 @@ struct config_place {
 struct config_unread_sql {
     struct config_place place; // of the first statement, or else of the SQL client's command
     bool is_embedded;          // the statements are in the script itself
+    bool starts_client;        // otherwise they may be for another program, or no SQL at all
 };
 
 #define CONFIG_SQL_UNREAD                                                                          \
@@ -293,6 +296,8 @@ struct config {
     const char *empty_key; // the first without a value in config.yaml, which Flink refuses; or NULL
     uint32_t empty_line;
     struct config_workload jobmanager, taskmanager;
+    // If the file's processes form several clusters: all of them as one, as an overlay is applied.
+    const struct config *whole;
     const char *session;             // the cluster that a lone session job names; otherwise NULL
     const char *const *removed_keys; // that it removes when it is an overlay
     const char *const *overlays; // the paths of the files laid over `path`, in order
@@ -418,6 +423,9 @@ bool config_has_role(const struct config *config, enum config_role role);
 // starts as NULL. Returns NULL after the last, and at once for one process or a view of the role.
 const struct config_block *config_next_process(const struct config *config, enum config_role role,
                                                const struct config_block *previous);
+// The same, but of the processes with equal options it returns only the last.
+const struct config_block *config_next_variant(const struct config *config, enum config_role role,
+                                               const struct config_block *previous);
 // The configuration without the other processes of this one's role, for config_find and
 // config_target. It shares the arrays of `config`. A NULL process hides nothing more.
 struct config config_view(const struct config *config, const struct config_block *process);
@@ -432,7 +440,14 @@ void config_add_allowances(struct config *config, struct scenario_memory *memory
                            size_t size);
 
 // The configuration with this name or number, or the only one if `name` is NULL; otherwise NULL.
+// Earlier releases read the clusters of a `whole` as one, so its name or NULL selects the last.
 const struct config *config_named(const struct config_file *file, const char *name);
+
+// Whether config_named has chosen `config` for a `name` that does not select one cluster.
+bool config_is_guessed(const struct config *config, const char *name);
+// The warning for that case. It takes the name of the configuration, the path and the name again.
+#define CONFIG_GUESSED "the file has several clusters"
+#define CONFIG_GUESSED_FORMAT CONFIG_GUESSED ", and only '%s' is used; select one, as in %s#%s"
 
 // The block that a new line for `role` belongs into; NULL if the file has none that can be written.
 const struct config_block *config_target(const struct config *config, enum config_role role);

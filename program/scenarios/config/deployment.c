@@ -328,6 +328,8 @@ bool config_config_map_read(struct config_reader *reader, const struct config_do
             cluster = config_cluster_add(reader, config_metadata_text(document, map, "name"),
                                          document->nodes[map].line);
             reader->clusters[cluster].config.kubernetes_hint = CONFIG_HINT_MANIFEST;
+            reader->clusters[cluster].namespace_name =
+                config_metadata_text(document, map, "namespace");
         }
         struct config_block block = {.wrapper = CONFIG_WRAPPER_CONFIG_MAP,
                                      .path = scenario_print(reader->memory, "data.%s", name),

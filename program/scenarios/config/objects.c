@@ -125,6 +125,41 @@ static void read_document(struct config_reader *reader, const struct config_docu
     }
 }
 
+static void read_processes(struct config_reader *reader, const struct config_document *first)
+{
+    for (const struct config_document *document = first; document != NULL;
+         document = document->next) {
+        if (!document->is_plain) {
+            read_document(reader, document, true);
+        }
+    }
+}
+
+// `shared` is the file's ConfigMap, or has no blocks. Its pods must be in its namespace.
+static void read_each_cluster(struct config_reader *reader, const struct config_document *first,
+                              const struct config_cluster *shared)
+{
+    struct config_members *members = &reader->members;
+    struct config *whole = scenario_allocate(reader->memory, sizeof(*whole));
+    *whole = reader->clusters[0].config;
+    whole->is_unnamed = whole->name[0] == '\0';
+    reader->n_clusters = 0;
+    for (uint32_t i = 0; i < members->n_clusters; i++) {
+        const struct config_member *master = &members->list[members->first_masters[i]];
+        const uint32_t cluster = config_cluster_add(reader, "", master->line);
+        if (shared->config.n_blocks > 0 &&
+            config_namespaces_meet(shared->namespace_name, master->process.namespace_name)) {
+            reader->clusters[cluster] = config_cluster_copy(reader->memory, shared);
+        }
+        members->next = 0;
+        reader->visits = 0; // the first reading has shown that the file is within the limit
+        read_processes(reader, first);
+        reader->clusters[cluster].config.name = config_members_name(members, i);
+        reader->clusters[cluster].config.line = master->line;
+        reader->clusters[cluster].config.whole = whole;
+    }
+}
+
 static void read_list(struct config_reader *reader, struct config_document *first)
 {
     for (struct config_document *document = first; document != NULL; document = document->next) {
@@ -145,10 +180,20 @@ static void read_list(struct config_reader *reader, struct config_document *firs
             read_document(reader, document, false);
         }
     }
-    for (struct config_document *document = first; document != NULL; document = document->next) {
-        if (!document->is_plain) {
-            read_document(reader, document, true);
-        }
+    struct config_cluster shared = {0};
+    if (reader->n_clusters == 1) {
+        shared = config_cluster_copy(reader->memory, &reader->clusters[0]);
+    }
+    const bool may_split = reader->n_clusters == 0 || shared.namespace_name != NULL;
+    reader->members = (struct config_members){0};
+    read_processes(reader, first);
+    // Documents inside others are read later, and need the one cluster that they belong to.
+    if (may_split && reader->n_clusters == 1 && reader->inner == NULL && reader->n_errors == 0 &&
+        reader->visits < reader->visits_max) {
+        config_members_assign(reader);
+    }
+    if (reader->members.n_clusters > 1) {
+        read_each_cluster(reader, first, &shared);
     }
 }
 

@@ -55,8 +55,9 @@ static bool is_removed(const struct config *over, const char *key)
     return false;
 }
 
-static void merge_blocks(struct scenario_memory *memory, struct config *all,
-                         const struct config *under, const struct config *over)
+// Returns the blocks of `all`.
+static struct config_block *merge_blocks(struct scenario_memory *memory, struct config *all,
+                                         const struct config *under, const struct config *over)
 {
     struct config_block *blocks = joined(memory, under->blocks, under->n_blocks, over->blocks,
                                          over->n_blocks, sizeof(*blocks));
@@ -74,6 +75,7 @@ static void merge_blocks(struct scenario_memory *memory, struct config *all,
         }
     }
     all->blocks = blocks;
+    return blocks;
 }
 
 static void merge_settings(struct scenario_memory *memory, struct config *all,
@@ -155,7 +157,7 @@ static struct config renumbered(struct scenario_memory *memory, const struct con
         if (process->number == 0) {
             continue;
         }
-        uint32_t number = config_process_number(under, blocks[i].role, process->name, &is_new);
+        uint32_t number = config_process_number(under, blocks[i].role, process, &is_new);
         bool is_patch = over->kubernetes_hint == CONFIG_HINT_MANIFEST &&
                         process->kind != CONFIG_PROCESS_STARTED;
         process->number = !is_new ? number : is_patch ? 0 : number + process->number;
@@ -170,8 +172,9 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     const struct config numbered = renumbered(memory, under, over);
     struct config all = *under;
     over = &numbered;
-    merge_blocks(memory, &all, under, over);
+    struct config_block *blocks = merge_blocks(memory, &all, under, over);
     merge_settings(memory, &all, under, over);
+    config_mark_equal_processes(memory, &all, blocks);
     merge_later_keys(memory, &all, under, over);
     all.allowances = joined(memory, under->allowances, under->n_allowances, over->allowances,
                             over->n_allowances, sizeof(*all.allowances));
@@ -209,6 +212,53 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     return all;
 }
 
+static bool has_process(const struct config *config, const struct config_block *block)
+{
+    bool is_new = false;
+    (void)config_process_number(config, block->role, &block->process, &is_new);
+    return !is_new;
+}
+
+// The overlay without what it sets for the processes of the other clusters in the file of `under`.
+static struct config part_for(struct scenario_memory *memory, const struct config *under,
+                              const struct config *over)
+{
+    struct config part = *over;
+    struct config_block *blocks =
+        joined(memory, over->blocks, over->n_blocks, NULL, 0, sizeof(*blocks));
+    struct config_setting *settings =
+        joined(memory, over->settings, over->n_settings, NULL, 0, sizeof(*settings));
+    uint32_t *indices =
+        scenario_allocate_array(memory, (size_t)over->n_blocks + 1, sizeof(*indices));
+    bool has_master = false;
+    part.n_blocks = part.n_settings = 0;
+    for (uint32_t i = 0; i < over->n_blocks; i++) {
+        const struct config_block *block = &over->blocks[i];
+        const bool is_foreign = block->process.number != 0 && !has_process(under, block) &&
+                                has_process(under->whole, block);
+        indices[i] = is_foreign ? UINT32_MAX : part.n_blocks;
+        if (!is_foreign) {
+            blocks[part.n_blocks++] = *block;
+            has_master = has_master || block->role == CONFIG_MASTER;
+        }
+    }
+    for (uint32_t i = 0; i < over->n_settings; i++) {
+        if (indices[over->settings[i].block] != UINT32_MAX) {
+            settings[part.n_settings] = over->settings[i];
+            settings[part.n_settings++].block = indices[over->settings[i].block];
+        }
+    }
+    if (!has_master && config_has_role(over, CONFIG_MASTER)) {
+        part.mode = CONFIG_MODE_UNKNOWN;
+        part.masters = 0;
+        part.process_namespace = CONFIG_NAMESPACE_UNSET;
+        part.restart = (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
+    }
+    part.blocks = blocks;
+    part.settings = settings;
+    return part;
+}
+
 static bool applies(const struct config_file *file, const struct config *under,
                     const struct config_file *overlay, const struct config *over)
 {
@@ -216,7 +266,8 @@ static bool applies(const struct config_file *file, const struct config *under,
         return strcmp(over->session, under->name) == 0;
     }
     return over->is_unnamed || strcmp(over->name, under->name) == 0 ||
-           (file->n_configs == 1 && overlay->n_configs == 1);
+           ((file->n_configs == 1 || under->whole != NULL) && overlay->n_configs == 1) ||
+           (under->whole != NULL && strcmp(over->name, under->whole->name) == 0);
 }
 
 static struct config_client client_of(const struct config *config)
@@ -303,12 +354,24 @@ bool config_overlay(struct config_file *file, struct scenario_memory *memory,
         merged.configs = &jobs;
         merged.n_configs = 1;
         overlay = &merged;
+    } else if (overlay->n_configs > 0 && overlay->configs[0].whole != NULL) {
+        // The file below decides which cluster each process is in.
+        jobs = *overlay->configs[0].whole;
+        jobs.path = overlay->configs[0].path;
+        jobs.allowances = overlay->configs[0].allowances;
+        jobs.n_allowances = overlay->configs[0].n_allowances;
+        merged.configs = &jobs;
+        merged.n_configs = 1;
+        overlay = &merged;
     }
     for (uint32_t i = 0; i < file->n_configs; i++) {
         struct config *config = &configs[i];
         for (uint32_t k = 0; k < overlay->n_configs; k++) {
             if (applies(file, config, overlay, &overlay->configs[k])) {
-                *config = config_merge(memory, config, &overlay->configs[k]);
+                const struct config over = config->whole != NULL
+                                               ? part_for(memory, config, &overlay->configs[k])
+                                               : overlay->configs[k];
+                *config = config_merge(memory, config, &over);
                 is_used = true;
             }
         }

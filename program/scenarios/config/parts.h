@@ -84,6 +84,26 @@ struct config_cluster {
     uint32_t blocks_capacity, settings_capacity, later_capacity, removed_capacity;
     bool is_full;
     uint32_t session_jobs; // sent to it, with settings of their own
+    const char *namespace_name; // of its ConfigMap; NULL without one
+};
+
+#define CONFIG_EVERY_CLUSTER UINT32_MAX
+
+struct config_member { // a container or a service
+    enum config_role role;
+    struct config_process process;
+    uint32_t line;
+    uint32_t first_block, n_blocks;
+    uint32_t cluster; // or CONFIG_EVERY_CLUSTER if the file does not show which one it joins
+};
+
+// The processes are first read as one cluster. If they form several, they are read again for each.
+struct config_members {
+    struct config_member *list; // in the order of the file
+    uint32_t n, capacity;
+    uint32_t *first_masters; // of each cluster, as indices into the list
+    uint32_t n_clusters;     // 0 during the first reading
+    uint32_t next;           // of the list, while the last cluster of the reader is read
 };
 
 // The options in a client's configuration file that select the parser of its arguments.
@@ -114,6 +134,7 @@ struct config_reader {
     bool is_classified;            // it has Amazon EMR's classification flink-conf
     const char *include;           // the path of the included file that is being read, or NULL
     struct config_process process; // that gets the new blocks; zeroed outside a process
+    struct config_members members;
     const uint32_t *line_starts;   // offsets into the file
     uint32_t n_lines;
     uint32_t visits, visits_max;
@@ -145,8 +166,23 @@ const char *config_version_text(struct config_reader *reader, const char *versio
 void config_version_from_image(struct config_reader *reader, struct config *config,
                                const char *image);
 // The number of the process with this role and name, or else the next free one.
-uint32_t config_process_number(const struct config *config, enum config_role role, const char *name,
-                               bool *is_new);
+uint32_t config_process_number(const struct config *config, enum config_role role,
+                               const struct config_process *process, bool *is_new);
+// Whether two processes have the same namespace, kind and name.
+bool config_is_same_process(const struct config_process *a, const struct config_process *b);
+// Sets `has_later_equal` in `blocks`, which are those of `config`.
+void config_mark_equal_processes(struct scenario_memory *memory, const struct config *config,
+                                 struct config_block *blocks);
+
+// Whether two namespaces may be the same. An empty one is chosen when the file is applied.
+bool config_namespaces_meet(const char *a, const char *b);
+// Finds the cluster of each member, after all have been read into the reader's only cluster.
+void config_members_assign(struct config_reader *reader);
+// The name of a cluster: its namespace if it is alone there, and otherwise its first JobManager.
+const char *config_members_name(const struct config_members *members, uint32_t cluster);
+// A copy that can grow without changing the original.
+struct config_cluster config_cluster_copy(struct scenario_memory *memory,
+                                          const struct config_cluster *cluster);
 // False if two blocks belong to different processes of one role.
 bool config_blocks_meet(const struct config_block *a, const struct config_block *b);
 // Whether a later setting leaves nothing to check in an earlier one of the same key.

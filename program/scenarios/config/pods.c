@@ -10,6 +10,7 @@
 struct process {
     enum config_namespace process_namespace; // of its pod
     struct config_workload workload;
+    const char *object_kind; // "" for a service
     const char *name; // of the service or container
     const char *path; // of the place, for people
     enum config_role role;
@@ -236,12 +237,32 @@ static bool is_config_path(const char *path)
            util_ends_with(path, "flink/conf/flink-conf.yaml");
 }
 
+// The file behind such an item is declared elsewhere, and may be external.
+static void configs_read(struct config_reader *reader, uint32_t cluster,
+                         const struct config_document *document, uint32_t service,
+                         struct process *process)
+{
+    static const char *const keys[] = {"configs", "secrets"};
+    for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
+        const uint32_t *items = NULL;
+        for (uint32_t i = 0, n = items_of(document, service, keys[k], &items); i < n; i++) {
+            reader->visits++;
+            if (is_config_path(config_node_text(document, items[i], "target"))) {
+                unread(reader, cluster, process, &document->nodes[items[i]],
+                       "the configuration that is mounted from ",
+                       config_node_text(document, items[i], "source"));
+            }
+        }
+    }
+}
+
 // A volume of a Compose service is "SOURCE:TARGET[:MODE]" or a map.
 static void volumes_read(struct config_reader *reader, uint32_t cluster,
                          const struct config_document *document, uint32_t service,
                          struct process *process)
 {
     const uint32_t *items = NULL;
+    configs_read(reader, cluster, document, service, process);
     for (uint32_t i = 0, n = items_of(document, service, "volumes", &items); i < n; i++) {
         const struct config_node *node = &document->nodes[items[i]];
         const char *source = config_node_text(document, items[i], "source");
@@ -359,9 +380,15 @@ static void silent_process(struct config_reader *reader, uint32_t cluster,
     (void)config_block_add(reader, cluster, &block);
 }
 
-// The cluster that the processes of this file belong to; UINT32_MAX where that cannot be told.
+// The cluster that the next process is read into; UINT32_MAX if there is none.
 static uint32_t cluster_of(struct config_reader *reader, const struct config_node *node)
 {
+    struct config_members *members = &reader->members;
+    if (members->n_clusters > 1) {
+        const uint32_t cluster = reader->n_clusters - 1;
+        const uint32_t own = members->list[members->next++].cluster;
+        return own == cluster || own == CONFIG_EVERY_CLUSTER ? cluster : UINT32_MAX;
+    }
     if (reader->n_clusters > 1) {
         config_complain(reader, true, node->line, node->column,
                         "the file has %u configurations and does not show which one this process "
@@ -415,11 +442,13 @@ static void options_read(struct config_reader *reader, uint32_t cluster,
 {
     struct config_cluster *to = &reader->clusters[cluster];
     const uint32_t first = to->config.n_blocks;
+    struct config_process own = {.name = process->workload.name,
+                                 .namespace_name = process->workload.namespace_name,
+                                 .object_kind = process->object_kind};
     if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
         bool is_new = false;
-        reader->process.name = process->workload.name;
-        reader->process.number =
-            config_process_number(&to->config, process->role, process->workload.name, &is_new);
+        own.number = config_process_number(&to->config, process->role, &own, &is_new);
+        reader->process = own;
     }
     (process->kubernetes ? mounts_read : volumes_read)(reader, cluster, document, map, process);
     if (process->kubernetes) {
@@ -431,11 +460,22 @@ static void options_read(struct config_reader *reader, uint32_t cluster,
         silent_process(reader, cluster, process, &document->nodes[map]);
     }
     command_read(reader, cluster, process);
-    for (uint32_t i = first; reader->process.number != 0 && i < to->config.n_blocks; i++) {
-        to->blocks[i].process.kind =
-            kind_of(process, config_node_text(document, map, "image"), has_options);
+    own.kind = kind_of(process, config_node_text(document, map, "image"), has_options);
+    for (uint32_t i = first; own.number != 0 && i < to->config.n_blocks; i++) {
+        to->blocks[i].process.kind = own.kind;
     }
     reader->process = (struct config_process){0};
+    struct config_members *members = &reader->members;
+    if (members->n_clusters <= 1) {
+        members->list = config_grow(reader->memory, members->list, members->n, &members->capacity,
+                                    sizeof(*members->list));
+        members->list[members->n++] =
+            (struct config_member){.role = process->role,
+                                   .process = own,
+                                   .line = document->nodes[map].line,
+                                   .first_block = first,
+                                   .n_blocks = to->config.n_blocks - first};
+    }
 }
 
 static void process_read(struct config_reader *reader, const struct config_document *document,
@@ -480,6 +520,7 @@ static void services_read(struct config_reader *reader, const struct config_docu
             scale = config_node_text(document, deploy, "replicas");
         }
         struct process process = {.name = name,
+                                  .object_kind = "",
                                   .path = scenario_print(reader->memory, "services.%s", name),
                                   .replicas = config_count(scale, 1),
                                   .restart =
@@ -505,6 +546,7 @@ static void containers_read(struct config_reader *reader, const struct config_do
         owner.container = name;
         struct process process = {.name = scenario_print(reader->memory, "%s/%s", owner.name, name),
                                   .workload = owner,
+                                  .object_kind = config_node_text(document, object, "kind"),
                                   .path = scenario_print(reader->memory, "containers.%s", name),
                                   .replicas = config_count(replicas, 1),
                                   .kubernetes = true,

@@ -415,6 +415,7 @@ static void publish(struct config_reader *reader)
         configs[i].path = reader->file->path;
         configs[i].unread_sql = reader->unread_sql;
         configs[i].is_unnamed = configs[i].name[0] == '\0';
+        config_mark_equal_processes(reader->memory, &configs[i], reader->clusters[i].blocks);
         complete(&configs[i]);
         check_jvm_quotes(reader, &configs[i]);
         version_from_options(reader, &configs[i]);
@@ -427,9 +428,15 @@ static void publish(struct config_reader *reader)
             configs[i].name = scenario_print(reader->memory, "%s-%u", name, n);
         }
     }
+    // The processes of the clusters of a `whole` can be in any order, so all share the comments.
+    const bool is_split = reader->n_clusters != 0 && configs[0].whole != NULL;
     if (reader->n_clusters != 0) {
         read_allowances(reader, reader->memory, reader->file->text, reader->file->size, configs,
-                        reader->n_clusters);
+                        is_split ? 1 : reader->n_clusters);
+    }
+    for (uint32_t i = 1; is_split && i < reader->n_clusters; i++) {
+        configs[i].allowances = configs[0].allowances;
+        configs[i].n_allowances = configs[0].n_allowances;
     }
     reader->file->configs = configs;
     reader->file->n_configs = reader->n_clusters;

@@ -8,10 +8,6 @@
 #include "scenarios/config/sql/sql.h"
 #include "util/names.h"
 
-// Programs whose SQL does not go to Flink.
-#define OTHER_CLIENTS                                                                              \
-    "psql mysql mariadb sqlite3 sqlplus sqlcmd beeline hive spark-sql trino presto bq duckdb "     \
-    "clickhouse-client impala-shell cqlsh"
 #define STATEMENT_SIZE 512u // of the start of a statement, which keeps a long line's search linear
 
 bool config_is_shell(const struct config_file *file)
@@ -91,22 +87,10 @@ static uint32_t first_line(const struct config_words *words, uint32_t at)
     return is_own ? words->items[at].line : words->items[last].end_line;
 }
 
-// A here-document has no words, so each line belongs to the last command that begins above it.
-static uint32_t find_embedded_sql(struct config_reader *reader, const struct config_words *words)
+static uint32_t find_embedded_sql(const struct config_reader *reader)
 {
-    bool is_for_other = false;
-    uint32_t next = 0;
-    uint32_t next_line = words->n > 0 ? first_line(words, 0) : UINT32_MAX;
     for (uint32_t line = 1; line <= reader->n_lines; line++) {
-        while (next_line <= line) {
-            struct config_command command = config_command_at(words, next, reader->client);
-            is_for_other =
-                command.program == CONFIG_PROGRAM_OTHER && has_word(&command, OTHER_CLIENTS);
-            next += command.n;
-            next_line = next < words->n ? first_line(words, next) : UINT32_MAX;
-        }
-        const char *start = reader->file->text + reader->line_starts[line - 1];
-        if (!is_for_other && has_statement(start)) {
+        if (has_statement(reader->file->text + reader->line_starts[line - 1])) {
             return line;
         }
     }
@@ -154,7 +138,8 @@ struct config_unread_sql config_find_unread(struct config_reader *reader)
         }
         at += command.n;
     }
-    uint32_t line = find_embedded_sql(reader, &words);
+    uint32_t line = find_embedded_sql(reader);
+    sql.starts_client = sql.place.line != 0;
     sql.is_embedded = line != 0;
     sql.place.line = line != 0 ? line : sql.place.line;
     return sql;

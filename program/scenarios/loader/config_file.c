@@ -116,6 +116,10 @@ static const struct config *choose(struct scenario_loader *loader, const struct 
                        "the file has %u configurations: %s; select one with '#', as in '%s#%s'",
                        (unsigned)read->n_configs, names.text, scenario_quote(loader, read->path),
                        scenario_quote(loader, read->configs[0].name));
+    } else if (config_is_guessed(config, name)) {
+        const char *own = scenario_quote(loader, config->name);
+        scenario_warning(loader, node->place, CONFIG_GUESSED_FORMAT, own,
+                         scenario_quote(loader, read->path), own);
     }
     return config;
 }
@@ -429,7 +433,9 @@ void scenario_warn_of_differences(struct scenario_loader *loader)
             scenario_warning(loader, scenario_no_place(),
                              "%s; the value of %s is simulated for all %s (MIXED-OPTIONS)",
                              at.clause, at.process,
-                             at.role == CONFIG_MASTER ? "JobManagers" : "TaskManagers");
+                             at.is_heartbeat            ? "processes"
+                             : at.role == CONFIG_MASTER ? "JobManagers"
+                                                        : "TaskManagers");
         }
     }
 }

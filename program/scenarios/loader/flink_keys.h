@@ -173,6 +173,7 @@ struct scenario_difference {
     const char *key;
     enum config_role role;
     bool is_ordered; // the value that counts is known to be the worse one
+    bool is_heartbeat;   // the value that counts is simulated for both roles
     bool splits_cluster; // the processes do not find each other, which is not simulated
     // "KEY is not set in a, but 1 d in b", where the value of `process` comes first. No secrets.
     char clause[SCENARIO_DIFFERENCE_SIZE];
@@ -180,7 +181,8 @@ struct scenario_difference {
     uint32_t next;       // of the iteration
 };
 
-// Moves to the next option that differs within a role, and is simulated or names the cluster.
+// Moves to the next option that differs within a role, and is simulated or names the cluster. A
+// heartbeat option also counts if it differs between the roles.
 // `difference` starts zeroed. Returns false after the last one.
 bool scenario_flink_next_difference(const struct config *config,
                                     struct scenario_difference *difference);

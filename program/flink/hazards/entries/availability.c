@@ -137,6 +137,12 @@ static bool quorum_applies(struct hazard_check *check)
 static void quorum_fix(struct hazard_check *check)
 {
     share(check, KEY_QUORUM, "YOUR-ZOOKEEPER:2181");
+    // With one quorum and one ID, the clusters of a file would become one.
+    const struct config *file = hazard_file(check->context);
+    if (file != NULL && file->whole != NULL) {
+        share(check, KEY_HA_CLUSTER_ID,
+              is_printable(file->name, strlen(file->name)) ? file->name : "YOUR-CLUSTER-ID");
+    }
 }
 
 static const struct hazard quorum = {

@@ -278,10 +278,13 @@ static bool sql_unread_applies(struct hazard_check *check)
         return false;
     }
     hazard_describe(check, KEY_RECOVERY, "This shell script %s, which Recoup does not read.",
-                    sql->is_embedded ? "contains SQL" : "starts the SQL client with statements");
+                    !sql->is_embedded    ? "starts the SQL client with statements"
+                    : sql->starts_client ? "contains SQL"
+                                         : "may contain Flink SQL");
     check->finding->path = sql->place.path;
     check->finding->line = sql->place.line;
-    check->finding->severity = sql->is_embedded && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
+    check->finding->severity =
+        sql->is_embedded && sql->starts_client && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
     check->finding->remedy = has_layer ? "Check that your SQL overlays have all of it." : NULL;
     return true;
 }
@@ -295,7 +298,9 @@ static const struct hazard sql_unread = {
     .description =
         "Recoup does not read SQL in a here-document, an argument or a variable, nor the files "
         "that a script passes to the SQL client. The rules miss its options, sources and sinks. "
-        "This rule is a note if the statements are in another file, or if an overlay has SQL.",
+        "This rule is a warning only if the script has the statements and starts the SQL client, "
+        "and "
+        "no overlay has SQL. Otherwise it is a note.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Put the statements in a .sql file, and add it with `--overlay`.",
     .applies = sql_unread_applies,
@@ -311,6 +316,9 @@ static enum hazard_severity severity_of(struct hazard_check *check,
     if (difference->role == CONFIG_MASTER && strcmp(difference->key, KEY_RECOVERY) == 0) {
         return HAZARD_ERROR;
     }
+    if (difference->is_heartbeat) {
+        return HAZARD_WARNING; // it matters without job recovery too
+    }
     return difference->is_ordered || !hazard_recovers(check) ? HAZARD_NOTE : HAZARD_WARNING;
 }
 
@@ -320,6 +328,7 @@ static bool mixed_options_applies(struct hazard_check *check)
     struct scenario_difference shown = {0};
     enum hazard_severity severity = HAZARD_NOTE;
     unsigned count = 0;
+    bool fails_strict = false;
     for (struct scenario_difference at = {0};
          scenario_flink_next_difference(context->config, &at);) {
         // An applied fix gives all processes its value, which has no setting.
@@ -327,10 +336,13 @@ static bool mixed_options_applies(struct hazard_check *check)
         if (value.is_set && value.setting == NULL) {
             continue;
         }
-        if (count++ == 0 || severity_of(check, &at) < severity) {
+        // Earlier releases passed different heartbeat options.
+        const bool fails = !at.is_heartbeat && severity_of(check, &at) != HAZARD_NOTE;
+        if (count++ == 0 || severity_of(check, &at) < severity || (fails && !fails_strict)) {
             shown = at;
             severity = severity_of(check, &at);
         }
+        fails_strict = fails_strict || fails;
     }
     if (count == 0 || hazard_is_streaming(check)) {
         return false;
@@ -351,6 +363,8 @@ static bool mixed_options_applies(struct hazard_check *check)
     }
     hazard_locate(check, shown.role, shown.key);
     check->finding->severity = severity;
+    check->finding->passes_strict = !fails_strict;
+    check->finding->remedy = shown.is_heartbeat ? "Give all processes the same value." : NULL;
     return true;
 }
 
@@ -359,13 +373,17 @@ static const struct hazard mixed_options = {
     .impact = HAZARD_MISCONFIGURATION,
     .basis = HAZARD_WAS_READ,
     .severity = HAZARD_ERROR,
-    .title = "processes of one role have different options",
+    .title = "processes have different options",
     .description =
         "Each Compose service and each Kubernetes object reads its own configuration. A JobManager "
         "without job recovery neither writes nor replays an event log, so a failover to or from it "
         "recovers nothing. That difference is an error. Another difference is a note if the other "
         "rules check the worse value, and a warning if Recoup cannot tell which value is worse. "
-        "The addresses of servers may differ, but not the cluster's ID or its storage folder.",
+        "The addresses of servers may differ, but not the cluster's ID or its storage folder. "
+        "Heartbeat options are also compared between the roles: the JobManager's values decide "
+        "when "
+        "a TaskManager is lost, and the other way round. That warning does not fail `lint "
+        "--strict`.",
     .evidence = "Read in Flink's source.",
     .remedy = "Give all JobManagers the same value, and likewise all TaskManagers.",
     .applies = mixed_options_applies,

@@ -183,7 +183,7 @@ bool scenario_flink_is_address(const char *key)
 struct config scenario_flink_worst_view(const struct config *config, enum config_role role,
                                         const char *key)
 {
-    const struct config_block *process = config_next_process(config, role, NULL);
+    const struct config_block *process = config_next_variant(config, role, NULL);
     if (process == NULL) {
         return *config;
     }
@@ -192,7 +192,7 @@ struct config scenario_flink_worst_view(const struct config *config, enum config
                    scenario_flink_is_address(key);
     const struct config_block *worst = NULL;
     int64_t lowest = INT64_MAX;
-    for (; is_used && process != NULL; process = config_next_process(config, role, process)) {
+    for (; is_used && process != NULL; process = config_next_variant(config, role, process)) {
         const struct config view = config_view(config, process);
         int64_t rank = rank_of(&view, role, key);
         if (rank <= lowest) {
@@ -269,7 +269,7 @@ static bool find_difference(const struct config *config, struct scenario_differe
     difference->is_ordered = true;
     for (const struct config_block *process = NULL;
          difference->is_ordered &&
-         (process = config_next_process(config, role, process)) != NULL;) {
+         (process = config_next_variant(config, role, process)) != NULL;) {
         const struct config view = config_view(config, process);
         const struct scenario_flink_value other = essence_of(&view, role, key);
         if (is_same(key, counted, other)) {
@@ -285,6 +285,40 @@ static bool find_difference(const struct config *config, struct scenario_differe
                        other.is_set ? other.text : "not set", name_of(process));
     }
     return found;
+}
+
+// Each process builds its heartbeat services from its own options: the JobManager's values decide
+// when a TaskManager is lost, and the other way round. The model has one value for both.
+static bool find_heartbeat_difference(const struct config *config,
+                                      struct scenario_difference *difference)
+{
+    static const enum config_role roles[] = {CONFIG_MASTER, CONFIG_WORKERS};
+    static const char *const names[] = {"the JobManager", "the TaskManagers"};
+    const char *key = difference->key;
+    const struct config worst = scenario_flink_worst_view(config, difference->role, key);
+    const struct scenario_flink_value counted = essence_of(&worst, difference->role, key);
+    difference->is_ordered = false;
+    difference->process =
+        worst.viewed != NULL ? name_of(worst.viewed) : names[difference->role == CONFIG_WORKERS];
+    for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
+        const struct config_block *process = config_next_variant(config, roles[i], NULL);
+        while (config_has_role(config, roles[i])) {
+            const struct config view = config_view(config, process);
+            const struct scenario_flink_value other = essence_of(&view, roles[i], key);
+            if (!is_same(key, counted, other)) {
+                (void)snprintf(difference->clause, sizeof(difference->clause),
+                               "%s is %.*s in %.60s, but %.*s in %.60s", key, VALUE_SIZE,
+                               counted.text, difference->process, VALUE_SIZE, other.text,
+                               process != NULL ? name_of(process) : names[i]);
+                return true;
+            }
+            if (process == NULL ||
+                (process = config_next_variant(config, roles[i], process)) == NULL) {
+                break;
+            }
+        }
+    }
+    return false;
 }
 
 // The options by which the processes of a cluster find each other's state. Unlike the address of a
@@ -333,7 +367,7 @@ static bool find_split(const struct config *config, const struct identity *ident
         return false;
     }
     for (const struct config_block *process = NULL;
-         (process = config_next_process(config, role, process)) != NULL;) {
+         (process = config_next_variant(config, role, process)) != NULL;) {
         const struct config view = config_view(config, process);
         const char *own = identity_of(&view, role, identity);
         if (own != NULL && first == NULL) {
@@ -360,6 +394,7 @@ bool scenario_flink_next_difference(const struct config *config,
     while (difference->next < 2 * n_keys) {
         uint32_t index = difference->next % n_keys;
         difference->role = difference->next++ < n_keys ? CONFIG_MASTER : CONFIG_WORKERS;
+        difference->is_heartbeat = false;
         if (index > n_rows) {
             if (find_split(config, &identities[index - n_rows - 1], difference)) {
                 return true;
@@ -370,9 +405,12 @@ bool scenario_flink_next_difference(const struct config *config,
             index < n_rows ? scenario_flink_keys_at(index)->option.key : KEY_JVM_OPTIONS;
         difference->splits_cluster =
             difference->role == CONFIG_WORKERS && strcmp(difference->key, KEY_HA_TYPE) == 0;
-        if (config_next_process(config, difference->role, NULL) != NULL &&
-            is_simulated_for(config, difference->role, difference->key) &&
-            find_difference(config, difference)) {
+        difference->is_heartbeat = util_starts_with(difference->key, "heartbeat.");
+        const bool may_differ =
+            difference->is_heartbeat || config_next_variant(config, difference->role, NULL) != NULL;
+        if (may_differ && is_simulated_for(config, difference->role, difference->key) &&
+            (difference->is_heartbeat ? find_heartbeat_difference : find_difference)(config,
+                                                                                     difference)) {
             return true;
         }
     }
