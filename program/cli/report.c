@@ -107,7 +107,7 @@ static void warn_of_extension(const char *path, const char *format)
 }
 
 // --format decides, then --figure, then the extension of -o.
-static int choose_format(struct report_command *c)
+static void choose_format(struct report_command *c)
 {
     static const char *const formats[] = {"html", "md", "svg", "csv", "json"};
     const char *output = cli_arguments_value(c->arguments, "o");
@@ -117,12 +117,7 @@ static int choose_format(struct report_command *c)
     c->figure = cli_arguments_value(c->arguments, "figure");
     if (c->format != NULL) {
         c->figure = c->figure != NULL ? c->figure : "pareto";
-        return CLI_DONE;
-    }
-    if (is_picture(extension)) {
-        cli_complain("-o: report cannot write %s; end the name in .svg for a chart, or in .html",
-                     extension);
-        return CLI_USAGE;
+        return;
     }
     c->format = c->figure != NULL ? "svg" : "html";
     for (size_t i = 0; c->figure == NULL && i < sizeof(formats) / sizeof(formats[0]); i++) {
@@ -134,7 +129,6 @@ static int choose_format(struct report_command *c)
 
         c->figure = has_axis ? "axis" : "settings";
     }
-    return CLI_DONE;
 }
 
 static int check(struct report_command *c)
@@ -142,9 +136,7 @@ static int check(struct report_command *c)
     static const char *const of_svg[] = {"figure", "axis", "metric"};
     const char *output = cli_arguments_value(c->arguments, "o");
 
-    if (choose_format(c) != CLI_DONE) {
-        return CLI_USAGE;
-    }
+    choose_format(c);
     for (size_t i = 0; i < sizeof(of_svg) / sizeof(of_svg[0]); i++) {
         if (cli_arguments_value(c->arguments, of_svg[i]) != NULL && strcmp(c->format, "svg") != 0) {
             cli_complain("--%s requires --format svg", of_svg[i]);

@@ -267,9 +267,10 @@ class Screens(unittest.TestCase):
         chart = self.user.run('report', 'job.db', '--figure=settings').stdout
         self.assertEqual(self.user.read('a.svg'), chart)
         self.assertNotIn('heartbeat', chart)
-        for words in (), ('--figure=settings',):
-            self.user.run('report', 'job.db', '-o', 'a.png', *words, codes=(2,))
-        self.assertFalse((self.user.folder / 'a.png').exists())
+        for name, words, start in (('a.png', (), '<!'), ('a.pdf', ('--figure=settings',), chart)):
+            errors = self.user.run('report', 'job.db', '-o', name, *words).stderr
+            self.assertIn('because report cannot write', errors)
+            self.assertTrue(self.user.read(name).startswith(start))
 
     def test_a_report_counts_the_runs_of_the_database(self):
         [(runs,)] = self.query('SELECT count(*) FROM run')
