@@ -8,7 +8,9 @@ sentences. That includes the old program's database when this program reads or m
 
 An intended difference needs an entry in generated-corrections.json, under the old version.
 Its patterns `case`, `field` and `change` must match in full. The optional pattern `input` must
-occur in the case's files. A case does not run if the old program rejects one of its commands.
+occur in the case's files. If a command passed and now fails, only an entry whose `field` is
+exactly `new failure` excuses that. A case does not run if the old program rejects a command that
+the new one rejects too, or whose output is compared.
 The exit code is 0 only if all cases ran, and each difference has an entry.
 """
 import argparse
@@ -31,6 +33,7 @@ from generated_cases import DATABASE, JSON, draw_case
 from values import HERE, Difference, compare_views, other_values, query
 
 TIMEOUT_S = 300
+NEW_FAILURE = 'new failure'
 SIMULATING = re.compile(r'run|curve|sweep|recommend|report|advise job')
 # The members that identify an element of an array, whose position can change.
 IDENTITY = ('point', 'key', 'rule', 'death', 'set', 'path', 'condition', 'invariant', 'name')
@@ -113,7 +116,7 @@ def other_elements(old, new, is_simulated, path):
 
 def other_results(old, new, is_simulated):
     if old.code != new.code:
-        yield 'code', f'{old.code} became {new.code}'
+        yield NEW_FAILURE if old.code == 0 else 'code', f'{old.code} became {new.code}'
     yield from other_json(old.json, new.json, is_simulated)
 
 
@@ -164,7 +167,7 @@ def compare_databases(old, new, results):
         raise NotRun('its database is empty')
     merge = f'merge merged.db {DATABASE}'
     if code := run(merge, new).code:
-        yield merge, 'code', f'0 became {code}'
+        yield merge, NEW_FAILURE, f'0 became {code}'
     for name in DATABASE, 'merged.db':
         yield from ((f'views of {name}', *each)
                     for each in other_views(before, read_views(new / name)))
@@ -185,9 +188,12 @@ def compare_case(case, work):
             (folder / name).write_text(text, encoding='utf-8')
     for command in case.commands:
         result = results[command] = run(command, old)
-        if result.code not in (0, 1) or (JSON in command and not result.json):
+        now = run(command, new)
+        is_accepted_again = result.code == 2 and now.code == 0
+        if (result.code not in (0, 1) and not is_accepted_again) or (JSON in command
+                                                                     and not result.json):
             raise NotRun(f'{command}: no result, exit code {result.code}: {result.errors[-300:]}')
-        found = other_results(result, run(command, new), SIMULATING.match(command))
+        found = other_results(result, now, SIMULATING.match(command))
         yield from ((command, *each) for each in found)
     if any(DATABASE in command for command in case.commands):
         try:
@@ -198,6 +204,9 @@ def compare_case(case, work):
 
 def explains(entry, case, difference):
     patterns = entry['case'], entry['field'], entry['change']
+    # A wide pattern for other results must not hide a break.
+    if difference.field == NEW_FAILURE and entry['field'] != NEW_FAILURE:
+        return False
     return (entry['reason'] and all(map(re.fullmatch, patterns, difference)) and
             re.search(entry.get('input', ''), '\n'.join(case.files.values())))
 
@@ -248,7 +257,7 @@ def main():
     parser.add_argument('--recoup', required=True, type=pathlib.Path, help='the new program')
     parser.add_argument('--old', default=previous.RELEASE,
                         help='the old program, or a git revision to build (%(default)s)')
-    parser.add_argument('--cases', type=int, default=200, help='number of cases (%(default)s)')
+    parser.add_argument('--cases', type=int, default=260, help='number of cases (%(default)s)')
     parser.add_argument('--seed', type=int, default=1, help='seed of the first case (%(default)s)')
     parser.add_argument('--folder', type=pathlib.Path, default=previous.ROOT / 'build' / 'previous',
                         help='folder for old builds and failed cases (build/previous)')

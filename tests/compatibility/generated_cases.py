@@ -26,6 +26,16 @@ DATABASE = 'out.db'
 JSON = ' --format json'
 READERS = ('recommend {}', 'recommend {} --minimize lost-work', 'report {}')
 CONNECTORS = ('filesystem', 'filesystem', 'hive', 'jdbc', 'kafka', 'paimon', 'iceberg', 'hudi')
+STRICT = ('', ' --strict')
+SHELL_LINES = ('read -p "Select a day from the calendar: " DAY', 'set -eu', 'echo "Insert into it"',
+               'aws athena start-query-execution --query-string "SELECT count(*) FROM lake.t"',
+               'psql -c "CREATE TABLE done (day date)"', 'USAGE="select one from the list"',
+               'sql-client.sh -f daily.sql', 'sql-client.sh <<END\nINSERT INTO a VALUES (1);\nEND')
+SERVICE_CHANGES = (None, None, 'heartbeat.timeout: 2 min', 'taskmanager.numberOfTaskSlots: 4',
+                   'pekko.ask.timeout: 1 min')
+LATE_FAULT = '{at: 1000 d, kill: jobmanager}'
+BOUNDS = ('lost-work: {at-most: 1000 h}', 'lost-work: {at-most: 1000 h}',
+          'heap-peak: {at-most: 100 gb}', 'lost-work: {statistic: p99, at-most: 1000 h}')
 
 
 class Case(NamedTuple):
@@ -97,6 +107,13 @@ def configuration(draw):
     return {name: text}, [f'{command} --config {name}{JSON}' for command in commands]
 
 
+def clean_options():
+    """They pass lint --strict, so that only the other input decides its exit code."""
+    return {**SAFE, 'execution.target': 'yarn-application', 'env.java.opts.jobmanager': '-Xrs',
+            'restart-strategy.type': 'exponential-delay',
+            'high-availability.zookeeper.client.tolerate-suspended-connections': 'true'}
+
+
 def sql(draw):
     if draw.random() < 0.5:
         script = re.sub("'probe'", lambda _: repr(draw.choice(CONNECTORS)),
@@ -107,16 +124,58 @@ def sql(draw):
             script += f';\n{draw.choice(test_sql.STATEMENTS)[0]}'
         if draw.random() < 0.5:
             script = test_sql.disguised(script, draw)
-    # Only the script may decide the exit code of --strict.
-    clean = {**SAFE, 'execution.target': 'yarn-application', 'env.java.opts.jobmanager': '-Xrs',
-             'restart-strategy.type': 'exponential-delay',
-             'high-availability.zookeeper.client.tolerate-suspended-connections': 'true'}
-    files = {'job.sql': script, 'on.yaml': formats.flat(clean), 'off.yaml': formats.flat(HA)}
+    files = {'job.sql': script, 'on.yaml': formats.flat(clean_options()),
+             'off.yaml': formats.flat(HA)}
     return files, [f'{command} --overlay job.sql{JSON}' for command in (
         'lint --config on.yaml', 'lint --strict --config on.yaml', 'advise --config off.yaml')]
 
 
+def shell(draw):
+    lines = ['flink run -Dexecution.runtime-mode=BATCH job.jar', *draw.sample(SHELL_LINES, 2)]
+    draw.shuffle(lines)
+    files = {'job.sh': '\n'.join(['#!/bin/bash', *lines, '']),
+             'on.yaml': formats.flat(clean_options())}
+    return files, [f'lint{strict} --config on.yaml --overlay job.sh' for strict in STRICT]
+
+
+def services(draw):
+    """A Compose file with one or two clusters, in which one service may differ."""
+    found = {}
+    for name in 'ab'[:draw.choice([1, 1, 2])]:
+        options = {**clean_options(), 'high-availability.cluster-id': name}
+        del options['execution.target']
+        for number, role in enumerate(['jobmanager'] + ['taskmanager'] * draw.randint(1, 3)):
+            found[f'{role}-{name}{number}'] = {
+                'image': 'flink:2.1.0', 'command': role, 'restart': 'always',
+                'environment': {'FLINK_PROPERTIES': formats.flat(options)}}
+    other = found[draw.choice(sorted(found))]
+    if change := draw.choice(SERVICE_CHANGES):
+        other['environment']['FLINK_PROPERTIES'] += f'{change}\n'
+    else:
+        del other['environment']
+        other[draw.choice(['configs', 'volumes'])] = [
+            {'source': 'flink', 'target': '/opt/flink/conf/config.yaml'}]
+    files = {'compose.yaml': json.dumps({'services': found}, indent=1)}
+    return files, [f'{command} --config compose.yaml'
+                   for command in ('lint', 'lint --strict', 'advise')]
+
+
+def guard(draw):
+    """The commands of a CI job. Only their exit codes count."""
+    files, _ = draw_job(draw)
+    if draw.random() < 0.25:
+        files['job.yaml'] = re.sub('(?m)^faults: .*', f'faults: [{LATE_FAULT}]', files['job.yaml'])
+    files['job.yaml'] += f'expect: {{allow: [known-issues], {draw.choice(BOUNDS)}}}\n'
+    files['sweep.yaml'] = ('version: 1\nname: s\nscenario: job.yaml\nreplications: 2\n'
+                           'axes: [{path: min-pause, values: [10 s, 3 min]}]\n')
+    picture = f'{draw.choice(["", "--figure settings "])}-o a.{draw.choice(["png", "pdf", "svg"])}'
+    return files, ['run job.yaml', f'bless job.yaml{draw.choice(["", " --runs 2"])} --why First',
+                   *(f'check job.yaml{strict}' for strict in STRICT), 'lint . --strict',
+                   'sweep sweep.yaml -j 1 --strict', f'report sweep.db {picture}']
+
+
 def draw_case(seed):
-    kinds = (scenario, sweep, configuration, sql) * 2 + (configuration, sql)
+    kinds = (scenario, sweep, configuration, sql, shell, services, guard, scenario, sweep,
+             configuration, sql, configuration, sql)
     kind = kinds[seed % len(kinds)]
     return Case(seed, kind.__name__, *kind(random.Random(seed)))

@@ -41,7 +41,7 @@ class Comparison(unittest.TestCase):
         return text.getvalue()
 
     def test_a_program_equals_itself_on_each_kind_of_case(self):
-        self.assertIn('4 equal', self.output(list(map(draw_case, range(1, 5))), passes=True))
+        self.assertIn('7 equal', self.output(list(map(draw_case, range(1, 8))), passes=True))
 
     def test_a_case_that_both_programs_reject_fails(self):
         self.assertIn('1 not run', self.output([LINT._replace(files={})]))
@@ -53,6 +53,12 @@ class Comparison(unittest.TestCase):
         for key in 'case', 'field', 'change', 'input':
             self.assertIn('--seed 1 --cases 1',
                           self.output([LINT], '; exit 2', [entry | {key: 'other'}]))
+
+    def test_a_command_that_now_fails_needs_an_entry_of_its_own(self):
+        case = LINT._replace(commands=['--version'])
+        entry = {'case': '.*', 'field': '.*', 'change': '.*', 'reason': 'A test.'}
+        self.assertIn('new failure: 0 became 1', self.output([case], '; exit 1', [entry]))
+        self.output([case], '; exit 1', [entry | {'field': 'new failure'}], passes=True)
 
     def test_a_column_that_merge_changes(self):
         erase = shlex.join([sys.executable, '-c', ERASE_FAILURE])
