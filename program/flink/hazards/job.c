@@ -187,6 +187,16 @@ bool hazard_has_fixed_file_shares(const struct model_stage *stage)
            stage->duration.kind != SIM_LAW_TRACE;
 }
 
+static bool has_only_all_to_all_inputs(const struct model_stage *stage)
+{
+    for (uint32_t i = 0; i < stage->n_inputs; i++) {
+        if (stage->inputs[i].exchange != RECOUP_ALL_TO_ALL) {
+            return false;
+        }
+    }
+    return stage->n_inputs > 0;
+}
+
 static void describe_stage(const struct model_config *config, const struct model_stage *stage,
                            struct hazard_job *job)
 {
@@ -205,6 +215,7 @@ static void describe_stage(const struct model_config *config, const struct model
     add_if(job, JOB_FORWARD_EDGE, stage->is_auto && forwards && !stage->is_idle_committer);
     add_if(job, JOB_FORWARD_UNION, stage->late_input_max_parallelism != 0);
     add_if(job, JOB_COMMITTER, stage->commits);
+    add_if(job, JOB_EARLY_COMMITTER, stage->commits && !has_only_all_to_all_inputs(stage));
     add_if(job, JOB_DIRECT_WRITER, stage->writes_directly);
     add_if(job, JOB_COMMIT_BY_JOB_ID, stage->commits_by_job_id);
     add_if(job, JOB_APPENDING_COMMIT, stage->appends_again);

@@ -43,6 +43,7 @@ enum hazard_property {
     JOB_EQUAL_DURATIONS,   // in every stage, and some stage has several subtasks
     JOB_UNSTATED_EXCHANGE, // of a committer's input, so the runs hide most duplicate rows
     JOB_DIRECT_WRITER,     // a sink without transactions
+    JOB_EARLY_COMMITTER,   // it can commit while some writers still run
     JOB_PROPERTY_COUNT
 };
 

@@ -142,6 +142,24 @@ static void compare_many_conditions(const struct study *study, struct results_te
     results_text_add(text, claim_is_clear(&spread) ? "" : ", but more runs must confirm that");
 }
 
+// A run that fails early loses little work, so lost work alone can favour the worst condition.
+static void describe_bad_runs(const struct study *study, struct results_text *text)
+{
+    uint32_t worst = 0;
+    for (uint32_t c = 1; c < study->survey->n_conditions; c++) {
+        worst = results_outcomes_bad_share(&trend_point(study, c)->outcomes) >
+                        results_outcomes_bad_share(&trend_point(study, worst)->outcomes)
+                    ? c
+                    : worst;
+    }
+    if (trend_point(study, worst)->outcomes.bad > 0) {
+        results_text_add(text, ". With ");
+        results_shown(text, study->survey->conditions[worst].label);
+        results_text_add(text, ", ");
+        results_outcomes_explain(&trend_point(study, worst)->outcomes, text);
+    }
+}
+
 void trend_describe(const struct study *study, struct results_text *text)
 {
     const struct survey *survey = study->survey;
@@ -151,4 +169,5 @@ void trend_describe(const struct study *study, struct results_text *text)
         compare_many_conditions(study, text);
     }
     results_text_add(text, survey->fixed != survey->current ? ", with the fixes in each" : "");
+    describe_bad_runs(study, text);
 }

@@ -150,7 +150,10 @@ static void trouble_cell(const struct survey_point *point, struct results_text *
     if (point->n_findings > 0) {
         results_text_format(&words, ", %u with violations", point->n_findings);
     }
-    results_text_format(text, "<td%s data-sort=\"%u\">", words.size > 0 ? " class=\"trouble\"" : "",
+    // A violation such as LEFT-OVERS costs only disk space.
+    const bool is_bad = broken > 0 || point->flagged != NULL || point->n_bugs > 0 ||
+                        (point->n_findings > 0 && point->outcomes.bad > 0);
+    results_text_format(text, "<td%s data-sort=\"%u\">", is_bad ? " class=\"trouble\"" : "",
                         point->n_findings + broken + point->n_bugs);
     results_markup(text, words.size > 0 ? results_text_string(&words) + strlen(", ") : "none");
     results_text_add(text, "</td>");

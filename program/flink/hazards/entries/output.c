@@ -98,14 +98,32 @@ static const struct hazard input_twice = {
     .fix = hazard_disable_recovery,
 };
 
+static bool appends_again(const struct hazard_context *context)
+{
+    return hazard_job_has(&context->job, JOB_APPENDING_COMMIT) ||
+           (hazard_has_sink(context, "iceberg-append") && !hazard_has_sink(context, "iceberg"));
+}
+
+static bool commits_files(const struct hazard_context *context)
+{
+    return hazard_job_has(&context->job, JOB_COMMITTER) && !appends_again(context) &&
+           !hazard_has_sink(context, "kafka-exactly-once");
+}
+
 // An object store loses the events of the running stage whatever the options are.
 static bool can_narrow_window(struct hazard_check *check)
 {
-    const struct hazard_job *job = &check->context->job;
-    if (check->finding->remedy != NULL || hazard_job_has(job, JOB_APPENDING_COMMIT)) {
+    if (!commits_files(check->context)) {
         return false;
     }
     return hazard_recovers(check) && !hazard_is_object_store(check);
+}
+
+// As with enableCompact.
+static bool waits_for_all_writers(const struct hazard_job *job)
+{
+    return !hazard_job_has(job, JOB_EARLY_COMMITTER) && !hazard_job_has(job, JOB_SCRIPT_SINK) &&
+           !hazard_job_has(job, JOB_UNSTATED_EXCHANGE);
 }
 
 static void describe_early_commit(struct hazard_check *check)
@@ -122,6 +140,10 @@ static void describe_early_commit(struct hazard_check *check)
     if (hazard_has_sink(context, "kafka-exactly-once")) {
         check->finding->remedy = "Let the topic's readers remove duplicates. On Flink 2.x, "
                                  "disabling job recovery limits the risk to the final commit.";
+    }
+    if (commits_files(context) && waits_for_all_writers(&context->job)) {
+        check->finding->remedy = "The committer already waits for all writers, so only a failure "
+                                 "during the commit itself is a risk.";
     }
     if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,
@@ -158,8 +180,7 @@ static bool sink_twice_applies(struct hazard_check *check)
     bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER);
     // Earlier releases passed the other cases, and they lose no rows.
     finding->passes_strict = !has_committer || hazard_job_has(&context->job, JOB_SCRIPT_SINK);
-    if (hazard_job_has(&context->job, JOB_APPENDING_COMMIT) ||
-        (hazard_has_sink(context, "iceberg-append") && !hazard_has_sink(context, "iceberg"))) {
+    if (appends_again(context)) {
         finding->remedy = hazard_iceberg_remedy(context->config);
         hazard_describe(check, KEY_MIN_PAUSE,
                         "A failure during Iceberg's commit can append all rows again. "
