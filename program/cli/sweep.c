@@ -255,7 +255,7 @@ static int describe_results(void *context, struct survey *survey, struct study *
         c->misses_bound = c->misses_bound || survey_misses_bound(&survey->points[i]);
     }
     results_text_clear(&c->gap);
-    c->expectations = expectations_judge(study, &c->gap);
+    c->expectations = expectations_judge(study, !c->sweep.selects_no_failure, &c->gap);
     cli_style(&style, c->arguments);
     results_page_init(&page, &c->screen, &style);
     code = code == 0 ? study_changes_init(&changes, study, job != NULL ? &job->context : NULL,

@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 6
+version: 7
 baseline: q72-recovery-off
+reasons:
+  - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
+  - {why: 'Group commit, late TaskManagers and the stop of the event store.', recoup: '0.10.0'}
+  - {why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.', recoup: '0.11.0'}
+  - {why: 'Model version 16.', recoup: '0.12.0'}
+  - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 1.204 slot-h, delay: 1.249 min, written: 0 KiB, requests: 0, seeds: 1, model: 16, recoup: '0.12.0'}
 scenario: 3e4586e97c13af6113fe670dcf3cf5e7
 scenario-file: '../../scenarios/tpcds/q72-recovery-off.yaml'
 not-simulated: []
 recoup: '0.12.0'
 model: 16
-source-digest: '7cbf39404d3eabd4'
-reasons:
-  - {recoup: '0.10.0', why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.'}
-  - {recoup: '0.10.0', why: 'Group commit, late TaskManagers and the stop of the event store.'}
-  - {recoup: '0.11.0', why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.'}
-  - {recoup: '0.12.0', why: 'Model version 16.'}
+source-digest: 'e805ab51c7910c0c'
 runs:
   - seed: 1
     state: FINISHED

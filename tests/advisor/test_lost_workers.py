@@ -184,7 +184,8 @@ class Nodes(Workers):
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
         later_keys = 'scenario-file|not-simulated|accepted-misses|wrong-output-causes'
         old = re.sub(rf'(?m)^({later_keys}): .*\n', '', text[:text.index('  worker-node-lost:')])
-        path.write_text(old.replace('version: 6', 'version: 4')
+        old = re.sub(r', bad-runs: .*model: \d+', '', old)
+        path.write_text(old.replace('version: 7', 'version: 4')
                         .replace('own-outcome: finished', 'expectations-met: true'))
         self.user.run('check', 'chain.yaml')
 

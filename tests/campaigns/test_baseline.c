@@ -128,8 +128,8 @@ struct changed {
 };
 
 static const struct changed broken[] = {
-    {"version: 6", "version: 7", "b.yaml:2:10: version must be 1 to 6"},
-    {"version: 6", "version: 1", "unknown key 'model'"},
+    {"version: 7", "version: 8", "b.yaml:2:10: version must be 1 to 7"},
+    {"version: 7", "version: 1", "unknown key 'model'"},
     {"model: ", "model: 0 #", "expected an integer of at least 1, found '0'"},
     {"baseline:", "basline:", "unknown key 'basline'; did you mean 'baseline'?"},
     {"runs:\n", "runs: []\nrnus:\n", "unknown key 'rnus'; did you mean 'runs'?"},

@@ -47,6 +47,9 @@ recoup_test(cli.statistical IN release MERGE COST 30
 recoup_test(cli.findings IN release COST 10 PYTHON test_findings.py ${recoup})
 recoup_test(cli.omissions IN quick sanitized PYTHON test_omissions.py ${recoup})
 recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
+recoup_test(cli.guards IN quick sanitized COST 5 PYTHON test_guards.py ${recoup})
+recoup_test(cli.baseline_history IN quick sanitized PYTHON test_baseline_history.py ${recoup})
+recoup_test(cli.clusters IN quick sanitized PYTHON test_clusters.py ${recoup})
 recoup_test(cli.history_start IN quick sanitized COST 15 PYTHON test_history_start.py ${recoup})
 # The number of seeds for the intervals, and of histories for the tuning.
 recoup_sample(histories "10;1" "10;5" "100;20")

@@ -153,10 +153,10 @@ static void a_selection_skips_the_rest(void **state)
 
     (void)state;
     run(&p, RECOUP "check recoup --name 'cr*'", 0);
-    assert_text(p.out, "1 passed, 0 failed, 1 skipped\n");
+    assert_says(&p, p.out, "\n1 passed, 0 failed, 1 skipped\n");
     support_program_release(&p);
     run(&p, RECOUP "check recoup --tag fast", 0);
-    assert_text(p.out, "1 passed, 0 failed, 1 skipped\n");
+    assert_says(&p, p.out, "\n1 passed, 0 failed, 1 skipped\n");
     support_program_release(&p);
     run_drop(RECOUP "check recoup --tag nothing", 2);
     run(&p, RECOUP "check recoup --changed-since recoup/baselines", 0);
@@ -317,7 +317,7 @@ static void a_baseline_needs_a_reason(void **state)
     support_program_release(&p);
     text = content("recoup/baselines/crash.yaml");
     assert_non_null(text);
-    assert_non_null(strstr(text, "why: 'It''s the first: yes'}"));
+    assert_non_null(strstr(text, "why: 'It''s the first: yes', "));
     free(text);
     run(&p, RECOUP "bless recoup --why again", 0);
     assert_says(&p, p.out, "0 accepted, 2 unchanged, 0 rejected");
@@ -346,10 +346,10 @@ static void only_what_is_named_is_touched(void **state)
     assert_text(after, before);
     free(after);
     after = content("recoup/baselines/crash.yaml");
-    assert_non_null(strstr(after, "# Ours.\nversion: 6\n"));
+    assert_non_null(strstr(after, "# Ours.\nversion: 7\n"));
     assert_non_null(strstr(after, "better: lower, tolerance: 2.5%, gate: false}"));
-    assert_non_null(strstr(after, "The first ones.'}\n"));
-    assert_non_null(strstr(after, "Joins take longer.'}\n"));
+    assert_non_null(strstr(after, "The first ones.', "));
+    assert_non_null(strstr(after, "Joins take longer.', "));
     free(after);
     free(before);
     run(&p, RECOUP "check recoup --strict", 1);

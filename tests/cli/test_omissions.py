@@ -47,7 +47,8 @@ class Case(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         self.assertNotRegex(done.stdout + done.stderr, 'hunter|471147')
         self.errors = done.stderr
-        return done.stdout
+        # test_baseline_history.py checks the means.
+        return re.sub(r'(?ms)^Means of .*?(?=^\d+ passed)', '', done.stdout)
 
     def json(self, *words, code=0):
         return json.loads(self.recoup(*words, '--format', 'json', code=code))
@@ -255,7 +256,8 @@ class NotSimulated(Case):
         self.bless('job.yaml')
         text = re.sub('(?m)^(scenario-file|not-simulated):.*\\n(  - .*\\n)*', '',
                       self.baseline.read_text())
-        self.baseline.write_text(text.replace('version: 6', 'version: 2'))
+        text = re.sub(r', bad-runs: .*model: \d+', '', text)
+        self.baseline.write_text(text.replace('version: 7', 'version: 2'))
         self.assertIn('cannot show changes', self.recoup('check', 'job.yaml', '--strict'))
         self.assertIsNone(self.changes())
         self.assertIn('1 accepted', self.bless('job.yaml'))

@@ -165,8 +165,8 @@ uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed
                                  struct model_result *result, int64_t *faultless_ns,
                                  struct results_text *details);
 
-// If an item that did not load is a Flink configuration or a log, appends a line with the command
-// that takes it, and returns true.
+// If an item that did not load is a sweep, a Flink configuration or a log, appends a line with the
+// command that takes it, and returns true.
 bool campaign_check_is_misplaced(const struct campaign_check_item *item, struct results_text *text);
 
 #endif

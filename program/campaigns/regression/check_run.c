@@ -18,6 +18,7 @@
 #include "models/version.h"
 #include "results/run/bounds.h"
 #include "results/run/run.h"
+#include "scenarios/config/config.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/error.h"
 #include "util/shell.h"
@@ -333,8 +334,18 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
 
 bool campaign_check_is_misplaced(const struct campaign_check_item *item, struct results_text *text)
 {
-    return item->file->named && campaign_kind_of(item->file->path) == CAMPAIGN_KIND_OTHER &&
-           campaign_describe_misplaced(item->file->path, "lint --config", text);
+    const char *path = item->file->path;
+    const enum campaign_kind kind =
+        item->file->named ? campaign_kind_of(path) : CAMPAIGN_KIND_SCENARIO;
+
+    if (kind == CAMPAIGN_KIND_SWEEP) {
+        results_shown(text, path);
+        results_text_add(text, " is a sweep; bless its scenario, or use: recoup sweep --strict ");
+        results_shell_file(text, path);
+        results_text_char(text, '\n');
+        return true;
+    }
+    return kind == CAMPAIGN_KIND_OTHER && campaign_describe_misplaced(path, "lint --config", text);
 }
 
 // A file that does not load.
@@ -546,6 +557,7 @@ static void end_report(const struct campaign_check *check, struct campaign_check
     }
     for (uint32_t i = 0; item->loaded && i < item->scenario.n_warnings; i++) {
         if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL ||
+            strstr(item->scenario.warnings[i].text, CONFIG_GUESSED) != NULL ||
             strstr(item->scenario.warnings[i].text, SCENARIO_CACHE_WARNING) != NULL) {
             results_text_format(&report->details, "warning: %s\n", item->scenario.warnings[i].text);
         }

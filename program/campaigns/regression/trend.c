@@ -390,23 +390,26 @@ static bool add_changes(struct util_table *table, const char *label,
 static bool print_one(const struct results_check_case *one, struct results_text *text)
 {
     const struct campaign_trend *trend = one->trend;
+    const bool has_moved = trend->n_entries > 0 && (largest_change(trend) > 0 ||
+                                                    !is_comparable(&trend->first, &trend->now));
     struct util_table table;
     bool is_marked = false;
 
     results_text_add(text, "Means of ");
     results_shown(text, one->path);
-    results_text_add(text,
-                     trend->n_entries > 0 ? ":\n" : "; the next bless starts their history:\n");
+    results_text_add(text, has_moved              ? ":\n"
+                           : trend->n_entries > 0 ? ", unchanged since the first bless:\n"
+                                                  : "; the next bless starts their history:\n");
     begin_table(&table, "");
     util_table_add(&table, "");
     for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
         util_table_add(&table, scenario_mean_info(mean)->unit);
     }
-    if (trend->n_entries > 0) {
+    if (has_moved) {
         add_means(&table, "First bless", &trend->first);
     }
     add_means(&table, "Now", &trend->now);
-    if (trend->n_entries > 0) {
+    if (has_moved) {
         is_marked = add_changes(&table, "Change", trend);
     }
     util_table_finish(&table, 2, text);

@@ -11,21 +11,16 @@ static bool misses(const struct survey_point *point)
     return point->states_expectations && (point->n_unmet > 0 || survey_misses_bound(point));
 }
 
-// Only `failure: none` asks for runs without a fault.
-static bool has_no_failure(const struct survey *survey, const struct survey_point *point)
-{
-    return point->faults.n == 0 && survey_keeps_own_faults(survey, point);
-}
-
 // Appends why the runs of a point that is not pooled leave `expect` untested, if they do.
-static void describe_gap(const struct survey *survey, const struct survey_point *point,
+static void describe_gap(const struct survey_point *point, bool needs_failure,
                          struct results_text *text)
 {
     const struct results_fault_count *absent = results_fault_counts_find_absent(&point->faults);
 
-    if (has_no_failure(survey, point)) {
-        results_text_add(text, "the runs have no failure; add --failure crash, or --failure none "
-                               "to test a job without one");
+    if (needs_failure && point->faults.n == 0) {
+        results_text_add(
+            text,
+            "the runs have no failure; add `failure: crash` to the sweep file, or `failure: none`");
     } else if (results_hits_are_few(point->faults.hits)) {
         results_hits_describe_lack(point->faults.hits, text);
     } else if (absent != NULL) {
@@ -43,8 +38,8 @@ static void describe_gap(const struct survey *survey, const struct survey_point 
 }
 
 // `gap` keeps the first reason of an untested row.
-static enum expectations_state
-judge_point(const struct survey *survey, const struct survey_point *point, struct results_text *gap)
+static enum expectations_state judge_point(const struct survey_point *point, bool needs_failure,
+                                           struct results_text *gap)
 {
     if (!point->states_expectations) {
         return EXPECTATIONS_NOT_STATED;
@@ -53,10 +48,10 @@ judge_point(const struct survey *survey, const struct survey_point *point, struc
         return EXPECTATIONS_MISSED;
     }
     if (point->n_members == 0 && gap->size == 0) {
-        describe_gap(survey, point, gap);
+        describe_gap(point, needs_failure, gap);
     }
     for (uint32_t i = 0; i < point->n_members && gap->size == 0; i++) {
-        describe_gap(survey_unpooled(survey), point->members[i], gap);
+        describe_gap(point->members[i], needs_failure, gap);
     }
     return gap->size > 0 ? EXPECTATIONS_UNTESTED : EXPECTATIONS_MET;
 }
@@ -77,7 +72,7 @@ static const struct survey_point *find_answer(const struct study *study, uint32_
 }
 
 static enum expectations_state judge_condition(const struct study *study, uint32_t condition,
-                                               struct results_text *gap)
+                                               bool needs_failure, struct results_text *gap)
 {
     if (!study_has_runs(study, condition)) {
         return EXPECTATIONS_NOT_STATED;
@@ -85,7 +80,7 @@ static enum expectations_state judge_condition(const struct study *study, uint32
     const struct tradeoff *t = &study->tradeoffs[condition];
     const struct survey_point *answer = find_answer(study, condition);
     if (answer != NULL) {
-        return judge_point(t->survey, answer, gap);
+        return judge_point(answer, needs_failure, gap);
     }
     if (!t->survey->points[t->balanced].states_expectations) {
         return EXPECTATIONS_NOT_STATED;
@@ -95,12 +90,13 @@ static enum expectations_state judge_condition(const struct study *study, uint32
     return EXPECTATIONS_UNTESTED;
 }
 
-enum expectations_state expectations_judge(const struct study *study, struct results_text *gap)
+enum expectations_state expectations_judge(const struct study *study, bool needs_failure,
+                                           struct results_text *gap)
 {
     enum expectations_state worst = EXPECTATIONS_NOT_STATED;
     SIM_ASSERT(gap->size == 0);
     for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
-        const enum expectations_state state = judge_condition(study, c, gap);
+        const enum expectations_state state = judge_condition(study, c, needs_failure, gap);
         worst = state > worst ? state : worst;
     }
     if (worst == EXPECTATIONS_MET && (study_is_incomplete(study) || study->survey->lacks_runs)) {

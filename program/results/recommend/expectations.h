@@ -15,8 +15,9 @@ enum expectations_state { // in ascending order of severity
 };
 
 // The worst state of any condition. If that is UNTESTED, `gap`, which must be empty, receives the
-// reason as a clause.
-enum expectations_state expectations_judge(const struct study *study, struct results_text *gap);
+// reason as a clause. With `needs_failure`, runs without any fault test nothing.
+enum expectations_state expectations_judge(const struct study *study, bool needs_failure,
+                                           struct results_text *gap);
 // Appends a sentence on the first condition that misses them, if there is one.
 void expectations_describe_miss(const struct study *study, struct results_text *text);
 

@@ -28,7 +28,7 @@ static int load_expectations(const char *canonical, struct scenario *scenario)
     return status;
 }
 
-bool survey_keeps_own_faults(const struct survey *survey, const struct survey_point *point)
+static bool has_own_faults(const struct survey *survey, const struct survey_point *point)
 {
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         if (strcmp(survey->axes[a].path, SCENARIO_SWEEP_FAILURE_AXIS) == 0 &&
@@ -56,7 +56,7 @@ static int test(const struct survey *survey, const struct survey_point *point,
     for (uint32_t i = 0; i < point->n_runs; i++) {
         values[i] = results_bound_value(metric, point->runs[i].outcome, values[i]);
     }
-    if (!survey_keeps_own_faults(survey, point)) {
+    if (!has_own_faults(survey, point)) {
         *bound = results_bound_untested(expectation, RESULTS_BOUND_OTHER_FAULTS);
     } else if (point->n_broken[SURVEY_CRASHED] + point->n_broken[SURVEY_CUT] > 0) {
         *bound = results_bound_untested(expectation, "some runs have no result");

@@ -409,8 +409,6 @@ const char *survey_stored_value(const struct survey *survey, uint32_t axis, uint
 bool survey_exceeds_heap(const struct survey_point *point);
 // Whether the runs of a point miss a statistical bound.
 bool survey_misses_bound(const struct survey_point *point);
-// Whether the runs of the point have the scenario's faults, and not those of a failure type.
-bool survey_keeps_own_faults(const struct survey *survey, const struct survey_point *point);
 // Whether the point has runs, was not stopped early, and all its runs finished.
 bool survey_is_sound(const struct survey_point *point);
 

@@ -1,0 +1,174 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No guard passes a fault that never occurs, an empty input or a bound that it cannot test.
+
+    test_guards.py RECOUP
+"""
+import os
+import pathlib
+import subprocess
+
+import workspace
+
+CI_CHECK = pathlib.Path(__file__).resolve().parents[2] / 'scripts' / 'ci-check'
+JOB = """version: 1
+name: job
+profile: flink-1.20
+config-file: flink.yaml
+cluster: {{workers: 2, slots: 2}}
+job:
+  fixed-parallelism: true
+  stages:
+    - {{name: read, parallelism: 8, duration: 2 min}}
+    - {{name: sum, parallelism: 4, duration: 2 min, inputs: [read]}}
+faults: [{fault}]
+expect: {{{expect}}}
+"""
+CRASH = '{name: crash, at: 70%, kill: jobmanager}'
+LATE = '{name: late, at: 10 h, kill: jobmanager}'
+RARE = '{name: rare, every: {exponential: {mean: 1000 d}}, kill: jobmanager}'
+RANDOM = '{at: {uniform: {from: 0%, to: 100%}}, kill: jobmanager}'
+LENIENT = 'lost-work: {at-most: 10 h}'
+HEAP = 'heap-peak: {at-most: 100 gb}'
+PERCENTILE = 'lost-work: {statistic: p99, at-most: 10 h}'
+SWEEP = ('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--runs', 2, '--strict')
+SWEEP_FILE = """version: 1
+name: s
+scenario: job.yaml
+replications: 2
+axes: [{path: min-pause, values: [3 min]}]
+"""
+
+
+class Guards(workspace.Workspace):
+    def scenario(self, fault, expect=LENIENT, recovers='true'):
+        self.configure({**workspace.ADVISED, 'high-availability.zookeeper.quorum': 'zk:2181',
+                        'execution.batch.job-recovery.enabled': recovers})
+        self.write('job.yaml', JOB.format(fault=fault, expect=expect))
+
+    def action(self, *words):
+        """Returns the exit code and the job summary."""
+        summary = self.folder / 'summary.md'
+        summary.write_text('')
+        done = subprocess.run([CI_CHECK, '--recoup', workspace.RECOUP, *words], cwd=self.folder,
+                              env={**os.environ, 'GITHUB_STEP_SUMMARY': str(summary)},
+                              capture_output=True, check=False)
+        return done.returncode, summary.read_text()
+
+    def assert_check_has_gap(self, reason):
+        for runs in (), ('--runs', 4):
+            self.output('bless', 'job.yaml', '--why', 'First.', *runs)
+            self.assertRegex(self.recoup('check', 'job.yaml'),
+                             f'^not tested.*{reason}.* 0 passed, 0 failed')
+            self.assertRegex(self.recoup('check', 'job.yaml', '--strict', codes=(1,)),
+                             f'not tested, which fails with --strict.*{reason}')
+            code, summary = self.action('--strict', 'job.yaml')
+            self.assertEqual(code, 1)
+            self.assertIn(reason, summary)
+            self.assertIn('#### Not tested', self.action('job.yaml')[1])
+
+    def assert_lint_claims_nothing(self):
+        self.assertIn('faults and `expect` are not tested', self.recoup('lint', 'job.yaml'))
+
+    def test_all_pass_what_they_have_tested(self):
+        self.scenario(CRASH)
+        self.assertRegex(self.recoup('run', 'job.yaml'), r'Checks (\d) of \1 passed')
+        self.output('run', 'job.yaml', '--runs', 2)
+        self.output(*SWEEP)
+        self.output('lint', '.', '--strict')
+        for runs in (), ('--runs', 4):
+            self.output('bless', 'job.yaml', '--why', 'First.', *runs)
+            self.assertEqual(self.action('--strict', 'job.yaml')[0], 0)
+
+    def test_a_fault_that_never_occurs(self):
+        self.scenario(LATE)
+        for runs in (), ('--runs', 2):
+            self.assertRegex(self.recoup('run', 'job.yaml', *runs, codes=(1,)),
+                             'ot tested, because no fault was injected')
+        bounds = [one for one in self.json('run', 'job.yaml', codes=(1,))['expectations']
+                  if one['metric'] == 'lost-work']
+        self.assertEqual([one['not_tested'] for one in bounds], [True])
+        self.output(*SWEEP, codes=(1,))
+        self.assertIn("the fault 'late' was injected in 0 of 4 runs", self.errors)
+        self.assert_check_has_gap("'late' was not injected")
+        self.assert_lint_claims_nothing()
+
+    def test_one_of_two_faults_never_occurs(self):
+        self.scenario(f'{CRASH}, {LATE}')
+        self.output(*SWEEP, codes=(1,))
+        self.assertIn("'late'", self.errors)
+        self.assert_check_has_gap("'late' was")
+
+    def test_a_fault_that_stays_away_by_chance(self):
+        self.scenario(RARE)
+        self.assertIn('Not tested', self.recoup('run', 'job.yaml'))
+        self.output(*SWEEP, codes=(1,))
+        self.assert_check_has_gap("'rare' was")
+
+    def test_a_scenario_without_expect_still_runs(self):
+        self.scenario(LATE)
+        self.write('job.yaml', (self.folder / 'job.yaml').read_text().rpartition('expect')[0])
+        self.output('run', 'job.yaml')
+        self.output('run', 'job.yaml', '--runs', 2)
+
+    def test_an_empty_input(self):
+        self.write('job.yaml', '')
+        (self.folder / 'empty').mkdir()
+        self.output('run', 'job.yaml', codes=(2,))
+        self.output(*SWEEP, codes=(2,))
+        for path in 'job.yaml', 'empty':
+            self.output('check', path, '--strict', codes=(1, 2))
+            self.output('lint', path, '--strict', codes=(1, 2))
+            code, summary = self.action('--strict', path)
+            self.assertNotEqual(code, 0)
+            self.assertRegex(summary, 'no result|0 passed, 1 failed')
+        self.output('lint', '--strict', '--config', 'job.yaml', codes=(2,))
+        self.output('lint', 'empty')
+
+    def test_a_metric_that_the_runs_lack(self):
+        self.scenario(CRASH, HEAP, recovers='false')
+        for runs in (), ('--runs', 2):
+            self.assertIn('not tested', self.recoup('run', 'job.yaml', *runs))
+        self.write('sweep.yaml', SWEEP_FILE)
+        self.output('sweep', 'sweep.yaml', '--strict', codes=(1,))
+        self.assertIn('a bound is not tested', self.errors)
+        self.assert_check_has_gap('heap-peak')
+        self.assert_lint_claims_nothing()
+
+    def test_a_percentile_of_too_few_runs(self):
+        self.scenario(RANDOM, PERCENTILE)
+        self.assertIn('not tested', self.recoup('run', 'job.yaml', '--runs', 2))
+        self.output(*SWEEP, codes=(1,))
+        self.assertIn('a bound is not tested', self.errors)
+        self.assert_check_has_gap('p99')
+
+    def test_a_sweep_without_a_failure(self):
+        self.scenario('')
+        self.write('sweep.yaml', SWEEP_FILE)
+        self.output('sweep', 'sweep.yaml', '--strict', codes=(1,))
+        self.assertIn('the runs have no failure', self.errors)
+        self.output('sweep', 'sweep.yaml', '--strict', '--failure', 'none', '--db', 'none.db')
+
+    def test_a_strict_sweep_keeps_the_fault(self):
+        self.scenario('{at: 70%, freeze: jobmanager, for: 20 min}', 'delay: {at-most: 15 min}')
+        self.assertIn("miss the scenario's `expect`", self.recoup(*SWEEP, codes=(1,)))
+        self.output(*SWEEP, '--failure', 'crash', '--db', 'crash.db')
+
+    def test_both_hints_show_a_random_time(self):
+        self.scenario(CRASH, 'lost-work: {statistic: mean, at-most: 10 h}')
+        hint = 'at: {uniform: {from: 0%, to: 100%}}'
+        self.assertIn(hint, self.recoup(*SWEEP))
+        self.output(*SWEEP, '--failure', 'crash', '--db', 'crash.db', codes=(1,))
+        self.assertIn(hint, self.errors)
+
+    def test_a_sweep_file_has_no_baseline(self):
+        self.scenario(CRASH)
+        self.write('sweep.yaml', SWEEP_FILE)
+        for words in ('check',), ('bless', '--why', 'First.'):
+            text = self.output(*words, 'sweep.yaml', codes=(1,))
+            self.assertIn('sweep.yaml is a sweep', text + self.errors)
+            self.assertLessEqual(len(text.splitlines()), 3)
+
+
+if __name__ == '__main__':
+    workspace.main()
