@@ -9,6 +9,7 @@
 #include "cli/stale.h"
 #include "results/database/parts.h"
 #include "results/recommend/objective/recommend.h"
+#include "results/recommend/text/text.h"
 #include "scenarios/loader/loader.h"
 
 static const struct cli_option recommend_options[] = {

@@ -2,7 +2,8 @@
 #include "cli/stale.h"
 
 #include "cli/output.h"
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
+#include "results/recommend/text/text.h"
 
 void cli_warn_if_stale(const struct survey *survey)
 {

@@ -16,6 +16,7 @@
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
 #include "results/recommend/expectations.h"
+#include "results/recommend/text/text.h"
 #include "util/names.h"
 #include "util/shell.h"
 

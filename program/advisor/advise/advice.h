@@ -12,7 +12,7 @@
 #include "advisor/advise/experiments/monthly.h"
 #include "advisor/advise/experiments/output.h"
 #include "advisor/advise/timeout_options.h"
-#include "results/recommend/sink_choice.h"
+#include "results/recommend/stored/sink_choice.h"
 #include "results/run/fault_counts.h"
 #include "results/statistics/claim.h"
 

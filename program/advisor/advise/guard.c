@@ -19,8 +19,9 @@
 #include "advisor/advise/experiments/change.h"
 #include "advisor/advise/recovery.h"
 #include "flink/hazards/keys.h"
-#include "results/recommend/decision.h"
-#include "results/recommend/study.h"
+#include "results/recommend/changes.h"
+#include "results/recommend/choice/decision.h"
+#include "results/recommend/choice/study.h"
 #include "results/run/rules.h"
 
 // A sampled sweep has hundreds of values, and each attempt takes hundreds of runs.

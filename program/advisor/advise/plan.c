@@ -32,7 +32,7 @@
 // (duplicates.c).
 //
 // TUNE. The default sweep then chooses the snapshot pause, the flush interval and the buffer size
-// for the remaining fixes (tuning.c, results/recommend/tradeoff.h).
+// for the remaining fixes (tuning.c, results/recommend/choice/tradeoff.h).
 //
 // All three stages have their own seeds and number of runs, so --seed and --runs change only the
 // reported figures. Other such seeds (--choice-seed) can change a fix only for a job that is close

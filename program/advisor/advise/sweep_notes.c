@@ -5,9 +5,10 @@
 
 #include "advisor/advise/duplicates.h"
 #include "results/database/query.h"
-#include "results/recommend/losses.h"
-#include "results/recommend/original.h"
+#include "results/recommend/text/losses.h"
+#include "results/recommend/stored/original.h"
 #include "results/recommend/text/tables.h"
+#include "results/recommend/text/text.h"
 
 void advice_store_note(struct survey *survey, const struct study *study, const char *kind,
                        struct results_text *content)

@@ -5,7 +5,7 @@
 #define RECOUP_ADVISOR_ADVISE_SWEEP_NOTES_H
 
 #include "advisor/advise/advice.h"
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
 
 // Stores a text for the shown condition, as survey_read_advice reads it, and releases the text.
 // Errors go to the survey's database.

@@ -6,7 +6,7 @@
 #define RECOUP_ADVISOR_ADVISE_SWEEP_STEPS_H
 
 #include "advisor/advise/advice.h"
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
 
 struct advice_sweep_job { // the job of a sweep file; must not be moved
     struct hazard_overrides sets, axes;

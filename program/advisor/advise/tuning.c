@@ -11,7 +11,8 @@
 #include "advisor/advise/sweep_steps.h"
 #include "flink/hazards/check.h"
 #include "importers/import.h"
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
+#include "results/recommend/text/text.h"
 
 static void note_good_pauses(struct advice *advice, const struct tradeoff *tradeoff)
 {

@@ -11,7 +11,7 @@
 #include "models/version.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/choice/tradeoff.h"
 #include "util/units.h"
 
 #define LOOK_TRIALS 24u

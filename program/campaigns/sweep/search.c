@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Makes the runs that a stepwise sweep needs, in all its conditions at once. The rule that chooses
-// the values is in results/recommend/decision.c.
+// the values is in results/recommend/choice/decision.c.
 //
 // Each decision uses only complete steps, so it does not depend on the number of workers, on shards
 // or on interruptions.
@@ -10,7 +10,7 @@
 
 #include "campaigns/sweep/parts.h"
 #include "results/database/definition.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/choice/tradeoff.h"
 #include "util/allocate.h"
 
 struct search {

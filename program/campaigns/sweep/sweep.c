@@ -9,7 +9,8 @@
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
 #include "results/database/parts.h"
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
+#include "results/recommend/store_decision.h"
 #include "util/allocate.h"
 
 // --- what the pool asks for ----------------------------------------------------------------------

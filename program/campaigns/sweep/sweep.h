@@ -9,7 +9,7 @@
 #include "campaigns/cache.h"
 #include "campaigns/counter.h"
 #include "results/database/plan.h"
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
 #include "util/page.h"
 
 #define CAMPAIGN_ATTEMPTS_MAX 5u // of one run, by --retry

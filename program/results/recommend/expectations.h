@@ -5,7 +5,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_EXPECTATIONS_H
 #define RECOUP_RESULTS_RECOMMEND_EXPECTATIONS_H
 
-#include "results/recommend/study.h"
+#include "results/recommend/choice/study.h"
 
 enum expectations_state { // in ascending order of severity
     EXPECTATIONS_NOT_STATED,

@@ -5,45 +5,11 @@
 #include <stdlib.h>
 
 #include "flink/hazards/print.h"
-#include "results/recommend/original.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/changes.h"
+#include "results/recommend/stored/original.h"
+#include "results/recommend/choice/tradeoff.h"
 #include "results/survey/harm_tests.h"
 #include "util/allocate.h"
-
-// Only the user's files show whether a rule was suppressed in such a sweep.
-static int keep_open_in_earlier_sweep(struct survey_issues *issues, const struct survey *survey,
-                                      const struct survey_point *point)
-{
-    struct survey_review review;
-    struct scenario original = {0};
-    int code = survey_review_init(&review, survey, point);
-    code = code == SQLITE_OK ? original_load(survey, &original) : code;
-    if (review.context.scenario == NULL) {
-        issues->count = 0;
-    }
-    survey_keep_open_issues(issues, &review.context);
-    if (original.canonical != NULL) {
-        const struct hazard_context context = hazard_context_of_scenario(&original);
-        survey_keep_open_issues(issues, &context);
-    }
-    for (uint32_t i = 0; i < issues->count; i++) {
-        issues->list[i].is_withheld = survey->tuning > 0;
-    }
-    scenario_release(&original);
-    survey_review_release(&review);
-    return code;
-}
-
-int tradeoff_read_issues(const struct survey *survey, uint32_t index, struct survey_issues *issues)
-{
-    const struct survey_point *point = &survey->points[index];
-    *issues = survey_find_hits(point);
-    if (issues->count == 0) {
-        return SQLITE_OK;
-    }
-    return survey_predates_status(survey) ? keep_open_in_earlier_sweep(issues, survey, point)
-                                          : survey_keep_stored_issues(issues, survey, point);
-}
 
 int tradeoff_find_issues(struct tradeoff_changes *changes, const struct tradeoff *tradeoff)
 {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The opening of the report in HTML and Markdown. Its selections, sentences and numbers are those
-// of results/recommend/study.h; this file only adds markup.
+// of results/recommend/choice/study.h; this file only adds markup.
 #include <string.h>
 
 #include "flink/hazards/print.h"
 #include "results/recommend/text/answer.h"
+#include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 
 // --- markup --------------------------------------------------------------------------------------

@@ -7,6 +7,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "results/run/columns.h"
 #include "results/survey/parts.h"

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a report shows: the study of results/recommend/study.h, and the points that its figures
-// emphasize under each condition.
+// What a report shows: the study of results/recommend/choice/study.h, and the points that its
+// figures emphasize under each condition.
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/decision.h"
+#include "results/recommend/choice/decision.h"
+#include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"

@@ -7,6 +7,7 @@
 #define RECOUP_RESULTS_REPORT_OVERVIEW_H
 
 #include "results/figures/figures.h"
+#include "results/recommend/changes.h"
 #include "results/recommend/text/tables.h"
 #include "results/report/settings_chart.h"
 #include "util/text.h"

@@ -4,6 +4,7 @@
 #ifndef RECOUP_RESULTS_REPORT_SETTINGS_BUILDER_H
 #define RECOUP_RESULTS_REPORT_SETTINGS_BUILDER_H
 
+#include "results/recommend/changes.h"
 #include "results/report/settings_chart.h"
 
 struct settings_builder {

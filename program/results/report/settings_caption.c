@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "flink/hazards/catalogue.h"
+#include "results/recommend/text/text.h"
 #include "results/report/settings_builder.h"
 
 // --- objections ----------------------------------------------------------------------------------

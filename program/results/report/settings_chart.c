@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/losses.h"
+#include "results/recommend/changes.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/tables.h"
 #include "results/report/settings_builder.h"
 #include "util/allocate.h"

@@ -5,7 +5,8 @@
 #define RECOUP_RESULTS_REPORT_SETTINGS_CHART_H
 
 #include "results/figures/settings.h"
-#include "results/recommend/study.h"
+#include "results/recommend/changes.h"
+#include "results/recommend/choice/study.h"
 
 // Chooses the points, which stay the survey's, and writes the texts. A sweep in which no two
 // points differ in just one setting gets no columns. Returns a SQLite code. To be released in all

@@ -2,8 +2,9 @@
 //
 // What the settings chart states outside its columns: the sweep's answer, its gain, and the
 // settings without an effect. The chart is often shared without the screen that has them.
-#include "results/recommend/losses.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/answer.h"
+#include "results/recommend/text/text.h"
 #include "results/report/settings_builder.h"
 
 // --- the answer ----------------------------------------------------------------------------------

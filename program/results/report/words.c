@@ -7,6 +7,7 @@
 
 #include "results/database/definition.h"
 #include "results/database/statement.h"
+#include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "results/survey/review.h"
 #include "scenarios/loader/loader.h"

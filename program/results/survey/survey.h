@@ -168,7 +168,7 @@ struct survey_point {
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
     double finished_phases[MODEL_PHASE_COUNT];  // the same, of finished runs; 0 without any
     struct results_backlog backlog;             // means per run
-    // A study sets the remaining members; see results/recommend/front.h.
+    // A study sets the remaining members; see results/recommend/choice/front.h.
     const char *exclusion; // a rule's name or a few words on why it is not permitted; or NULL
     // It is permitted, and no other such point of its condition dominates it in lost work against
     // this metric. Up to 0.8.0, the front was that of the points whose runs all finished.

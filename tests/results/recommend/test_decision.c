@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "results/recommend/decision.h"
+#include "results/recommend/choice/decision.h"
 #include "sim/random.h"
 
 #define TABLES 10000u

@@ -6,7 +6,7 @@
 
 #include "results/database/statement.h"
 #include "results/recommend/objective/parts.h"
-#include "results/recommend/earlier_rules.h"
+#include "results/recommend/choice/earlier_rules.h"
 #include "util/allocate.h"
 #include "util/label.h"
 #include "util/sort.h"

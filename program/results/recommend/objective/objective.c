@@ -12,6 +12,7 @@
 #include "results/recommend/objective/parts.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/parts.h"
+#include "results/recommend/text/text.h"
 #include "results/run/cut_off.h"
 #include "scenarios/loader/flink_keys.h"
 #include "results/run/report_parts.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/objective/recommend.h"
 
+#include "results/recommend/changes.h"
 #include "results/run/loss_causes.h"
 #include <stdio.h>
 #include <string.h>

@@ -7,9 +7,10 @@
 #define RECOUP_RESULTS_RECOMMEND_OBJECTIVE_RECOMMEND_H
 
 #include "models/result.h"
-#include "results/recommend/claims.h"
-#include "results/recommend/stored.h"
-#include "results/recommend/study.h"
+#include "results/recommend/changes.h"
+#include "results/recommend/choice/claims.h"
+#include "results/recommend/stored/plan.h"
+#include "results/recommend/choice/study.h"
 #include "results/database/database.h"
 #include "results/statistics/factorial.h"
 #include "results/statistics/sensitivity.h"

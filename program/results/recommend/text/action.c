@@ -9,7 +9,7 @@
 #include "results/recommend/expectations.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/parts.h"
-#include "results/recommend/trend.h"
+#include "results/recommend/text/trend.h"
 #include "util/shown.h"
 
 // A finding without options only suppresses a rule.

@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_TEXT_ANSWER_H
 #define RECOUP_RESULTS_RECOMMEND_TEXT_ANSWER_H
 
+#include "results/recommend/changes.h"
 #include "results/recommend/text/tables.h"
 
 #define SWEEP_ANSWER_NOTES_MAX 3u

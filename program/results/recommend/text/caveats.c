@@ -5,10 +5,10 @@
 #include <sqlite3.h>
 
 #include "flink/hazards/print.h"
-#include "results/recommend/earlier_rules.h"
+#include "results/recommend/choice/earlier_rules.h"
 #include "results/recommend/expectations.h"
-#include "results/recommend/losses.h"
-#include "results/recommend/original.h"
+#include "results/recommend/text/losses.h"
+#include "results/recommend/stored/original.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/parts.h"
 #include "results/run/assumptions.h"

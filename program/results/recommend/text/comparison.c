@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "results/recommend/losses.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/parts.h"
 #include "util/allocate.h"

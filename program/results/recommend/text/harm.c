@@ -8,7 +8,7 @@
 
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
-#include "results/recommend/original.h"
+#include "results/recommend/stored/original.h"
 #include "results/recommend/text/parts.h"
 #include "util/allocate.h"
 #include "util/shell.h"

@@ -8,7 +8,7 @@
 #include "flink/hazards/keys.h"
 #include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
-#include "results/recommend/losses.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/names.h"
 #include "util/shown.h"

@@ -4,7 +4,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_TEXT_PARTS_H
 #define RECOUP_RESULTS_RECOMMEND_TEXT_PARTS_H
 
-#include "results/recommend/effect.h"
+#include "results/recommend/choice/effect.h"
 #include "results/recommend/text/tables.h"
 #include "util/estimate.h"
 

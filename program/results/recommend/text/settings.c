@@ -8,7 +8,7 @@
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/keys.h"
-#include "results/recommend/losses.h"
+#include "results/recommend/text/losses.h"
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
 #include "util/sort.h"

@@ -8,7 +8,7 @@
 #include "flink/hazards/print.h"
 #include "models/version.h"
 #include "results/database/source_digest.h"
-#include "results/recommend/original.h"
+#include "results/recommend/stored/original.h"
 #include "results/recommend/text/answer.h"
 #include "results/recommend/text/parts.h"
 #include "util/allocate.h"

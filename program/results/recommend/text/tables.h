@@ -10,7 +10,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_TEXT_TABLES_H
 #define RECOUP_RESULTS_RECOMMEND_TEXT_TABLES_H
 
-#include "results/recommend/study.h"
+#include "results/recommend/text/text.h"
 #include "util/estimate.h"
 #include "util/table.h"
 

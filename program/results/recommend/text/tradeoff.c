@@ -1,46 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The names, reasons, failures and notes of the trade-off of one condition.
+// The reasons, failures and notes of the trade-off of one condition.
 #include <inttypes.h>
 
 #include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
-const char *tradeoff_verdict_name(enum tradeoff_verdict verdict)
-{
-    static const char *const names[] = {"keep",       "unclear",     "confirmed",  "unconfirmed",
-                                        "refuted",    "chosen",      "one-moment", "known-issue",
-                                        "incomplete", "no-failover", "few-hits",   "all-flagged",
-                                        "harmful",    "no-settings"};
-    return names[verdict];
-}
-
-static const struct {
-    const char *name, *reason;
-} grades[TRADEOFF_GRADES] = {
-    [TRADEOFF_NOT_COMPARED] = {"not-compared", "it took no part in a choice"},
-    [TRADEOFF_RECOMMENDED] = {"recommended", "it was chosen"},
-    [TRADEOFF_EQUALLY_GOOD] = {"equally-good", "no other setting is enough of a gain over it"},
-    [TRADEOFF_MORE_FAILURES] = {"more-failures", "more runs end badly"},
-    [TRADEOFF_FLAGGED] = {"flagged", "a rule rejects it"},
-    [TRADEOFF_SLOWS_JOB] = {"slows-job", "a run without a failure takes over 5% longer"},
-    [TRADEOFF_WRONG_OUTPUT] = {"wrong-output", "more runs have wrong output"},
-    [TRADEOFF_MORE_DELAY] = {"more-delay", "other timeouts clearly shorten the delay"},
-    [TRADEOFF_MORE_LOST_WORK] = {"more-lost-work", "it loses more work than the equally good ones"},
-    [TRADEOFF_OVERRULED] = {"overruled", "it was selected, but a further test went against it"},
-    [TRADEOFF_EXCEEDS_BOUND] = {"exceeds-bound", "it exceeds a bound"},
-    [TRADEOFF_NOT_BEST] = {"not-best", "another setting suits the objective better"},
-    [TRADEOFF_NOT_ADVISED] = {"not-advised", ""},
-    [TRADEOFF_BEST_GUESS] = {"best-guess", "it seems better, but its gain is not clear"},
-    [TRADEOFF_BEST_AT_MOMENT] = {"best-at-moment",
-                                 "it is best only for the moment at which all runs fail"},
-    [TRADEOFF_BEST] = {"best", "it is the best row, but the answer is not to use its values"},
-    [TRADEOFF_MORE_IO] = {"more-io", "it saves too little work for its I/O and its changes"}};
-
-const char *tradeoff_grade_name(enum tradeoff_grade grade)
-{
-    return grades[grade].name;
-}
+static const char *const reasons[TRADEOFF_GRADES] = {
+    [TRADEOFF_NOT_COMPARED] = "it took no part in a choice",
+    [TRADEOFF_RECOMMENDED] = "it was chosen",
+    [TRADEOFF_EQUALLY_GOOD] = "no other setting is enough of a gain over it",
+    [TRADEOFF_MORE_FAILURES] = "more runs end badly",
+    [TRADEOFF_FLAGGED] = "a rule rejects it",
+    [TRADEOFF_SLOWS_JOB] = "a run without a failure takes over 5% longer",
+    [TRADEOFF_WRONG_OUTPUT] = "more runs have wrong output",
+    [TRADEOFF_MORE_DELAY] = "other timeouts clearly shorten the delay",
+    [TRADEOFF_MORE_LOST_WORK] = "it loses more work than the equally good ones",
+    [TRADEOFF_OVERRULED] = "it was selected, but a further test went against it",
+    [TRADEOFF_EXCEEDS_BOUND] = "it exceeds a bound",
+    [TRADEOFF_NOT_BEST] = "another setting suits the objective better",
+    [TRADEOFF_NOT_ADVISED] = "",
+    [TRADEOFF_BEST_GUESS] = "it seems better, but its gain is not clear",
+    [TRADEOFF_BEST_AT_MOMENT] = "it is best only for the moment at which all runs fail",
+    [TRADEOFF_BEST] = "it is the best row, but the answer is not to use its values",
+    [TRADEOFF_MORE_IO] = "it saves too little work for its I/O and its changes"};
 
 void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struct tradeoff_row row,
                               struct results_text *text)
@@ -65,7 +48,7 @@ void tradeoff_describe_reason(const struct survey *survey, uint32_t point, struc
         results_text_format(text, "it adds failures or delay %s",
                             scenario_failure_occasion(survey->rejected_after).text);
     } else {
-        results_text_add(text, grades[row.grade].reason);
+        results_text_add(text, reasons[row.grade]);
     }
 }
 

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/recommend/choice/front.h"
+
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "util/allocate.h"
+#include "util/sort.h"
+
+// Bytes come last, because only their front has points that are reported as near it.
+static const enum survey_metric io_metrics[] = {SURVEY_COST, SURVEY_REQUESTS, SURVEY_BYTES};
+
+struct front { // of one condition and one metric
+    const struct survey *survey;
+    enum survey_metric io;
+    uint32_t *candidates; // by their I/O, and then by their lost work
+    uint32_t n_candidates;
+    uint32_t *members;
+    uint32_t n_members;
+};
+
+// --- the permitted points ------------------------------------------------------------------------
+
+static const char *find_exclusion(const struct tradeoff *t, uint32_t index)
+{
+    static const char *const reasons[TRADEOFF_GRADES] = {
+        [TRADEOFF_MORE_FAILURES] = "too many runs end badly",
+        [TRADEOFF_FLAGGED] = "known issue",
+        [TRADEOFF_SLOWS_JOB] = "slows the job",
+        [TRADEOFF_WRONG_OUTPUT] = "wrong output",
+        [TRADEOFF_MORE_DELAY] = "longer delay",
+        [TRADEOFF_OVERRULED] = "failed a further test"};
+    const struct survey *survey = t->survey;
+    const struct survey_point *point = &survey->points[index];
+    const struct tradeoff_row row = t->rows[index];
+    if (survey->fixed != SURVEY_NONE &&
+        !tradeoff_are_comparable(survey, &survey->points[survey->fixed], point)) {
+        return "lacks the fixes";
+    }
+    if (row.rule != NULL) {
+        return row.rule->name;
+    }
+    if (reasons[row.grade] != NULL) {
+        return reasons[row.grade];
+    }
+    if (point->is_excluded) {
+        return "not selected";
+    }
+    // Only a comparison can show that bad runs are not the fault of a point's values.
+    bool is_compared = survey_has_unified_rule(survey) && row.grade != TRADEOFF_NOT_COMPARED;
+    return point->outcomes.bad > 0 && !is_compared ? "some runs end badly" : NULL;
+}
+
+static bool is_cheaper(const void *a, const void *b, const void *context)
+{
+    const struct front *front = context;
+    const struct survey_estimate *left = front->survey->points[*(const uint32_t *)a].all;
+    const struct survey_estimate *right = front->survey->points[*(const uint32_t *)b].all;
+    return results_rank(left[front->io].mean, left[SURVEY_LOST_WORK].mean, right[front->io].mean,
+                        right[SURVEY_LOST_WORK].mean) < 0;
+}
+
+static void list_candidates(struct front *front)
+{
+    const struct survey *survey = front->survey;
+    const uint32_t too_few_runs = survey_count_too_few_runs(survey, true);
+    front->n_candidates = 0;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        // Stored sweeps keep the front that their release reported.
+        bool is_permitted =
+            survey_has_unified_rule(survey) ? point->exclusion == NULL : survey_is_sound(point);
+        if (is_permitted && point->n_runs > too_few_runs) {
+            front->candidates[front->n_candidates++] = i;
+        }
+    }
+    util_sort(front->candidates, front->n_candidates, sizeof(*front->candidates), is_cheaper,
+              front);
+}
+
+static int check_for_issues(struct tradeoff *t, uint32_t index)
+{
+    struct survey_point *point = &t->survey->points[index];
+    int code = survey_flag_point(t->survey, point);
+    t->rows[index].rule = tradeoff_rejecting_rule(t->survey, point);
+    if (t->rows[index].rule != NULL) {
+        t->rows[index].grade = TRADEOFF_FLAGGED;
+        point->exclusion = find_exclusion(t, index);
+    }
+    return code;
+}
+
+// --- comparisons ---------------------------------------------------------------------------------
+
+static bool dominates(const struct survey_point *a, const struct survey_point *b,
+                      enum survey_metric io)
+{
+    double lost = a->all[SURVEY_LOST_WORK].mean - b->all[SURVEY_LOST_WORK].mean;
+    double cost = a->all[io].mean - b->all[io].mean;
+
+    return lost <= 0 && cost <= 0 && (lost < 0 || cost < 0);
+}
+
+// Whether it is certain that `a` needs no more of the metric than `b`.
+static bool surely_no_more(const struct survey *survey, uint32_t a, uint32_t b,
+                           enum survey_metric metric)
+{
+    struct survey_estimate difference;
+
+    survey_difference(survey, a, b, metric, &difference);
+    if (difference.n > 1) {
+        return difference.high <= 0;
+    }
+    if (difference.n == 1) {
+        return false; // one pair says nothing of the spread
+    }
+    return survey->points[a].all[metric].high <= survey->points[b].all[metric].low;
+}
+
+// Whether `a` has clearly less of one metric than `b`, and at most negligibly more of the other.
+static bool beats(const struct survey *survey, uint32_t a, uint32_t b, enum survey_metric metric,
+                  enum survey_metric other)
+{
+    const struct survey_point *p = &survey->points[a];
+    const struct survey_point *q = &survey->points[b];
+
+    return p->all[metric].mean < q->all[metric].mean &&
+           p->all[other].mean <= (1 + RESULTS_CLEAR_SHARE) * q->all[other].mean &&
+           survey_clearly_less(survey, a, b, metric);
+}
+
+static bool is_near(const struct survey *survey, uint32_t point, const uint32_t *front,
+                    uint32_t n_front, enum survey_metric io)
+{
+    for (uint32_t i = 0; i < n_front; i++) {
+        if (beats(survey, front[i], point, SURVEY_LOST_WORK, io) ||
+            beats(survey, front[i], point, io, SURVEY_LOST_WORK) ||
+            (dominates(&survey->points[front[i]], &survey->points[point], io) &&
+             surely_no_more(survey, front[i], point, SURVEY_LOST_WORK) &&
+             surely_no_more(survey, front[i], point, io))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// --- the front -----------------------------------------------------------------------------------
+
+// In the order of the candidates, only the latest member can dominate the next one. Checking a
+// point is slow, so that waits until it is about to join.
+static int find_members(struct front *front, struct tradeoff *t, bool checks_pending)
+{
+    const struct survey_point *latest = NULL;
+    int code = SQLITE_OK;
+    front->n_members = 0;
+    for (uint32_t i = 0; code == SQLITE_OK && i < front->n_candidates; i++) {
+        const uint32_t index = front->candidates[i];
+        struct survey_point *point = &front->survey->points[index];
+        if (latest != NULL && dominates(latest, point, front->io)) {
+            continue;
+        }
+        if (checks_pending && point->pending) {
+            code = check_for_issues(t, index);
+            if (point->exclusion != NULL) {
+                continue;
+            }
+        }
+        point->front[front->io] = true;
+        front->members[front->n_members++] = index;
+        latest = point;
+    }
+    return code;
+}
+
+static void mark_near(const struct front *front)
+{
+    for (uint32_t i = 0; i < front->n_candidates; i++) {
+        const uint32_t index = front->candidates[i];
+        struct survey_point *point = &front->survey->points[index];
+        point->is_near_front =
+            !point->front[front->io] &&
+            is_near(front->survey, index, front->members, front->n_members, front->io);
+    }
+}
+
+static int mark_condition(struct tradeoff *t, bool is_stored)
+{
+    const struct survey *survey = t->survey;
+    const size_t room = (size_t)survey->n_points + 1;
+    struct front front = {.survey = survey,
+                          .candidates = util_calloc(room, sizeof(*front.candidates)),
+                          .members = util_calloc(room, sizeof(*front.members))};
+    int code = SQLITE_OK;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        struct survey_point *point = &survey->points[i];
+        point->exclusion = find_exclusion(t, i);
+        memset(point->front, 0, sizeof(point->front));
+        point->is_near_front = false;
+    }
+    for (size_t m = 0; code == SQLITE_OK && m < sizeof(io_metrics) / sizeof(*io_metrics); m++) {
+        front.io = io_metrics[m];
+        list_candidates(&front);
+        code = find_members(&front, t, !is_stored && survey_has_unified_rule(survey));
+    }
+    // The checks may have excluded further points.
+    list_candidates(&front);
+    mark_near(&front);
+    free(front.candidates);
+    free(front.members);
+    return code;
+}
+
+static void copy_to_whole(const struct survey *whole, const struct survey_condition *condition)
+{
+    for (uint32_t i = 0; condition->survey != whole && i < condition->n_points; i++) {
+        const struct survey_point *marked = &condition->survey->points[i];
+        struct survey_point *point = &whole->points[condition->points[i]];
+        point->exclusion = marked->exclusion;
+        memcpy(point->front, marked->front, sizeof(point->front));
+        point->is_near_front = marked->is_near_front;
+    }
+}
+
+int front_mark(struct study *study, bool is_stored)
+{
+    int code = SQLITE_OK;
+    for (uint32_t c = 0; code == SQLITE_OK && c < study->survey->n_conditions; c++) {
+        code = mark_condition(&study->tradeoffs[c], is_stored);
+        copy_to_whole(study->survey, &study->survey->conditions[c]);
+    }
+    return code;
+}

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The Pareto front of lost work and I/O, among the points that a sweep's rule permits.
+#ifndef RECOUP_RESULTS_RECOMMEND_CHOICE_FRONT_H
+#define RECOUP_RESULTS_RECOMMEND_CHOICE_FRONT_H
+
+#include "results/recommend/choice/study.h"
+
+// Sets `front`, `is_near_front` and `exclusion` in the points of a graded study, both in the whole
+// survey and in those of its conditions. Unless the decision `is_stored`, pending points on a front
+// are checked for known issues, which can change their rows. Returns a SQLite code.
+int front_mark(struct study *study, bool is_stored);
+
+#endif

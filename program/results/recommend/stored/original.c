@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/recommend/stored/original.h"
+
+#include <ctype.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "importers/import.h"
+#include "models/version.h"
+#include "results/recommend/stored/plan.h"
+#include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
+#include "util/names.h"
+#include "util/shell.h"
+#include "util/shown.h"
+#include "util/stored.h"
+
+// Reading a pipe or a terminal again could block.
+static bool is_regular_file(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+// Such a path leads to other content in each process, even if that is a regular file.
+static bool names_descriptor(const char *text)
+{
+    return strstr(text, "/dev/stdin") != NULL || strstr(text, "/dev/fd/") != NULL ||
+           strstr(text, "/proc/self/fd/") != NULL;
+}
+
+// An override can name one configuration file or a list of them.
+static bool can_read_again(const char *scenario_path, const struct hazard_overrides *sets)
+{
+    for (uint32_t i = 0; i < sets->n_sets; i++) {
+        if (util_starts_with(sets->sets[i], "config-file=") && names_descriptor(sets->sets[i])) {
+            return false;
+        }
+    }
+    return !names_descriptor(scenario_path) && is_regular_file(scenario_path);
+}
+
+// The defaults that a model added to every scenario. The keys of earlier models do not cover them.
+static const struct {
+    uint32_t model;
+    const char *path;
+} added_defaults[] = {
+    {9, "estimates.report-race-max"},
+};
+
+static bool was_added_after(uint32_t model, const struct stored_line *line)
+{
+    for (size_t i = 0; i < sizeof(added_defaults) / sizeof(added_defaults[0]); i++) {
+        if (added_defaults[i].model > model && stored_path_is(line, added_defaults[i].path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether `model` would have stored this key for the scenario.
+static bool has_key(const struct scenario *scenario, uint32_t model, const char *stored_key)
+{
+    struct results_text known = {0};
+    struct stored_line line;
+    char key[SCENARIO_SWEEP_KEY_SIZE];
+    for (const char *at = scenario->canonical; stored_next(&at, "", &line);) {
+        if (!was_added_after(model, &line)) {
+            results_text_format(&known, "%.*s\n", line.size, line.path);
+        }
+    }
+    scenario_point_key(results_text_string(&known), key);
+    results_text_release(&known);
+    return strcmp(key, stored_key) == 0;
+}
+
+// Leaves `scenario` zeroed if the files cannot be loaded.
+static int load(const struct survey *survey, struct scenario *scenario, bool *has_changed)
+{
+    struct hazard_overrides names = {0}; // the scenario's path and key
+    struct hazard_overrides sets = {0};
+    struct results_text imported = {0};
+    struct results_text errors = {0};
+    int code = recommend_read_origin(survey, "$.origin.scenario", &names);
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.key", &names) : code;
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
+    *has_changed = false;
+    if (code == SQLITE_OK && names.n_sets == 2 && names.sets[1][0] != '\0' &&
+        can_read_again(names.sets[0], &sets)) {
+        results_import_scenario(names.sets[0], &imported, &errors);
+        const struct scenario_overrides overrides = {
+            .sets = sets.sets, .n_sets = sets.n_sets, .text = imported.size > 0 ? &imported : NULL};
+        int status = scenario_load(scenario, names.sets[0], &overrides);
+        code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
+        if (status == SCENARIO_OK) {
+            *has_changed = !has_key(scenario, survey->model, names.sets[1]);
+        } else {
+            scenario_release(scenario);
+        }
+    }
+    hazard_overrides_release(&names);
+    hazard_overrides_release(&sets);
+    results_text_release(&imported);
+    results_text_release(&errors);
+    return code;
+}
+
+int original_load(const struct survey *survey, struct scenario *scenario)
+{
+    bool has_changed;
+    int code = load(survey, scenario, &has_changed);
+    if (has_changed) {
+        scenario_release(scenario);
+    }
+    return code;
+}
+
+void original_command(const struct survey *survey, const char *name, struct results_text *text)
+{
+    const char *arguments = survey->points[0].job_arguments;
+    if (arguments != NULL && arguments[0] != '\0') {
+        results_text_format(text, "recoup %s ", name);
+        results_shown(text, arguments);
+        return;
+    }
+    struct hazard_overrides path = {0};
+    struct hazard_overrides sets = {0};
+    int code = recommend_read_origin(survey, "$.origin.scenario", &path);
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
+    if (code != SQLITE_OK) {
+        util_fatal(sqlite3_errstr(code));
+    }
+    struct results_text command = {0};
+    results_text_format(&command, "recoup %s ", name);
+    results_shell_file(&command,
+                       path.n_sets == 1 && path.sets[0][0] != '\0' ? path.sets[0] : "JOB");
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        // The last one is the failure of the sweep, which the command replaces by its own.
+        if (i + 1 < sets.n_sets || !util_starts_with(sets.sets[i], "faults=")) {
+            results_text_add(&command, " --set ");
+            results_shell_word(&command, sets.sets[i]);
+        }
+    }
+    results_shown(text, results_text_string(&command));
+    results_text_release(&command);
+    hazard_overrides_release(&path);
+    hazard_overrides_release(&sets);
+}
+
+// --- the newer database --------------------------------------------------------------------------
+
+static bool has_sweep_of(const char *path, const char *name, const struct scenario *scenario)
+{
+    struct survey other = {0};
+    struct hazard_overrides key = {0};
+    bool matches = survey_read_one(&other, path, name) == SURVEY_OK &&
+                   recommend_read_origin(&other, "$.origin.key", &key) == SQLITE_OK &&
+                   key.n_sets == 1 && has_key(scenario, other.model, key.sets[0]);
+    hazard_overrides_release(&key);
+    survey_release(&other);
+    return matches;
+}
+
+// Searches STEM.db, STEM-2.db and so on, as `sweep` names them. The caller frees the result.
+static char *search_series(const struct survey *survey, int stem_size,
+                           const struct scenario *scenario)
+{
+    const char *stem = survey->database.path;
+    for (unsigned n = 1;; n++) {
+        char *path = n == 1 ? util_format("%.*s.db", stem_size, stem)
+                            : util_format("%.*s-%u.db", stem_size, stem, n);
+        bool exists = is_regular_file(path);
+        if (exists && strcmp(path, stem) != 0 && has_sweep_of(path, survey->name, scenario)) {
+            return path;
+        }
+        free(path);
+        if (!exists) {
+            return NULL;
+        }
+    }
+}
+
+// A number at the end of the database's name may belong to the job or to the series.
+static char *find_newer_database(const struct survey *survey, const struct scenario *scenario)
+{
+    const char *path = survey->database.path;
+    const char *suffix = strrchr(path, '.');
+    if (suffix == NULL || strcmp(suffix, ".db") != 0) {
+        return NULL;
+    }
+    int size = (int)(suffix - path);
+    char *found = search_series(survey, size, scenario);
+    while (size > 0 && isdigit((unsigned char)path[size - 1]) != 0) {
+        size--;
+    }
+    bool has_number = size > 0 && path[size - 1] == '-';
+    return found == NULL && has_number ? search_series(survey, size - 1, scenario) : found;
+}
+
+void original_describe_change(const struct survey *survey, struct results_text *text)
+{
+    struct scenario scenario = {0};
+    bool has_changed;
+    // Another model can resolve the same files differently.
+    if (survey->model != MODEL_VERSION) {
+        return;
+    }
+    if (load(survey, &scenario, &has_changed) != SQLITE_OK) {
+        results_text_add(text, "These results could not be compared with the scenario's files.");
+    } else if (has_changed) {
+        char *newer = find_newer_database(survey, &scenario);
+        results_shown(text, scenario.path);
+        results_text_add(text, " or its configuration has changed since this sweep. For current "
+                               "results, ");
+        results_text_add(text, newer != NULL ? "use " : "run the sweep again");
+        results_shown(text, newer != NULL ? newer : "");
+        results_text_char(text, '.');
+        free(newer);
+    }
+    scenario_release(&scenario);
+}
