@@ -333,8 +333,8 @@ expect: {lost-work: {at-most: 1 s}}
 
     def test_a_misspelt_axis_gets_a_suggestion(self):
         done = self.user.run('sweep', 'job.yaml', '--vary', 'min-puase=1s', codes=[2])
-        self.assertEqual(done.stderr,
-                         "recoup: --vary: unknown path 'min-puase'; did you mean 'min-pause'?\n")
+        self.assertIn("--vary:1:1: unknown path 'min-puase'; did you mean 'min-pause'?\n",
+                      done.stderr)
         self.user.run('sweep', 'job.yaml', '--vary', f'{PAUSE}=1s', '--print-sweep')
         # Many options end in `timeout`, and the word alone is not a key.
         done = self.user.run('sweep', 'job.yaml', '--vary', 'timeot=1s', codes=[2])

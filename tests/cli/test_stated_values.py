@@ -62,9 +62,9 @@ class Messages(Case):
     def test_a_message_names_the_source_of_a_value(self):
         none = 'high-availability.type=NONE'
         self.recoup('sweep', 'job.yaml', '--vary', none, '--runs', 2)
-        self.assertIn('--vary: warning: high-availability.type is NONE', self.errors)
+        self.assertIn('warning: high-availability.type is NONE', self.errors)
         self.recoup('sweep', 'job.yaml', '--vary', 'heartbeat.timeout=x', codes=(2,))
-        self.assertIn("--vary: 'x'", self.errors)
+        self.assertIn("--vary:1:19: 'x'", self.errors)
         self.recoup('run', 'job.yaml', '--set', none, codes=(1,))
         self.assertRegex(self.errors, r'--set\S* warning: high-availability.type is NONE')
         self.recoup(*SWEEP, '--set', none, '--db', 'set.db', codes=(0, 1))

@@ -134,13 +134,13 @@ class Inputs(Case):
         done = self.user.run('sweep', 'job.yaml', '--vary=mtbf=1h,2h', codes=(2,))
         self.assertIn('faults.NAME.every.exponential.mean', done.stderr)
 
-    def test_a_mistake_in_vary_has_a_remedy_and_no_line(self):
+    def test_a_mistake_in_vary_has_a_remedy_and_a_caret(self):
         for values, remedy in (('1s,1000ms', 'remove one'), ('1s,,10s', 'no empty value'),
                                ('[1s', 'each bracket'), ('{1s', 'each bracket'),
-                               ('"1s', 'quote closed')):
+                               ('"1s', 'quote closed'), ('10s,1mim', '--vary:1:15: ')):
             done = self.user.run('sweep', 'job.yaml', f'--vary=min-pause={values}', codes=(2,))
             self.assertIn(remedy, done.stderr)
-            self.assertNotRegex(done.stderr, r'at (line )?\d')
+            self.assertRegex(done.stderr, r'(?m)^--vary:1:\d+: .*\n    min-pause=.*\n +\^$')
 
     def test_doubled_runs_are_explained(self):
         done = self.user.run('sweep', 'job.yaml', '--vary=flush-interval=500ms', '--runs=3')

@@ -470,6 +470,14 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     results_text_release(&axes);
 }
 
+void advice_write_bare_job(struct advise_job *job, struct results_text *text)
+{
+    results_text_format(text, "version: 1\nname: \"%s\"\nscenario: ", advice_sweep_name(job));
+    util_yaml_scalar(text, job->input.path);
+    results_text_char(text, '\n');
+    write_settings(job, text);
+}
+
 void advice_write_fixes(struct advice *advice, struct results_text *text)
 {
     const struct advise_input *input = &advice->job.input;

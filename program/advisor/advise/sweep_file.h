@@ -15,6 +15,8 @@ const char *advice_sweep_name(const struct advise_job *job);
 // each timeout. Errors go to the status of the advice's job.
 void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
                         struct results_text *text);
+// Appends a sweep file with only the job, which needs no simulation.
+void advice_write_bare_job(struct advise_job *job, struct results_text *text);
 // Appends the plan, as scenario_sweep_add_plan takes it.
 void advice_write_fixes(struct advice *advice, struct results_text *text);
 // Appends a sweep file with the job and the plan, but without axes.

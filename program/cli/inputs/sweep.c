@@ -16,6 +16,7 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/vocabulary.h"
 #include "util/allocate.h"
 #include "util/json.h"
 #include "util/names.h"
@@ -24,73 +25,6 @@ static int print_messages(const struct scenario_sweep *sweep, int status)
 {
     int code = cli_complain_sweep(sweep, status);
     cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
-    return code;
-}
-
-// Whether a line of the generated sweep file, counted from 1, belongs to its axes.
-static bool is_in_axes(const char *text, uint32_t line)
-{
-    bool is_inside = false;
-    for (; line > 0 && *text != '\0'; line--) {
-        if (*text != ' ' && *text != '#') {
-            is_inside = util_starts_with(text, "axes:");
-        }
-        text += strcspn(text, "\n");
-        text += *text == '\n' ? 1 : 0;
-    }
-    return is_inside;
-}
-
-// A copy of the messages in which those about an axis name --vary. The caller frees it.
-static struct scenario_message *attribute_to_vary(const struct scenario_message *messages,
-                                                  uint32_t count, const char *text)
-{
-    struct scenario_message *copy = util_calloc((size_t)count + 1, sizeof(*copy));
-    for (uint32_t i = 0; i < count; i++) {
-        copy[i] = messages[i];
-        if (copy[i].file != NULL && strcmp(copy[i].file, ADVICE_SWEEP_NAME) == 0 &&
-            is_in_axes(text, copy[i].line)) {
-            copy[i] = (struct scenario_message){.file = "recoup: --vary", .text = messages[i].text};
-        }
-    }
-    return copy;
-}
-
-// Whether the generated sweep file itself, and not the scenario, is invalid YAML.
-static bool has_syntax_error(const struct scenario_sweep *sweep)
-{
-    for (uint32_t i = 0; i < sweep->n_errors; i++) {
-        const struct scenario_message *error = &sweep->errors[i];
-        if (error->file != NULL && strcmp(error->file, ADVICE_SWEEP_NAME) == 0 &&
-            util_starts_with(error->text, "not valid YAML")) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// `text` is the sweep file that was generated from --vary.
-static int print_vary_messages(const struct scenario_sweep *sweep, int status, const char *text)
-{
-    // Only the values of --vary enter that file unquoted. The parser's message would name a line
-    // that the user never sees, and for an open bracket, not even one of the axes.
-    if (has_syntax_error(sweep)) {
-        cli_complain("--vary: expected KEY=V1,V2,... with no empty value, and with each bracket "
-                     "and quote closed");
-        return CLI_USAGE;
-    }
-    struct scenario_message *errors = attribute_to_vary(sweep->errors, sweep->n_errors, text);
-    struct scenario_message *warnings = attribute_to_vary(sweep->warnings, sweep->n_warnings, text);
-    struct scenario_sweep shown = *sweep;
-    shown.errors = errors;
-    shown.warnings = warnings;
-    int code = print_messages(&shown, status);
-    if (sweep->n_errors > 0 && strstr(errors[0].text, "; expected one of version") != NULL) {
-        cli_complain("--vary takes an option or a path, such as cluster.workers or "
-                     "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
-    }
-    free(errors);
-    free(warnings);
     return code;
 }
 
@@ -261,14 +195,10 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
             cli_complain("--vary: this option may hold a secret, and does not affect results");
             return CLI_USAGE;
         }
-        if (equals == NULL || equals == given->value || equals[1] == '\0' ||
-            strchr(given->value, '\n') != NULL) {
-            cli_complain("--vary: expected KEY=V1,V2,... such as min-pause=10s,1min, found '%s'",
-                         given->value);
-            return CLI_USAGE;
+        if (equals != NULL) {
+            warn_of_bare_numbers(given->value, equals);
         }
-        warn_of_bare_numbers(given->value, equals);
-        if (is_printed && is_axis(given->value, SCENARIO_SWEEP_CONFIG_AXIS) &&
+        if (is_printed && equals != NULL && is_axis(given->value, SCENARIO_SWEEP_CONFIG_AXIS) &&
             strpbrk(equals, "[{'\"") == NULL) {
             add_absolute_configs(equals + 1, vary);
         } else {
@@ -313,6 +243,53 @@ static int check_failure(const struct advise_job *job, const struct scenario_fai
     return CLI_DONE;
 }
 
+// A job that the command line names has already had its warning.
+static const char *import_again(const char *path, struct results_text *scenario,
+                                struct results_text *errors)
+{
+    (void)results_import_scenario(path, scenario, errors);
+    return NULL;
+}
+
+static bool has_unknown_path(const struct advise_input *input)
+{
+    bool is_unknown = false;
+    for (uint32_t i = 0; !is_unknown && i < input->n_vary; i++) {
+        char *given = util_strndup(input->vary[i], strcspn(input->vary[i], "="));
+        const char *path = scenario_full_name(SCENARIO_NAMES_PATH, given);
+        is_unknown = !scenario_path_starts_with_key(path) && scenario_path_option(path) == NULL &&
+                     strcmp(path, SCENARIO_SWEEP_FAILURE_AXIS) != 0;
+        free(given);
+    }
+    return is_unknown;
+}
+
+// Choosing the fixes can take minutes, so the axes are checked first. The advice reports a job that
+// does not load.
+static int check_axes(const struct advise_input *input, const struct util_held *held)
+{
+    const struct scenario_failure failure = {.type = SCENARIO_FAILURE_COUNT};
+    const struct scenario_sweep_flags flags = {
+        .failure = &failure, .held = held, .varied = input->vary, .n_varied = input->n_vary};
+    struct advise_job job;
+    struct results_text text = {0};
+    struct scenario_sweep sweep = {0};
+    int code = CLI_DONE;
+    if (advise_job_open(&job, input) == ADVISE_OK) {
+        advice_write_bare_job(&job, &text);
+        code = cli_complain_sweep(&sweep, scenario_sweep_check_varied(&sweep, ADVICE_SWEEP_NAME,
+                                                                      &text, import_again, &flags));
+    }
+    if (code != CLI_DONE && has_unknown_path(input)) {
+        cli_complain("--vary takes an option or a path, such as cluster.workers or "
+                     "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
+    }
+    scenario_sweep_release(&sweep);
+    results_text_release(&text);
+    advise_job_release(&job);
+    return code;
+}
+
 static int write_default_sweep(struct cli_advisor *advisor, struct advice *advice, bool is_printed,
                                struct results_text *text)
 {
@@ -331,6 +308,9 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     input.keeps_profile = true;
     input.needs_only_plan = true;
     input.stores_records = vary.n_sets == 0 && !is_printed;
+    if (code == CLI_DONE && vary.n_sets > 0) {
+        code = check_axes(&input, &advisor->shared.arguments->held);
+    }
     if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK) {
         code = check_failure(&advice->job, input.chooses_failure ? NULL : &input.failure);
         write_sweep(advice, absolute != NULL ? absolute : input.path, &vary, text);
@@ -344,14 +324,6 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     advice->job.input.n_vary = 0;
     hazard_overrides_release(&vary);
     return code;
-}
-
-// A job that the command line names has already had its warning.
-static const char *import_again(const char *path, struct results_text *scenario,
-                                struct results_text *errors)
-{
-    (void)results_import_scenario(path, scenario, errors);
-    return NULL;
 }
 
 int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised,
@@ -370,9 +342,7 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised
     if (code == CLI_DONE) {
         int status =
             scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text, import_again, &arguments->held);
-        code = cli_arguments_value(arguments, "vary") != NULL
-                   ? print_vary_messages(sweep, status, results_text_string(&text))
-                   : print_messages(sweep, status);
+        code = print_messages(sweep, status);
     }
     // Such a failure is among the sweep's settings, where it looks like a fault of the scenario.
     if (code == CLI_DONE && advice->job.varies_failure) {

@@ -134,6 +134,7 @@ struct scenario_draft {
 };
 
 struct scenario_loader {
+    bool is_bound;       // each value is valid by itself, and only their combination may not be
     bool lacked_profile; // before an override
     bool has_set_profile, has_set_preset, has_set_config; // by --set, --config or a sweep
     struct scenario_memory memory;

@@ -113,6 +113,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     scenario_bind_faults(loader, scenario_node_find(root, "faults"));
     scenario_bind_expect(loader, scenario_node_find(root, "expect"));
     if (loader->errors_total == 0) {
+        loader->is_bound = true;
         scenario_check(loader);
         scenario_check_history(loader);
         check_engine(loader);

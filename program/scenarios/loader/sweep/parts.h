@@ -238,6 +238,8 @@ const struct scenario_node *sweep_list(struct sweep_reader *reader, const struct
 // Whether the file's own `axes` list this path. It can be asked before they are read.
 bool sweep_lists_axis(const struct sweep_reader *reader, const char *path);
 void sweep_read(struct sweep_reader *reader);
+// Reads the axes of the flags in place of the file's, and checks each of their values.
+void sweep_check_varied(struct sweep_reader *reader);
 // The place of the character `offset` bytes into a scalar, where it stands on one line.
 struct scenario_place sweep_place_inside(const struct scenario_node *node, size_t offset);
 

@@ -515,6 +515,10 @@ void sweep_read(struct sweep_reader *reader)
         read_sensitivity(reader);
         return;
     }
+    if (reader->flags.n_varied > 0) {
+        sweep_check_varied(reader);
+        return;
+    }
     check_sensitivity(reader);
     const struct scenario_node *axes = sweep_list(reader, reader->root, "axes");
     const struct scenario_node *points = sweep_list(reader, reader->root, "points");

@@ -50,7 +50,7 @@ static void load(struct sweep_reader *reader, const char *path, const char *text
         return;
     }
     sweep_read(reader);
-    if (loader->errors_total == 0) {
+    if (loader->errors_total == 0 && reader->flags.n_varied == 0) {
         sweep_expand(reader);
     }
 }
@@ -180,6 +180,19 @@ int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
 {
     const struct sweep_source source = {
         .path = file, .importer = importer, .held = flags->held, .flags = flags};
+    return load_sweep(sweep, source, NULL);
+}
+
+int scenario_sweep_check_varied(struct scenario_sweep *sweep, const char *file,
+                                const struct results_text *text, scenario_importer *importer,
+                                const struct scenario_sweep_flags *flags)
+{
+    const struct sweep_source source = {.path = file,
+                                        .text = text->data,
+                                        .size = text->size,
+                                        .importer = importer,
+                                        .held = flags->held,
+                                        .flags = flags};
     return load_sweep(sweep, source, NULL);
 }
 

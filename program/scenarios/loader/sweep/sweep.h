@@ -210,11 +210,18 @@ struct scenario_sweep_flags {
     uint32_t replications; // unless that is 0
     const uint64_t *seed;  // may be NULL
     bool is_advised;
+    const char *const *varied; // only for scenario_sweep_check_varied
+    uint32_t n_varied;
 };
 // Loads such a sweep from its file.
 int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
                                scenario_importer *importer,
                                const struct scenario_sweep_flags *flags);
+// Checks axes of the form PATH=V1,V2 against a sweep file that has none. It finds the errors that
+// no fix could remove. Only the messages of `sweep` are filled in.
+int scenario_sweep_check_varied(struct scenario_sweep *sweep, const char *file,
+                                const struct results_text *text, scenario_importer *importer,
+                                const struct scenario_sweep_flags *flags);
 // Loads an advised sweep again, from the text that it has read. `plan` is a YAML map that can have
 // the keys `set`, `fixes`, `reasons` and `axes`. Each of those axes replaces the values of the
 // file's axis for its option, or else is added. `flags` are those of the first load.
