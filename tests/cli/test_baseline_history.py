@@ -39,7 +39,8 @@ class History(workspace.Workspace):
     def test_the_means_are_those_of_run(self):
         self.bless(100, 'First.')
         [entry] = self.checked()['history']
-        for failure, field in ('crash', 'lost_work_ns'), ('worker-lost', 'taskmanager_lost_work_ns'):
+        fields = {'crash': 'lost_work_ns', 'taskmanager-loss': 'taskmanager_lost_work_ns'}
+        for failure, field in fields.items():
             self.output('run', 'job.yaml', '--runs', RUNS, '--failure', failure, '--db',
                         f'{failure}.db')
             [(mean,)] = self.sql(f'{failure}.db', 'SELECT avg(job_lost_work_ns) FROM run')
@@ -88,6 +89,20 @@ class History(workspace.Workspace):
         self.bless(110, 'Longer.')
         self.assertEqual([('runs' in entry, entry['why']) for entry in self.checked()['history']],
                          [(False, 'First.'), (True, 'Longer.')])
+
+    def test_single_seeds_are_not_compared_with_a_sample(self):
+        self.write('job.yaml', JOB.format(name='job', seconds=50))
+        self.output('bless', 'job.yaml', '--why', 'One seed.')
+        self.bless(100, 'Many.')
+        for words in (), ('--format', 'md'):
+            self.assertIn('other kind of baseline', self.recoup('check', 'job.yaml', *words))
+
+    def test_an_impossible_mean_is_an_error(self):
+        self.bless(100, 'First.')
+        good = self.baseline.read_text()
+        for key, value in ('lost-work', '-5 slot-h'), ('bad-runs', '500%'), ('delay', '2 h'):
+            self.baseline.write_text(re.sub(f', {key}: [^,]*', f', {key}: {value}', good, count=1))
+            self.assertRegex(self.recoup('check', 'job.yaml', codes=(1,)), rf'yaml:4:\d+: .*{key}')
 
     def test_many_unchanged_scenarios_take_two_lines(self):
         for number in range(100):

@@ -53,7 +53,7 @@ class Owner(Workspace):
 
     def test_a_moved_scenario_takes_its_baseline(self):
         (self.folder / 'ci/job.yaml').rename(self.folder / 'ci/moved.yaml')
-        self.assertRegex(self.recoup('check', 'ci/moved.yaml', '--strict'), '^Means.* 1 passed, 0 f')
+        self.assertRegex(self.recoup('check', 'ci/moved.yaml', '--strict'), ' 1 passed, 0 failed')
         self.assertRegex(self.bless('ci/moved.yaml'), r'in place of \S*job.yaml')
         self.bless('ci/copy.yaml', code=1)
 

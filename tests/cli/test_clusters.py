@@ -78,6 +78,34 @@ class Clusters(workspace.Workspace):
             self.assertEqual(self.findings('--overlay', 'patch.yaml'),
                              {'prod': expected, 'test': []})
 
+    def test_a_patch_for_another_namespace_is_rejected(self):
+        self.two_namespaces()
+        self.manifests(workload('jobmanager', 'staging', HEALTHY), name='patch.yaml')
+        self.findings('--overlay', 'patch.yaml', codes=(2,))
+        self.assertIn("none of this overlay's clusters", self.errors)
+
+    def test_each_namespace_can_have_its_config_map(self):
+        objects = []
+        for namespace, options in ('prod', WITHOUT_RECOVERY), ('test', HEALTHY):
+            objects.append({'apiVersion': 'v1', 'kind': 'ConfigMap',
+                            'metadata': {'name': 'flink', 'namespace': namespace},
+                            'data': {'config.yaml': properties(options)}})
+            for role in 'jobmanager', 'taskmanager':
+                objects.append(workload(role, namespace, {}))
+                pod = objects[-1]['spec']['template']['spec']
+                pod['volumes'] = [{'name': 'c', 'configMap': {'name': 'flink'}}]
+                pod['containers'][0].update(
+                    env=[], volumeMounts=[{'name': 'c', 'mountPath': '/opt/flink/conf'}])
+        self.manifests(*objects)
+        self.assertEqual(self.findings(codes=(1,)), {'flink': ['RECOVERY-OFF'], 'flink-2': []})
+
+    def test_an_override_without_a_role_is_named(self):
+        self.compose({'one': service('jobmanager', HEALTHY)})
+        self.compose({'one': {'environment': {'FLINK_PROPERTIES': properties(WITHOUT_RECOVERY)}}},
+                     'override.yaml')
+        self.findings('--overlay', 'override.yaml')
+        self.assertIn("the options of 'one' are ignored", self.errors)
+
     def test_objects_of_two_kinds_are_two_processes(self):
         self.manifests(workload('jobmanager', 'prod', WITHOUT_RECOVERY, 'StatefulSet'),
                        workload('jobmanager', 'prod', HEALTHY),

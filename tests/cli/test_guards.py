@@ -105,6 +105,11 @@ class Guards(workspace.Workspace):
         self.output(*SWEEP, codes=(1,))
         self.assert_check_has_gap("'rare' was")
 
+    def test_a_random_time_after_the_job(self):
+        self.scenario('{name: late, at: {uniform: {from: 5 h, to: 6 h}}, kill: jobmanager}',
+                      'outcome: finished')
+        self.assert_check_has_gap("'late' was")
+
     def test_a_scenario_without_expect_still_runs(self):
         self.scenario(LATE)
         self.write('job.yaml', (self.folder / 'job.yaml').read_text().rpartition('expect')[0])

@@ -45,8 +45,8 @@ class Screens(workspace.Workspace):
     def test_the_first_line_on_conditions_has_the_bad_runs(self):
         self.job('pointwise')
         first = self.output('sweep', 'sweep.yaml', '--db', 'a.db', codes=(0, 1)).split('\n\n')[0]
-        [(bad,)] = self.sql('a.db', "SELECT max(n) FROM (SELECT sum(job_outcome != 'finished') AS n "
-                                    'FROM v_run GROUP BY point_id)')
+        [(bad,)] = self.sql('a.db', "SELECT sum(job_outcome != 'finished') AS n FROM v_run "
+                                    'GROUP BY point_id ORDER BY n DESC LIMIT 1')
         self.assertGreater(bad, 0)
         self.assertRegex(' '.join(first.split()), rf'With \S+, {bad} of 20 runs')
 

@@ -257,7 +257,9 @@ static void check_values(struct advice_write *write, const struct advice *advice
     struct advice_cursor at = {0};
     for (const struct hazard_option *option = advice_next_option(advice, &at); option != NULL;
          option = advice_next_option(advice, &at)) {
-        if (strstr(option->value, "YOUR-") != NULL) {
+        // An option can have a place in each process.
+        if (strstr(option->value, "YOUR-") != NULL &&
+            strstr(results_text_string(&unknown), option->key) == NULL) {
             results_text_format(&unknown, "%s%s", unknown.size > 0 ? " and " : "", option->key);
         }
         if (advice_is_for_file(option) && strstr(option->value, "-Xrs") != NULL &&

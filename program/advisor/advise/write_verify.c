@@ -204,6 +204,10 @@ static bool compare_files(const struct advice_write *write, const struct advice 
     for (uint32_t i = 0; i < before->n_configs; i++) {
         const struct config *old = &before->configs[i];
         const char *key = other_change(old, &after->configs[i], old == own ? write : NULL);
+        if (key != NULL && old != own && own->whole != NULL) {
+            results_text_format(difference, "the cluster %s would change too", old->name);
+            return false;
+        }
         if (key != NULL) {
             results_text_format(difference, "%s would change too%s%s", key,
                                 old == own ? "" : " in the cluster ", old == own ? "" : old->name);

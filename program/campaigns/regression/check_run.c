@@ -516,6 +516,20 @@ static void warn_of_output_risks(const struct scenario *scenario, struct results
     results_text_release(&text);
 }
 
+// Whether a warning of the loader is about something that the runs cannot show.
+static bool limits_check(const char *warning)
+{
+    static const char *const marks[] = {SCENARIO_SCRIPT_WARNING, SCENARIO_CACHE_WARNING,
+                                        SCENARIO_EXCHANGE_WARNING, CONFIG_GUESSED};
+
+    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+        if (strstr(warning, marks[i]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // CI systems show the first line as the reason. The warnings after it say what was not tested.
 static void fail_as_untested(struct campaign_check_report *report)
 {
@@ -556,9 +570,7 @@ static void end_report(const struct campaign_check *check, struct campaign_check
         }
     }
     for (uint32_t i = 0; item->loaded && i < item->scenario.n_warnings; i++) {
-        if (strstr(item->scenario.warnings[i].text, SCENARIO_SCRIPT_WARNING) != NULL ||
-            strstr(item->scenario.warnings[i].text, CONFIG_GUESSED) != NULL ||
-            strstr(item->scenario.warnings[i].text, SCENARIO_CACHE_WARNING) != NULL) {
+        if (limits_check(item->scenario.warnings[i].text)) {
             results_text_format(&report->details, "warning: %s\n", item->scenario.warnings[i].text);
         }
     }

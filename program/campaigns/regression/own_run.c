@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "results/run/run.h"
 #include "util/array.h"
 #include "util/memory_limit.h"
 #include "util/shown.h"
@@ -59,8 +58,9 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
         campaign_check_warn_of_unmeasured(item, &result, &own->warnings);
     }
     if (trail.metrics != NULL && item->scenario.expects) {
-        // With a random time, the sample has runs of its own, which decide this.
-        if (results_requires_injection(&item->scenario)) {
+        // The other runs judge statistical bounds, and all starts in a history.
+        if (!item->scenario.config.history.is_random &&
+            (item->scenario.n_expectations > 0 || item->scenario.n_statistical_bounds == 0)) {
             campaign_check_warn_of_absent_faults(item, &result, &own->warnings);
         }
         collect_misses(own, &item->scenario, &result, faultless_ns);

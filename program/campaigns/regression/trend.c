@@ -212,6 +212,8 @@ static void describe_scope(const struct scenario_baseline_means *means, struct r
                                  "failure. Bad runs are of all failure types.\n");
 }
 
+#define KIND_NOTE                                                                                  \
+    "Entries of the other kind of baseline, single-seed or statistical, are omitted.\n"
 #define MARK_NOTE                                                                                  \
     MARK " Another model or number of runs, so the job need not be the cause of a change.\n"
 
@@ -306,6 +308,7 @@ static void add_markdown(const struct campaign_trend *trend,
     }
     results_text_add(text, "\n");
     describe_scope(&trend->now, text);
+    results_text_add(text, trend->has_other_kind ? KIND_NOTE : "");
     results_text_add(text, has_mark ? "\n\\" MARK_NOTE : "");
 }
 
@@ -320,6 +323,7 @@ void campaign_trend_make(struct campaign_trend *trend, const struct scenario_bas
         if (is_of_kind(means, now) && trend->n_entries++ == 0) {
             trend->first = *means;
         }
+        trend->has_other_kind |= means->runs > 0 && !is_of_kind(means, now);
     }
     put_history(baseline, now, json);
     add_markdown(trend, baseline, markdown);
@@ -413,6 +417,7 @@ static bool print_one(const struct results_check_case *one, struct results_text 
         is_marked = add_changes(&table, "Change", trend);
     }
     util_table_finish(&table, 2, text);
+    results_text_add(text, trend->has_other_kind ? KIND_NOTE : "");
     return is_marked;
 }
 

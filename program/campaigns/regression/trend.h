@@ -13,6 +13,7 @@
 struct campaign_trend {                        // plain data: it is copied between processes
     struct scenario_baseline_means first, now; // either can be without runs
     uint32_t n_entries;                        // of the baseline, with means of the same kind
+    bool has_other_kind; // some entry is statistical and this check is not, or the other way round
 };
 
 // The means of a statistical sample, rounded as a baseline stores them.

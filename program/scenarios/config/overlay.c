@@ -158,6 +158,11 @@ static struct config renumbered(struct scenario_memory *memory, const struct con
             continue;
         }
         uint32_t number = config_process_number(under, blocks[i].role, process, &is_new);
+        // Kustomize can move all objects into the namespace of the overlay.
+        if (is_new) {
+            process->namespace_name = "";
+            number = config_process_number(under, blocks[i].role, process, &is_new);
+        }
         bool is_patch = over->kubernetes_hint == CONFIG_HINT_MANIFEST &&
                         process->kind != CONFIG_PROCESS_STARTED;
         process->number = !is_new ? number : is_patch ? 0 : number + process->number;
@@ -235,7 +240,9 @@ static struct config part_for(struct scenario_memory *memory, const struct confi
     for (uint32_t i = 0; i < over->n_blocks; i++) {
         const struct config_block *block = &over->blocks[i];
         const bool is_foreign = block->process.number != 0 && !has_process(under, block) &&
-                                has_process(under->whole, block);
+                                (has_process(under->whole, block) ||
+                                 !config_namespaces_meet(block->process.namespace_name,
+                                                         under->jobmanager.namespace_name));
         indices[i] = is_foreign ? UINT32_MAX : part.n_blocks;
         if (!is_foreign) {
             blocks[part.n_blocks++] = *block;
@@ -372,7 +379,7 @@ bool config_overlay(struct config_file *file, struct scenario_memory *memory,
                                                ? part_for(memory, config, &overlay->configs[k])
                                                : overlay->configs[k];
                 *config = config_merge(memory, config, &over);
-                is_used = true;
+                is_used = is_used || over.n_blocks > 0 || overlay->configs[k].n_blocks == 0;
             }
         }
         config->overlays =

@@ -380,9 +380,31 @@ static void silent_process(struct config_reader *reader, uint32_t cluster,
     (void)config_block_add(reader, cluster, &block);
 }
 
-// The cluster that the next process is read into; UINT32_MAX if there is none.
-static uint32_t cluster_of(struct config_reader *reader, const struct config_node *node)
+// The cluster of the only ConfigMap in the pod's namespace that the document refers to; or
+// UINT32_MAX.
+static uint32_t find_mounted(struct config_reader *reader, const struct config_document *document,
+                             const struct process *process)
 {
+    uint32_t found = UINT32_MAX;
+    uint32_t n_found = 0;
+    for (uint32_t i = 0; i < reader->n_clusters && reader->visits < reader->visits_max; i++) {
+        const struct config_cluster *cluster = &reader->clusters[i];
+        reader->visits += document->n_nodes / 64;
+        if (cluster->namespace_name != NULL &&
+            config_namespaces_meet(cluster->namespace_name, process->workload.namespace_name) &&
+            refers_to(document, "configMap", cluster->config.name)) {
+            found = i;
+            n_found++;
+        }
+    }
+    return n_found == 1 ? found : UINT32_MAX;
+}
+
+// The cluster that the next process is read into; UINT32_MAX if there is none.
+static uint32_t cluster_of(struct config_reader *reader, const struct config_document *document,
+                           uint32_t map, const struct process *process)
+{
+    const struct config_node *node = &document->nodes[map];
     struct config_members *members = &reader->members;
     if (members->n_clusters > 1) {
         const uint32_t cluster = reader->n_clusters - 1;
@@ -390,6 +412,10 @@ static uint32_t cluster_of(struct config_reader *reader, const struct config_nod
         return own == cluster || own == CONFIG_EVERY_CLUSTER ? cluster : UINT32_MAX;
     }
     if (reader->n_clusters > 1) {
+        const uint32_t mounted = find_mounted(reader, document, process);
+        if (mounted != UINT32_MAX) {
+            return mounted;
+        }
         config_complain(reader, true, node->line, node->column,
                         "the file has %u configurations and does not show which one this process "
                         "uses; put them in separate files",
@@ -478,6 +504,26 @@ static void options_read(struct config_reader *reader, uint32_t cluster,
     }
 }
 
+// A service without an image only overrides that of another file, which alone shows its role.
+static void check_override(struct config_reader *reader, const struct config_document *document,
+                           uint32_t map, const struct process *process)
+{
+    const uint32_t *items = NULL;
+    bool has_properties =
+        config_node_field(document, map, "environment", "FLINK_PROPERTIES") != UINT32_MAX;
+    for (uint32_t i = items_of(document, map, "environment", &items); i > 0; i--) {
+        has_properties |= util_starts_with(document->nodes[items[i - 1]].text, "FLINK_PROPERTIES");
+    }
+    if (has_properties && reader->is_layer && !process->has_command &&
+        config_node_value(document, map, "image") == UINT32_MAX &&
+        config_node_value(document, map, "build") == UINT32_MAX) {
+        config_complain(reader, false, document->nodes[map].line, document->nodes[map].column,
+                        "the options of '%.100s' are ignored, because this file does not show its "
+                        "role; repeat its command here",
+                        process->name);
+    }
+}
+
 static void process_read(struct config_reader *reader, const struct config_document *document,
                          uint32_t map, struct process *process)
 {
@@ -486,9 +532,10 @@ static void process_read(struct config_reader *reader, const struct config_docum
     judge_command(&words, process);
     process->has_command = words.n > 0;
     if (process->role == CONFIG_ALL && !has(image, "flink") && !deploys_cluster(process)) {
+        check_override(reader, document, map, process);
         return;
     }
-    uint32_t cluster = cluster_of(reader, &document->nodes[map]);
+    uint32_t cluster = cluster_of(reader, document, map, process);
     if (cluster == UINT32_MAX) {
         return;
     }

@@ -155,8 +155,14 @@ static void read_mean(struct reader *r, const struct scenario_node *item, enum s
         (strcmp(text + sign + size, info->suffix) != 0 ||
          scenario_units_decimal(scenario_copy(&r->loader->memory, text + sign, size),
                                 &means->values_nano[mean]) != SCENARIO_UNITS_OK)) {
-        scenario_error(r->loader, node->place, "%s must be a number such as '1.5%s'", info->key,
-                       info->suffix);
+        scenario_error(r->loader, node->place, "%s must be a number%s%s, such as '1.5%s'",
+                       info->key, info->unit[0] != '\0' ? " in " : "", info->unit, info->suffix);
+    }
+    if ((sign > 0 && mean != SCENARIO_MEAN_DELAY) ||
+        (mean == SCENARIO_MEAN_BAD_RUNS && means->values_nano[mean] > 100 * SIM_LAW_NANO)) {
+        scenario_error(r->loader, node->place,
+                       "this is not a possible mean of %s; restore it, or remove the key",
+                       info->key);
     }
     means->values_nano[mean] *= sign > 0 ? -1 : 1;
 }

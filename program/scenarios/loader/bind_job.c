@@ -158,7 +158,8 @@ static void warn_of_default_exchange(struct scenario_loader *loader,
         stage->sink_connector == NULL || strcmp(stage->sink_connector, SCENARIO_FILESYSTEM) == 0;
     loader->scenario->lacks_commit_exchange = true;
     scenario_warning(loader, item->place,
-                     "this committer's input has no exchange, and the default, all-to-all, hides "
+                     SCENARIO_EXCHANGE_WARNING
+                     ", and the default, all-to-all, hides "
                      "most duplicate rows; a committer is a stage after its writer, with "
                      "'exchange: pointwise'%s",
                      is_file_sink ? ", or 'exchange: all-to-all' for enableCompact" : "");
