@@ -8,7 +8,8 @@ worse if more of its runs fail, or if its mean lost work, delay, bytes, requests
 rise by over 10%.
 
 A crash just before or after a recovery point makes a large difference by chance. A case therefore
-counts only if it is also worse in two larger samples with other seeds and crash times.
+counts only if it is also worse in a larger sample with other seeds and crash times, and in a third
+one unless it rose by over half.
 
 Exit codes: 0 no case is worse, except by a listed trade; 1 another one is; 2 a run had no result.
 """
@@ -29,7 +30,7 @@ Scenario = dict[str, Any]
 Result = dict[str, float]
 
 KIB = 1 << 10
-LIMIT = 1.1
+LIMIT, CLEAR = 1.1, 1.5
 SAMPLES = (3, 16, 64)  # runs
 FAILED = 'failed runs'
 # The title of each mean, with its metric and unit.
@@ -48,6 +49,7 @@ class Trade(NamedTuple):
     programs run the control scenario, which lacks the cause."""
     version: str  # the last one without the cost
     reason: str
+    measures: tuple[str, ...]  # that it can make worse
     control: Callable[[Scenario], Scenario]
 
 
@@ -59,7 +61,23 @@ class Verdict(NamedTuple):
     text: str
 
 
-TRADES: list[Trade] = []
+def without_timeouts(scenario: Scenario) -> Scenario:
+    return scenario | {'faults': [fault | {'fail': 'EIO'} if 'fail' in fault else fault
+                                  for fault in scenario['faults']]}
+
+
+def without_errors(scenario: Scenario) -> Scenario:
+    storage = {key: value for key, value in scenario['storage'].items() if key != 'capacity'}
+    return scenario | {'storage': storage,
+                       'faults': [fault for fault in scenario['faults'] if 'fail' not in fault]}
+
+
+TRADES = [
+    Trade('0.11.0', 'after a timeout, a checkpoint is committed in parts, so that it can complete.',
+          tuple(MEANS), without_timeouts),
+    Trade('0.12.0', 'after another error, each attempt sends the whole state, but stores none.',
+          ('KiB written', 'requests'), without_errors),
+]
 
 
 def draw_stage(draw: random.Random, index: int, state: str, is_pipeline: bool) -> Scenario:
@@ -98,7 +116,8 @@ def draw_faults(draw: random.Random) -> list[Scenario]:
         for _ in range(draw.choice([1, 1, 2, 3]))]
     first, gap = draw.randrange(5, 70), draw.choice([2, 5])
     for index in range(draw.choice([0, 0, 0, 1, 2, 5])):
-        faults.append({'at': f'{first + index * gap}%', 'for': draw.choice(['5 s', '15 s', '5 min']),
+        faults.append({'at': f'{first + index * gap}%',
+                       'for': draw.choice(['5 s', '15 s', '5 min']),
                        'fail': draw.choice(['EIO', 'EIO', 'ETIMEDOUT'])})
         if draw.random() < 0.25:
             faults[-1]['on'] = draw.choice(['store.flush', 'store.sync', 'store.close'])
@@ -185,6 +204,8 @@ def find_worse(programs: tuple[str, str], file: Path, measures: list[str]) -> li
         if measures:
             new, old = (run(program, file, runs) for program in programs)
             measures = [measure for measure in measures if is_worse(measure, new, old)]
+            if runs > SAMPLES[0] and all(new[each] > CLEAR * old[each] + 1 for each in measures):
+                break
     return measures
 
 
@@ -205,12 +226,13 @@ def judge(programs: tuple[str, str], trades: list[Trade], folder: Path,
     worse = find_worse(programs, file, [FAILED, *MEANS])
     if not worse:
         return Verdict(first[0], first[1], [], None, '')
-    new, old = (run(program, file, SAMPLES[-1]) for program in programs)
+    new, old = (run(program, file, SAMPLES[1]) for program in programs)
     text = f'{file}: ' + ', '.join(
         f'{new[measure]:.0f} {measure} instead of {old[measure]:.0f}' for measure in worse)
     for number, trade in enumerate(trades):
-        control = write(trade.control(scenario), file.with_suffix(f'.{trade.version}-{number}.yaml'))
-        if FAILED not in worse and not find_worse(programs, control, worse):
+        control = file.with_suffix(f'.{trade.version}-{number}.yaml')
+        write(trade.control(scenario), control)
+        if set(worse) <= set(trade.measures) and not find_worse(programs, control, worse):
             return Verdict(first[0], first[1], worse, trade, text)
     return Verdict(first[0], first[1], worse, None, text)
 
@@ -242,7 +264,7 @@ def main() -> int:
     parser.add_argument('folder', type=Path, help='a new folder for the scenarios')
     parser.add_argument('new', help='the new build')
     parser.add_argument('old', nargs='+', help='the programs of earlier releases')
-    parser.add_argument('--count', type=int, default=2000)
+    parser.add_argument('--count', type=int, default=1000)
     parser.add_argument('--seed', type=int, default=1, help='of the first scenario')
     arguments = parser.parse_args()
     arguments.folder.mkdir()

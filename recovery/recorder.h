@@ -33,7 +33,7 @@
 extern "C" {
 #endif
 
-#define RECOUP_RECORDING_VERSION 10u // written; 2 to 9 are read as well
+#define RECOUP_RECORDING_VERSION 11u // written; 2 to 10 are read as well
 #define RECOUP_RECORDING_ENTRY_MAX (1u << 28)
 
 // Takes bytes of the recording. Returns 0, or an error, after which no more bytes are given.

@@ -33,7 +33,7 @@ enum recoup__entry_kind {
 // snapshot, did not persist the log without a recovery point, reported every snapshot that was too
 // large, and held all inputs of a stage that a successor would discard. Up to 7, every retry after
 // an error wrote the whole state. Up to 8 it had no group commit, and compacted only at stage ends.
-// Up to 9 it did not commit a checkpoint in parts.
+// Up to 9 it did not commit a checkpoint in parts. Version 10 also did so after any error.
 #define RECOUP__RECORDING_VERSION_FIRST 2u
 // Makes a job that has not started yet do as in the library that wrote this version.
 void recoup__job_as_before(struct recoup_job *job, uint32_t version);

@@ -125,6 +125,7 @@ void recoup__store_as_before(struct recoup__store *store, uint32_t recording_ver
     store->replays_version_7 = recording_version <= 7;
     store->replays_version_8 = recording_version <= 8;
     store->replays_version_9 = recording_version <= 9;
+    store->replays_version_10 = recording_version <= 10;
     store->drops_late_waits = store->drops_late_waits && recording_version > 6;
     store->writer.group.is_enabled = store->writer.group.is_enabled && recording_version > 8;
     store->minds_every_gap = recording_version <= 3;

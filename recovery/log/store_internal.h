@@ -229,6 +229,7 @@ struct recoup__writer {
     int64_t unprotected_ns;  // before the last time that it stopped
     uint64_t interruptions;
     int lost_error;
+    bool has_timed_out; // a write, since recording was last protected
     int64_t retry_ns;
     int64_t backoff_ns;
 
@@ -300,6 +301,7 @@ struct recoup__store {
     bool replays_version_7;  // likewise
     bool replays_version_8;  // likewise
     bool replays_version_9;  // likewise
+    bool replays_version_10; // likewise
     bool drops_late_waits;   // see struct recoup__store_config
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call

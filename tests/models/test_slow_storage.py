@@ -142,6 +142,27 @@ class Compaction(Case):
 
         self.assertLessEqual(creates('10 kb'), creates('100 b') + 4)
 
+    def lost_slot_h(self, faults, seed, pause, storage):
+        """Of a stage of 1,500 subtasks, whose state has 9 MB."""
+        result = self.simulate(
+            faults, 'profile=hardened', f'seed={seed}', 'cluster={workers: 10, slots: 4}',
+            'job.stages.map.parallelism=1500', 'engine.payload=6 kb', f'min-pause={pause}',
+            'job.stages.map.duration={uniform: {from: 20 s, to: 60 s}}', f'storage={storage}')
+        return result['job']['lost_work_ns'] / SECOND_NS / 3600
+
+    def test_the_checkpoints_after_an_error_do_not_fill_a_quota(self):
+        # The quota holds the log, but not a checkpoint as well. All work is 16.7 slot-hours.
+        for seed in range(1, 7):
+            self.assertLess(self.lost_slot_h('{at: 90%, kill: jobmanager}', seed, '1 s',
+                                             '{profile: gcs, capacity: 8 mb}'), 8)
+
+    def test_logging_resumes_after_several_failed_checkpoints(self):
+        errors = ''.join(f'{{at: {at_s} s, fail: EIO, for: 15 s}}, '
+                         for at_s in range(700, 1021, 80))
+        for seed in range(1, 4):
+            self.assertLess(self.lost_slot_h(errors + '{at: 1450 s, kill: jobmanager}', seed, '10 s',
+                                             '{profile: gcs, bandwidth: 60 kb/s, capacity: 24 mb}'), 1)
+
 
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -352,6 +352,11 @@ bool recoup__checkpoint_is_part_complete(const struct recoup__store *store)
     const struct recoup__writer *writer = &store->writer;
     uint64_t bytes = writer->transfers.pending_bytes + writer->buffer.used;
 
+    // After an error, no event becomes durable between the parts. Each part is another chance to
+    // fail, and those of a failed attempt keep their space. Only a timeout outweighs that.
+    if (writer->checkpoint_rearms && !writer->has_timed_out && !store->replays_version_10) {
+        return false;
+    }
     return writer->checkpoint == RECOUP__CHECKPOINT_STREAM && bytes >= part_bytes(store) &&
            store->storage.durable_at != RECOUP_DURABLE_AT_FLUSH &&
            recoup__commit_would_be_slow(writer, bytes) && !store->replays_version_9;
@@ -376,6 +381,7 @@ void recoup__checkpoint_durable(struct recoup__store *store, int64_t now_ns)
     if (writer->checkpoint_rearms) {
         RECOUP_ASSERT(!writer->protecting);
         writer->protecting = true;
+        writer->has_timed_out = false;
         writer->unprotected_ns += now_ns - writer->lost_ns;
         writer->protection_ns = now_ns;
         (void)recoup__actions_push(store->actions, RECOUP_ACTION_PROTECTION_RESTORED);

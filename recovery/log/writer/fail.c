@@ -66,6 +66,7 @@ void recoup__writer_fail(struct recoup__store *store, int64_t now_ns, int error,
     count_lost(writer, keep_buffered);
     recoup__writer_drop_all(store);
     writer->hole = writer->hole || !keep_buffered;
+    writer->has_timed_out = writer->has_timed_out || error == RECOUP_ETIMEDOUT;
     writer->preface_left = 0;
     writer->oldest_ns = RECOUP_NEVER;
     if (keep_buffered && writer->file_open) {
