@@ -70,9 +70,10 @@ bool worker_puts_off(struct model_world *w, const struct sim_event *event)
     if (!self->frozen || !its_own)
         return false;
     SIM_ASSERT(self->thaws_ns >= w->now_ns);
-    int64_t at_ns = event->kind == MODEL_EVENT_WORKER_REGISTER
-                        ? worker_takes_refusal_ns(w, event->entity)
-                        : self->thaws_ns;
+    // A registration with an earlier leader says nothing about the present one.
+    const bool reaches_leader =
+        event->kind == MODEL_EVENT_WORKER_REGISTER && (uint32_t)event->arg == w->workers.published;
+    int64_t at_ns = reaches_leader ? worker_takes_refusal_ns(w, event->entity) : self->thaws_ns;
     world_push(w, at_ns, (enum model_event_kind)event->kind, event->entity, event->arg);
     return true;
 }

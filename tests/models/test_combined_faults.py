@@ -29,6 +29,9 @@ class CombinedFaults(unittest.TestCase):
     def test_lost_worker_returns_before_report(self):
         self.assertEqual(self.violations("lost-worker-returns-before-report"), set())
 
+    def test_paused_worker_registers_with_the_present_leader(self):
+        self.assertEqual(self.violations("paused-worker-misses-third-master"), set())
+
     def test_other_uses_of_the_library(self):
         for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
                      "no-memory-for-reset", "late-report-after-global-failure",
