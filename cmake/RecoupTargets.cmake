@@ -9,7 +9,9 @@ add_library(recoup_flags INTERFACE)
 target_compile_options(recoup_flags INTERFACE
     -ffp-contract=off
     -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wdouble-promotion -Wfloat-equal
-    -Wshadow -Wundef -Wstrict-prototypes -Wmissing-prototypes -Wvla -Wswitch-enum)
+    -Wshadow -Wundef -Wstrict-prototypes -Wmissing-prototypes -Wvla -Wswitch-enum
+    # A new kind of fault or event must not build until every switch handles it.
+    -Werror=switch)
 if(RECOUP_WERROR)
     target_compile_options(recoup_flags INTERFACE -Werror)
 endif()

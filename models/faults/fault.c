@@ -459,6 +459,43 @@ static void strike_stranded(struct model_world *w, uint32_t fault)
     end_node_workers(w, fault, MODEL_NONE);
 }
 
+static void affect_master(struct model_world *w, uint32_t fault)
+{
+    const struct model_fault *f = fault_of(w, fault);
+
+    switch (f->kind) {
+    case MODEL_FAULT_KILL:
+        if (f->loses_node) {
+            lose_node(w, fault);
+        } else {
+            master_kill(w);
+        }
+        return;
+    case MODEL_FAULT_TERMINATE:
+        send_sigterm(w, fault);
+        return;
+    case MODEL_FAULT_PARTITION:
+        master_cut_off(w, length_ns(w, fault, f->unaware_ns));
+        return;
+    case MODEL_FAULT_FREEZE:
+        master_freeze(w, length_ns(w, fault, f->lasts_ns));
+        return;
+    case MODEL_FAULT_UNREACHABLE:
+        election_unreachable(w, f->lasts_ns);
+        return;
+    case MODEL_FAULT_RESTART:
+        election_restarts(w, length_ns(w, fault, f->lasts_ns));
+        return;
+    case MODEL_FAULT_GLOBAL:
+        failover_restart_all(w, MODEL_ROOT_NO_RESTART);
+        return;
+    case MODEL_FAULT_STORE_ERROR:
+    case MODEL_FAULT_SLOW:
+        break;
+    }
+    SIM_ALWAYS(false); // the loader gives no master such a fault
+}
+
 static void strike_master(struct model_world *w, uint32_t fault)
 {
     const struct model_fault *f = fault_of(w, fault);
@@ -477,23 +514,7 @@ static void strike_master(struct model_world *w, uint32_t fault)
     record(w, fault, RECOUP_NONE);
     // Not when it is triggered, because another fault of that instant may end the master first.
     w->storage.operation.torn = tears(f, &w->storage.operation);
-    if (f->kind == MODEL_FAULT_RESTART) {
-        election_restarts(w, length_ns(w, fault, f->lasts_ns));
-    } else if (f->kind == MODEL_FAULT_FREEZE) {
-        master_freeze(w, length_ns(w, fault, f->lasts_ns));
-    } else if (f->kind == MODEL_FAULT_GLOBAL) {
-        failover_restart_all(w, MODEL_ROOT_NO_RESTART);
-    } else if (f->kind == MODEL_FAULT_UNREACHABLE) {
-        election_unreachable(w, f->lasts_ns);
-    } else if (f->loses_node) {
-        lose_node(w, fault);
-    } else if (f->kind == MODEL_FAULT_KILL) {
-        master_kill(w);
-    } else if (f->kind == MODEL_FAULT_PARTITION) {
-        master_cut_off(w, length_ns(w, fault, f->unaware_ns));
-    } else {
-        send_sigterm(w, fault);
-    }
+    affect_master(w, fault);
 }
 
 static void strike_worker(struct model_world *w, uint32_t fault, uint32_t worker)
@@ -510,13 +531,27 @@ static void strike_worker(struct model_world *w, uint32_t fault, uint32_t worker
         return;
     }
     record(w, fault, worker);
-    if (f->kind == MODEL_FAULT_FREEZE) {
+    switch (f->kind) {
+    case MODEL_FAULT_KILL:
+    case MODEL_FAULT_TERMINATE:
+        if (f->loses_node || f->drains_node) {
+            end_node_workers(w, fault, worker);
+        } else {
+            worker_kill(w, worker, end_of(f), MODEL_ROOT_WORKER_LOST);
+        }
+        return;
+    case MODEL_FAULT_FREEZE:
         worker_freeze(w, worker, length_ns(w, fault, f->lasts_ns));
-    } else if (f->loses_node || f->drains_node) {
-        end_node_workers(w, fault, worker);
-    } else {
-        worker_kill(w, worker, end_of(f), MODEL_ROOT_WORKER_LOST);
+        return;
+    case MODEL_FAULT_STORE_ERROR:
+    case MODEL_FAULT_PARTITION:
+    case MODEL_FAULT_UNREACHABLE:
+    case MODEL_FAULT_RESTART:
+    case MODEL_FAULT_SLOW:
+    case MODEL_FAULT_GLOBAL:
+        break;
     }
+    SIM_ALWAYS(false); // the loader gives no worker such a fault
 }
 
 void faults_thaw(struct model_world *w, uint32_t entity, uint64_t life)
@@ -583,6 +618,24 @@ static uint64_t *handle_of(struct model_world *w, uint32_t fault, uint32_t worke
     return f->target == MODEL_TARGET_NUMBER && f->worker == worker ? &s->handle : NULL;
 }
 
+static bool target_survives(enum model_fault_kind kind)
+{
+    switch (kind) {
+    case MODEL_FAULT_FREEZE:
+    case MODEL_FAULT_UNREACHABLE:
+    case MODEL_FAULT_RESTART:
+    case MODEL_FAULT_GLOBAL:
+        return true;
+    case MODEL_FAULT_KILL:
+    case MODEL_FAULT_TERMINATE:
+    case MODEL_FAULT_PARTITION:
+    case MODEL_FAULT_STORE_ERROR: // the storage has arm_storage
+    case MODEL_FAULT_SLOW:
+        break;
+    }
+    return false;
+}
+
 // A repeated fault is armed when its target starts. A target that survives a pause does not start
 // again, so the time to its next one counts from the end of the pause.
 static void arm_survivor(struct model_world *w, uint32_t fault, uint32_t worker)
@@ -591,10 +644,9 @@ static void arm_survivor(struct model_world *w, uint32_t fault, uint32_t worker)
     struct model_fault_state *s = state_of(w, fault);
     bool is_master = f->process == MODEL_PROCESS_MASTER;
     uint64_t *handle = is_master ? &s->handle : handle_of(w, fault, worker);
-    bool is_pause = f->kind == MODEL_FAULT_FREEZE || f->kind == MODEL_FAULT_UNREACHABLE ||
-                    f->kind == MODEL_FAULT_RESTART || f->kind == MODEL_FAULT_GLOBAL;
 
-    if (!is_pause || w->ended || !(is_master ? w->master.alive : w->workers.list[worker].alive) ||
+    if (!target_survives(f->kind) || w->ended ||
+        !(is_master ? w->master.alive : w->workers.list[worker].alive) ||
         sim_queue_pending(&w->queue, *handle)) {
         return;
     }

@@ -50,6 +50,7 @@ recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${re
 recoup_test(cli.guards IN quick sanitized COST 5 PYTHON test_guards.py ${recoup})
 recoup_test(cli.baseline_history IN quick sanitized PYTHON test_baseline_history.py ${recoup})
 recoup_test(cli.sink_screens IN quick PYTHON test_sink_screens.py ${recoup})
+recoup_test(cli.additions IN quick PYTHON test_additions.py ${recoup})
 recoup_test(cli.clusters IN quick sanitized PYTHON test_clusters.py ${recoup})
 recoup_test(cli.history_start IN quick sanitized COST 15 PYTHON test_history_start.py ${recoup})
 # The number of seeds for the intervals, and of histories for the tuning.

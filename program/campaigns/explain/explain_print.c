@@ -15,6 +15,7 @@
 #include "results/run/run.h"
 #include "results/run/storage_faults.h"
 #include "sim/time_units.h"
+#include "sim/assert.h"
 #include "util/units.h"
 
 #define LINES_MAX 20u // without --verbose; the middle of a longer timeline is omitted
@@ -81,15 +82,34 @@ static void put_span(const struct campaign_explain *e, const struct campaign_ent
     }
 }
 
+// What a fault does to its process.
+static const char *verb_of(enum model_fault_kind kind)
+{
+    switch (kind) {
+    case MODEL_FAULT_KILL:
+        return "is killed";
+    case MODEL_FAULT_TERMINATE:
+        return "begins a graceful shutdown";
+    case MODEL_FAULT_PARTITION:
+        return "is cut off from the cluster";
+    case MODEL_FAULT_FREEZE:
+        return "freezes";
+    case MODEL_FAULT_GLOBAL:
+        return "has a global failure";
+    case MODEL_FAULT_UNREACHABLE:
+        return "cannot reach the HA service";
+    case MODEL_FAULT_STORE_ERROR:
+    case MODEL_FAULT_SLOW:
+    case MODEL_FAULT_RESTART:
+        break;
+    }
+    SIM_ALWAYS(false); // put_fault has a sentence for each of these
+    return "";
+}
+
 static void put_fault(const struct campaign_explain *e, const struct campaign_entry *entry,
                       struct results_text *text)
 {
-    static const char *const verbs[] = {[MODEL_FAULT_KILL] = "is killed",
-                                        [MODEL_FAULT_TERMINATE] = "begins a graceful shutdown",
-                                        [MODEL_FAULT_PARTITION] = "is cut off from the cluster",
-                                        [MODEL_FAULT_FREEZE] = "freezes",
-                                        [MODEL_FAULT_GLOBAL] = "has a global failure",
-                                        [MODEL_FAULT_UNREACHABLE] = "cannot reach the HA service"};
     const struct model_strike *strike = &e->strikes[entry->index];
     enum model_fault_kind kind = e->scenario->config.faults[strike->fault].kind;
 
@@ -107,11 +127,12 @@ static void put_fault(const struct campaign_explain *e, const struct campaign_en
     } else if (e->scenario->config.faults[strike->fault].drains_node) {
         results_text_add(text, "The JobManager's node is drained");
     } else if (strike->worker == UINT32_MAX) {
-        results_text_format(text, "The JobManager %s", verbs[kind]);
+        results_text_format(text, "The JobManager %s", verb_of(kind));
     } else if (entry->count == 1) {
-        results_text_format(text, "TaskManager %" PRIu32 " %s", strike->worker, verbs[kind]);
+        results_text_format(text, "TaskManager %" PRIu32 " %s", strike->worker, verb_of(kind));
     } else {
-        results_text_format(text, "Each of %" PRIu64 " TaskManagers %s", entry->count, verbs[kind]);
+        results_text_format(text, "Each of %" PRIu64 " TaskManagers %s", entry->count,
+                            verb_of(kind));
     }
 }
 

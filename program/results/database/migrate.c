@@ -14,6 +14,10 @@
 #include "util/allocate.h"
 #include "util/secrets.h"
 
+_Static_assert(RESULTS_COLUMN_COUNT == 56 && RESULTS_DATABASE_VERSION == 13,
+               "Stored databases get a new column only with a new version. Raise "
+               "RESULTS_DATABASE_VERSION in database.h, and then update both numbers here.");
+
 // A metric that the earlier version did not know stays null in its runs.
 static void add_missing_columns(struct results_database *database)
 {
@@ -196,8 +200,8 @@ static void from_version_11(struct results_database *database)
     results_script_text(database, &sql);
 }
 
-// Version 12 had no failure histories.
-static void from_version_12(struct results_database *database)
+// A later version whose only change is a metric needs no step of its own.
+static void complete(struct results_database *database)
 {
     struct results_text sql = {0};
 
@@ -243,9 +247,7 @@ void results_database_migrate(struct results_database *database, int64_t version
     if (version <= 11) {
         from_version_11(database);
     }
-    if (version <= 12) {
-        from_version_12(database);
-    }
+    complete(database);
     results_database_metrics(database);
     results_database_views(database);
     // The summaries of version 7 are still valid, and computing them reads every run.

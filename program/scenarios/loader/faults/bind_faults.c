@@ -29,11 +29,16 @@ static const struct scenario_option *fault_row(const char *key)
 
 // The one of `keys` that is given; NULL after an error.
 static const struct scenario_node *exactly_one(const struct fault_binding *b,
-                                               const char *const *keys, const char *what,
-                                               const char *list)
+                                               const char *const *keys, const char *what)
 {
     const struct scenario_node *found = NULL;
+    struct scenario_buffer list = {0};
     for (; *keys != NULL; keys++) {
+        scenario_buffer_print(&b->loader->memory, &list, "%s%s",
+                              list.text == NULL ? ""
+                              : keys[1] == NULL ? " or "
+                                                : ", ",
+                              *keys);
         const struct scenario_node *node = field(b, *keys);
         if (node != NULL && found != NULL) {
             scenario_error(b->loader, node->key_place,
@@ -45,7 +50,7 @@ static const struct scenario_node *exactly_one(const struct fault_binding *b,
     }
     if (found == NULL) {
         scenario_error(b->loader, b->map->place, "a fault needs %s: %s",
-                       strcmp(what, "trigger") == 0 ? "a trigger" : "an effect", list);
+                       strcmp(what, "trigger") == 0 ? "a trigger" : "an effect", list.text);
     }
     return found;
 }
@@ -190,8 +195,7 @@ static void bind_trigger(const struct fault_binding *b)
                     field(b, "when") != NULL || field(b, "during") != NULL;
     bool has_duration = is_of_storage(b) && (is_timed || field(b, "fail") == NULL);
     const struct scenario_node *node =
-        has_duration ? exactly_one(b, timed_keys, "trigger", "at, every, when or during")
-                     : exactly_one(b, keys, "trigger", "at, every, when, during or on");
+        has_duration ? exactly_one(b, timed_keys, "trigger") : exactly_one(b, keys, "trigger");
     if (node == NULL) {
         return;
     }
@@ -356,9 +360,7 @@ static void bind_effect(const struct fault_binding *b)
     static const char *const keys[] = {"kill",       "terminate", "drain",  "node-loss",
                                        "power-loss", "partition", "freeze", "slow",
                                        "restart",    "fail",      NULL};
-    const struct scenario_node *node = exactly_one(
-        b, keys, "effect",
-        "kill, terminate, drain, node-loss, power-loss, partition, freeze, slow, restart or fail");
+    const struct scenario_node *node = exactly_one(b, keys, "effect");
     if (node == NULL) {
         return;
     }

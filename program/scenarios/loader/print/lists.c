@@ -135,6 +135,13 @@ static const struct {
     {"{on: store.sync, nth: 3, power-loss: jobmanager, workers: 0}",
      "The JobManager's node loses power. On posix and nfs storage, writes that are not yet durable "
      "are lost or torn."},
+    {"{at: 50%, freeze: taskmanager, for: 20 s}",
+     "A TaskManager, the JobManager, the storage or the NameNode does nothing for a while."},
+    {"{at: 50%, partition: jobmanager, for: 2 min}",
+     "The JobManager is cut off from the cluster, but still reaches the storage."},
+    {"{at: 50%, slow: storage, factor: 10, for: 5 min}", "Storage operations take longer."},
+    {"{at: 50%, restart: zookeeper, for: 20 s}",
+     "ZooKeeper closes all connections. `restart: job` restarts all subtasks instead."},
     {"{when: {stage: join, finished: 50%}, kill: jobmanager}",
      "A crash when that share of a stage's subtasks has finished."},
     {"{every: {exponential: {mean: 1 h}}, kill: taskmanager, target: random}",
