@@ -159,9 +159,10 @@ class Compaction(Case):
     def test_logging_resumes_after_several_failed_checkpoints(self):
         errors = ''.join(f'{{at: {at_s} s, fail: EIO, for: 15 s}}, '
                          for at_s in range(700, 1021, 80))
+        faults = errors + '{at: 1450 s, kill: jobmanager}'
+        storage = '{profile: gcs, bandwidth: 60 kb/s, capacity: 24 mb}'
         for seed in range(1, 4):
-            self.assertLess(self.lost_slot_h(errors + '{at: 1450 s, kill: jobmanager}', seed, '10 s',
-                                             '{profile: gcs, bandwidth: 60 kb/s, capacity: 24 mb}'), 1)
+            self.assertLess(self.lost_slot_h(faults, seed, '10 s', storage), 1)
 
 
 if __name__ == '__main__':
