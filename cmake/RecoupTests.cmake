@@ -35,15 +35,16 @@ function(recoup_charge_merge_budget name cost_s)
     set_property(GLOBAL PROPERTY RECOUP_MERGE_COST_S ${spent_s})
 endfunction()
 
-# recoup_label_test(NAME [IN BUILD...] [MERGE] [COST SECONDS] [WORDING])
+# recoup_label_test(NAME [IN BUILD...] [MERGE] [COST SECONDS] [UPDATES])
 #
 #   IN       The builds in which scripts/test runs it: quick, sanitized, release. By default, all.
 #   MERGE    `scripts/test --merge` also runs it, in the release build. It can use only the programs
 #            recoup and master, because that mode builds no other.
 #   COST     Its rough CPU time, if that is long. Such tests start first, so that no core idles.
-#   WORDING  `scripts/test --update` runs it to rewrite stored text.
+#   UPDATES  `scripts/test --update` runs it with RECOUP_UPDATE=1, to rewrite the files that it
+#            compares. It can use only the programs that this mode builds.
 function(recoup_label_test name)
-    cmake_parse_arguments(PARSE_ARGV 1 test "MERGE;WORDING" COST IN)
+    cmake_parse_arguments(PARSE_ARGV 1 test "MERGE;UPDATES" COST IN)
     set(builds quick sanitized release)
     set(unknown ${test_IN})
     list(REMOVE_ITEM unknown ${builds})
@@ -67,10 +68,10 @@ function(recoup_label_test name)
         recoup_charge_merge_budget(${name} "${test_COST}")
         list(APPEND labels merge)
     endif()
-    if(test_WORDING AND "not-release" IN_LIST labels)
-        message(FATAL_ERROR "The test ${name} must run in release, where its WORDING is updated")
-    elseif(test_WORDING)
-        list(APPEND labels wording)
+    if(test_UPDATES AND "not-release" IN_LIST labels)
+        message(FATAL_ERROR "The test ${name} must run in release, where it updates its files")
+    elseif(test_UPDATES)
+        list(APPEND labels updates)
     endif()
     set_tests_properties(${name} PROPERTIES LABELS "${labels}")
 endfunction()
@@ -82,7 +83,7 @@ endfunction()
 # skips the test.
 function(recoup_test name)
     cmake_parse_arguments(PARSE_ARGV 1 test "" "" "COMMAND;PYTHON")
-    if(";${test_COMMAND};${test_PYTHON};" MATCHES ";(IN|MERGE|COST|WORDING);"
+    if(";${test_COMMAND};${test_PYTHON};" MATCHES ";(IN|MERGE|COST|UPDATES);"
        OR (test_COMMAND AND test_PYTHON))
         message(FATAL_ERROR "The test ${name} must end with one COMMAND or PYTHON")
     endif()

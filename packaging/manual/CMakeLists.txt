@@ -15,11 +15,6 @@ add_custom_command(OUTPUT ${folder}/recoup.1
     DEPENDS recoup_manual VERBATIM)
 add_custom_target(recoup_pages DEPENDS ${folder}/recoup.1)
 add_dependencies(recoup recoup_pages)
-# The test docs.cli_reference fails until the committed page is updated with this target.
-add_custom_target(update_cli_reference
-    COMMAND ${CMAKE_COMMAND} -E copy ${folder}/cli.md ${PROJECT_SOURCE_DIR}/docs/reference/cli.md
-    VERBATIM)
-add_dependencies(update_cli_reference recoup_pages)
 
 install(DIRECTORY ${folder}/ DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT program
     FILES_MATCHING PATTERN *.1)

@@ -100,7 +100,7 @@ void manual_reference(struct results_text *page)
 {
     results_text_add(
         page,
-        "<!-- Generated. To update: cmake --build BUILD --target update_cli_reference -->\n"
+        "<!-- Generated. To update: scripts/test --update -->\n"
         "# Commands\n\n"
         "`recoup COMMAND --help` adds details and examples. Defaults are in parentheses, and "
         "`...` marks an\noption that can be repeated. JOB is a scenario file, the name of a "

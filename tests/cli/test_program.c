@@ -307,19 +307,6 @@ static void every_list_prints(void **state)
     }
 }
 
-static void docs_metrics_is_what_the_program_prints(void **state)
-{
-    struct support_program p;
-    char *committed = support_content(RECOUP_SOURCE_DIR "/docs/reference/metrics.md");
-
-    (void)state;
-    support_program_call(&p, CALL("list", "metrics", "--format", "markdown"));
-    assert_code(&p, 0);
-    assert_text(committed, p.out);
-    support_program_release(&p);
-    free(committed);
-}
-
 static void expectations_decide_between_0_and_1(void **state)
 {
     struct support_program p;
@@ -820,7 +807,6 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(help_is_there_for_every_command),
     cmocka_unit_test(every_list_prints),
     cmocka_unit_test(sweep_keys_print),
-    cmocka_unit_test(docs_metrics_is_what_the_program_prints),
     cmocka_unit_test(expectations_decide_between_0_and_1),
     cmocka_unit_test(two_runs_print_the_same_bytes),
     cmocka_unit_test(arguments_may_stand_anywhere),

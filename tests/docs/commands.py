@@ -122,7 +122,8 @@ def check_page(shell, path, update):
             problems.extend(wrong_exit(command, done, int(block[1] or 0) * (number == len(found))))
             expected = updated(lines, expected) if update else expected
             if expected and not matches(lines, expected):
-                problems.append(f'{command}\nprints other output (try --update):\n{done.stdout}')
+                problems.append(f'{command}\nprints other output (try scripts/test --update):\n'
+                                f'{done.stdout}')
             written += [f'$ {command}', *expected]
         return '\n'.join([block[0].partition('\n')[0], *written, '```'])
 

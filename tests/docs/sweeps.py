@@ -2,14 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the tables and conclusions of scenarios/sweeps/README.md, and that those sweeps exit 0.
 
-    sweeps.py --recoup PROGRAM [--update] [--all] ROOT
+    sweeps.py --recoup PROGRAM [--all] ROOT
 
 Only the points in the tables are run, and the two small sweeps that have no table. --all runs every
-point, which takes five times as long. --update rewrites the tables.
+point, which takes five times as long. RECOUP_UPDATE=1 rewrites the tables.
 """
 import argparse
 import contextlib
 import difflib
+import os
 import pathlib
 import re
 import sqlite3
@@ -18,6 +19,7 @@ import sys
 import tempfile
 
 # Name: heading, SQL, format.
+UPDATES = os.environ.get('RECOUP_UPDATE') == '1'
 COLUMNS = {
     'bad': ('Bad outcomes', "sum(job_outcome != 'finished') || ' of ' || count(*)", '{}'),
     'lost': ('Lost work (slot-hours)', 'avg(job_lost_work_ns) / 3600e9', '{:.2f}'),
@@ -126,7 +128,6 @@ def check_sweep(arguments, path, folder):
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument('--recoup', required=True)
-    parser.add_argument('--update', action='store_true')
     parser.add_argument('--all', action='store_true')
     parser.add_argument('root', type=pathlib.Path)
     arguments = parser.parse_args()
@@ -142,11 +143,11 @@ def main():
     new = re.sub(r'(<!-- (\S+) -->\n)(.*?)<!-- end -->',
                  lambda m: f'{m[1]}{tables[m[2]]}\n<!-- end -->' if tables[m[2]] else m[0],
                  old, flags=re.DOTALL)
-    if arguments.update:
+    if UPDATES:
         page.write_text(new, encoding='utf-8')
     elif new != old:
         problems += difflib.unified_diff(old.splitlines(), new.splitlines(), lineterm='')
-        problems.append(f'{page} is out of date; run this script with --update')
+        problems.append(f'{page} is out of date; run scripts/test --update')
     print('\n'.join(problems))
     return 1 if problems else 0
 

@@ -2,16 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Replays the stored observations of real Flink. It starts no cluster.
 
-    observations.py --recoup BINARY [--update]
+    observations.py --recoup BINARY
 
 Fails if no seed reproduces a run and differences.json does not explain it, if a stored run was
 changed, if a blind campaign is incomplete or has a miss without a cause, or if a published figure
-is outdated. --update writes the figures and registers new runs.
+is outdated. RECOUP_UPDATE=1 writes the figures and registers new runs.
 """
 import argparse
+import os
 import pathlib
 import sys
 
+UPDATES = os.environ.get('RECOUP_UPDATE') == '1'
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / 'validation' / 'flink'))
 
@@ -34,13 +36,12 @@ def filled(name, **blocks):
 def main():
     parser = argparse.ArgumentParser(description='Hold Recoup against real Flink.')
     parser.add_argument('--recoup', type=pathlib.Path, required=True)
-    parser.add_argument('--update', action='store_true')
     arguments = parser.parse_args()
     replayed = replay.replay_all(arguments.recoup)
     outages = replay.compare_outages(arguments.recoup)
     known = replay.read_known()
     found = replay.complaints(replay.seen_differences(replayed, outages), known)
-    found += ledger.check(replay.HERE, arguments.update)
+    found += ledger.check(replay.HERE, UPDATES)
     scores = fitted.score_all(arguments.recoup, [one.observation for one in replayed])
     campaigns, controls = published.figures(blind.CAMPAIGNS), published.figures(blind.CONTROLS)
     for folder, complete in ((blind.CAMPAIGNS, campaigns), (blind.CONTROLS, controls)):
@@ -64,16 +65,16 @@ def main():
                  fitted=page.fitted_summary(scores, replayed, outages)),
              'validation/flink/results.md': page.results(scores, tables, known)}
     for name, text in pages.items():
-        if arguments.update:
+        if UPDATES:
             (ROOT / name).write_text(text, encoding='utf-8')
         elif (ROOT / name).read_text(encoding='utf-8') != text:
-            found.append(f'{name}: is outdated; run this with --update')
+            found.append(f'{name}: is outdated; run scripts/test --update')
     image = ROOT / 'docs' / 'images' / 'blind-sweep.svg'
     if not figure.is_current(sweep, image):
-        if arguments.update:
+        if UPDATES:
             figure.draw(sweep, image)
         else:
-            found.append(f'{image}: is outdated; run this with --update, which needs Matplotlib')
+            found.append(f'{image}: is outdated; run scripts/test --update, which needs Matplotlib')
     for line in found:
         print(line, file=sys.stderr)
     print(f'{sum(len(one.answers) for one in replayed)} runs of {len(replayed)} experiments, '

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares Recoup with the stored recoveries of large jobs, and checks the published tables.
 
-    race_runs.py --recoup BINARY [--update]
+    race_runs.py --recoup BINARY
 
 A miss is published in bold. The test fails if a page is outdated, if the model misses a size to
 which it was fitted, or if it no longer gives the predictions of the blind test.
@@ -11,11 +11,13 @@ import argparse
 import collections
 import json
 import math
+import os
 import pathlib
 import statistics
 import subprocess
 import sys
 
+UPDATES = os.environ.get('RECOUP_UPDATE') == '1'
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 HOME = ROOT / 'validation' / 'flink'
 sys.path.insert(0, str(HOME))
@@ -168,17 +170,16 @@ def remote_tables(recoup):
 def main():
     parser = argparse.ArgumentParser(description=__doc__.partition('\n')[0])
     parser.add_argument('--recoup', type=pathlib.Path, required=True)
-    parser.add_argument('--update', action='store_true')
     arguments = parser.parse_args()
     each, means = remote_tables(arguments.recoup)
     for path, blocks in ((HOME / 'races.md', race_tables(arguments.recoup)),
                          (HOME / 'remote.md', {'runs': each, 'daily': means})):
         held = path.read_text(encoding='utf-8')
         text = page.fill(held, **blocks)
-        if arguments.update:
+        if UPDATES:
             path.write_text(text, encoding='utf-8')
         elif text != held:
-            sys.exit(f'{path.name} is outdated; run this with --update')
+            sys.exit(f'{path.name} is outdated; run scripts/test --update')
 
 
 if __name__ == '__main__':

@@ -75,7 +75,7 @@ class DistributionRuns(unittest.TestCase):
             '| KiB written, predicted | Measured', rows))
         if os.environ.get('RECOUP_UPDATE'):
             path.write_text(expected)
-        self.assertEqual(path.read_text(), expected)
+        self.assertEqual(path.read_text(), expected, 'run scripts/test --update')
 
 
 if __name__ == '__main__':

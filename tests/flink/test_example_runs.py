@@ -83,7 +83,7 @@ class ExampleRuns(unittest.TestCase):
             expected = fill(path.read_text(), **blocks)
             if os.environ.get('RECOUP_UPDATE'):
                 path.write_text(expected)
-            self.assertEqual(path.read_text(), expected)
+            self.assertEqual(path.read_text(), expected, 'run scripts/test --update')
 
 
 if __name__ == '__main__':

@@ -21,13 +21,7 @@ def recoup(*arguments):
 
 
 class Hazards(unittest.TestCase):
-    def test_the_page_is_up_to_date(self):
-        self.assertTrue(recoup('help', 'rules', '--format', 'markdown').stdout == PAGE,
-                        'run: recoup help rules --format markdown > docs/flink-hazards.md')
-
     def test_every_entry_has_its_evidence(self):
-        self.assertTrue(recoup('help', 'rules', '--format', 'evidence').stdout == EVIDENCE,
-                        'run: recoup help rules --format evidence > validation/known-issues.md')
         self.assertEqual(re.findall(r'### (\S+)\n\n- \*\*Evidence\*\*: \w', EVIDENCE),
                          list(ENTRIES))
 

@@ -51,7 +51,7 @@ class Records(unittest.TestCase):
         text = page.fill(path.read_text(encoding='utf-8'), **blocks)
         if os.environ.get('RECOUP_UPDATE') == '1':
             path.write_text(text, encoding='utf-8')
-        self.assertEqual(path.read_text(encoding='utf-8'), text)
+        self.assertEqual(path.read_text(encoding='utf-8'), text, 'run scripts/test --update')
 
     def test_the_manual_has_these_figures(self):
         self.check_page(ROOT / 'docs' / 'accuracy.md', replays=tables.first_blind_set(self.sets))

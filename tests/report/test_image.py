@@ -1,17 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that the charts of the example sweeps are current. With --update, redraws them."""
+"""Checks that the charts of the example sweeps are current. With RECOUP_UPDATE=1, redraws them."""
 import argparse
+import os
 import pathlib
 import re
 import subprocess
 import sys
 import tempfile
 
+UPDATES = os.environ.get('RECOUP_UPDATE') == '1'
 parser = argparse.ArgumentParser()
 parser.add_argument('--recoup', required=True, type=pathlib.Path)
 parser.add_argument('--source', default='.', type=pathlib.Path)
-parser.add_argument('--update', action='store_true')
 options = parser.parse_args()
 docs = options.source.resolve() / 'docs'
 by_pause = ['axis', '--axis', 'min-pause']
@@ -29,7 +30,7 @@ for name, figure in (('study', by_pause), ('backlog', by_pause), ('orders-grid',
                           ['report', f'{name}.db', '--figure', *figure]):
             output = subprocess.run([options.recoup.resolve(), *arguments], cwd=folder, check=True,
                                     stdout=subprocess.PIPE).stdout
-    if options.update:
+    if UPDATES:
         image.write_bytes(output)
     elif image.read_bytes() != output:
-        sys.exit(f'{image} is out of date. Run {" ".join(sys.argv)} --update')
+        sys.exit(f'{image} is out of date. Run scripts/test --update')

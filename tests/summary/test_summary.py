@@ -191,8 +191,8 @@ class Summary(unittest.TestCase):
             done = subprocess.run([self.root / 'scripts/test', *options], capture_output=True)
             self.assertEqual((done.returncode, done.stdout), (2, b''), options)
 
-    def test_an_update_runs_only_the_tests_of_wording(self):
-        self.plant('release', 'set_tests_properties(a PROPERTIES LABELS wording)',
+    def test_an_update_runs_only_the_tests_that_update(self):
+        self.plant('release', 'set_tests_properties(a PROPERTIES LABELS updates)',
                    a=['printenv', 'RECOUP_UPDATE'], b=['false'])
         self.check(0, '1 passed, 0 failed', options=['--update'])
 

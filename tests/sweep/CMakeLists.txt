@@ -19,11 +19,11 @@ recoup_test(sweep.elsewhere IN quick release
 
 # The studies simulate too much for the sanitizers.
 recoup_sample(classes Conditions "" "")
-recoup_test(sweep.conditions IN sanitized release MERGE COST 25 WORDING
+recoup_test(sweep.conditions IN sanitized release MERGE COST 25 UPDATES
     PYTHON test_conditions.py ${classes})
 recoup_sample(sweeps 6 15 60)
 recoup_test(sweep.conditions_property IN release COST 35 PYTHON conditions_property.py ${sweeps})
-recoup_test(sweep.decisions IN release MERGE COST 25 WORDING PYTHON test_decisions.py)
+recoup_test(sweep.decisions IN release MERGE COST 25 UPDATES PYTHON test_decisions.py)
 
 recoup_test(sweep.choice IN release MERGE COST 5 PYTHON test_choice.py)
 recoup_test(sweep.one_rule IN release MERGE COST 5 PYTHON test_one_rule.py)

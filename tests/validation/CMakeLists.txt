@@ -27,7 +27,7 @@ set(page ${PROJECT_SOURCE_DIR}/validation/closed-forms.md)
 recoup_sample(runs --share=12 --check=${page} --check=${page})
 # Thousands of runs, whose numbers a sanitized build would only give again.
 if(NOT RECOUP_SANITIZE)
-    recoup_test(validation.targets IN release
+    recoup_test(validation.targets IN release UPDATES
         PYTHON targets.py --programs ${CMAKE_BINARY_DIR}/tests ${runs})
     set_tests_properties(validation.targets PROPERTIES TIMEOUT 900)
 endif()

@@ -34,7 +34,7 @@ def check(home: pathlib.Path, update: bool = False) -> list[str]:
             for entry in listed if entry not in stored]
     new = [entry for entry in stored if entry not in listed]
     if lost or not update:
-        return lost or [f'{entry}: not in {path.name}; run tests/flink/observations.py --update'
+        return lost or [f'{entry}: not in {path.name}; run scripts/test --update'
                         for entry in new]
     with path.open('a', encoding='utf-8') as stream:
         stream.writelines(f'{entry}\n' for entry in new)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is generated from the option table is up to date, and the table itself is sound.
+// The option table is sound, and so is what is printed from it.
 #include "tests/scenarios/support.h"
 
 #include "scenarios/loader/storage_profiles.h"
@@ -20,38 +20,6 @@ static char *printed(int (*print)(FILE *out), size_t *size)
     assert_u64(fread(text, 1, *size, file), *size);
     (void)fclose(file);
     return text;
-}
-
-static void check_file(const char *path, int (*print)(FILE *out), const char *how)
-{
-    size_t wanted_size = 0;
-    size_t size = 0;
-    char *wanted = printed(print, &wanted_size);
-    char *found = support_read(path, &size);
-    bool same = found != NULL && size == wanted_size && memcmp(found, wanted, size) == 0;
-    free(wanted);
-    free(found);
-    if (!same) {
-        fail_msg("%s is out of date; run: %s", path, how);
-    }
-}
-
-static void ReferenceIsUpToDate(void **state)
-{
-    (void)state;
-    check_file(RECOUP_SOURCE_DIR "/docs/reference/scenario.md", scenario_options_print_markdown,
-               "recoup list options --format markdown > docs/reference/scenario.md");
-    check_file(RECOUP_SOURCE_DIR "/docs/reference/sweep.md", scenario_sweep_print_markdown,
-               "recoup list sweep --format markdown > docs/reference/sweep.md");
-}
-
-static void SchemaIsUpToDate(void **state)
-{
-    (void)state;
-    check_file(RECOUP_SOURCE_DIR "/scenarios/schema.json", scenario_options_print_schema,
-               "recoup list options --format schema > scenarios/schema.json");
-    check_file(RECOUP_SOURCE_DIR "/scenarios/sweep-schema.json", scenario_sweep_print_schema,
-               "recoup list sweep --format schema > scenarios/sweep-schema.json");
 }
 
 // Quotes, brackets and braces of JSON close, outside of strings.
@@ -222,8 +190,6 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_row_is_in_the_range_of_its_section),
-        cmocka_unit_test(ReferenceIsUpToDate),
-        cmocka_unit_test(SchemaIsUpToDate),
         cmocka_unit_test(JsonIsWellFormed),
         cmocka_unit_test(ListsNameTheirThings),
         cmocka_unit_test(TableIsSound),
