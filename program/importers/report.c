@@ -285,6 +285,8 @@ void import_report(struct results_text *page, const struct import_report *r, boo
                             "          runs vary by up to %" PRIu32
                             "%%, around the mean of %" PRIu32 " records\n",
                             r->variation->percent, r->variation->records);
+    } else {
+        results_text_add(page, "          from one run; if you have several, import them together\n");
     }
     results_text_add(page, "Imported  durations, edges, parallelism and bytes; no SQL, host or "
                            "user names\n");
