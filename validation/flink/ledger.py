@@ -15,7 +15,7 @@ def entries(home: pathlib.Path) -> list[str]:
              for pattern in ('observations/*/*.json', 'large/*.json', 'hdfs-closes.json')
              for path in home.glob(pattern)}
     files |= {path: read_records(path)
-              for folder in ('blind/*', 'controls/*', 'example', 'races', 'remote')
+              for folder in ('blind/*', 'controls/*', 'example', 'races', 'remote', 'working')
               for path in home.glob(f'{folder}/*.jsonl')}
     found = []
     for path, records in sorted(files.items()):
