@@ -17,7 +17,8 @@ UPDATES = os.environ.get('RECOUP_UPDATE') == '1'
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / 'validation' / 'flink'))
 
-import blind  # noqa: E402 - found through the line above
+import accuracy  # noqa: E402 - found through the line above
+import blind  # noqa: E402
 import figure  # noqa: E402
 import fitted  # noqa: E402
 import ledger  # noqa: E402
@@ -25,6 +26,7 @@ import overview  # noqa: E402
 import page  # noqa: E402
 import published  # noqa: E402
 import replay  # noqa: E402
+import result_files  # noqa: E402
 import setting_targets  # noqa: E402
 import sweep_targets  # noqa: E402
 
@@ -49,27 +51,28 @@ def main():
                   for line in campaign.complaints]
         found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
                   for path in folder.iterdir() if path.name not in complete]
-    newest = {type(campaign.sweep): campaign for campaign in campaigns.values()}
+    newest = {type(campaign.scored): campaign for campaign in campaigns.values()}
     pauses, settings = newest[sweep_targets.Sweep], newest[setting_targets.Settings]
-    sweep, runs = pauses.sweep, pauses.sweep.runs + settings.sweep.runs
-    tables = {f'Blind campaign {name}': campaign.results for name, campaign in campaigns.items()}
-    tables |= {f'Control {name}': control.results for name, control in controls.items()}
-    pages = {'README.md': filled('README.md', accuracy=overview.headline(settings.sweep)),
-             'docs/accuracy.md': filled('docs/accuracy.md',
-                                        predictions=overview.predictions(settings.sweep)),
+    sweep, runs = pauses.scored, pauses.scored.runs + settings.scored.runs
+    headed = {f'Blind campaign {name}': campaign for name, campaign in campaigns.items()}
+    headed |= {f'Control {name}': control for name, control in controls.items()}
+    pages = {'README.md': filled('README.md', accuracy=overview.headline(settings.scored),
+                                 working=accuracy.working_headline()),
+             'docs/accuracy.md': filled('docs/accuracy.md', overview=accuracy.overview()),
              'validation/blind-tests.md': filled(
                  'validation/blind-tests.md', evidence=overview.evidence_table(runs),
-                 pauses=pauses.summary),
+                 predictions=overview.predictions(settings.scored), pauses=pauses.summary),
              'validation/experiments.md': filled(
                  'validation/experiments.md',
-                 fitted=page.fitted_summary(scores, replayed, outages)),
-             'validation/flink/results.md': page.results(scores, tables, known)}
+                 fitted=page.fitted_summary(scores, replayed, outages))}
+    pages |= {f'validation/flink/{name}': text
+              for name, text in result_files.files(scores, headed, known).items()}
     for name, text in pages.items():
         if UPDATES:
             (ROOT / name).write_text(text, encoding='utf-8')
         elif (ROOT / name).read_text(encoding='utf-8') != text:
             found.append(f'{name}: is outdated; run scripts/test --update')
-    image = ROOT / 'docs' / 'images' / 'blind-sweep.svg'
+    image = ROOT / 'validation' / 'blind-sweep.svg'
     if not figure.is_current(sweep, image):
         if UPDATES:
             figure.draw(sweep, image)

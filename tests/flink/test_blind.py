@@ -12,6 +12,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation
 
 import overview  # noqa: E402
 import published  # noqa: E402
+import result_files  # noqa: E402
 import setting_targets  # noqa: E402
 import sweep_targets  # noqa: E402
 import targets  # noqa: E402
@@ -77,15 +78,18 @@ class Scoring(unittest.TestCase):
         self.assertEqual(campaign.misses(),
                          ['outcome of run 2', 'ranges of lost work', 'ranges of delay'])
         self.assertEqual([mean.runs for mean in campaign.means('delay_s')], [1])
-        self.assertIn('**harness-error**', targets.run_table(campaign))
+        row = list(result_files.run_rows(campaign))[1]
+        self.assertEqual((row['outcome'], row['is_most_likely'], row['delay_s']),
+                         ('harness-error', False, None))
 
     def test_each_miss_needs_a_cause_and_each_cause_a_miss(self):
         miss = run(7, outcome='wrong-output')
         self.assertIn('no cause for "outcome of run 7"', scored(miss).complaints()[0])
-        self.assertIn('Not yet explained', targets.miss_table(scored(miss)))
+        self.assertIn('Not yet explained', next(result_files.miss_rows(scored(miss)))['cause'])
         causes = [{'misses': ['outcome of run 7'], 'cause': 'The sink committed twice.'}]
         self.assertEqual(scored(miss, causes=causes).complaints(), [])
-        self.assertIn('committed twice', targets.miss_table(scored(miss, causes=causes)))
+        self.assertEqual(list(result_files.miss_rows(scored(miss, causes=causes))),
+                         [{'misses': 'outcome of run 7', 'cause': 'The sink committed twice.'}])
         self.assertIn('not a miss', scored(run(7), causes=causes).complaints()[0])
 
     def test_only_complete_campaigns_are_published_and_the_newest_is_last(self):
@@ -109,7 +113,7 @@ def swept(setting, predicted_s, **seen):
                  'duration_s': {'mean': 700, 'range': [650, 750]},
                  'log_bytes': {'mean': 1000, 'range': [900, 1100]}}
     return ({'written': '2027-01-01', 'job': 'a', 'setting': setting, 'predicted': predicted,
-             'failures': [{'type': 'killed', 'at_s': 9}]},
+             'flink': '2.3.0', 'failures': [{'type': 'killed', 'at_s': 9}]},
             {'written': '2027-01-02', 'outcome': 'finished', 'failures_s': [9], 'duration_s': 700,
              'lost_work_s': predicted_s, 'log_bytes': 1000} | seen)
 
@@ -124,7 +128,7 @@ class SweepScoring(unittest.TestCase):
             for stem, records in files.items():
                 pathlib.Path(folder, f'{stem}.jsonl').write_text(
                     '\n'.join(map(json.dumps, records)), encoding='utf-8')
-            return published.read(pathlib.Path(folder)).sweep
+            return published.read(pathlib.Path(folder)).scored
 
     def test_pauses_in_the_wrong_order_miss_although_each_mean_is_close(self):
         self.assertEqual(self.read(swept('0 s', 100), swept('1 min', 110)).misses(), [])
@@ -141,7 +145,8 @@ class SweepScoring(unittest.TestCase):
                           swept('1 min', 200, failures_s=[], lost_work_s=0))
         self.assertEqual((len(sweep.runs), len(sweep.early), sweep.misses()), (2, 1, []))
         self.assertIn('not scored | 1 |', sweep_targets.target_table(sweep))
-        self.assertIn('ended before their last failure', sweep_targets.run_tables(sweep))
+        self.assertEqual([row['is_scored'] for row in result_files.run_rows(sweep)],
+                         [True, True, False])
 
     def test_a_job_that_fails_before_its_failure_is_scored(self):
         sweep = self.read(swept('0 s', 100), swept('1 min', 200),

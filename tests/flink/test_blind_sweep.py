@@ -24,7 +24,7 @@ class BlindSweep(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.stored = published.read(cls.FOLDER).sweep
+        cls.stored = published.read(cls.FOLDER).scored
         cls.recoup = Recoup(pathlib.Path(os.environ['RECOUP']).resolve(), cls.FOLDER,
                             cls.stored.setup)
         cls.today = dataclasses.replace(cls.stored, runs=[

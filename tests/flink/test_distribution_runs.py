@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Two sweeps of described jobs against real Flink. RECOUP_UPDATE=1 rewrites their table."""
 import json
-import math
 import os
 import pathlib
 import statistics
@@ -58,19 +57,13 @@ class DistributionRuns(unittest.TestCase):
             written = simulate(setting, 'none', 20, 'io_event_store_bytes')
             self.assertAlmostEqual(written / mean(MEASURED, setting, 'bytes'), 1, delta=0.1)
 
-    def test_the_readme_states_the_largest_errors(self):
-        for field, words in ('lost_s', 'lost work within'), ('bytes', 'bytes within'):
-            error = max(abs(mean(PREDICTED, setting, field) / mean(MEASURED, setting, field) - 1)
-                        for setting in SETTINGS)
-            self.assertIn(f'{words} {math.ceil(100 * error)}%', (ROOT / 'README.md').read_text())
-
     def test_the_published_table_matches_the_records(self):
         rows = ([f'`{setting[0]}`', PAUSES[setting[1]],
                  *(f'{mean(records, setting, field) / unit:,.0f}'
                    for field, unit in (('lost_s', 1), ('bytes', 1024))
                    for records in (PREDICTED, MEASURED))] for setting in SETTINGS)
-        path = ROOT / 'docs' / 'accuracy.md'
-        expected = fill(path.read_text(), distributions=table(
+        path = FOLDER / 'README.md'
+        expected = fill(path.read_text(), means=table(
             'Job | Snapshot pause | Lost slot-seconds, predicted | Measured '
             '| KiB written, predicted | Measured', rows))
         if os.environ.get('RECOUP_UPDATE'):

@@ -71,8 +71,8 @@ class ExampleRuns(unittest.TestCase):
 
     def test_the_published_tables_match_the_records(self):
         pages = {
-            ROOT / 'docs' / 'accuracy.md': {'example': summary()},
             FOLDER / 'README.md': {
+                'means': summary(),
                 'healthy': table('Snapshot pause | Outcome | Logging | Duration (s) | Bytes '
                                  '| Flushes | Snapshots',
                                  rows('duration_s', 'bytes', 'flushes', 'snapshots')),

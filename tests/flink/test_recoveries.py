@@ -53,9 +53,6 @@ class Records(unittest.TestCase):
             path.write_text(text, encoding='utf-8')
         self.assertEqual(path.read_text(encoding='utf-8'), text, 'run scripts/test --update')
 
-    def test_the_manual_has_these_figures(self):
-        self.check_page(ROOT / 'docs' / 'accuracy.md', replays=tables.first_blind_set(self.sets))
-
     def test_the_page_of_the_records_has_these_figures(self):
         self.check_page(scoring.HERE / 'README.md',
                         recoveries=tables.agreement(self.sets, self.controls),

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Summarises the blind campaigns for the README, the manual and validation/blind-tests.md."""
+"""Summarises the blind campaigns for the README and validation/blind-tests.md."""
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
@@ -74,9 +74,9 @@ def cells(evidence: Selects | str, runs: Sequence[AdviceRun]) -> tuple[str, str,
         return evidence, '', ''
     chosen = list(filter(evidence, runs))
     assert chosen, 'a row that is called blind has runs'
-    means = count([mean.hit for mean in Settings({}, chosen, []).means('lost_work_s')])
+    means = count(Settings({}, chosen, []).hits('lost_work_s'))
     if evidence is ROWS['Setting']['Snapshot pause']:
-        own = count([mean.hit for mean in Sweep({}, chosen, []).means('lost_work_s')])
+        own = count(Sweep({}, chosen, []).hits('lost_work_s'))
         means += f"; {own} at that test's own target of {Sweep.TOLERANCES['lost_work_s']:.0%}"
     return 'Blind', count([run.most_likely for run in chosen]), means
 
@@ -90,7 +90,7 @@ def evidence_table(runs: Sequence[AdviceRun]) -> str:
 
 
 def predictions(scored: Sweep) -> str:
-    """The table of docs/accuracy.md: the scores of the settings campaign, in a user's words."""
+    """The scores of the settings campaign, in a user's words."""
     assert isinstance(scored, Settings)
     runs = scored.runs
     return table('Prediction | Right in | Target', [
@@ -101,7 +101,7 @@ def predictions(scored: Sweep) -> str:
         rate('The job very likely fails, hangs or writes wrong output',
              [run.ended_badly for run in runs if is_predicted_bad(run)], BAD_TARGET),
         rate('The mean lost work of a setting, within 25%',
-             [mean.hit for mean in scored.means('lost_work_s')], 1),
+             scored.hits('lost_work_s'), 1),
         rate('Which of two settings loses less, if predicted over 25% apart',
              [low.observed < high.observed for low, high in scored.pairs()], 1),
         ('The 90% range of lost work', share(run.in_range('lost_work_s') for run in runs), ''),
@@ -114,7 +114,7 @@ def headline(scored: Sweep) -> str:
     """The figures of the README. The easier runs of the pause campaign would dilute the misses."""
     runs = scored.runs
     safe = [run.ended_badly for run in runs if run.predicted_safe]
-    means = [mean.hit for mean in scored.means('lost_work_s')]
+    means = scored.hits('lost_work_s')
     return (f'In a blind test of three other jobs, Recoup predicted the outcome of '
             f'{sum(run.most_likely for run in runs)} of {len(runs)} runs. Always predicting '
             f'"finished" is right in {sum(not run.ended_badly for run in runs)}.\n'

@@ -6,38 +6,42 @@ import dataclasses
 import pathlib
 from collections.abc import Sequence
 
-import page
 import setting_targets
 import sweep_targets
 import targets
-from blind import is_complete, read_campaign, read_records
+from blind import BlindRun, is_complete, read_campaign, read_records
 
 
 @dataclasses.dataclass(frozen=True)
 class Figures:
-    """`results` is a section of results.md. The manual shows the newest sweep of each design."""
+    """`section` is for results.md, and `summary` has the targets of a sweep.
 
-    results: str
+    The manual shows the newest sweep of each design.
+    """
+
+    section: str = ''
     summary: str = ''
-    complaints: Sequence[str] = ()
-    sweep: sweep_targets.Sweep | None = None
+    scored: targets.Scored | None = None
+    runs_without_targets: Sequence[BlindRun] = ()
+
+    @property
+    def complaints(self) -> list[str]:
+        return self.scored.complaints() if self.scored else []
 
 
 def read(folder: pathlib.Path) -> Figures:
     setups = read_records(folder / 'setup.jsonl')
-    if not setups:  # the first campaign, which had no targets
-        return Figures(page.blind_table(read_campaign(folder)))
+    if not setups:  # the first campaign
+        return Figures(runs_without_targets=read_campaign(folder))
     if 'pauses' in setups[0]:
         sweep = sweep_targets.read(folder)
-        return Figures(sweep_targets.results(sweep, sweep_targets.mean_table(sweep)),
-                       sweep_targets.target_table(sweep), sweep.complaints(), sweep)
+        return Figures(sweep_targets.job_table(sweep), sweep_targets.target_table(sweep), sweep)
     if setups[0].get('design') == 'settings':
         settings = setting_targets.read(folder)
-        return Figures(sweep_targets.results(settings, setting_targets.mean_table(settings)),
-                       setting_targets.target_table(settings), settings.complaints(), settings)
+        return Figures(sweep_targets.job_table(settings), setting_targets.target_table(settings),
+                       settings)
     scored = targets.read(folder)
-    return Figures(f'{targets.run_table(scored)}{targets.miss_table(scored)}\n\n'
-                   f'{targets.summary(scored)}', '', scored.complaints())
+    return Figures(targets.summary(scored), '', scored)
 
 
 def figures(campaigns: pathlib.Path) -> dict[str, Figures]:

@@ -2,7 +2,6 @@
 """Scores a blind campaign of flush intervals, timeouts, storage faults and bad outcomes."""
 from __future__ import annotations
 
-import collections
 import dataclasses
 import itertools
 import pathlib
@@ -11,7 +10,7 @@ from collections.abc import Sequence
 from typing import ClassVar
 
 import sweep_targets
-from page import marked, share, table
+from page import share, table
 from targets import AdviceRun, Mean, outcome_rows, rate
 
 TOLERANCE = 0.25
@@ -48,7 +47,7 @@ class Settings(sweep_targets.Sweep):
     def misses(self) -> list[str]:
         return [*(f'outcome of run {run.case["run"]}' for run in self.runs if not run.most_likely),
                 *(f'lost work of {mean.group}' for mean in self.means('lost_work_s')
-                  if not mean.hit),
+                  if not mean.is_within(TOLERANCE)),
                 *(f'order of {low.group} and {high.group}' for low, high in self.pairs()
                   if low.observed >= high.observed)]
 
@@ -64,7 +63,7 @@ def target_table(scored: Settings) -> str:
         rate(f'Predicted bad by {LIKELY:.0%} of the seeds, and ended badly',
              [run.ended_badly for run in runs if is_predicted_bad(run)], BAD_TARGET),
         rate(f'Mean lost work within {TOLERANCE:.0%}, per job and setting',
-             [mean.hit for mean in scored.means('lost_work_s')], 1),
+             scored.hits('lost_work_s'), 1),
         rate(f'Settings in the right order, if predicted over {TOLERANCE:.0%} apart',
              [low.observed < high.observed for low, high in scored.pairs()], 1),
         *((f'{name} inside the 90% range', share(run.in_range(key) for run in among), '')
@@ -74,22 +73,3 @@ def target_table(scored: Settings) -> str:
         ('Log bytes of completed jobs within 10%', share(log_hits(runs)), ''),
         ('Runs that ended before their failure, not scored', len(scored.early), ''),
         ('Harness errors, counted as wrong outcomes', sum(not run.measured for run in runs), '')])
-
-
-def durations(runs: Sequence[AdviceRun]) -> str:
-    completed = [run for run in runs if run.completed]
-    if not completed:
-        return '-'
-    predicted = statistics.mean(run.case['predicted']['duration_s']['mean'] for run in completed)
-    return f'{statistics.mean(run.value("duration_s") for run in completed):.0f} ({predicted:.0f})'
-
-
-def mean_table(scored: Settings) -> str:
-    rows = []
-    for mean in scored.means('lost_work_s'):
-        runs = [run for run in scored.runs if run.group == mean.group]
-        outcomes = collections.Counter(run.seen['outcome'] for run in runs).most_common()
-        rows.append((mean.group, marked(', '.join(f'{n} {name}' for name, n in outcomes),
-                                        all(run.most_likely for run in runs)),
-                     mean.text(), durations(runs)))
-    return table('Job, failure and setting | Outcomes | Lost work, slot-s | Duration, s', rows)

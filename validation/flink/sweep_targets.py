@@ -48,6 +48,9 @@ class Sweep(targets.Scored):
     def needs_completion(self, name: str) -> bool:
         return name != 'lost_work_s'
 
+    def unscored(self) -> Sequence[AdviceRun]:
+        return self.early
+
     def curve(self, job: str, name: str) -> list[Mean]:
         """The means of a job over the pauses, from the shortest to the longest."""
         means = {mean.group: mean for mean in self.means(name)}
@@ -92,34 +95,3 @@ def target_table(sweep: Sweep) -> str:
         sweep, targets.rate('Jobs whose pauses are in the right order of lost work',
                             list(map(sweep.is_ordered, sweep.setup['jobs'])), 1),
         ('Runs that ended before their failure, not scored', len(sweep.early), ''))
-
-
-def failure_text(failure: Record) -> str:
-    if 'stage' in failure:
-        return f'{failure["type"]} at {failure["finished"]:.0%} of {failure["stage"]}'
-    return f'{failure["type"]} at {failure["at_s"]:.0f} s'
-
-
-def run_table(runs: Sequence[AdviceRun]) -> str:
-    return table(
-        'Run | Job and configuration | Failures | Outcome | Predicted | Lost work, slot-s | '
-        'Duration, s | Log bytes (predicted mean) | Load, cores',
-        [(run.case['run'], run.group, ', '.join(map(failure_text, run.case['failures'])),
-          *run.cells(Sweep.RANGES), run.seen.get('busy_cores', '-')) for run in runs])
-
-
-def run_tables(sweep: Sweep) -> str:
-    early = f'\n\nThese runs ended before their last failure:\n\n{run_table(sweep.early)}'
-    return run_table(sweep.runs) + (early if sweep.early else '') + targets.miss_table(sweep)
-
-
-def results(sweep: Sweep, means: str) -> str:
-    """A section of results.md: the jobs, a table of means, and all runs."""
-    return '\n\n'.join([
-        job_table(sweep), 'These are the measured means, with the predicted means in parentheses. '
-        'Only completed jobs count, except for lost work.', means, run_tables(sweep)])
-
-
-def mean_table(sweep: Sweep) -> str:
-    return targets.mean_table(sweep, 'Job and configuration | Runs | Lost work, slot-s | '
-                              'Duration, s | Log, KiB')

@@ -6,7 +6,7 @@ import dataclasses
 import json
 import pathlib
 import statistics
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import ClassVar
 
 from blind import BlindRun, Record, read_campaign, read_records
@@ -43,19 +43,6 @@ class AdviceRun(BlindRun):
         low, high = self.case['predicted'][name]['range']
         return self.measured and bool(low <= self.value(name) <= high)
 
-    def compared(self, name: str) -> str:
-        low, high = self.case['predicted'][name]['range']
-        value = f'{self.value(name):.1f}' if self.measured else '-'
-        return marked(f'{value} ({low:.1f} to {high:.1f})', self.in_range(name))
-
-    def cells(self, ranges: Iterable[str]) -> list[str]:
-        """The outcome and each quantity, with their predictions."""
-        predicted = self.case['predicted']
-        return [marked(self.seen['outcome'], self.most_likely),
-                ', '.join(f'{count} {name}' for name, count in predicted['outcomes'].items()),
-                *map(self.compared, ranges),
-                f'{self.seen.get("log_bytes", "-")} ({predicted["log_bytes"]["mean"]:.0f})']
-
 
 @dataclasses.dataclass(frozen=True)
 class Mean:
@@ -66,15 +53,9 @@ class Mean:
     runs: int
     observed: float
     predicted: float
-    tolerance: float
 
-    @property
-    def hit(self) -> bool:
-        return abs(self.predicted - self.observed) <= self.tolerance * abs(self.observed)
-
-    def text(self) -> str:
-        scale = 1024 if self.name == 'log_bytes' else 1
-        return marked(f'{self.observed / scale:.1f} ({self.predicted / scale:.1f})', self.hit)
+    def is_within(self, tolerance: float) -> bool:
+        return abs(self.predicted - self.observed) <= tolerance * abs(self.observed)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -99,9 +80,15 @@ class Scored:
             if run.measured and (run.completed or not self.needs_completion(name)):
                 groups.setdefault(run.group, []).append(run)
         return [Mean(group, name, len(runs), statistics.mean(run.value(name) for run in runs),
-                     statistics.mean(run.case['predicted'][name]['mean'] for run in runs),
-                     self.TOLERANCES[name])
+                     statistics.mean(run.case['predicted'][name]['mean'] for run in runs))
                 for group, runs in sorted(groups.items())]
+
+    def hits(self, name: str) -> list[bool]:
+        """For each mean of a quantity, whether it meets its target."""
+        return [mean.is_within(self.TOLERANCES[name]) for mean in self.means(name)]
+
+    def unscored(self) -> Sequence[AdviceRun]:
+        return ()
 
     def median_width(self, name: str) -> float:
         return float(statistics.median(high - low for low, high in (
@@ -110,8 +97,8 @@ class Scored:
     def misses(self) -> list[str]:
         """What needs a cause. Single runs are expected outside their ranges, and need none."""
         found = [f'outcome of run {run.case["run"]}' for run in self.runs if not run.most_likely]
-        found += [f'{NAMES[name]} of {mean.group}' for name in self.TOLERANCES
-                  for mean in self.means(name) if not mean.hit]
+        found += [f'{NAMES[name]} of {mean.group}' for name, tolerance in self.TOLERANCES.items()
+                  for mean in self.means(name) if not mean.is_within(tolerance)]
         return found + [f'ranges of {NAMES[name]}' for name in self.RANGES
                         if statistics.mean(run.in_range(name) for run in self.runs) < RANGE_TARGET]
 
@@ -156,7 +143,7 @@ def target_table(scored: Scored, *more: tuple[str, object, str]) -> str:
     return table('Measure | Result | Target', [
         *outcome_rows(scored),
         *(rate(f'Mean {NAMES[name]} within {tolerance:.0%}, per job and configuration',
-               [mean.hit for mean in scored.means(name)], 1)
+               scored.hits(name), 1)
           for name, tolerance in scored.TOLERANCES.items()),
         *(rate(f'{NAMES[name].capitalize()} inside the 90% range',
                [run.in_range(name) for run in runs], RANGE_TARGET) for name in scored.RANGES),
@@ -166,16 +153,8 @@ def target_table(scored: Scored, *more: tuple[str, object, str]) -> str:
          sum(not run.measured for run in runs), '')])
 
 
-def mean_table(scored: Scored, head: str) -> str:
-    """A group without a completed job has no duration and no log."""
-    columns = [{mean.group: mean for mean in scored.means(name)} for name in scored.TOLERANCES]
-    return table(head, [
-        (group, first.runs, *(column[group].text() if group in column else '-'
-                              for column in columns)) for group, first in columns[0].items()])
-
-
 def summary(scored: Scored) -> str:
-    """The jobs, targets and means of a short campaign."""
+    """The jobs and targets of a short campaign."""
     versions = ' and '.join(sorted({run.case['flink'] for run in scored.runs}))
     durations = [run.case['fault_free_s'] for run in scored.runs]
     parts = [
@@ -184,31 +163,6 @@ def summary(scored: Scored) -> str:
         table('Job | Description', [(f'`{job}`', about)
                                     for job, about in scored.setup['jobs'].items()]),
         f'Each of {len(scored.runs)} runs had one failure at a random time, and '
-        f'{sum(run.case["advised"] for run in scored.runs)} used the advice.\n'
-        'A run is predicted safe if every seed finishes with the right output. Misses are bold.',
-        target_table(scored),
-        'These are the observed means, with the predicted means in parentheses. The log is that '
-        'of finished jobs.',
-        mean_table(scored, 'Job and configuration | Runs | Lost work, slot-s | '
-                   'Effective delay, s | Log, KiB')]
+        f'{sum(run.case["advised"] for run in scored.runs)} used the advice.',
+        target_table(scored)]
     return '\n\n'.join(parts)
-
-
-def miss_table(scored: Scored) -> str:
-    """The cause of each miss, as a paragraph to append to the table of runs."""
-    causes = [('; '.join(entry['misses']), entry['cause']) for entry in scored.causes]
-    causes += [(miss, 'Not yet explained.') for miss in scored.unexplained()]
-    return '\n\n' + table('Miss | Cause', causes) if causes else ''
-
-
-def run_row(run: AdviceRun) -> list[object]:
-    case = run.case
-    return [case['run'], case['job'], case['flink'], SETTINGS[case['advised']],
-            f'{case["failure"]["type"]} at {case["failure"]["at_s"]:.1f} s',
-            *run.cells(Scored.RANGES), run.seen.get('other_cores', '-')]
-
-
-def run_table(scored: Scored) -> str:
-    return table('Run | Job | Flink | Configuration | Failure | Outcome | Predicted | '
-                 'Lost work, slot-s | Effective delay, s | Log bytes (predicted mean) | '
-                 'Other load, cores', map(run_row, scored.runs))

@@ -32,15 +32,6 @@ def markdown(head: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
 def agreement(sets: dict[str, list[Score]], controls: dict[str, list[Score]]) -> str:
     groups = {title: sets[name] for name, title in SETS.items()}
     groups |= {title: controls[name] for name, title in CONTROLS.items()}
-    return agreement_of(groups)
-
-
-def first_blind_set(sets: dict[str, list[Score]]) -> str:
-    """The one row that docs/accuracy.md shows."""
-    return agreement_of({SETS['blind']: sets['blind']})
-
-
-def agreement_of(groups: dict[str, list[Score]]) -> str:
     rows = []
     for title, group in groups.items():
         scores = [one for one in group if 'note' not in one.record]
