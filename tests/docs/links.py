@@ -16,11 +16,13 @@ from source import tracked_files  # noqa: E402 - found through the line above
 
 CODE = re.compile(r'^```.*?^```$', re.MULTILINE | re.DOTALL)
 LINK = re.compile(r'\]\((?!https?:)([^)\s]+)\)')
-PAGE = re.compile(r'(?<![\w/.])(?:docs|validation)/[\w/-]+\.md(?:#[\w-]+)?')
+PAGE = re.compile(r'(?<![\w/.])(?:docs|recovery/docs|validation)/[\w/-]+\.md(?:#[\w-]+)?')
 # Released JSON output and stored databases name these pages.
 RELEASED = ('docs/flink-hazards.md#worker-timer', 'docs/results.md')
 # Samples from released versions, and tests with made-up file names.
 SKIPPED = ('tests/compatibility/', 'tests/tidy/')
+# These folders are installed without the manual, so their pages cannot link to it.
+INSTALLED = (ROOT / 'scenarios', ROOT / 'docs' / 'examples')
 
 
 def anchors(path):
@@ -32,6 +34,8 @@ def anchors(path):
 def exists(source, link):
     name, _, anchor = link.partition('#')
     target = pathlib.Path(os.path.normpath(source.parent / name)) if name else source
+    if any(source.is_relative_to(top) and not target.is_relative_to(top) for top in INSTALLED):
+        return False
     return target.exists() and (not anchor or anchor in anchors(target))
 
 
