@@ -2,7 +2,7 @@
 #
 # The example is built twice from the same files: here, by the build of the project, and from
 # outside, with what was installed (find_package; pkg-config does as well, see
-# docs/library/embedding.md).
+# recovery/docs/embedding.md).
 cmake_minimum_required(VERSION 3.21)
 if(NOT TARGET recoup_host)
     project(recoup_examples LANGUAGES C)

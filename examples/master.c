@@ -9,7 +9,7 @@
 //     master DIRECTORY [MILLISECONDS_PER_SUBTASK [RECORDING]]
 //
 // Kill it and start it again with the same directory: it goes on where it was.
-// docs/library/embedding.md walks through this file.
+// recovery/docs/embedding.md walks through this file.
 #define _POSIX_C_SOURCE 200809L // for -std=c11
 #include <dirent.h>
 #include <errno.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An independent reader of the event log, written from docs/library/disk-format.md and from
+// An independent reader of the event log, written from recovery/docs/disk-format.md and from
 // Flink's replay rules. It shares no code with recovery/ and keeps no state between reads.
 // It tells the ledger and the oracles what the surviving bytes hold, and which finishes a master
 // with the active policies may conclude from them.

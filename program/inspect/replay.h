@@ -18,7 +18,7 @@ enum results_store_replayed {
     RESULTS_STORE_REPLAYED_UNWRITTEN, // the output cannot be written
 };
 
-// Reads `path`, prints text, or with `json` one object a line (docs/library/operations.md);
+// Reads `path`, prints text, or with `json` one object a line (recovery/docs/operations.md);
 // `message` gets what is to be said of the end. The output is drained.
 enum results_store_replayed results_store_replay(const char *path, bool json,
                                                  struct results_store_output *output,

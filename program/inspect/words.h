@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Words for what stands in an event store, and what a new master does about what is wrong with it
-// (docs/library/disk-format.md, "Reading").
+// (recovery/docs/disk-format.md, "Reading").
 #ifndef RECOUP_INSPECT_WORDS_H
 #define RECOUP_INSPECT_WORDS_H
 

@@ -2,7 +2,7 @@
 //
 // The records of the log and their bodies as bytes. Bodies are the same in both framings:
 // little-endian, canonical (one record has one encoding, and every other byte string is refused),
-// every length checked against a limit before it is used. docs/library/disk-format.md gives the
+// every length checked against a limit before it is used. recovery/docs/disk-format.md gives the
 // bytes one by one.
 #ifndef RECOUP_RECOVERY_LOG_RECORD_H
 #define RECOUP_RECOVERY_LOG_RECORD_H

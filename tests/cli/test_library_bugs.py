@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs builds with a planted bug in librecoup, and follows docs/library/testing.md with one.
+"""Runs builds with a planted bug in librecoup, and follows recovery/docs/testing.md with one.
 
 Usage: test_library_bugs.py RECOUP FOLDER_OF_BUILDS
 """
@@ -85,7 +85,7 @@ class PlantedBugs(unittest.TestCase):
 class Guide(unittest.TestCase):
     def test_its_commands_work(self):
         """The builds are made beforehand, so `cmake --build` selects the one with the patch."""
-        page = (ROOT / 'docs' / 'library' / 'testing.md').read_text(encoding='utf-8')
+        page = (ROOT / 'recovery' / 'docs' / 'testing.md').read_text(encoding='utf-8')
         page = page.split('\n## Try a new policy\n')[0]  # docs.policy_guide follows that section
         lines = ''.join(re.findall(r'^```sh\n(.*?)^```', page, re.M | re.S)).splitlines()
         with tempfile.TemporaryDirectory() as name:

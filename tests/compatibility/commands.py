@@ -149,7 +149,8 @@ def compare(results, corrections):
 
 
 def manual_sections(release, checkout):
-    for path in [checkout / 'README.md', *sorted(checkout.glob('docs/**/*.md'))]:
+    for path in [checkout / 'README.md', *sorted(checkout.glob('docs/**/*.md')),
+                 *sorted(checkout.glob('recovery/docs/*.md'))]:
         lines = []
         for block in BLOCK.finditer(path.read_text(encoding='utf-8')):
             *first, last = (command for command, _ in steps(block[2]))

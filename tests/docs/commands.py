@@ -30,7 +30,7 @@ BLOCK = re.compile(r'^```console(?: exit=(\d+))?\n(.*?)^```$', re.MULTILINE | re
 SWEEP_FILE = re.compile(r'^```yaml\n(version:[^`]*?^(?:scenario|axes):[^`]*)^```$', re.MULTILINE)
 SAVED_FILE = re.compile(r'Save it as `([\w.-]+)`:\n\n```yaml\n(.*?)^```$', re.MULTILINE | re.DOTALL)
 START_EMPTY = ('README.md', 'docs/getting-started.md', 'docs/tutorial.md')
-NEEDS_EXAMPLE = 'docs/library/embedding.md'
+NEEDS_EXAMPLE = 'recovery/docs/embedding.md'
 TIMEOUT_S = 900  # only ends a command that hangs
 
 
@@ -160,7 +160,8 @@ def check(arguments, name):
 def selection(arguments):
     """Pages and names of commands."""
     root = arguments.root
-    paths = [*root.glob('*.md'), *root.glob('docs/**/*.md'), *root.glob('scenarios/**/*.md')]
+    paths = [*root.glob('*.md'), *root.glob('docs/**/*.md'), *root.glob('scenarios/**/*.md'),
+             *root.glob('recovery/docs/*.md')]
     pages = sorted(str(path.relative_to(root)) for path in paths)
     names = arguments.only or [page for page in pages + ['help']
                                if arguments.example or page != NEEDS_EXAMPLE]

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Follows "Try a new policy" of docs/library/testing.md in a copy of the sources.
+"""Follows "Try a new policy" of recovery/docs/testing.md in a copy of the sources.
 
 Usage: test_policy_guide.py [COMPILER_LAUNCHER]
 
@@ -17,7 +17,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PAGE = ROOT / 'docs' / 'library' / 'testing.md'
+PAGE = ROOT / 'recovery' / 'docs' / 'testing.md'
 PATCH = PAGE.with_name('snapshot-after-finishes.patch')
 LAUNCHER = sys.argv.pop(1) if len(sys.argv) > 1 else ''
 # The build takes longer than the runs, so it is not optimized.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# docs/library/disk-format.md against the library: a decoder written from the document alone reads
+# recovery/docs/disk-format.md against the library: a decoder written from the document alone reads
 # what the library has written, whole and damaged, and both must say the same.
 add_executable(format_stores stores.c)
 target_link_libraries(format_stores PRIVATE testing_support)

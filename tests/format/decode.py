@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A second decoder of the event store's files, written from docs/library/disk-format.md. It shares
+"""A second decoder of the event store's files, written from recovery/docs/disk-format.md. It shares
 no code with the library, so where the two disagree, one of them or the document is wrong."""
 import collections
 import ctypes

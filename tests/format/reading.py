@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which bytes of a log a new master goes on from: "Reading" in docs/library/disk-format.md, with
+"""Which bytes of a log a new master goes on from: "Reading" in recovery/docs/disk-format.md, with
 "Which records follow which", "Two masters" and "The end of a job"."""
 import collections
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The library and a decoder written from docs/library/disk-format.md read the same: from stores
+"""The library and a decoder written from recovery/docs/disk-format.md read the same: from stores
 that are whole, and from stores with any byte changed (also one under a checksum that fits it
 again), any end cut off, zeroes at any end, and any file gone or in the place of another.
 
@@ -53,7 +53,7 @@ def snapshots(found):
 
 
 def shown(fields):
-    """The fields of a record as the dump shows them (docs/library/operations.md)."""
+    """The fields of a record as the dump shows them (recovery/docs/operations.md)."""
     result = {key: big(value) if type(value) is int else value for key, value in fields.items()}
     if fields.get('payload') is not None:
         result['payload'] = blob(fields['payload'])

@@ -2,7 +2,7 @@
 //
 // Every system call that the real host makes for a job of three masters fails once, or stalls once:
 // the first call, the second, and so on until a job ends before its turn comes. Each has the
-// outcome that docs/library/operations.md promises: the job goes on, protection that is lost comes
+// outcome that recovery/docs/operations.md promises: the job goes on, protection that is lost comes
 // back by itself, and whatever a master dies of, the next one has all that was acknowledged. Each
 // job is a process of its own, several at a time, since most of the time they wait to try again.
 //

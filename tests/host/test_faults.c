@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Faults that a real system can be made to produce: each has the outcome that
-// docs/library/embedding.md promises. The job goes on, PROTECTION_LOST says why, and under
+// recovery/docs/embedding.md promises. The job goes on, PROTECTION_LOST says why, and under
 // `on-error: rearm` protection comes back by itself as soon as the storage answers again.
 #define _GNU_SOURCE
 #include "host/support_engine.h"

@@ -84,8 +84,8 @@ def pre_commit(job, _):
 
 
 def embedding(job, folder):
-    """The steps of docs/library/embedding.md behind the first, which installs and builds."""
-    text = (job.build.source / 'docs' / 'library' / 'embedding.md').read_text()
+    """The steps of recovery/docs/embedding.md behind the first, which installs and builds."""
+    text = (job.build.source / 'recovery' / 'docs' / 'embedding.md').read_text()
     steps = re.search(r"^```sh\nscripts/run [^\n]*\n(.*?)^```$", text,
                       re.MULTILINE | re.DOTALL).group(1)
     expect(steps.count('\n') == 4, 'steps: %s' % steps)

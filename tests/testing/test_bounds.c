@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The bounds of docs/library/operations.md hold: what may wait, when THROTTLE comes and goes, how
+// The bounds of recovery/docs/operations.md hold: what may wait, when THROTTLE comes and goes, how
 // much may still come after it, and how late DURABLE is.
 #include "recovery/testing/crash.h"
 #include "tests/testing/support_engine.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// docs/library/operations.md has exactly one row for each error code, with every cell filled, in
+// recovery/docs/operations.md has exactly one row for each error code, with every cell filled, in
 // the order of the header, and no row for a code that does not exist. Its figures are those of the
 // library.
 #include <stdio.h>
@@ -11,7 +11,7 @@
 
 static char *read_runbook(void)
 {
-    FILE *file = fopen(RECOUP_SOURCE_DIR "/docs/library/operations.md", "rb");
+    FILE *file = fopen(RECOUP_SOURCE_DIR "/recovery/docs/operations.md", "rb");
     char *text = calloc(1, 1 << 20);
 
     assert_non_null(file);
@@ -58,7 +58,7 @@ static void every_code_has_its_row(void **state)
         snprintf(row, sizeof row, "\n| `%s` |", recoup_error_name(codes[i]));
         at = strstr(at, row);
         if (at == NULL) {
-            fail_msg("docs/library/operations.md has no row for %s behind the one for %s",
+            fail_msg("recovery/docs/operations.md has no row for %s behind the one for %s",
                      recoup_error_name(codes[i]), i > 0 ? recoup_error_name(codes[i - 1]) : "none");
         }
         at++;

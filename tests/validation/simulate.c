@@ -351,7 +351,7 @@ static void FL(struct campaign *c)
 }
 
 // Rates and intervals besides those of targets.csv: the flush interval of 100 ms at 10/s, which
-// docs/reference/statistics.md speaks of. Only when asked for.
+// validation/statistics.md speaks of. Only when asked for.
 static void FL100(struct campaign *c)
 {
     poisson(&c->t, 100 * MILLI, 20 * SECOND, 40 * SECOND);

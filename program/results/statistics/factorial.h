@@ -7,7 +7,7 @@
 // Designs need not be complete (`where` leaves points out): an effect is what its columns explain
 // beyond all main effects (of an interaction: and all other interactions), which is type II and in
 // complete designs the textbook's table. Sums of squares of incomplete designs need not add up.
-// By GSL's QR with column pivoting; see docs/reference/statistics.md.
+// By GSL's QR with column pivoting; see validation/statistics.md.
 #ifndef RECOUP_RESULTS_STATISTICS_FACTORIAL_H
 #define RECOUP_RESULTS_STATISTICS_FACTORIAL_H
 

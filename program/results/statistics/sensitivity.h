@@ -14,7 +14,7 @@
 //
 // Both are freed of the noise that the mean of finitely many runs has. Neighbours are never quite
 // the same in the others, so the total is too large in small samples: by up to 0.08 at 1,024 points
-// of the three inputs of a rough function (docs/reference/statistics.md).
+// of the three inputs of a rough function (validation/statistics.md).
 #ifndef RECOUP_RESULTS_STATISTICS_SENSITIVITY_H
 #define RECOUP_RESULTS_STATISTICS_SENSITIVITY_H
 

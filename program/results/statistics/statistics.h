@@ -2,7 +2,7 @@
 //
 // Statistics of the runs of a point: moments, Student's t interval, quantiles with intervals from
 // order statistics, and paired differences between two points whose runs share their random
-// numbers. All by GSL, from integers. docs/reference/statistics.md says of each method what it
+// numbers. All by GSL, from integers. validation/statistics.md says of each method what it
 // assumes and when it misleads.
 //
 // What cannot be known is NAN (the sd of one run, an interval that one run would have); what is

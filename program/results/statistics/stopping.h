@@ -6,7 +6,7 @@
 // workers, after an interruption, and on another machine.
 //
 // The rule (after Chow and Robbins 1965, with the guards that small samples need; measured in
-// tests/results/statistics/test_stopping.c, told in docs/reference/statistics.md): stop at n runs
+// tests/results/statistics/test_stopping.c, told in validation/statistics.md): stop at n runs
 // when, at n and at the test before it,
 //   - n >= at_least, n - at_least a multiple of batch,
 //   - t(n - 1) sd' / sqrt(n) <= w, where w is half_width |mean| or half_width, and

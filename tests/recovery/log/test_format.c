@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Names, headers and framing byte by byte, as docs/library/disk-format.md has them, and the scanner
+// Names, headers and framing byte by byte, as recovery/docs/disk-format.md has them, and the scanner
 // on bytes that come in pieces or at random.
 #include "recovery/bytes.h"
 #include "tests/recovery/support_host.h"
