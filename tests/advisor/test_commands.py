@@ -187,21 +187,22 @@ class Commands(Case):
 
         for text, expected in (
                 (f'sql-client.sh -Dparallelism.default=2 <<EOF\n{insert}\nEOF', ('warning', 3)),
-                (f'$CLIENT <<EOF\n{insert.lower()}\nEOF', ('warning', 3)),
+                (f'$CLIENT <<EOF\n{insert.lower()}\nEOF', ('note', 3)),
                 (f'sql-client.sh -e "{insert}"', ('warning', 2)),
                 (f'sql-client.sh -Dpipeline.name={"n" * 600} -e "{insert}"', ('warning', 2)),
                 (f'echo "{insert}" | sql-client.sh', ('warning', 2)),
-                (f'psql -c "SELECT 1"\nQ="{insert}"\nflink run a.jar "$Q"', ('warning', 3)),
+                (f'psql -c "SELECT 1"\nQ="{insert}"\nflink run a.jar "$Q"', ('note', 3)),
                 (f'cat >q.sql <<EOF\n{insert}\nEOF\nsql-client.sh -f q.sql', ('warning', 3)),
                 ('sql-client.sh -f job.sql', ('note', 2)),
-                (f'psql <<EOF\n{insert}\nEOF\nflink run a.jar', None),
+                (f'psql <<EOF\n{insert}\nEOF\nflink run a.jar', ('note', 3)),
                 (f'# {insert}\necho "Create table"\nflink run a.jar', None)):
             with self.subTest(text):
                 self.user.write('s.sh', f'#!/bin/bash\n{text}\n')
                 self.assertEqual(finding(), expected)
                 is_embedded = expected is not None and expected[0] == 'warning'
+                has_statements = expected is not None and insert.upper() in text.upper()
                 self.assertEqual(finding('--overlay', 'job.sql'),
-                                 ('note', expected[1]) if is_embedded else None)
+                                 ('note', expected[1]) if has_statements else None)
                 run = self.user.run('run', 'job.yaml', '--config', config, '--overlay', 's.sh',
                                     codes=(0, 1))
                 self.assertEqual('does not read SQL' in unwrapped(run.stderr), is_embedded)

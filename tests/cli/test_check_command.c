@@ -192,7 +192,7 @@ static void a_fault_that_never_fires_is_told(void **state)
     run(&p, "GITHUB_ACTIONS=true " RECOUP "check recoup/late.yaml --junit out.xml", 0);
     assert_says(&p, p.out,
                 "warning: the fault 'tardy' was not injected, because the job ended earlier, ");
-    assert_has_not(p.out, "rare");
+    assert_says(&p, p.out, "warning: the fault 'rare' was not injected");
     assert_says(&p, p.err, "::warning file=recoup/late.yaml,line=1,title=recoup check::warning: ");
     support_program_release(&p);
     assert_junit(

@@ -143,7 +143,7 @@ class FirstScenario(unittest.TestCase):
         # A slow machine adds lines of progress to the standard error.
         lines = [line for line in self.screen('sweep orders-grid.yaml').splitlines()
                  if not line.startswith('recoup: [')]
-        self.assertLessEqual(len(lines), 40)
+        self.assertLessEqual(len(lines), 42)
         self.assertRegex(lines[-2], f'^Result: {lines[0]} That gives ')
         connection = sqlite3.connect(self.folder / 'orders-grid.db')
         self.addCleanup(connection.close)

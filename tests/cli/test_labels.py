@@ -72,19 +72,20 @@ class Secrets(Case):
 class UntestedBounds(Case):
     HEAP = 'expect: {heap-peak: {at-most: 1 b}}'
 
-    def assert_not_tested(self, *options):
+    def assert_not_tested(self):
         self.assertIn('0 passed, 0 failed, 1 not tested',
-                      self.recoup('check', 'job.yaml', '--junit', 'j.xml', *options))
+                      self.recoup('check', 'job.yaml', '--junit', 'j.xml'))
         self.assertIn('<skipped message="not tested"/>', (self.folder / 'j.xml').read_text())
-        self.assertEqual(self.json('check', 'job.yaml', *options)['not_tested'], 1)
+        self.assertEqual(self.json('check', 'job.yaml')['not_tested'], 1)
+        self.assertIn('was not tested, which fails with --strict',
+                      self.recoup('check', 'job.yaml', '--strict', codes=(1,)))
 
     def test_a_statistic_of_too_few_runs(self):
         self.describe(CRASH, more='expect: {lost-work: {statistic: p95, at-most: 1 s}}')
         self.recoup('bless', 'job.yaml', '--why', 'First.')
-        self.assert_not_tested('--strict')
+        self.assert_not_tested()
         self.recoup('bless', 'job.yaml', '--why', 'More.', '--runs', 10)
         self.assert_not_tested()
-        self.recoup('check', 'job.yaml', '--strict', codes=(1,))
 
     def test_a_metric_that_was_not_measured(self):
         self.describe(CRASH, more=self.HEAP)
@@ -95,7 +96,7 @@ class UntestedBounds(Case):
         self.assertIsNone(self.json('run', 'job.yaml')['expectations'][1]['value'])
         for runs in ((), ('--runs', 10)):
             self.recoup('bless', 'job.yaml', '--why', 'First.', *runs)
-            self.assert_not_tested('--strict')
+            self.assert_not_tested()
 
 
 class StoredSweeps(Case):

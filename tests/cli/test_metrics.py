@@ -94,12 +94,13 @@ class Unmeasured(Workspace):
         bounds = self.json('run', 'job.yaml', '--runs', 3)['summary']['expectations_not_tested']
         self.assertEqual([bound['metric'] for bound in bounds], ['partition-report'])
 
-    def test_a_statistic_only_warns(self):
+    def test_a_statistic_fails_only_a_strict_check(self):
         self.expect('statistic: mean, at-most: 1 b')
         bound, = self.json('run', 'job.yaml', '--runs', 3)['summary']['statistical_bounds']
         self.assertEqual((bound['result'], bound['value']), ('not-tested', None))
         self.recoup('bless', 'job.yaml', '--why', 'First.', '--runs', 4)
-        counts = self.json('check', 'job.yaml', '--strict')
+        self.recoup('check', 'job.yaml', '--strict', codes=(1,))
+        counts = self.json('check', 'job.yaml')
         self.assertEqual((counts['not_tested'], counts['passed_without_gaps']), (1, 0))
 
     def test_a_statistic_keeps_its_exit_code(self):

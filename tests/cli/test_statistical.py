@@ -72,6 +72,7 @@ cluster: {workers: 4, slots: 2}
 """
 ADAPTIVE = 'execution.batch.adaptive.auto-parallelism.enabled'
 ALLOW = '# recoup'  # as a key, it makes a comment
+ONLY_MEANS = r'\AMeans of ci/job.yaml, unchanged .*\n(.*\n){5}1 passed, 0 failed\n\Z'
 
 
 class Statistical(unittest.TestCase):
@@ -132,14 +133,16 @@ class Statistical(unittest.TestCase):
                 said = self.check({**FIXED, **change}, 1, '--runs', runs)
                 self.assertIn(cause, said)
                 self.assertNotRegex(said, 'JobManager crash .* better')
-                self.assertLessEqual(len(said.splitlines()), 21 + 2 * len(change), said)
+                verdict, _, means = said.partition('Means of ')
+                self.assertLessEqual(len(verdict.splitlines()), 20 + 2 * len(change), said)
+                self.assertLessEqual(len(means.splitlines()), 9, said)
                 for key, value in change.items():
                     self.assertRegex(said, f'(added|changed): {key}: ' if value
                                      else f'removed: {key} ')
 
     def test_fewer_failures_pass_unless_recovery_is_disabled(self):
         self.assertRegex(self.bless(DEFAULTS), r'[1-9]\d* of 40 runs failed')
-        self.assertEqual(self.check(DEFAULTS, 0, '--strict'), '1 passed, 0 failed\n')
+        self.assertRegex(self.check(DEFAULTS, 0, '--strict'), ONLY_MEANS)
         said = self.check({**FIXED, PAUSE: '0 s'}, 0)
         self.assertRegex(said, r'failed runs fell from \d+ to 0 of 40')
         self.assertRegex(said, r'Event log written .* offset')
@@ -280,7 +283,7 @@ class Statistical(unittest.TestCase):
 
     def test_removing_a_fix_without_a_simulated_effect_warns(self):
         self.bless(ADVISED, 4)
-        self.assertEqual(self.check(ADVISED, 0), '1 passed, 0 failed\n')
+        self.assertRegex(self.check(ADVISED, 0), ONLY_MEANS)
         without = {**ADVISED, 'resourcemanager.taskmanager-registration.timeout': None}
         self.assertIn('warning: new known issue STUCK-WORKER', self.check(without, 0))
         self.assertRegex(self.recoup('check', 'ci', github='true'), '::warning .*STUCK-WORKER')

@@ -55,26 +55,27 @@ class Guards(Case):
         self.assertIn('has no `expect`', self.sweep_grid('', '--strict', codes=(1,)).stderr)
         done = self.sweep_grid('expect: {lost-work: {at-most: 100 h}}\n', '--strict', '--shard=1/2',
                                '--db=part.db', codes=(1,))
-        self.assertIn('cannot test all of `expect`', done.stderr)
+        self.assertIn('the sweep lacks runs', done.stderr)
         self.sweep_grid('', '--strict', '--exit-zero', codes=(2,))
         # Without job recovery, the heap is not simulated.
         self.user.write('flink.yaml', FIXED.replace('enabled: true', 'enabled: false'))
         self.user.write('job.yaml', JOB + 'expect: {heap-peak: {at-most: 1 b}}\n')
         self.user.write('grid.yaml', GRID)
         done = self.user.run('sweep', 'grid.yaml', '--strict', '--db=off.db', codes=(1,))
-        self.assertIn('cannot test all of `expect`', done.stderr)
+        self.assertIn('heap-peak', done.stderr)
 
     def test_strict_does_not_judge_kept_values_by_another_row(self):
         self.user.write('job.yaml', JOB + 'expect: {lost-work: {at-most: 100 h}}\n')
         self.user.write('grid.yaml', GRID.replace('10 s, 3 min', '10 min, 15 min'))
         done = self.user.run('sweep', 'grid.yaml', '--strict', codes=(1,))
         self.assertTrue(done.stdout.startswith('Keep the current values'), done.stdout)
-        self.assertIn('cannot test all of `expect`', done.stderr)
+        self.assertIn('none has the current values', unwrapped(done.stderr))
 
     def test_single_seeds_cannot_judge_a_changed_option(self):
         self.user.write('job.yaml', JOB + 'faults: [{at: 5 s, kill: jobmanager}]\n')
         self.assertIn('add --runs 200', self.user.run('bless', 'job.yaml', '--why=First').stdout)
-        self.assertEqual(self.user.run('check', 'job.yaml').stdout, '1 passed, 0 failed\n')
+        self.assertRegex(self.user.run('check', 'job.yaml').stdout,
+                         r'(?s)\AMeans of job.yaml, unchanged .*\n1 passed, 0 failed\n\Z')
         self.assertIn('--extend needs a statistical baseline',
                       self.user.run('check', 'job.yaml', '--extend=200').stdout)
         # The run of this seed does not even notice the option.

@@ -16,20 +16,20 @@ class OneMoment(Case):
         self.user.write('job.yaml', f'{JOB}faults: [{faults}]\n')
         return self.sweep_file(PAUSES, *words, failure=None, runs=20)
 
-    def check_screen(self, screen):
+    def check_screen(self, screen, remedy='--failure crash'):
         self.assertNotIn(PAUSE, screen)
-        self.assertIn('--failure crash', unwrapped(screen.split('Simulated:')[0]))
+        self.assertIn(remedy, unwrapped(screen.split('Simulated:')[0]))
         self.assertRegex(screen, r'(?m)^3 min current +\d+/20 ')
 
-    def check_is_limited(self, screen):
+    def check_is_limited(self, screen, remedy='--failure crash'):
         result = self.result()
         self.assertEqual(pasted(result), {})
         self.assertEqual(result['verdict'], 'one-moment')
         self.assertEqual(result['comparisons']['tuning']['lost_work']['state'], 'better')
         self.assertEqual(self.query('SELECT * FROM v_setting WHERE is_recommended'), [])
         self.assertIn(result['moment'], unwrapped(screen.split('Simulated:')[0]))
-        self.check_screen(screen)
-        self.check_screen(self.screen())
+        self.check_screen(screen, remedy)
+        self.check_screen(self.screen(), remedy)
 
     def check_is_general(self):
         result = self.result()
@@ -62,8 +62,10 @@ class OneMoment(Case):
 
     def test_a_job_with_a_statistical_bound(self):
         self.user.write('job.yaml', f'{JOB}faults: [{CRASH}]\n')
+        # With --failure crash, the bound would not be tested.
         self.check_is_limited(self.sweep('job.yaml', '--vary', 'min-pause=10s,5min', '--runs', 10,
-                                         '--set', 'expect.delay={statistic: p95, at-most: 10 min}'))
+                                         '--set', 'expect.delay={statistic: p95, at-most: 10 min}'),
+                              'give the fault `at: {uniform')
 
     def test_an_objective(self):
         self.sweep_faults(CRASH)

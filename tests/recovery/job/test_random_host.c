@@ -19,7 +19,8 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0x7c45315e607d2354)
+#define FINGERPRINT UINT64_C(0xa4e191588a706978)
+#define FINGERPRINT_VERSION_10 UINT64_C(0xe818843d7b30c47b) // from the library of that version
 #define FINGERPRINT_VERSION_9 UINT64_C(0xe818843d7b30c47b) // from the library of that version
 #define FINGERPRINT_VERSION_8 UINT64_C(0x7050a54be7010ebf) // from the library of that version
 #define FINGERPRINT_VERSION_7 UINT64_C(0xee386b21e848237c) // from the library of that version
@@ -910,6 +911,7 @@ static void earlier_versions_are_unchanged(void **state)
     assert_u64(fingerprint_of_version(*state, 7), FINGERPRINT_VERSION_7);
     assert_u64(fingerprint_of_version(*state, 8), FINGERPRINT_VERSION_8);
     assert_u64(fingerprint_of_version(*state, 9), FINGERPRINT_VERSION_9);
+    assert_u64(fingerprint_of_version(*state, 10), FINGERPRINT_VERSION_10);
 }
 
 // A step that succeeds despite the failure defers some work, which changes the rest of its run.
