@@ -80,8 +80,9 @@ static uint64_t digest_options(const struct config *config, const struct config_
         const struct config_block *block = &config->blocks[setting->block];
         if ((block->role == process->role || block->role == CONFIG_ALL) &&
             config_blocks_meet(process, block)) {
-            digest = XXH64(setting->key, strlen(setting->key), digest + block->of_job);
-            digest = XXH64(setting->value, strlen(setting->value), digest);
+            digest =
+                XXH3_64bits_withSeed(setting->key, strlen(setting->key), digest + block->of_job);
+            digest = XXH3_64bits_withSeed(setting->value, strlen(setting->value), digest);
         }
     }
     return digest;

@@ -206,16 +206,17 @@ void scenario_check_history(struct scenario_loader *loader)
     const struct scenario_node *node = scenario_node_find(loader->root, KEY);
     struct model_config *config = &loader->draft.config;
     bool has_list = false;
+    if (node == NULL) {
+        return;
+    }
     for (uint32_t i = 0; i < config->n_faults; i++) {
         has_list = has_list || config->faults[i].is_recorded;
     }
-    if (node != NULL && !has_list) {
+    if (!has_list) {
         scenario_warning(loader, node->place,
                          KEY " has no effect, because no fault lists its times; write 'at: "
                              "{trace: FILE, column: NAME}' or 'at: {values: [...]}'");
         config->history = (struct model_history){0};
-    }
-    if (!has_list) {
         return;
     }
     model_history_measure(config);
