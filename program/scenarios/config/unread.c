@@ -87,7 +87,36 @@ static uint32_t first_line(const struct config_words *words, uint32_t at)
     return is_own ? words->items[at].line : words->items[last].end_line;
 }
 
-static uint32_t find_embedded_sql(const struct config_reader *reader)
+// Any other program uses the statements itself.
+static bool passes_text_on(const struct config_command *command)
+{
+    return command->program == CONFIG_PROGRAM_SQL_CLIENT || command->n == 0 ||
+           (command->n == 1 && strchr(command->words[0].text, '=') != NULL) ||
+           config_is_one_of(command->words[0].text, "cat echo printf tee read export local");
+}
+
+// Returns the line of the first statement that can reach the SQL client, or 0. A here-document has
+// no words, so each line belongs to the last command that begins above it.
+static uint32_t find_sql_for_client(struct config_reader *reader, const struct config_words *words)
+{
+    bool can_reach = true;
+    uint32_t next = 0;
+    uint32_t next_line = words->n > 0 ? first_line(words, 0) : UINT32_MAX;
+    for (uint32_t line = 1; line <= reader->n_lines; line++) {
+        while (next_line <= line) {
+            struct config_command command = config_command_at(words, next, reader->client);
+            can_reach = passes_text_on(&command);
+            next += command.n;
+            next_line = next < words->n ? first_line(words, next) : UINT32_MAX;
+        }
+        if (can_reach && has_statement(reader->file->text + reader->line_starts[line - 1])) {
+            return line;
+        }
+    }
+    return 0;
+}
+
+static uint32_t find_any_sql(const struct config_reader *reader)
 {
     for (uint32_t line = 1; line <= reader->n_lines; line++) {
         if (has_statement(reader->file->text + reader->line_starts[line - 1])) {
@@ -138,8 +167,8 @@ struct config_unread_sql config_find_unread(struct config_reader *reader)
         }
         at += command.n;
     }
-    uint32_t line = find_embedded_sql(reader);
     sql.starts_client = sql.place.line != 0;
+    uint32_t line = sql.starts_client ? find_sql_for_client(reader, &words) : find_any_sql(reader);
     sql.is_embedded = line != 0;
     sql.place.line = line != 0 ? line : sql.place.line;
     return sql;
