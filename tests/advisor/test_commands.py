@@ -193,19 +193,44 @@ class Commands(Case):
                 (f'echo "{insert}" | sql-client.sh', ('warning', 2)),
                 (f'psql -c "SELECT 1"\nQ="{insert}"\nflink run a.jar "$Q"', ('note', 3)),
                 (f'cat >q.sql <<EOF\n{insert}\nEOF\nsql-client.sh -f q.sql', ('warning', 3)),
+                (f'Q="{insert}"\nsql-client.sh -e "$Q"', ('warning', 2)),
                 ('sql-client.sh -f job.sql', ('note', 2)),
                 (f'psql <<EOF\n{insert}\nEOF\nflink run a.jar', ('note', 3)),
                 (f'# {insert}\necho "Create table"\nflink run a.jar', None)):
             with self.subTest(text):
                 self.user.write('s.sh', f'#!/bin/bash\n{text}\n')
                 self.assertEqual(finding(), expected)
-                is_embedded = expected is not None and expected[0] == 'warning'
                 has_statements = expected is not None and insert.upper() in text.upper()
                 self.assertEqual(finding('--overlay', 'job.sql'),
                                  ('note', expected[1]) if has_statements else None)
                 run = self.user.run('run', 'job.yaml', '--config', config, '--overlay', 's.sh',
                                     codes=(0, 1))
-                self.assertEqual('does not read SQL' in unwrapped(run.stderr), is_embedded)
+                self.assertEqual('does not read SQL' in unwrapped(run.stderr), has_statements)
+
+    def test_without_a_job_no_fix_lets_a_sink_duplicate_rows(self):
+        config = ('high-availability.type: zookeeper\nhigh-availability.storageDir: hdfs:///ha\n'
+                  'high-availability.zookeeper.quorum: zk:2181\n'
+                  'execution.batch.job-recovery.enabled: true\n')
+        for sink, comment, is_withheld in (
+                ("'kafka'", '', True), ("'jdbc'", '', True), ("'paimon'", '', False),
+                ("'kafka'", '# recoup: allow SINK-TWICE until 2999-01-01, accepted\n', False)):
+            self.user.write('config.yaml', config + comment)
+            self.user.write('job.sql', f"CREATE TABLE t (a INT) WITH ('connector' = {sink});\n"
+                                       'INSERT INTO t VALUES (1);\n')
+            screen = self.user.run('advise', '--config=config.yaml', '--overlay=job.sql').stdout
+            self.assertEqual(('Fixes are withheld' in screen, 'restart-strategy.type: ' in screen),
+                             (is_withheld, not is_withheld), screen)
+
+    def test_sql_of_another_program_does_not_fail_a_script_with_the_sql_client(self):
+        self.user.write('config.yaml', 'execution.runtime-mode: BATCH\n')
+        for other in ('psql -c "CREATE TABLE done (day date)"',
+                      'echo "SELECT day FROM done" | athena',
+                      'mysql <<EOF\nINSERT INTO done VALUES (1);\nEOF'):
+            self.user.write('s.sh', f'#!/bin/bash\nsql-client.sh -f daily.sql\n{other}\n')
+            result = self.user.json('lint', '--config', 'config.yaml', '--overlay', 's.sh')
+            self.assertIn(('SQL-UNREAD', 'note', 2),
+                          [(each['rule'], each['severity'], each['line'])
+                           for each in result['configurations'][0]['findings']])
 
 
 if __name__ == '__main__':

@@ -33,10 +33,18 @@ bool advice_holds(const struct advice *advice, const struct hazard *hazard)
     if (withheld != NULL) {
         return withheld->is_held;
     }
-    const bool is_untested = hazard_job_has(&advice->job.context.job, JOB_UNSTATED_EXCHANGE) &&
+    const bool is_untested = (hazard_job_has(&advice->job.context.job, JOB_UNSTATED_EXCHANGE) ||
+                              advice_lacks_output_test(advice)) &&
                              hazard->benefit != NULL && !hazard->is_manual && !hazard->loses_rows;
     return (is_untested || hazard_report_find(&advice->accepted_plan, hazard) != NULL) &&
            hazard_report_find(&advice->plan, hazard) == NULL;
+}
+
+bool advice_lacks_output_test(const struct advice *advice)
+{
+    const struct hazard_finding *risk =
+        hazard_report_find(&advice->findings, hazard_find("SINK-TWICE"));
+    return advice->job.input.path == NULL && risk != NULL && hazard_finding_is_open(risk);
 }
 
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld)

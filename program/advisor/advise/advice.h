@@ -184,6 +184,8 @@ const struct advice_withheld *advice_find_withheld(const struct advice *advice,
                                                    const struct hazard *hazard);
 // Whether a hazard's fix is withheld because it can duplicate rows, which the user may accept.
 bool advice_holds(const struct advice *advice, const struct hazard *hazard);
+// Whether a script's sink can duplicate rows, but there is no job for the test for wrong output.
+bool advice_lacks_output_test(const struct advice *advice);
 // Records that a fix is withheld.
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld);
 // Appends why a fix was withheld, as a clause: "it makes every run 40% slower".

@@ -8,6 +8,7 @@
 #include "advisor/advise/plan.h"
 #include "advisor/advise/recovery.h"
 #include "advisor/advise/tuning.h"
+#include "advisor/advise/withhold.h"
 
 // Half of what counts as clear, because other seeds could make such a difference clear.
 static bool is_notable(const struct results_difference *difference, double increase)
@@ -85,7 +86,10 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     }
     hazard_lint(&job->context, &advice->findings);
     if (input->path == NULL) {
-        advice_build_plan(advice, &(struct advice_choice){0}, &advice->plan);
+        if (advice_lacks_output_test(advice)) {
+            advice_keep_required_fixes(advice, &advice->choice);
+        }
+        advice_build_plan(advice, &advice->choice, &advice->plan);
         advice_review_plan(advice);
         return job->status;
     }

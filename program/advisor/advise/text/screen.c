@@ -89,9 +89,16 @@ static void print_without_job(const struct advice *advice, struct results_page *
 {
     struct results_text text = {0};
     hazard_print_output_risks(&advice->job.context, &text);
-    results_text_add(&text, advice->plan.n_findings > 0
-                                ? "These changes suit a batch job that takes less than a day."
-                                : "No change is recommended.");
+    if (advice_lacks_output_test(advice)) {
+        results_text_add(&text,
+                         "Fixes are withheld, because they can turn a failed job into one with "
+                         "duplicate rows. With a job, Recoup tests each fix. To accept duplicates "
+                         "instead, suppress the rule; `recoup help SINK-TWICE` shows how.");
+    } else {
+        results_text_add(&text, advice->plan.n_findings > 0
+                                    ? "These changes suit a batch job that takes less than a day."
+                                    : "No change is recommended.");
+    }
     hazard_print_incomplete(config_missing(advice->job.context.config), &text);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     results_text_add(page->text,
