@@ -282,10 +282,10 @@ void import_report(struct results_text *page, const struct import_report *r, boo
     put_idle(page, r);
     if (r->variation->records > 1) {
         results_text_format(page,
-                            "          runs vary by up to %" PRIu32
-                            "%%, around the mean of %" PRIu32 " records\n",
-                            r->variation->percent, r->variation->records);
-    } else {
+                            "          the scenario has the mean of %" PRIu32
+                            " runs, and varies it by up to %" PRIu32 "%%\n",
+                            r->variation->records, r->variation->percent);
+    } else if (!r->job->exact) {
         results_text_add(page, "          from one run; if you have several, import them together\n");
     }
     results_text_add(page, "Imported  durations, edges, parallelism and bytes; no SQL, host or "

@@ -68,6 +68,18 @@ static bool is_whole_run(const struct import_job *job)
     return !job->unfinished && !job->is_partial && !job->taken_over;
 }
 
+// Two records are copies of one run if all their subtasks have the same times.
+static bool is_copy(const struct import_job *a, const struct import_job *b)
+{
+    bool is_same = a->n_tasks == b->n_tasks && a->start_ns == b->start_ns;
+
+    for (uint32_t i = 0; is_same && i < a->n_tasks; i++) {
+        is_same = a->tasks[i].start_ns == b->tasks[i].start_ns &&
+                  a->tasks[i].duration_ns == b->tasks[i].duration_ns;
+    }
+    return is_same;
+}
+
 // Fills `runs` with the work of the job's own record and of its other runs. Returns their number.
 static uint32_t collect_runs(const struct import_job *const *jobs, uint32_t n, uint32_t index,
                              double **runs)
@@ -83,11 +95,10 @@ static uint32_t collect_runs(const struct import_job *const *jobs, uint32_t n, u
             continue;
         }
         double *work_ns = sum_work_ns(jobs[i]);
-        bool is_new = work_ns[total] > 0;
+        bool is_new = work_ns[total] > 0 && !is_copy(own, jobs[i]);
 
-        // Exactly the same work is a copy of a record.
-        for (uint32_t k = 0; is_new && k < count; k++) {
-            is_new = fabs(work_ns[total] - runs[k][total]) > 0;
+        for (uint32_t k = 0; is_new && k < i; k++) {
+            is_new = jobs[k]->name_hash != own->name_hash || !is_copy(jobs[k], jobs[i]);
         }
         if (is_new) {
             runs[count++] = work_ns;

@@ -30,10 +30,9 @@ faults: [{at: {uniform: {from: 10 s, to: 11 s}}, kill: jobmanager}]
 '''
 
 
-def response(name, duration_ms):
+def response(name, duration_ms, start_ms=1700000000000):
     """What /jobs/ID returns for a job of one vertex."""
-    times = {'start-time': 1700000000000, 'end-time': 1700000000000 + duration_ms,
-             'duration': duration_ms}
+    times = {'start-time': start_ms, 'end-time': start_ms + duration_ms, 'duration': duration_ms}
     return json.dumps({'jid': 'a' * 32, 'name': name, 'state': 'FINISHED', **times, 'vertices': [
         {'id': 'b' * 32, 'name': 'Map', 'parallelism': 4, 'status': 'FINISHED', **times}]})
 
@@ -74,7 +73,7 @@ class Records(Case):
         found = self.variations(('etl 2026-01-01', 100000), ('etl 2026-01-02', 130000),
                                 ('etl 2026-01-03', 70000), ('other', 300000))
         self.assertEqual((found[0], found[3]), (50, 10))
-        self.assertIn('runs vary by up to 50%, around the mean of 3 records', self.report)
+        self.assertIn('the scenario has the mean of 3 runs, and varies it by up to 50%', self.report)
 
     def test_the_wait_for_the_first_containers_is_no_error(self):
         record = json.loads(response('job', 97000))
@@ -89,6 +88,10 @@ class Records(Case):
     def test_steady_records_narrow_it_and_copies_do_not(self):
         self.assertEqual(self.variations(*[('etl', 100000 + i) for i in range(7)]), [4] * 7)
         self.assertEqual(self.variations(*[('etl', 100000)] * 3), [10] * 3)
+
+    def test_a_later_run_with_equal_durations_is_no_copy(self):
+        self.variations(('etl', 100000), ('etl', 100000, 1700086400000), ('etl', 130000))
+        self.assertEqual(self.report.count('the mean of 3 runs'), 3)
 
     def test_a_slow_close_on_hdfs_hangs_a_job_despite_any_flush_interval(self):
         scenario = self.new_folder() / 'job.yaml'
