@@ -62,7 +62,7 @@ class Guards(Case):
         self.user.write('job.yaml', JOB + 'expect: {heap-peak: {at-most: 1 b}}\n')
         self.user.write('grid.yaml', GRID)
         done = self.user.run('sweep', 'grid.yaml', '--strict', '--db=off.db', codes=(1,))
-        self.assertIn('heap-peak', done.stderr)
+        self.assertIn('a bound is not tested', done.stderr)
 
     def test_strict_does_not_judge_kept_values_by_another_row(self):
         self.user.write('job.yaml', JOB + 'expect: {lost-work: {at-most: 100 h}}\n')
@@ -142,6 +142,11 @@ class Inputs(Case):
             done = self.user.run('sweep', 'job.yaml', f'--vary=min-pause={values}', codes=(2,))
             self.assertIn(remedy, done.stderr)
             self.assertRegex(done.stderr, r'(?m)^--vary:1:\d+: .*\n    min-pause=.*\n +\^$')
+
+    def test_a_key_that_is_varied_twice(self):
+        done = self.user.run('sweep', 'job.yaml', '--vary=min-pause=1s', '--vary=min-pause=2s',
+                             codes=(2,))
+        self.assertIn('list all its values in one --vary', unwrapped(done.stderr))
 
     def test_doubled_runs_are_explained(self):
         done = self.user.run('sweep', 'job.yaml', '--vary=flush-interval=500ms', '--runs=3')

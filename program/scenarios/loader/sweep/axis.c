@@ -194,13 +194,19 @@ static void read_axis_name(struct sweep_reader *reader, struct sweep_axis *axis)
     }
     for (uint32_t i = 0; i < reader->n_axes; i++) {
         const struct sweep_axis *other = &reader->axes[i];
-        if (other != axis && strcmp(other->name, axis->name) == 0) {
+        if (other == axis || strcmp(other->name, axis->name) != 0) {
+            continue;
+        }
+        if (axis->name_place.file != NULL && axis->name_place.file->is_argument) {
+            scenario_error(&reader->loader, axis->name_place,
+                           "'%s' is varied twice; list all its values in one --vary", axis->name);
+        } else {
             scenario_error(&reader->loader, axis->name_place,
                            "the axis name '%s' is already used at line %u; give one of the axes a "
                            "'name'",
                            axis->name, (unsigned)other->name_place.line);
-            return;
         }
+        return;
     }
 }
 
