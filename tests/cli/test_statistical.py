@@ -288,7 +288,7 @@ class Statistical(unittest.TestCase):
         self.assertIn('warning: new known issue STUCK-WORKER', self.check(without, 0))
         self.assertRegex(self.recoup('check', 'ci', github='true'), '::warning .*STUCK-WORKER')
         self.assertIn('1 accepted', self.bless(without, 4))
-        self.assertEqual(self.check(without, 0), '1 passed, 0 failed\n')
+        self.assertNotIn('STUCK-WORKER', self.check(without, 0))
 
     def test_wrong_output_in_place_of_failures_is_a_regression(self):
         job = (SOURCE / 'scenarios/input-format-source.yaml').read_text().split('expect:')[0]

@@ -9,8 +9,9 @@ sentences. That includes the old program's database when this program reads or m
 An intended difference needs an entry in generated-corrections.json, under the old version.
 Its patterns `case`, `field` and `change` must match in full. The optional pattern `input` must
 occur in the case's files. If a command passed and now fails, only an entry whose `field` is
-exactly `new failure` excuses that. A case does not run if the old program rejects a command that
-the new one rejects too, or whose output is compared.
+exactly `new failure` excuses that, and the optional pattern `output` must occur in what the
+command now prints. A case does not run if the old program rejects a command that the new one
+rejects too, or whose output is compared.
 The exit code is 0 only if all cases ran, and each difference has an entry.
 """
 import argparse
@@ -202,13 +203,14 @@ def compare_case(case, work):
             yield 'views', 'SQL', str(error)
 
 
-def explains(entry, case, difference):
+def explains(entry, case, difference, output):
     patterns = entry['case'], entry['field'], entry['change']
     # A wide pattern for other results must not hide a break.
     if difference.field == NEW_FAILURE and entry['field'] != NEW_FAILURE:
         return False
     return (entry['reason'] and all(map(re.fullmatch, patterns, difference)) and
-            re.search(entry.get('input', ''), '\n'.join(case.files.values())))
+            re.search(entry.get('input', ''), '\n'.join(case.files.values())) and
+            re.search(entry.get('output', ''), output))
 
 
 def judge(case, work, corrections, uses):
@@ -217,7 +219,10 @@ def judge(case, work, corrections, uses):
     try:
         for step, field, text in compare_case(case, work):
             each = Difference(f'{case.name}: {step}', field, text)
-            entries = [i for i, entry in enumerate(corrections) if explains(entry, case, each)]
+            log = (work / 'new' / case.name / 'output.txt').read_text(encoding='utf-8')
+            output = ' '.join(log.rpartition(f'$ recoup {step}\n')[2].split())
+            entries = [i for i, entry in enumerate(corrections)
+                       if explains(entry, case, each, output)]
             for i in entries:
                 outcome = 'changed as intended'
                 uses[i].add(case.seed)
