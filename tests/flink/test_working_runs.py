@@ -83,6 +83,12 @@ class WorkingRuns(unittest.TestCase):
             outcomes = plan_of(run)['predicted']['outcomes']
             self.assertEqual((run['outcome'], max(outcomes, key=outcomes.get)), ('finished',) * 2)
 
+    def test_the_error_of_the_aimed_crashes_is_published(self):
+        runs = runs_of({'job': 'onewave', 'series': 'tail'})
+        error = predicted(runs, 'lost_work_s') / measured(runs, 'lost_work_s') - 1
+        self.assertEqual(len(runs), 6)
+        self.assertIn(f'lost work is {error:.0%} too high', (FOLDER / 'README.md').read_text())
+
     def test_the_current_model_gives_the_stored_predictions(self):
         for row in MEANS:
             runs = runs_of(row)

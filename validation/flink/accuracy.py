@@ -150,6 +150,7 @@ def working_headline() -> str:
     excess_s = max(predicted - measured for measured, predicted in test.delay_s)
     return (f'On Flink, three jobs that move bytes or compute SQL had {len(test.outcomes)} '
             f'crashes, and {sum(test.outcomes)} ended as predicted. Of {len(lost)} means of lost '
-            f'work, {hits(lost, 0.15)} were within 15%.\nThe others were up to '
+            f'work over evenly spread crashes, {hits(lost, 0.15)} were within 15%.\n'
+            'The others were up to '
             f'{max(relative_errors(lost)):.0%} too high, and the delay was up to {excess_s:.0f} s '
             'too high.')
