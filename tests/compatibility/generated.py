@@ -181,12 +181,18 @@ def compare_databases(old, new, results):
             yield from ((step, *each) for each in other_results(result, run(step, new), False))
 
 
-def compare_case(case, work):
-    old, new, results = work / 'old' / case.name, work / 'new' / case.name, {}
+def write_files(case, work):
+    """Returns the folders of the old and the new program."""
+    old, new = work / 'old' / case.name, work / 'new' / case.name
     for folder in old, new, work / 'input' / case.name:
         (folder / '.git').mkdir(parents=True)  # the end of the search for a project's files
         for name, text in case.files.items():
             (folder / name).write_text(text, encoding='utf-8')
+    return old, new
+
+
+def compare_case(case, work):
+    (old, new), results = write_files(case, work), {}
     for command in case.commands:
         result = results[command] = run(command, old)
         now = run(command, new)
@@ -203,6 +209,15 @@ def compare_case(case, work):
             yield 'views', 'SQL', str(error)
 
 
+def find_new_failures(case, work):
+    """Like compare_case, but an older release may lack a command, and has other results."""
+    old, new = write_files(case, work)
+    for command in case.commands:
+        before, now = run(command, old).code, run(command, new).code
+        if before == 0 and now != 0:
+            yield command, NEW_FAILURE, f'0 became {now}'
+
+
 def explains(entry, case, difference, output):
     patterns = entry['case'], entry['field'], entry['change']
     # A wide pattern for other results must not hide a break.
@@ -213,11 +228,11 @@ def explains(entry, case, difference, output):
             re.search(entry.get('output', ''), output))
 
 
-def judge(case, work, corrections, uses):
+def judge(case, differences, work, corrections, uses):
     """Returns the outcome and the problems of a case, and adds it to the `uses` of its entries."""
     problems, outcome = {}, 'equal'
     try:
-        for step, field, text in compare_case(case, work):
+        for step, field, text in differences:
             each = Difference(f'{case.name}: {step}', field, text)
             log = (work / 'new' / case.name / 'output.txt').read_text(encoding='utf-8')
             output = ' '.join(log.rpartition(f'$ recoup {step}\n')[2].split())
@@ -233,7 +248,7 @@ def judge(case, work, corrections, uses):
     return 'different' if problems else outcome, list(problems.values())
 
 
-def compare(cases, old, new, work, corrections):
+def compare(cases, old, new, work, corrections, find=compare_case):
     """Prints the problems and a summary, and returns whether all cases passed."""
     for side, program in ('old', old), ('new', new):
         (work / side / 'bin').mkdir(parents=True)
@@ -241,7 +256,7 @@ def compare(cases, old, new, work, corrections):
     counts = dict.fromkeys(('equal', 'changed as intended', 'different', 'not run'), 0)
     uses = [set() for _ in corrections]
     for case in cases:
-        outcome, problems = judge(case, work, corrections, uses)
+        outcome, problems = judge(case, find(case, work), work, corrections, uses)
         counts[outcome] += 1
         if problems:
             again = [__file__, '--recoup', new, '--old', old, '--seed', case.seed, '--cases', 1]
@@ -262,6 +277,8 @@ def main():
     parser.add_argument('--recoup', required=True, type=pathlib.Path, help='the new program')
     parser.add_argument('--old', default=previous.RELEASE,
                         help='the old program, or a git revision to build (%(default)s)')
+    parser.add_argument('--failures-only', action='store_true',
+                        help='report only commands that passed and now fail')
     parser.add_argument('--cases', type=int, default=260, help='number of cases (%(default)s)')
     parser.add_argument('--seed', type=int, default=1, help='seed of the first case (%(default)s)')
     parser.add_argument('--folder', type=pathlib.Path, default=previous.ROOT / 'build' / 'previous',
@@ -281,7 +298,8 @@ def main():
     work = pathlib.Path(tempfile.mkdtemp(prefix='cases-', dir=folder))
     cases = [draw_case(arguments.seed + i) for i in range(arguments.cases)]
     print(f'Comparing with {version}', flush=True)
-    if not compare(cases, old, new, work, corrections.get(version, [])):
+    find = find_new_failures if arguments.failures_only else compare_case
+    if not compare(cases, old, new, work, corrections.get(version, []), find):
         return 1
     shutil.rmtree(work)
     return 0

@@ -12,7 +12,7 @@ import sys
 import tempfile
 import unittest
 
-from generated import compare, other_json
+from generated import compare, find_new_failures, other_json
 from generated_cases import Case, draw_case
 
 RECOUP = pathlib.Path(sys.argv[1]).resolve()
@@ -30,13 +30,13 @@ sqlite3.connect(sys.argv[1]).executescript("""
 
 
 class Comparison(unittest.TestCase):
-    def output(self, cases, suffix='', corrections=(), passes=False):
+    def output(self, cases, suffix='', corrections=(), passes=False, **options):
         with tempfile.TemporaryDirectory() as name:
             new = pathlib.Path(name, 'wrapper')
             new.write_text(f'#!/bin/sh\n{shlex.quote(str(RECOUP))} "$@" {suffix}\n')
             new.chmod(0o755)
             with contextlib.redirect_stdout(io.StringIO()) as text:
-                passed = compare(cases, RECOUP, new, new.parent, corrections)
+                passed = compare(cases, RECOUP, new, new.parent, corrections, **options)
         self.assertEqual(passed, passes, text.getvalue())
         return text.getvalue()
 
@@ -58,7 +58,15 @@ class Comparison(unittest.TestCase):
         case = LINT._replace(commands=['--version'])
         entry = {'case': '.*', 'field': '.*', 'change': '.*', 'reason': 'A test.'}
         self.assertIn('new failure: 0 became 1', self.output([case], '; exit 1', [entry]))
-        self.output([case], '; exit 1', [entry | {'field': 'new failure'}], passes=True)
+        entry['field'] = 'new failure'
+        self.output([case], '; exit 1', [entry | {'output': 'source-digest'}], passes=True)
+        self.output([case], '; exit 1', [entry | {'output': 'another cause'}])
+
+    def test_only_new_failures_count_for_an_older_release(self):
+        case = LINT._replace(commands=['--unknown-option', '--version'])
+        self.output([case], '| sed s/recoup/other/', passes=True, find=find_new_failures)
+        self.assertIn('--version: new failure',
+                      self.output([case], '; exit 1', find=find_new_failures))
 
     def test_a_column_that_merge_changes(self):
         erase = shlex.join([sys.executable, '-c', ERASE_FAILURE])
