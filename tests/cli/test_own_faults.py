@@ -211,7 +211,7 @@ class Bounds(Case):
     def test_what_cannot_test_a_bound_says_so(self):
         self.job(CRASH, expect='{lost-work: {statistic: p95, at-most: 1 slot-s}}')
         for words, reason in (((), 'a single run'), (('--runs', 19), 'at least 20 runs'),
-                              (('--runs', 20, '--failure', 'crash'), "lack the scenario's faults")):
+                              (('--runs', 20, '--failure', 'crash'), "replaced the scenario's")):
             self.assertRegex(self.recoup('run', 'job.yaml', *words), f'not tested, [^.]*{reason}')
         self.assertIn('not tested', self.recoup('check', 'job.yaml'))
         self.assertIn('not tested', self.sweep_file('failure: crash\nreplications: 20\n'))

@@ -220,7 +220,7 @@ class Play(unittest.TestCase):
         self.page(f'../{study}/sink', '--config', f'{study}/sink-config.yaml', '--no-tune')
         self.move('min-pause', 0)
         self.browser.wait('document.getElementById("lines").textContent.includes("min-pause")')
-        self.assertIn('error WORKER-TIMER', self.text('findings'))
+        self.assertIn('error REG-TWICE', self.text('findings'))
         self.assertNotIn('rejects', self.text('verdict'))
 
     def test_a_suppressed_rule_is_not_reported_against_the_advice(self):
