@@ -21,6 +21,12 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 from scale import SCENARIO  # noqa: E402 - found through the line above
 
 VARY = 'job.yaml', '--vary=min-pause=10s', '--runs=10'
+# With a tiny cache, the changed pages reach the file before the commit.
+INTERRUPT_COMMIT = '''import os, sqlite3
+connection = sqlite3.connect('job.db')
+connection.execute('PRAGMA cache_size = 1')
+connection.execute('UPDATE trial SET runs = zeroblob(100000)')
+os._exit(0)'''
 
 
 class Counted(Case):
@@ -64,6 +70,12 @@ class Stored(Counted):
         self.assertEqual(self.count(*VARY), 0)
         self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.databases(), ['job.db'])
+
+    def test_a_kill_within_a_commit_loses_no_trial(self):
+        self.count(*VARY)
+        subprocess.run([sys.executable, '-c', INTERRUPT_COMMIT], cwd=self.user.folder, check=True)
+        self.assertTrue((self.user.folder / 'job.db-journal').exists())
+        self.assertEqual(self.count(*VARY), 0)
 
     def test_an_extension_makes_only_its_own_runs(self):
         self.count(*VARY)

@@ -156,6 +156,18 @@ void results_trials_release(struct results_trials *trials)
 
 // --- in a database -------------------------------------------------------------------------------
 
+static bool open_with(struct results_database *database, const char *path, int flags)
+{
+    *database = (struct results_database){.path = path};
+    return sqlite3_open_v2(path, &database->connection, flags, NULL) == SQLITE_OK;
+}
+
+static bool has_hot_journal(sqlite3 *connection)
+{
+    return sqlite3_exec(connection, "PRAGMA user_version", NULL, NULL, NULL) != SQLITE_OK &&
+           sqlite3_extended_errcode(connection) == SQLITE_READONLY_ROLLBACK;
+}
+
 // Unlike results_database_open_reading, it spends no time on upgrading an earlier version. The
 // database is to be closed in any case.
 static bool open_current_version(struct results_database *database, const char *path)
@@ -163,11 +175,15 @@ static bool open_current_version(struct results_database *database, const char *
     struct stat file;
     *database = (struct results_database){.path = path};
     // Opening a pipe could block.
-    if (stat(path, &file) != 0 || !S_ISREG(file.st_mode) ||
-        sqlite3_open_v2(path, &database->connection, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK) {
-        return false;
+    bool is_open = stat(path, &file) == 0 && S_ISREG(file.st_mode) &&
+                   open_with(database, path, SQLITE_OPEN_READONLY);
+    // A sweep was killed within a commit, and only a writer can roll that back.
+    if (is_open && has_hot_journal(database->connection)) {
+        results_database_close(database);
+        is_open = open_with(database, path, SQLITE_OPEN_READWRITE);
     }
-    return RESULTS_QUERY(database, "PRAGMA application_id") == RESULTS_DATABASE_APPLICATION_ID &&
+    return is_open &&
+           RESULTS_QUERY(database, "PRAGMA application_id") == RESULTS_DATABASE_APPLICATION_ID &&
            RESULTS_QUERY(database, "PRAGMA user_version") == RESULTS_DATABASE_VERSION;
 }
 
