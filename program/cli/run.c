@@ -91,8 +91,10 @@ static int judge(struct run_command *c)
 {
     int code = CLI_DONE;
 
+    // A run that was cut off has its own exit code, and might have met its faults later.
     if (!c->single.verdict.ok ||
-        (results_lacks_injection(&c->single.result) && results_requires_injection(&c->scenario))) {
+        (results_lacks_injection(&c->single.result) && !c->single.result.limited &&
+         results_requires_injection(&c->scenario))) {
         code = cli_worse(code, CLI_FAILED);
     }
     if (c->single.verdict.unexplained) {

@@ -114,6 +114,7 @@ static int print(struct many_command *c)
         results_bounds_have(bounds, many.scenario->n_statistical_bounds, RESULTS_BOUND_MISSED);
     struct results_many_summary summary;
     struct cli_screen screen;
+    bool is_limited = false;
 
     cli_command_but_seed(&c->command, c->shared.program, c->shared.arguments);
     many.command = results_text_string(&c->command);
@@ -121,11 +122,13 @@ static int print(struct many_command *c)
     for (uint32_t i = 0; i < many.n; i++) {
         if (c->records[i] != NULL) {
             results_fault_counts_add(&many.faults, c->records[i]);
+            is_limited |= c->records[i]->facts.limited;
         }
     }
     results_many_summarize(&many, &summary);
-    const bool fails =
-        misses || (summary.lacks_injection && results_requires_injection(many.scenario));
+    // Runs that were cut off have their own exit code, and might have met their faults later.
+    const bool fails = misses || (summary.lacks_injection && !is_limited &&
+                                  results_requires_injection(many.scenario));
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
         results_many_json(&many, &summary, &screen.text);
