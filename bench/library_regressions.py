@@ -66,17 +66,34 @@ def without_timeouts(scenario: Scenario) -> Scenario:
                                   for fault in scenario['faults']]}
 
 
+def without(scenario: Scenario, section: str, key: str) -> Scenario:
+    return scenario | {section: {name: value for name, value in scenario[section].items()
+                                 if name != key}}
+
+
+def without_quota(scenario: Scenario) -> Scenario:
+    return without(scenario, 'storage', 'capacity')
+
+
+def without_slow_link(scenario: Scenario) -> Scenario:
+    return without(scenario, 'storage', 'bandwidth')
+
+
 def without_errors(scenario: Scenario) -> Scenario:
-    storage = {key: value for key, value in scenario['storage'].items() if key != 'capacity'}
-    return scenario | {'storage': storage,
-                       'faults': [fault for fault in scenario['faults'] if 'fail' not in fault]}
+    """A full quota and a full queue stop logging too."""
+    return without(without_quota(scenario), 'engine', 'queue-limit') | {
+        'faults': [fault for fault in scenario['faults'] if 'fail' not in fault]}
 
 
 TRADES = [
     Trade('0.11.0', 'after a timeout, a checkpoint is committed in parts, so that it can complete.',
           tuple(MEANS), without_timeouts),
+    Trade('0.11.0', 'on a slow link, a compaction is committed in parts, which a successor reads.',
+          tuple(MEANS), without_slow_link),
     Trade('0.12.0', 'after another error, each attempt sends the whole state, but stores none.',
           ('KiB written', 'requests'), without_errors),
+    Trade('0.12.0', 'as in 0.11.0, a whole checkpoint can exceed a quota that its parts fitted.',
+          (FAILED, *MEANS), without_quota),
 ]
 
 
@@ -229,10 +246,14 @@ def judge(programs: tuple[str, str], trades: list[Trade], folder: Path,
     new, old = (run(program, file, SAMPLES[1]) for program in programs)
     text = f'{file}: ' + ', '.join(
         f'{new[measure]:.0f} {measure} instead of {old[measure]:.0f}' for measure in worse)
+    # A case can have several causes. It is listed under the trade that explains the rest of it.
+    unexplained = set(worse)
     for number, trade in enumerate(trades):
         control = file.with_suffix(f'.{trade.version}-{number}.yaml')
         write(trade.control(scenario), control)
-        if set(worse) <= set(trade.measures) and not find_worse(programs, control, worse):
+        measures = unexplained & set(trade.measures)
+        unexplained -= measures - set(find_worse(programs, control, sorted(measures)))
+        if not unexplained:
             return Verdict(first[0], first[1], worse, trade, text)
     return Verdict(first[0], first[1], worse, None, text)
 
