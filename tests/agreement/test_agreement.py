@@ -323,8 +323,10 @@ class Agreement(unittest.TestCase):
             self.call('sweep', path, *config, *failure, '--runs', '8', '--vary',
                       'buffer-size=1mb', '--db', str(database))
             for fixes, case in ('none', 'today'), ('applied', 'with_lines'):
+                # If the fixes disable job recovery, further rows have it for comparison.
                 runs = self.sql(database, 'SELECT seed, job_outcome, effective_delay_ns FROM v_run'
-                                          ' WHERE fixes = ? AND replication < 8', fixes)
+                                          ' WHERE fixes = ? AND replication < 8 AND point NOT LIKE'
+                                          " '%enabled=true, fixes=applied'", fixes)
                 self.assertEqual(collections.Counter(run[1] for run in runs),
                                  +collections.Counter(death[case]['outcomes']), failure)
                 self.assertAlmostEqual(statistics.mean(run[2] for run in runs),

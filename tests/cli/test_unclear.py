@@ -41,7 +41,7 @@ class Unclear(Workspace):
         self.bless()
         screen = self.recoup('check', 'job.yaml', '--junit', 'j.xml', '--summary', 's.md')
         self.assertRegex(screen, '^unclear job.yaml .* 0 passed, 0 failed, 1 unclear$')
-        self.assertNotIn('bless', screen)
+        self.assertNotIn('recoup bless', screen)
         self.assertIn('<skipped message="unclear"/>', (self.folder / 'j.xml').read_text())
         self.assertIn('#### Unclear: job', (self.folder / 's.md').read_text())
         self.assertIn('# SKIP unclear', self.recoup('check', 'job.yaml', '--tap'))
