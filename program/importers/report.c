@@ -286,7 +286,8 @@ void import_report(struct results_text *page, const struct import_report *r, boo
                             " runs, and varies it by up to %" PRIu32 "%%\n",
                             r->variation->records, r->variation->percent);
     } else if (!r->job->exact) {
-        results_text_add(page, "          from one run; if you have several, import them together\n");
+        results_text_add(page,
+                         "          from one run; if you have several, import them together\n");
     }
     results_text_add(page, "Imported  durations, edges, parallelism and bytes; no SQL, host or "
                            "user names\n");

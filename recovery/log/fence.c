@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What keeps two masters of one job apart (policy event-store.fencing). recovery/docs/disk-format.md
-// gives the protocol and the argument why it is safe; in short:
+// What keeps two masters of one job apart (policy event-store.fencing).
+// recovery/docs/disk-format.md gives the protocol and the argument why it is safe; in short:
 //
 //   claim   A master creates a file of its own epoch before it lists the directory, so that
 //           whoever lists later sees that it is there.

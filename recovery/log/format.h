@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Files of the log: their names, their header, how records are framed in them, and a scanner that
-// finds records in bytes as they come from storage. recovery/docs/disk-format.md gives the bytes one
-// by one.
+// finds records in bytes as they come from storage. recovery/docs/disk-format.md gives the bytes
+// one by one.
 #ifndef RECOUP_RECOVERY_LOG_FORMAT_H
 #define RECOUP_RECOVERY_LOG_FORMAT_H
 

@@ -73,7 +73,7 @@ class Records(Case):
         found = self.variations(('etl 2026-01-01', 100000), ('etl 2026-01-02', 130000),
                                 ('etl 2026-01-03', 70000), ('other', 300000))
         self.assertEqual((found[0], found[3]), (50, 10))
-        self.assertIn('the scenario has the mean of 3 runs, and varies it by up to 50%', self.report)
+        self.assertIn('has the mean of 3 runs, and varies it by up to 50%', self.report)
 
     def test_the_wait_for_the_first_containers_is_no_error(self):
         record = json.loads(response('job', 97000))

@@ -44,7 +44,8 @@ def summary(errors: Sequence[float], unit: str) -> str:
     """The median size of the errors, and the largest one with its sign."""
     if not errors:
         return NOT_COMPARED
-    return f'{statistics.median(map(abs, errors)):.0f}{unit} ({max(errors, key=abs):+.0f}{unit})'
+    median = statistics.median(abs(error) for error in errors)
+    return f'{median:.0f}{unit} ({max(errors, key=abs):+.0f}{unit})'
 
 
 def percent_summary(pairs: Sequence[Pair]) -> str:
@@ -118,11 +119,11 @@ def blind_tests() -> dict[str, BlindTest]:
     def link(text: str, page: str) -> str:
         return f'[{text}](../validation/{page})'
 
+    settings_page = 'blind-tests.md#flush-intervals-timeouts-and-storage-faults'
     short = (CAMPAIGNS / '2026-12-26', CAMPAIGNS / '2026-12-28', CONTROLS / '2026-12-28')
     return {
         link('Limited by links or processors, 1 min', 'flink/working/README.md'): working(),
-        link('Many settings and failure types, 3 to 4 min',
-             'blind-tests.md#flush-intervals-timeouts-and-storage-faults'):
+        link('Many settings and failure types, 3 to 4 min', settings_page):
             campaigns(setting_targets.read(CAMPAIGNS / '2026-12-30')),
         link('Three snapshot pauses, 11 min', 'blind-tests.md#snapshot-pauses'):
             campaigns(sweep_targets.read(CAMPAIGNS / '2026-12-29')),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import dataclasses
 import itertools
 import pathlib
-import statistics
 from collections.abc import Sequence
 from typing import ClassVar
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Names, headers and framing byte by byte, as recovery/docs/disk-format.md has them, and the scanner
-// on bytes that come in pieces or at random.
+// Names, headers and framing byte by byte, as recovery/docs/disk-format.md has them, and the
+// scanner on bytes that come in pieces or at random.
 #include "recovery/bytes.h"
 #include "tests/recovery/support_host.h"
 
