@@ -8,6 +8,8 @@ find_package(PkgConfig REQUIRED)
 add_library(recoup_flags INTERFACE)
 target_compile_options(recoup_flags INTERFACE
     -ffp-contract=off
+    # Assertion messages name the same file in every checkout, also from a shared cache.
+    "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/="
     -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wdouble-promotion -Wfloat-equal
     -Wshadow -Wundef -Wstrict-prototypes -Wmissing-prototypes -Wvla -Wswitch-enum
     # A new kind of fault or event must not build until every switch handles it.

@@ -6,21 +6,18 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/banned.h"
 
-// Removes the source folder, so that stored messages do not depend on where the program was built.
+// The build removes the source folder from __FILE__, but ccache may have made the path relative to
+// the build folder. Stored messages must not depend on where the program was built.
 static const char *relative(const char *file)
 {
-    static const char own[] = __FILE__;
-    size_t n = 0;
-
-    for (; n + sizeof("sim/assert.c") < sizeof(own); n++) {
-        if (file[n] != own[n]) {
-            return file;
-        }
+    while (strncmp(file, "../", 3) == 0) {
+        file += 3;
     }
-    return file + n;
+    return file;
 }
 
 _Noreturn void sim_assert_fail(const char *condition, const char *file, int line, int64_t now_ns)

@@ -5,7 +5,7 @@ import shutil
 
 from support import copy_sources, expect, main, make_packages, run
 
-SAME = ('CMAKE_BUILD_TYPE', 'CMAKE_C_COMPILER', 'RECOUP_LTO', 'RECOUP_UPLOT')
+SAME = ('CMAKE_BUILD_TYPE', 'CMAKE_C_COMPILER', 'CMAKE_C_FLAGS', 'RECOUP_LTO', 'RECOUP_UPLOT')
 
 
 def configure(build, source, folder):
@@ -15,11 +15,9 @@ def configure(build, source, folder):
         shutil.copytree(build.folder / npm, folder / npm)
     commit = (build.folder / 'commit' / 'recoup_commit.h').read_text().split('"')[1]
     options = ['-D%s=%s' % (name, build.variable(name)) for name in SAME]
-    # Paths of sources are in messages of assertions; scripts/release leaves the folder out of them.
-    flags = '%s -ffile-prefix-map=%s=%s' % (build.variable('CMAKE_C_FLAGS'), source, build.source)
     run(['cmake', '-S', source, '-B', folder, '-G', build.variable('CMAKE_GENERATOR'), *options,
-         '-DCMAKE_C_FLAGS=' + flags, '-DRECOUP_COMMIT=' + commit, '-DRECOUP_TESTS=OFF',
-         '-DRECOUP_BENCH=OFF', '-DRECOUP_EXAMPLES=OFF'])
+         '-DRECOUP_COMMIT=' + commit, '-DRECOUP_TESTS=OFF', '-DRECOUP_BENCH=OFF',
+         '-DRECOUP_EXAMPLES=OFF'])
 
 
 def test(build, folder):
