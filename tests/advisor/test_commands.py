@@ -221,6 +221,22 @@ class Commands(Case):
             self.assertEqual(('Fixes are withheld' in screen, 'restart-strategy.type: ' in screen),
                              (is_withheld, not is_withheld), screen)
 
+    def test_without_a_job_no_fix_brings_the_risk_of_duplicate_rows(self):
+        accepted = '# recoup: allow SINK-TWICE until 2999-01-01, accepted\n'
+        for option, comment, is_withheld in (('', '', False),
+                                             (", 'sink.parallelism' = '2'", '', True),
+                                             (", 'sink.parallelism' = '2'", accepted, False)):
+            self.user.write('config.yaml', 'execution.runtime-mode: BATCH\n' + comment)
+            self.user.write('job.sql',
+                            f"CREATE TABLE t (a INT) WITH ('connector' = 'filesystem'{option});\n"
+                            'INSERT INTO t VALUES (1);\n')
+            screen = self.user.run('advise', '--config=config.yaml', '--overlay=job.sql').stdout
+            self.assertEqual(('Fixes are withheld' in screen, 'high-availability.type: ' in screen),
+                             (is_withheld, not is_withheld), screen)
+            findings = self.user.run('lint', '--config=config.yaml', '--overlay=job.sql',
+                                     codes=(1,)).stdout
+            self.assertEqual('your decision' in unwrapped(findings), is_withheld, findings)
+
     def test_sql_of_another_program_does_not_fail_a_script_with_the_sql_client(self):
         self.user.write('config.yaml', 'execution.runtime-mode: BATCH\n')
         for other in ('psql -c "CREATE TABLE done (day date)"',

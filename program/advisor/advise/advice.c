@@ -42,9 +42,7 @@ bool advice_holds(const struct advice *advice, const struct hazard *hazard)
 
 bool advice_lacks_output_test(const struct advice *advice)
 {
-    const struct hazard_finding *risk =
-        hazard_report_find(&advice->findings, hazard_find("SINK-TWICE"));
-    return advice->job.input.path == NULL && risk != NULL && hazard_finding_is_open(risk);
+    return advice->job.input.path == NULL && hazard_forbids_duplicates(&advice->job.context);
 }
 
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld)

@@ -234,8 +234,9 @@ bool hazard_forgoes_recovery(const struct scenario *scenario, struct scenario_me
 // Whether a restart limit that satisfies lint can still be too low for this job's cluster, its
 // rates or its own faults.
 bool hazard_restart_limit_is_low(const struct hazard_context *context);
-// Whether a sink of the job can write rows twice, and the user has not accepted that risk. A fix
-// that turns failed runs into such runs is then the user's decision, for the reason below.
+// Whether a sink of the job, or else of its SQL script, can write rows twice, and the user has not
+// accepted that risk. A fix that turns failed runs into such runs is then the user's decision, for
+// the reason below.
 bool hazard_forbids_duplicates(const struct hazard_context *context);
 // Whether the job has such a sink, whatever the user accepts.
 bool hazard_can_duplicate(const struct hazard_job *job);

@@ -172,6 +172,11 @@ static bool publishes_rebalanced_rows(const struct hazard_context *context)
     return false;
 }
 
+static bool writes_without_transactions(const struct hazard_context *context)
+{
+    return hazard_has_sink(context, "jdbc") || hazard_has_sink(context, "kafka");
+}
+
 static bool sink_twice_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
@@ -188,7 +193,7 @@ static bool sink_twice_applies(struct hazard_check *check)
         hazard_mention_old_iceberg(check);
     } else if (has_committer || hazard_has_sink(context, "kafka-exactly-once")) {
         describe_early_commit(check);
-    } else if (hazard_has_sink(context, "jdbc") || hazard_has_sink(context, "kafka")) {
+    } else if (writes_without_transactions(context)) {
         finding->remedy = DIRECT_REMEDY;
         hazard_describe(check, KEY_RECOVERY,
                         "The sink has no transactions, so every writer that runs again repeats its "
@@ -296,9 +301,20 @@ bool hazard_can_duplicate(const struct hazard_job *job)
            hazard_job_has(job, JOB_PUBLISHED_SOURCE);
 }
 
+// Unlike the rule, this ignores high availability, because a fix can enable it.
+static bool can_script_duplicate(const struct hazard_context *context)
+{
+    struct hazard_check check = {.context = context};
+    return (appends_again(context) || hazard_has_sink(context, "kafka-exactly-once") ||
+            writes_without_transactions(context) || publishes_rebalanced_rows(context)) &&
+           !hazard_is_streaming(&check);
+}
+
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
-    return hazard_can_duplicate(&context->job) && !context->accepts_duplicates &&
+    const bool can_duplicate =
+        context->job.is_known ? hazard_can_duplicate(&context->job) : can_script_duplicate(context);
+    return can_duplicate && !context->accepts_duplicates &&
            !hazard_is_suppressed(context, &sink_twice);
 }
 
