@@ -237,6 +237,16 @@ class Commands(Case):
                                      codes=(1,)).stdout
             self.assertEqual('your decision' in unwrapped(findings), is_withheld, findings)
 
+    def test_without_a_job_nothing_is_withheld_if_no_fix_is_left(self):
+        self.user.write('config.yaml', 'high-availability.type: zookeeper\n'
+                                       'high-availability.storageDir: hdfs:///ha\n'
+                                       'high-availability.zookeeper.quorum: zk:2181\n')
+        self.user.write('job.sql', "CREATE TABLE t (a INT) WITH ('connector' = 'kafka');\n"
+                                   'INSERT INTO t VALUES (1);\n')
+        self.user.run('advise', '--config=config.yaml', '--write')
+        screen = self.user.run('advise', '--config=config.yaml', '--overlay=job.sql').stdout
+        self.assertIn('No change is recommended', screen)
+
     def test_sql_of_another_program_does_not_fail_a_script_with_the_sql_client(self):
         self.user.write('config.yaml', 'execution.runtime-mode: BATCH\n')
         for other in ('psql -c "CREATE TABLE done (day date)"',

@@ -125,6 +125,7 @@ struct advice {
     // The fixes if the user accepts duplicate rows. They are known only if that changes them.
     struct hazard_report accepted_plan;
     bool has_accepted_plan;
+    bool omits_untested_fixes; // see advice_lacks_output_test
     struct hazard_report changes;  // the plan, and the exempt errors to suppress
     struct hazard_report risks;    // what remains with the plan
     struct advice_withheld *withheld;

@@ -77,6 +77,17 @@ void advice_measure(struct advice *advice)
     }
 }
 
+static void choose_plan_without_job(struct advice *advice)
+{
+    advice_build_plan(advice, &advice->choice, &advice->plan);
+    if (advice_lacks_output_test(advice)) {
+        const uint32_t n_fixes = advice->plan.n_findings;
+        advice_keep_required_fixes(advice, &advice->choice);
+        advice_build_plan(advice, &advice->choice, &advice->plan);
+        advice->omits_untested_fixes = advice->plan.n_findings < n_fixes;
+    }
+}
+
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input)
 {
     struct advise_job *job = &advice->job;
@@ -86,10 +97,7 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     }
     hazard_lint(&job->context, &advice->findings);
     if (input->path == NULL) {
-        if (advice_lacks_output_test(advice)) {
-            advice_keep_required_fixes(advice, &advice->choice);
-        }
-        advice_build_plan(advice, &advice->choice, &advice->plan);
+        choose_plan_without_job(advice);
         advice_review_plan(advice);
         return job->status;
     }

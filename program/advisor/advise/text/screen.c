@@ -89,7 +89,7 @@ static void print_without_job(const struct advice *advice, struct results_page *
 {
     struct results_text text = {0};
     hazard_print_output_risks(&advice->job.context, &text);
-    if (advice_lacks_output_test(advice)) {
+    if (advice->omits_untested_fixes) {
         results_text_add(&text,
                          "Fixes are withheld, because they can turn a failed job into one with "
                          "duplicate rows. With a job, Recoup tests each fix. To accept duplicates "
