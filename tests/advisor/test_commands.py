@@ -247,6 +247,30 @@ class Commands(Case):
         screen = self.user.run('advise', '--config=config.yaml', '--overlay=job.sql').stdout
         self.assertIn('No change is recommended', screen)
 
+    def test_a_second_kind_of_sink_does_not_hide_duplicate_rows(self):
+        self.user.write('config.yaml', 'restart-strategy.type: exponential-delay\n')
+        self.user.write('job.sql', "CREATE TABLE f (a INT) WITH ('connector' = 'filesystem');\n"
+                                   "CREATE TABLE k (a INT) WITH ('connector' = 'kafka');\n"
+                                   'INSERT INTO f VALUES (1);\nINSERT INTO k VALUES (1);\n')
+        first = '{name: a, parallelism: 2, duration: 60 s%s}'
+        early = '{name: b, parallelism: 2, duration: 1 s, sink: kafka}'
+        # Only the stage `a` runs when the TaskManager is lost.
+        for stages, is_assumed in ((first % '', True),
+                                   (first % ', sink: sql-filesystem', False),
+                                   (f'{first % ""}, {early}', False)):
+            self.user.write('two.yaml', 'version: 1\nname: two\nprofile: flink-1.20\n'
+                                        f'job: {{stages: [{stages}]}}\n'
+                                        'cluster: {workers: 1, slots: 4}\n'
+                                        'faults: [{at: 40 s, kill: taskmanager}]\n')
+            run = self.user.run('run', 'two.yaml', '--config=config.yaml', '--overlay=job.sql',
+                                codes=(0, 1))
+            self.assertEqual(('several kinds of sink' in unwrapped(run.stderr),
+                              'WRONG OUTPUT' in unwrapped(run.stdout)),
+                             (is_assumed, is_assumed), run.stdout)
+            screen = self.user.run('advise', 'two.yaml', '--config=config.yaml', '--runs=4',
+                                   '--overlay=job.sql', '--no-tune').stdout
+            self.assertEqual('several kinds of sink' in unwrapped(screen), is_assumed, screen)
+
     def test_sql_of_another_program_does_not_fail_a_script_with_the_sql_client(self):
         self.user.write('config.yaml', 'execution.runtime-mode: BATCH\n')
         for other in ('psql -c "CREATE TABLE done (day date)"',

@@ -520,7 +520,8 @@ static void warn_of_output_risks(const struct scenario *scenario, struct results
 static bool limits_check(const char *warning)
 {
     static const char *const marks[] = {SCENARIO_SCRIPT_WARNING, SCENARIO_CACHE_WARNING,
-                                        SCENARIO_EXCHANGE_WARNING, CONFIG_GUESSED};
+                                        SCENARIO_EXCHANGE_WARNING, SCENARIO_SINKS_WARNING,
+                                        CONFIG_GUESSED};
 
     for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
         if (strstr(warning, marks[i]) != NULL) {

@@ -22,6 +22,7 @@
 // Begins the warning that the runs cannot show the wrong output of a SQL script's source.
 #define SCENARIO_SCRIPT_WARNING "a recovered job can finish with duplicate rows (INPUT-TWICE)"
 #define SCENARIO_EXCHANGE_WARNING "this committer's input has no exchange"
+#define SCENARIO_SINKS_WARNING "the SQL script has several kinds of sink"
 #define SCENARIO_CACHE_WARNING "a recovered job can hang, which the runs do not show (CACHE-HANG)"
 
 struct scenario_message {
