@@ -154,9 +154,8 @@ class Interrupted(unittest.TestCase):
         cases = result['asked'] // 1000
         rounds = result['made'] // cases
         for change in changes:
-            if change['effect'] == 'not-run':
-                self.assertEqual(rounds, 0)
-            elif change['effect'] != 'refused':
+            if change['effect'] != 'refused':
+                self.assertEqual(change['effect'] == 'not-run', change['pairs'] < 2)
                 self.assertIn(change['pairs'], (rounds, rounds + 1))
         self.assertEqual(sum(change.get('pairs', 0) for change in changes) + rounds +
                          (1 if result['made'] % cases > 0 else 0), result['made'])
