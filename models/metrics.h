@@ -175,7 +175,10 @@ enum model_known {
     X(history_start_ns, NULL, DURATION, NEITHER, HISTORY, r->history.start_ns,                     \
       "Where in the failure history the job started. A date counts from 1970.")                    \
     X(history_failures, NULL, COUNT, NEITHER, HISTORY, r->history.failures,                        \
-      "Failures of the history that were injected.")
+      "Failures of the history that were injected.")                                               \
+    X(job_wrong_output, NULL, COUNT, LOWER, ALWAYS, (uint32_t)model_has_wrong_output(r),           \
+      "1 if the job finished with missing or duplicate rows, or if it failed or hung after a "     \
+      "sink without transactions had begun to write. Otherwise 0.")
 
 #define MODEL_METRIC_ID(column, ...) MODEL_METRIC_##column,
 enum model_metric_id {

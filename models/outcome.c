@@ -29,10 +29,14 @@ enum model_outcome model_outcome_of(enum model_job_state state, bool is_output_w
     return MODEL_OUTCOME_HUNG;
 }
 
+bool model_has_wrong_output(const struct model_result *result)
+{
+    return result->tasks_duplicated > 0 || result->splits_missing > 0 || result->leaves_rows;
+}
+
 enum model_outcome model_result_outcome(const struct model_result *result)
 {
-    return model_outcome_of(result->state,
-                            result->tasks_duplicated > 0 || result->splits_missing > 0);
+    return model_outcome_of(result->state, model_has_wrong_output(result));
 }
 
 const char *model_outcome_name(enum model_outcome outcome)

@@ -33,6 +33,10 @@ enum model_outcome {
 enum model_outcome model_outcome_of(enum model_job_state state, bool is_output_wrong);
 // The outcome of a result.
 enum model_outcome model_result_outcome(const struct model_result *result);
+// Whether a job finished with missing or duplicate rows, or left rows that a resubmission repeats.
+// In the second case, its outcome stays FAILED or HUNG. Wrong output without `splits_missing`
+// consists only of duplicates.
+bool model_has_wrong_output(const struct model_result *result);
 // Returns the name in the table.
 const char *model_outcome_name(enum model_outcome outcome);
 // Returns how the effective delay of this outcome is computed.

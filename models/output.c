@@ -94,6 +94,7 @@ void output_write(struct model_world *w, uint32_t attempt)
     if (w->first_commit_ns == 0) {
         w->first_commit_ns = w->now_ns;
     }
+    w->has_written_directly = true;
     // It replaces a second commit as the cause, because no setting prevents it.
     if (commit->count > 0 && w->recommit.incident != MODEL_INCIDENT_WRITTEN_AGAIN) {
         w->recommit = incident_now(w, MODEL_INCIDENT_WRITTEN_AGAIN, MODEL_ROOT_SINK_TWICE);
@@ -253,6 +254,7 @@ static uint32_t report_published_twice(struct model_world *w, uint32_t index)
 void output_finish(struct model_world *w, struct model_result *result)
 {
     result->first_commit_ns = w->first_commit_ns;
+    result->leaves_rows = w->state != MODEL_JOB_FINISHED && w->has_written_directly;
     // Missing rows are worse than duplicates in any stage, so they are diagnosed first.
     for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {
         result->splits_missing += report_losses(w, i);

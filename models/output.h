@@ -23,7 +23,7 @@ void output_commit(struct model_world *w, uint32_t attempt);
 // An attempt of a writer without transactions has started. Its rows are visible at once.
 void output_write(struct model_world *w, uint32_t attempt);
 // At the end of a run: reports the wrong rows of a finished job as invariant violations, and sets
-// the result's tasks_duplicated and splits_missing.
+// the result's tasks_duplicated, splits_missing and leaves_rows.
 void output_finish(struct model_world *w, struct model_result *result);
 
 #endif

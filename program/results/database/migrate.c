@@ -14,7 +14,7 @@
 #include "util/allocate.h"
 #include "util/secrets.h"
 
-_Static_assert(RESULTS_COLUMN_COUNT == 56 && RESULTS_DATABASE_VERSION == 13,
+_Static_assert(RESULTS_COLUMN_COUNT == 57 && RESULTS_DATABASE_VERSION == 14,
                "Stored databases get a new column only with a new version. Raise "
                "RESULTS_DATABASE_VERSION in database.h, and then update both numbers here.");
 
