@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "util/format.h"
 
 #define BLOCK_BYTES 32768u
 
@@ -112,7 +111,7 @@ char *scenario_print(struct scenario_memory *memory, const char *format, ...)
     char small[256];
     va_list arguments;
     va_start(arguments, format);
-    int wanted = util_vsnprintf(small, sizeof(small), format, arguments);
+    int wanted = vsnprintf(small, sizeof(small), format, arguments);
     va_end(arguments);
     size_t size = wanted > 0 ? (size_t)wanted : 0;
     if (size < sizeof(small)) {
@@ -150,7 +149,7 @@ void scenario_buffer_print(struct scenario_memory *memory, struct scenario_buffe
     char small[256];
     va_list arguments;
     va_start(arguments, format);
-    int wanted = util_vsnprintf(small, sizeof(small), format, arguments);
+    int wanted = vsnprintf(small, sizeof(small), format, arguments);
     va_end(arguments);
     size_t size = wanted > 0 ? (size_t)wanted : 0;
     char *text = small;

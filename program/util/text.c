@@ -10,7 +10,6 @@
 
 #include "util/allocate.h"
 #include "util/array.h"
-#include "util/format.h"
 
 void results_text_init(struct results_text *text)
 {
@@ -110,7 +109,7 @@ void results_text_arguments(struct results_text *text, const char *format, va_li
     int wanted;
 
     va_copy(again, arguments);
-    wanted = util_vsnprintf(small, sizeof(small), format, arguments);
+    wanted = vsnprintf(small, sizeof(small), format, arguments);
     // A negative result means more than INT_MAX bytes, or no memory for the conversion.
     results_text_reserve(text, wanted < 0 ? SIZE_MAX : (size_t)wanted);
     if ((size_t)wanted < sizeof(small)) {

@@ -13,7 +13,6 @@
 
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
-#include "util/format.h"
 
 #define FRACTION_DIGITS_MAX 9u
 
@@ -577,13 +576,13 @@ static void unit_text(int64_t value, const struct unit *units, const char *zero,
                       char text[SCENARIO_UNITS_TEXT])
 {
     if (value == 0) {
-        (void)util_snprintf(text, SCENARIO_UNITS_TEXT, "%s", zero);
+        (void)snprintf(text, SCENARIO_UNITS_TEXT, "%s", zero);
         return;
     }
     while (value % units->factor != 0) {
         units++;
     }
-    (void)util_snprintf(text, SCENARIO_UNITS_TEXT, "%" PRId64 " %s", value / units->factor,
+    (void)snprintf(text, SCENARIO_UNITS_TEXT, "%" PRId64 " %s", value / units->factor,
                         units->name);
 }
 
