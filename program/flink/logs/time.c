@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#define _DEFAULT_SOURCE // timegm
+#define _XOPEN_SOURCE 700
 #include "flink/logs/time.h"
 
 #include <ctype.h>
 #include <string.h>
-
-#include "util/date.h"
+#include <time.h>
 
 #define WITHIN 200u      // bytes of a line in which its time is looked for
 #define SHORTEST 14u     // bytes of a date with its time
 #define SERVICE_MAX 120u // bytes of "host java[123]: ", as journalctl and syslog have it
+#define YEAR_MIN 1970
+#define YEAR_MAX 2199
 
 // `count` digits as a number; -1 where others stand there.
 static int64_t digits(const char *text, size_t count)
@@ -24,78 +27,22 @@ static int64_t digits(const char *text, size_t count)
     return value;
 }
 
-// 1 for "Jan"; -1 for none.
-static int64_t month_called(const char *name)
-{
-    static const char names[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-
-    for (int64_t i = 0; i < 12; i++) {
-        if (strncmp(name, names + 3 * i, 3) == 0) {
-            return i + 1;
-        }
-    }
-    return -1;
-}
-
-// One part of a date: its letter in a layout, how long it is, and what it may be.
-struct part {
-    char letter;
-    size_t size;
-    int64_t least, most;
+struct layout {
+    const char *format; // for strptime
+    size_t size;        // of a date in it; strptime alone would take fields with one digit
 };
-
-static const struct part parts[] = {
-    {'y', 4, 1970, 2199}, {'Y', 2, 0, 99}, {'m', 2, 1, 12}, {'b', 3, 1, 12},
-    {'d', 2, 1, 31},      {'H', 2, 0, 23}, {'M', 2, 0, 59}, {'S', 2, 0, 60},
-};
-
-#define N_PARTS (sizeof parts / sizeof parts[0])
-
-// The part that a letter stands for; N_PARTS: it stands for itself.
-static size_t part_of(char letter)
-{
-    size_t i = 0;
-
-    while (i < N_PARTS && parts[i].letter != letter) {
-        i++;
-    }
-    return i;
-}
 
 // Reads a date in this layout. Returns its size; 0 where none stands there.
-static size_t read_layout(const char *at, const char *layout, int64_t *at_ms)
+static size_t read_layout(const char *at, const struct layout *layout, int64_t *at_ms)
 {
-    int64_t found[N_PARTS + 1] = {0};
-    size_t size = 0;
+    struct tm date = {0};
 
-    for (; *layout != '\0'; layout++) {
-        size_t i = part_of(*layout);
-        int64_t value;
-
-        if (i == N_PARTS) {
-            if (at[size] != *layout && (*layout != 'T' || at[size] != ' ')) {
-                return 0;
-            }
-            size++;
-            continue;
-        }
-        value = parts[i].letter == 'b' ? month_called(at + size) : digits(at + size, parts[i].size);
-        if (value < parts[i].least || value > parts[i].most) {
-            return 0;
-        }
-        found[i] = value;
-        size += parts[i].size;
+    if (strptime(at, layout->format, &date) != at + layout->size ||
+        date.tm_year < YEAR_MIN - 1900 || date.tm_year > YEAR_MAX - 1900) {
+        return 0;
     }
-    *at_ms = (((util_days_until(found[0] > 0 ? found[0] : 2000 + found[1], found[2] + found[3],
-                                found[4]) *
-                    24 +
-                found[5]) *
-                   60 +
-               found[6]) *
-                  60 +
-              found[7]) *
-             1000;
-    return size;
+    *at_ms = (int64_t)timegm(&date) * 1000;
+    return layout->size;
 }
 
 // The zone behind a time, "Z", "+01:00" or "-0530".
@@ -111,18 +58,19 @@ static void read_zone(const char *at, struct log_time *time)
 }
 
 // A date with its time, fraction and zone. Returns its size; 0 where none stands there. Log4j has
-// names for most of these: DEFAULT, ISO8601, ISO8601_BASIC, COMPACT, DATE. "T" may be a blank.
+// names for most of these: DEFAULT, ISO8601, ISO8601_BASIC, COMPACT, DATE.
 static size_t read_date(const char *at, struct log_time *time)
 {
-    static const char *const layouts[] = {
-        "y-m-dTH:M:S", "y/m/dTH:M:S", "ymdTHMS",     "ymdHMS",      "Y/m/dTH:M:S",
-        "d.m.yTH:M:S", "d b yTH:M:S", "d-b-yTH:M:S", "d/b/y:H:M:S",
+    static const struct layout layouts[] = {
+        {"%Y-%m-%d %T", 19},   {"%Y-%m-%dT%T", 19},   {"%Y/%m/%d %T", 19},  {"%Y/%m/%dT%T", 19},
+        {"%Y%m%dT%H%M%S", 15}, {"%Y%m%d %H%M%S", 15}, {"%Y%m%d%H%M%S", 14}, {"%y/%m/%d %T", 17},
+        {"%d.%m.%Y %T", 19},   {"%d %b %Y %T", 20},   {"%d-%b-%Y %T", 20},  {"%d/%b/%Y:%T", 20},
     };
     size_t size = 0;
     size_t i = 0;
 
     while (i < sizeof layouts / sizeof layouts[0] && size == 0) {
-        size = read_layout(at, layouts[i++], &time->at_ms);
+        size = read_layout(at, &layouts[i++], &time->at_ms);
     }
     if (size == 0) {
         return 0;
