@@ -40,8 +40,8 @@ install(FILES ${PROJECT_SOURCE_DIR}/LICENSES/Apache-2.0.txt
 # Those of the libraries that are linked into the program, where the system has them.
 file(GLOB cxx_libraries RELATIVE /usr/share/doc /usr/share/doc/libstdc++-*-dev)
 list(TRANSFORM cxx_libraries REPLACE "-dev$" "")
-foreach(library libc6 libgsl libjansson liblz4 libsnappy libsqlite3 ${cxx_libraries} libxxhash
-        libyaml libzstd zlib1g)
+foreach(library libc6 libgsl libjansson liblz4 libsnappy libsqlite3 ${cxx_libraries} libunistring
+        libxxhash libyaml libzstd uthash zlib1g)
     install(FILES /usr/share/doc/${library}-dev/copyright RENAME ${library}.txt
         DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/recoup COMPONENT program OPTIONAL)
 endforeach()

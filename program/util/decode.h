@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Bytes as people's programs save them, to UTF-8: the one place where a file's encoding is decided.
-// Only what a file marks itself is decoded: a byte-order mark, or the zero bytes that UTF-16 has
-// between Latin letters. A code page is never guessed: its bytes stay, and are reported.
+// UTF-8 as people's programs save it: with or without a byte-order mark, and with any line ends.
+// No encoding is guessed. Bytes that are not UTF-8 stay, and are reported.
 #ifndef RECOUP_UTIL_DECODE_H
 #define RECOUP_UTIL_DECODE_H
 
@@ -18,28 +17,20 @@ size_t scenario_utf8_read(const unsigned char *p, size_t size, uint32_t *out);
 // The size of the first character of a zero-terminated string; 0 if it is not UTF-8.
 size_t util_utf8_size(const unsigned char *string);
 
-enum util_encoding { UTIL_ENCODING_UNKNOWN, UTIL_UTF8, UTIL_UTF16_LITTLE, UTIL_UTF16_BIG };
-
 struct util_decoder { // starts zeroed
-    enum util_encoding encoding;
+    bool has_begun;
     bool has_mark; // a byte-order mark
     bool returns_end_lines;
-    bool has_byte; // `byte` is the first half of a UTF-16 code unit
-    unsigned char byte;
-    uint32_t high_surrogate;
 };
 
-#define UTIL_DECODED_MAX(size) ((size) / 2 * 3 + 8)
-
-// Converts the next chunk of a file into `out`, which has room for UTIL_DECODED_MAX(size) bytes,
-// and returns the size of the result. The first chunk decides the encoding and the line ends.
+// Copies the next chunk of a file into `out`, without its mark and with line feeds, and returns the
+// size of the result, which is at most `size`. The first chunk decides the line ends.
 size_t util_decode(struct util_decoder *decoder, const char *bytes, size_t size, char *out);
-// The reverse: appends a whole text with the encoding, mark and line ends that `decoder` has found.
+// The reverse: appends a whole text with the mark and line ends that `decoder` has found.
 void util_encode(const struct util_decoder *decoder, const char *text, size_t size,
                  struct results_text *out);
 
-// The text of `size` bytes as UTF-8 without a byte-order mark, zero-terminated. Half a surrogate
-// pair becomes bytes that are no UTF-8, so that whoever checks the text finds it.
+// A zero-terminated copy of a whole text, as util_decode makes it.
 const char *scenario_decode(struct scenario_memory *memory, const char *bytes, size_t size,
                             size_t *text_size);
 

@@ -57,9 +57,7 @@ def without_purposes(content):
     if isinstance(content, str):
         return re.sub(r'(?s) *# (Lets|Keeps|Prevents|Check that) .*?\([A-Z8-]+\)\.?(\r\n|\r|\n)',
                       '', content)
-    codec = next((each for each in ('utf-16-be', 'utf-16-le') if len(content) % 2 == 0 and
-                  'restart' in content.decode(each, 'replace')), 'latin-1')
-    return without_purposes(content.decode(codec)).encode(codec)
+    return without_purposes(content.decode('latin-1')).encode('latin-1')
 
 
 class WriteCase(Case):
@@ -266,8 +264,6 @@ class Saved(WriteCase):
             'crlf': lambda text: text.replace('\n', '\r\n').encode(),
             'cr': lambda text: text.replace('\n', '\r').encode(),
             'bom': lambda text: text.encode('utf-8-sig'),
-            'utf-16': lambda text: ('\ufeff' + text.replace('\n', '\r\n')).encode('utf-16-le'),
-            'utf-16 without a mark': lambda text: text.encode('utf-16-be'),
             'no final newline': lambda text: text[:-1].encode(),
             'crlf, no final newline': lambda text: text[:-1].replace('\n', '\r\n').encode(),
             'blank lines at the end': lambda text: (text + '\n \n').encode(),

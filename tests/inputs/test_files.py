@@ -26,9 +26,9 @@ faults: [{at: 60%, kill: master}]
 FORMS = {
     'marked': lambda text: text.encode('utf-8-sig'),
     'windows': lambda text: text.replace('\n', '\r\n').encode('utf-16'),
-    'big-endian': lambda text: text.encode('utf-16-be'),
+    'big-endian': lambda text: ('\ufeff' + text).encode('utf-16-be'),
     'mac': lambda text: text.replace('\n', '\r').encode(),
-    'gzip': lambda text: gzip.compress(text.encode('utf-16')),
+    'gzip': lambda text: gzip.compress(text.encode('utf-8-sig')),
 }
 
 
@@ -41,6 +41,27 @@ class Files(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.user = User(folder.name)
+
+    def test_no_encoding_is_guessed(self):
+        text = 'heartbeat.timeout: 20 s\n'
+        for cause, content in (('UTF-16', text.encode('utf-16-le')),
+                               ('UTF-16', text.encode('utf-16-be')),
+                               ('UTF-16', gzip.compress(text.encode('utf-16'))),
+                               ('UTF-16', text.encode('utf-16')[:-1]),
+                               ('UTF-16', (text + '\ud83d').encode('utf-16', 'surrogatepass')),
+                               ('UTF-32', text.encode('utf-32'))):
+            (self.user.folder / 'file').write_bytes(content)
+            for command in (('lint', '--config'), ('run',)):
+                done = self.user.run(*command, 'file', codes=(2,))
+                self.assertRegex(done.stderr, cause + '.*save it as UTF-8')
+
+    def test_a_surrogate_pair_may_span_two_chunks(self):
+        for padding in ('', ' '):
+            text = f'#{padding}' + '\U0001f43f' * 70_000 + '\nheartbeat.timeout: 20 s\n'
+            (self.user.folder / 'flink.yaml').write_bytes(text.encode())
+            expected = self.user.json('lint', '--config', 'flink.yaml')
+            (self.user.folder / 'flink.yaml').write_bytes(text.encode('utf-16'))
+            self.assertEqual(self.user.json('lint', '--config', 'flink.yaml'), expected)
 
     def test_every_command_reads_every_encoding(self):
         files = {'job.yaml': TRACED, 'times.csv': 'run_s\n10\n20\n',

@@ -298,7 +298,7 @@ static bool edit_file(struct advice_write *write, struct advice_file *file)
     struct config_refusal refusal = {0};
     if (util_codec_find(file->before.data, file->before.size) != NULL) {
         return fail(write, ADVICE_WRITE_REFUSED, file->name, 0,
-                    "the file is compressed; decompress it first");
+                    "the file is compressed or in UTF-16; save it as plain UTF-8 first");
     }
     int code = config_edit(&file->before, file->edits, file->n_edits, &file->after, &refusal);
     if (code == CONFIG_ENOMEM) {

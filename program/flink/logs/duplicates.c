@@ -66,8 +66,8 @@ void duplicates_observe(struct duplicates *state, const struct story_event *even
 
 void duplicates_conclude(struct duplicates *state, struct story_failover *failover)
 {
-    for (uint32_t i = 0; i < state->kept_input.capacity; i++) {
-        const struct subtask_slot *slot = &state->kept_input.slots[i];
+    for (const struct subtask_slot *slot = state->kept_input.slots; slot != NULL;
+         slot = slot->hh.next) {
         if (slot->in && subtasks_contains(&state->reread, slot->vertex, 0)) {
             failover->read_twice++;
         }

@@ -72,11 +72,9 @@ static void hand_over_writers(struct missing_rows *state, struct story_failover 
 {
     failover->finished_writers = state->n_inherited;
     failover->kept_writers = failover->recovers_ms != 0 ? state->inherited.count : 0;
-    for (uint32_t i = 0; i < state->outputs.capacity; i++) {
-        const struct subtask_slot *slot = &state->outputs.slots[i];
-        if (slot->used) {
-            (void)subtasks_set(&state->inherited, slot->vertex, slot->subtask, slot->in);
-        }
+    for (const struct subtask_slot *slot = state->outputs.slots; slot != NULL;
+         slot = slot->hh.next) {
+        (void)subtasks_set(&state->inherited, slot->vertex, slot->subtask, slot->in);
     }
     state->n_inherited = state->inherited.count;
 }

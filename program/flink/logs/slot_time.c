@@ -72,9 +72,8 @@ static uint32_t close_running(struct slot_time *time, int64_t at_ms, int64_t *su
 {
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < time->running.capacity; i++) {
-        const struct subtask_slot *attempt = &time->running.slots[i];
-
+    for (const struct subtask_slot *attempt = time->running.slots; attempt != NULL;
+         attempt = attempt->hh.next) {
         if (attempt->in) {
             add(sum_ms, at_ms - attempt->value);
             add(&run->slot_ms, at_ms - attempt->value);

@@ -6,47 +6,26 @@
 
 #include "util/allocate.h"
 
-// The slot of a subtask, or the free one where it belongs.
-static struct subtask_slot *find(struct subtask_slot *slots, uint32_t capacity,
-                                 const uint64_t vertex[2], uint32_t subtask)
+#define KEY_SIZE (offsetof(struct subtask_slot, subtask) + sizeof(uint32_t))
+
+static struct subtask_slot *find(const struct subtasks *set, const uint64_t vertex[2],
+                                 uint32_t subtask)
 {
-    uint64_t hash = (vertex[0] ^ vertex[1] * UINT64_C(0x9e3779b97f4a7c15)) + subtask;
-    uint32_t at;
+    const struct subtask_slot key = {.vertex = {vertex[0], vertex[1]}, .subtask = subtask};
+    struct subtask_slot *slot = NULL;
 
-    hash = (hash ^ hash >> 32) * UINT64_C(0xd6e8feb86659fd93);
-    at = (uint32_t)(hash >> 32) & (capacity - 1);
-    while (slots[at].used &&
-           (slots[at].vertex[0] != vertex[0] || slots[at].vertex[1] != vertex[1] ||
-            slots[at].subtask != subtask)) {
-        at = (at + 1) & (capacity - 1);
-    }
-    return &slots[at];
-}
-
-static void grow(struct subtasks *set)
-{
-    uint32_t capacity = set->capacity == 0 ? 256 : 2 * set->capacity;
-    struct subtask_slot *slots = util_calloc(capacity, sizeof *slots);
-
-    for (uint32_t i = 0; i < set->capacity; i++) {
-        if (set->slots[i].used) {
-            *find(slots, capacity, set->slots[i].vertex, set->slots[i].subtask) = set->slots[i];
-        }
-    }
-    free(set->slots);
-    set->slots = slots;
-    set->capacity = capacity;
+    HASH_FIND(hh, set->slots, &key, KEY_SIZE, slot);
+    return slot;
 }
 
 struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask)
 {
-    if (2 * set->used >= set->capacity) {
-        grow(set);
-    }
-    struct subtask_slot *slot = find(set->slots, set->capacity, vertex, subtask);
-    if (!slot->used) {
-        *slot = (struct subtask_slot){{vertex[0], vertex[1]}, subtask, true, false, 0};
-        set->used++;
+    struct subtask_slot *slot = find(set, vertex, subtask);
+
+    if (slot == NULL) {
+        slot = util_malloc(sizeof *slot);
+        *slot = (struct subtask_slot){.vertex = {vertex[0], vertex[1]}, .subtask = subtask};
+        HASH_ADD_KEYPTR(hh, set->slots, slot, KEY_SIZE, slot);
     }
     return slot;
 }
@@ -63,16 +42,16 @@ bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subta
 
 bool subtasks_contains(const struct subtasks *set, const uint64_t vertex[2], uint32_t subtask)
 {
-    return set->capacity > 0 && find(set->slots, set->capacity, vertex, subtask)->in;
+    const struct subtask_slot *slot = find(set, vertex, subtask);
+
+    return slot != NULL && slot->in;
 }
 
 uint32_t subtasks_retain(struct subtasks *set, const struct subtasks *other)
 {
     uint32_t before = set->count;
 
-    for (uint32_t i = 0; i < set->capacity; i++) {
-        struct subtask_slot *slot = &set->slots[i];
-
+    for (struct subtask_slot *slot = set->slots; slot != NULL; slot = slot->hh.next) {
         if (slot->in && !subtasks_contains(other, slot->vertex, slot->subtask)) {
             slot->in = false;
             set->count--;
@@ -83,6 +62,14 @@ uint32_t subtasks_retain(struct subtasks *set, const struct subtasks *other)
 
 void subtasks_release(struct subtasks *set)
 {
-    free(set->slots);
+    struct subtask_slot *slot = set->slots;
+
+    HASH_CLEAR(hh, set->slots);
+    while (slot != NULL) {
+        struct subtask_slot *next = slot->hh.next;
+
+        free(slot);
+        slot = next;
+    }
     memset(set, 0, sizeof *set);
 }

@@ -7,22 +7,24 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "util/hash_table.h"
+
 struct subtask_slot {
-    uint64_t vertex[2];
+    uint64_t vertex[2]; // this and the next are the key
     uint32_t subtask;
-    bool used, in;
+    bool in;
     int64_t value; // for the caller; 0 at first
+    UT_hash_handle hh;
 };
 
 struct subtasks {
-    struct subtask_slot *slots; // open addressing; a power of two
-    uint32_t capacity, used;
-    uint32_t count; // that are in the set
+    struct subtask_slot *slots; // walk them through hh.next
+    uint32_t count;             // that are in the set
 };
 
 // Puts a subtask in or takes it out; returns whether it was in.
 bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in);
-// The slot of a subtask, valid until the next call.
+// The slot of a subtask, valid until the set is released.
 struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2],
                                    uint32_t subtask);
 // Whether a subtask is in the set.

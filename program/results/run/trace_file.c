@@ -11,10 +11,10 @@
 #include "models/result.h"
 #include "results/run/trace_names.h"
 #include "util/allocate.h"
+#include "util/hash_table.h"
 #include "util/json.h"
 
 #define TRACE_FLUSH_BYTES ((size_t)1 << 16)
-#define TRACE_SEEN_MIN UINT32_C(256)
 
 static void trace_flush(struct results_trace_file *file)
 {
@@ -59,50 +59,37 @@ static void trace_sort_index(struct results_trace_file *file, uint32_t track, ui
                         what, index);
 }
 
-static uint32_t seen_slot(const uint64_t *seen, uint32_t capacity, uint64_t key)
-{
-    uint32_t mask = capacity - 1;
-    uint32_t slot = (uint32_t)((key * UINT64_C(0x9e3779b97f4a7c15)) >> 32) & mask;
-
-    for (uint32_t probes = 0; probes < capacity && seen[slot] != 0 && seen[slot] != key; probes++) {
-        slot = (slot + 1) & mask;
-    }
-    return slot;
-}
-
-static void seen_grow(struct results_trace_file *file)
-{
-    uint32_t capacity = file->seen_capacity == 0 ? TRACE_SEEN_MIN : file->seen_capacity * 2;
-    uint64_t *seen = util_calloc(capacity, sizeof(*seen));
-
-    for (uint32_t i = 0; i < file->seen_capacity; i++) {
-        if (file->seen[i] != 0) {
-            seen[seen_slot(seen, capacity, file->seen[i])] = file->seen[i];
-        }
-    }
-    free(file->seen);
-    file->seen = seen;
-    file->seen_capacity = capacity;
-}
+struct results_trace_seen {
+    uint64_t key; // track * 2^32 + lane + 1
+    UT_hash_handle hh;
+};
 
 // True when the key is new; it is known from then on.
 static bool seen_add(struct results_trace_file *file, uint64_t key)
 {
-    uint32_t slot;
+    struct results_trace_seen *seen = NULL;
 
-    if (file->seen_count >= RESULTS_TRACE_LANES_MAX) {
+    HASH_FIND(hh, file->seen, &key, sizeof(key), seen);
+    if (seen != NULL || HASH_COUNT(file->seen) >= RESULTS_TRACE_LANES_MAX) {
         return false;
     }
-    if (file->seen_count >= file->seen_capacity / 2) {
-        seen_grow(file);
-    }
-    slot = seen_slot(file->seen, file->seen_capacity, key);
-    if (file->seen[slot] == key) {
-        return false;
-    }
-    file->seen[slot] = key;
-    file->seen_count++;
+    seen = util_calloc(1, sizeof(*seen));
+    seen->key = key;
+    HASH_ADD(hh, file->seen, key, sizeof(key), seen);
     return true;
+}
+
+static void seen_release(struct results_trace_file *file)
+{
+    struct results_trace_seen *seen = file->seen;
+
+    HASH_CLEAR(hh, file->seen);
+    while (seen != NULL) {
+        struct results_trace_seen *next = seen->hh.next;
+
+        free(seen);
+        seen = next;
+    }
 }
 
 // Names the process and the thread where they appear first.
@@ -208,7 +195,7 @@ void results_trace_file_abandon(struct results_trace_file *file)
 {
     results_text_release(&file->text);
     util_staged_release(&file->staged);
-    free(file->seen);
+    seen_release(file);
     memset(file, 0, sizeof(*file));
 }
 

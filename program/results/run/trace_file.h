@@ -32,9 +32,7 @@ struct results_trace_file {
     struct util_staged_file staged;
     int error;              // the first errno value that went wrong; 0: none
     bool first;             // no event yet
-    uint64_t *seen;         // open addressing; a key is track * 2^32 + lane + 1, 0 is free
-    uint32_t seen_capacity; // a power of two
-    uint32_t seen_count;
+    struct results_trace_seen *seen; // the processes and threads that have been named
     uint64_t events;
 };
 

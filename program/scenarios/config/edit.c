@@ -864,7 +864,7 @@ static int edit_text(struct editor *e, const struct results_text *bytes, struct 
 {
     struct util_decoder decoder = {0};
     struct scenario_buffer joined = {0};
-    char *text = scenario_allocate(&e->memory, UTIL_DECODED_MAX(bytes->size) + sizeof("\r\n"));
+    char *text = scenario_allocate(&e->memory, bytes->size + sizeof("\r\n"));
     size_t size = util_decode(&decoder, bytes->data, bytes->size, text);
     util_encode(&decoder, text, size, result);
     bool is_text = is_same(bytes, result) && strlen(text) == size;

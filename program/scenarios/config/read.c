@@ -498,7 +498,8 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
         return CONFIG_INVALID;
     }
     if (strlen(file->text) != file->size) {
-        config_complain(reader, true, 0, 0, "the file contains a zero byte, so it is not text");
+        config_complain(reader, true, 0, 0,
+                        "the file contains a zero byte, so it is not text; save it as UTF-8");
         return CONFIG_INVALID;
     }
     if (!is_layer && file->text[strspn(file->text, " \t\r\n")] == '\0') {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/connectors.h"
+#include "scenarios/config/symbols.h"
 #include "scenarios/loader/loader.h"
 
 #define SPLIT_BYTES_ASSUMED 200u
@@ -13,42 +14,10 @@
 #define FILE_SPLIT_HEAP_BYTES 250u
 #define FILE_SPLIT_COPIES 3u
 
-// Names of stages, open addressing; for look-ups only, never walked.
 struct names {
     const struct model_stage *stages;
-    uint32_t *slots;   // index + 1, 0: empty
-    uint32_t mask;
+    struct config_symbols *table; // of those stages
 };
-
-static uint32_t name_hash(const char *name)
-{
-    uint32_t hash = 2166136261u;
-    for (; *name != '\0'; name++) {
-        hash = (hash ^ (unsigned char)*name) * 16777619u;
-    }
-    return hash;
-}
-
-static uint32_t *name_slot(const struct names *names, const char *name)
-{
-    uint32_t at = name_hash(name) & names->mask;
-    while (names->slots[at] != 0 && strcmp(names->stages[names->slots[at] - 1].name, name) != 0) {
-        at = (at + 1) & names->mask;
-    }
-    return &names->slots[at];
-}
-
-static void names_init(struct scenario_loader *loader, struct names *names,
-                       const struct model_stage *stages, uint32_t count)
-{
-    uint32_t size = 8;
-    while (size < count * 2) {
-        size *= 2;
-    }
-    names->stages = stages;
-    names->slots = scenario_allocate_array(&loader->memory, size, sizeof(*names->slots));
-    names->mask = size - 1;
-}
 
 static void unknown_stage(struct scenario_loader *loader, const struct scenario_node *node,
                           const struct model_stage *stages, uint32_t count)
@@ -85,12 +54,12 @@ static bool input_stage(struct scenario_loader *loader, const struct names *name
                        scenario_node_kind_text(from));
         return false;
     }
-    uint32_t found = *name_slot(names, from->text);
-    if (found == 0) {
+    const struct model_stage *found = config_symbols_find(names->table, from->text);
+    if (found == NULL) {
         unknown_stage(loader, from, names->stages, count);
         return false;
     }
-    input->stage = found - 1;
+    input->stage = (uint32_t)(found - names->stages);
     if (input->stage == self) {
         scenario_error(loader, from->place, "stage '%s' cannot read itself", from->text);
     } else if (input->stage > self) {
@@ -496,19 +465,18 @@ static const char *stage_path(struct scenario_loader *loader, const struct scena
 }
 
 static void bind_name(struct scenario_loader *loader, struct names *names,
-                      const struct scenario_node *map, struct model_stage *stage, uint32_t index)
+                      const struct scenario_node *map, struct model_stage *stage)
 {
     const struct scenario_node *name = scenario_node_find(map, "name");
     if (name == NULL || name->kind != SCENARIO_NODE_SCALAR || !scenario_name_is_legal(name->text)) {
         return;  // bind_section reports it
     }
-    uint32_t *slot = name_slot(names, name->text);
-    if (*slot != 0) {
+    if (config_symbols_find(names->table, name->text) != NULL) {
         scenario_error(loader, name->place, "duplicate stage name '%s'", name->text);
         return;
     }
     memcpy(stage->name, name->text, strlen(name->text) + 1);
-    *slot = index + 1;
+    config_symbols_add(&loader->memory, &names->table, stage->name, stage);
 }
 
 static void bind_stage(struct scenario_loader *loader, const struct names *names,
@@ -552,7 +520,6 @@ static void bind_stage(struct scenario_loader *loader, const struct names *names
 
 static void bind_stages(struct scenario_loader *loader, const struct scenario_node *list)
 {
-    struct names names;
     struct model_config *config = &loader->draft.config;
     if (list->kind != SCENARIO_NODE_LIST || list->count == 0 || list->count > MODEL_STAGES_MAX) {
         scenario_error(loader, list->place, "job.stages must be a list of 1 to %u stages",
@@ -563,10 +530,10 @@ static void bind_stages(struct scenario_loader *loader, const struct scenario_no
         scenario_allocate_array(&loader->memory, list->count, sizeof(*stages));
     config->stages = stages;
     config->n_stages = list->count;
-    names_init(loader, &names, stages, list->count);
+    struct names names = {.stages = stages};
     uint32_t i = 0;
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next, i++) {
-        bind_name(loader, &names, item, &stages[i], i);
+        bind_name(loader, &names, item, &stages[i]);
     }
     i = 0;
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next, i++) {

@@ -111,13 +111,21 @@ static enum util_codec_status lz4_step(void *state, struct util_codec_buffers *b
 const struct util_codec *util_codec_find(const char *head, size_t size)
 {
     static const struct util_codec zstd = {
-        "\x28\xb5\x2f\xfd", 4, "the zstd data is damaged", zstd_create, zstd_destroy, zstd_step};
+        "\x28\xb5\x2f\xfd", 4, "the zstd data is damaged", zstd_create, zstd_destroy, zstd_step,
+        false};
     static const struct util_codec gzip = {
-        "\x1f\x8b\x08", 3, "the gzip data is damaged", gzip_create, gzip_destroy, gzip_step};
+        "\x1f\x8b\x08", 3, "the gzip data is damaged", gzip_create, gzip_destroy, gzip_step,
+        false};
     static const struct util_codec lz4 = {
-        "\x04\x22\x4d\x18", 4, "the LZ4 data is damaged", lz4_create, lz4_destroy, lz4_step};
-    static const struct util_codec *const codecs[] = {&zstd, &gzip, &lz4, &util_codec_lz4_java,
-                                                      &util_codec_snappy_java};
+        "\x04\x22\x4d\x18", 4, "the LZ4 data is damaged", lz4_create, lz4_destroy, lz4_step,
+        false};
+    static const struct util_codec *const codecs[] = {
+        &zstd, &gzip, &lz4, &util_codec_lz4_java, &util_codec_snappy_java,
+        &util_codec_utf16_little, &util_codec_utf16_big};
+    // The mark of UTF-32 begins with that of UTF-16.
+    if (size >= 4 && memcmp(head, "\xff\xfe\0\0", 4) == 0) {
+        return NULL;
+    }
     for (size_t i = 0; i < sizeof(codecs) / sizeof(codecs[0]); i++) {
         if (size >= codecs[i]->magic_size &&
             memcmp(head, codecs[i]->magic, codecs[i]->magic_size) == 0) {

@@ -93,7 +93,7 @@ void util_input_close(struct util_input *input)
 
 static void add_text(struct util_input *input, const char *bytes, size_t size)
 {
-    size_t needed = UTIL_DECODED_MAX(size) + 1;
+    size_t needed = size + 1;
     if (input->capacity - input->size < needed && input->at > 0) {
         memmove(input->text, input->text + input->at, input->size - input->at);
         input->size -= input->at;
@@ -218,7 +218,9 @@ struct util_input_status util_input_read_file(const char *path, size_t limit,
         }
     }
     if (input.error == UTIL_INPUT_OK && input.torn) {
-        (void)fail(&input, UTIL_INPUT_DAMAGED, "the compressed data is truncated");
+        (void)fail(&input, UTIL_INPUT_DAMAGED,
+                   input.codec->is_encoding ? input.codec->damaged
+                                            : "the compressed data is truncated");
     }
     struct util_input_status status = {input.error, input.problem};
     util_input_close(&input);
@@ -269,7 +271,20 @@ const char *util_input_foreign(const char *head, size_t size)
     static const char lzf[] = "it is compressed by LZF: unpack it first, or set "
                               "spark.eventLog.compression.codec to zstd, lz4 or snappy";
     static const char tar[] = "it is a tar archive: unpack it first";
+    static const char utf32[] = "it is encoded as UTF-32: save it as UTF-8";
+    static const char utf16[] = "it is encoded as UTF-16: save it as UTF-8";
+    static const char excel[] = "it is an Excel workbook: save it as CSV";
     static const struct util_input_format formats[] = {
+        {"\xff\xfe\0\0", 0, 4, utf32},
+        {"\0\0\xfe\xff", 0, 4, utf32},
+        {"\xff\xfe", 0, 2, utf16}, // inside a compressed file, where no codec converts it
+        {"\xfe\xff", 0, 2, utf16},
+        {"\xd0\xcf\x11\xe0", 0, 4, excel},
+        // The first member of its zip archive, as Excel, LibreOffice and libraries write it.
+        {"[Content_Types].xml", 30, 19, excel},
+        {"_rels/.rels", 30, 11, excel},
+        {"xl/", 30, 3, excel},
+        {"docProps/", 30, 9, excel},
         {"BZh", 0, 3, "it is compressed by bzip2: unpack it first"},
         {"\xfd\x37zXZ", 0, 5, "it is compressed by xz: unpack it first"},
         {"PK\x03\x04", 0, 4, "it is a zip archive: unpack it first"},
@@ -279,5 +294,10 @@ const char *util_input_foreign(const char *head, size_t size)
         {"ustar\0", 257, 6, tar},
         {"ustar  \0", 257, 8, tar},
     };
-    return util_input_match(formats, sizeof(formats) / sizeof(formats[0]), head, size);
+    const char *what = util_input_match(formats, sizeof(formats) / sizeof(formats[0]), head, size);
+    // A crash can leave zeros later in a log, but no text has one in its first two bytes.
+    if (what == NULL && size >= 2 && (head[0] == '\0') != (head[1] == '\0')) {
+        return "it has zero bytes, as UTF-16 has without a byte-order mark: save it as UTF-8";
+    }
+    return what;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Reads an input file as a stream of UTF-8 text. Every command reads users' files through it.
-// Compression and encoding are recognised by content, never by the file's name.
+// Compression and UTF-16 are recognised by their marks, never by the file's name.
 #ifndef RECOUP_UTIL_INPUT_INPUT_H
 #define RECOUP_UTIL_INPUT_INPUT_H
 
@@ -85,7 +85,8 @@ struct util_input_format { // recognised by some bytes at an offset
 // Returns `what` of the first of `n` formats that `head` matches, or NULL.
 const char *util_input_match(const struct util_input_format *formats, size_t n, const char *head,
                              size_t size);
-// For a container or codec that cannot be read, returns its name and what to do. Otherwise NULL.
+// For a container, codec or encoding that cannot be read, returns what it is and what to do.
+// Otherwise NULL.
 const char *util_input_foreign(const char *head, size_t size);
 
 #endif

@@ -113,24 +113,6 @@ FILE_TEST(twins_that_flink_refuses, "twin-config.yaml")
 FILE_TEST(no_value_that_flink_refuses, "no-value-config.yaml")
 FILE_TEST(file_of_something_else, "other.yaml")
 
-// UTF-16, as Windows' editors save it, is the same file.
-static void utf16_reads_as_utf8(void **state)
-{
-    static const char text[] = "heartbeat.timeout: 20 s\r\nhigh-availability.type: zookeeper\r\n";
-    char wide[2 * sizeof(text)] = {(char)0xff, (char)0xfe};
-    struct config_file file;
-    (void)state;
-    for (size_t i = 0; i + 1 < sizeof(text); i++) {
-        wide[2 + 2 * i] = text[i];
-    }
-    assert_int_equal(config_parse(&file, "config.yaml", wide, 2 * sizeof(text)), CONFIG_OK);
-    const struct config_setting *timeout =
-        config_find(&file.configs[0], CONFIG_MASTER, "heartbeat.timeout");
-    assert_non_null(timeout);
-    assert_string_equal(timeout->value, "20 s");
-    config_release(&file);
-}
-
 // Copied from a page, with the fence around it.
 static void a_fence_of_markdown_is_named(void **state)
 {
@@ -259,7 +241,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(twins_that_flink_refuses),
         cmocka_unit_test(no_value_that_flink_refuses),
         cmocka_unit_test(file_of_something_else),
-        cmocka_unit_test(utf16_reads_as_utf8),
         cmocka_unit_test(a_fence_of_markdown_is_named),
         cmocka_unit_test(what_is_of_no_cluster_is_foreign),
         cmocka_unit_test(aliases_do_not_multiply),

@@ -8,19 +8,18 @@
 
 struct symbol *sql_symbol_of(struct scanner *s, const char *key)
 {
-    uint64_t hash = 0;
-    for (const char *at = key; *at != '\0'; at++) {
-        hash = (hash ^ (uint64_t)tolower((unsigned char)*at)) * UINT64_C(0x9e3779b97f4a7c15);
+    const size_t size = strlen(key);
+    char *folded = scenario_allocate(s->memory, size + 1);
+    for (size_t i = 0; i < size; i++) {
+        folded[i] = (char)tolower((unsigned char)key[i]);
     }
-    struct symbol **link = &s->symbols;
-    for (; *link != NULL && strcasecmp((*link)->key, key) != 0; hash <<= 2) {
-        link = &(*link)->children[hash >> 62];
+    struct symbol *symbol = config_symbols_find(s->symbols, folded);
+    if (symbol == NULL) {
+        symbol = scenario_allocate(s->memory, sizeof(*symbol));
+        symbol->key = key;
+        config_symbols_add(s->memory, &s->symbols, folded, symbol);
     }
-    if (*link == NULL) {
-        *link = scenario_allocate(s->memory, sizeof(**link));
-        (*link)->key = key;
-    }
-    return *link;
+    return symbol;
 }
 
 struct symbol *sql_qualified(struct scanner *s, struct name name)

@@ -6,6 +6,7 @@
 #define RECOUP_SCENARIOS_CONFIG_SQL_SCANNER_H
 
 #include "scenarios/config/sql/sql.h"
+#include "scenarios/config/symbols.h"
 
 // The WITH, SET or RESET clauses that apply to a table, from the last to the first.
 struct option_clause {
@@ -28,10 +29,9 @@ struct dropped_partition {
     const struct dropped_partition *previous;
 };
 
-// A node of a hash trie. Its key is "table", "catalog." or "catalog.database.table".
+// What a name stands for. Its key is "table", "catalog." or "catalog.database.table".
 struct symbol {
     const char *key;
-    struct symbol *children[4];
     struct config_source *definitions;
     bool is_defined, is_reported;
     bool is_disabled;  // it is an option, which is set to false for some job
@@ -64,7 +64,7 @@ struct scanner {
     struct config_script *result;
     const char *path, *catalog, *database;
     struct config_position position;
-    struct symbol *symbols;
+    struct config_symbols *symbols; // of struct symbol
     const struct config_assignment *precommit_sets; // in force after the statements so far
     struct level *levels;
     uint32_t depth, capacity;
