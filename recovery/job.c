@@ -82,7 +82,7 @@ bool recoup__job_records(const struct recoup_job *job)
 
 bool recoup__job_awaits_restart(const struct recoup_job *job)
 {
-    return job->store_error != 0 && job->state.subtasks == 0 && !job->replays_version_6 &&
+    return job->store_error != 0 && job->state.subtasks == 0 &&
            recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) != 0;
 }
 

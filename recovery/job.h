@@ -116,12 +116,7 @@ struct recoup_job {
 
     uint64_t recovery_point_event;
     bool broken_reported;
-    bool silent; // RECORDS_LOST is not told; see recoup__job_as_before()
     bool may_miss_partitions; // a worker can hold some that the state does not know
-    bool asks_only_in_replay; // see recoup__job_as_before()
-    bool replays_version_5;   // likewise, or an earlier one
-    bool replays_version_6;   // likewise
-    bool replays_version_7;   // likewise
     bool is_delivering;       // the store has a snapshot that is not kept yet
     bool owes_follow_up;      // the last step lacked the memory for it
 };

@@ -14,7 +14,8 @@
 // The replayer creates a job from the recorded configuration, steps the recorded events and
 // compares. Jobs are deterministic, so a difference means another version of the library, a host
 // that broke duty D1 (two threads), or a recording in which an allocation had failed. Events
-// refused for want of memory are left out when replaying.
+// refused for want of memory are left out when replaying. A recording of an earlier version is
+// verified and its events are listed, but only the library that wrote it can step them.
 //
 //     recording  := magic "RECOUPTR", version u32, entry ...
 //     entry      := kind u8, size of head u32, size of data u32, head, data, check u32
@@ -33,7 +34,7 @@
 extern "C" {
 #endif
 
-#define RECOUP_RECORDING_VERSION 11u // written; 2 to 10 are read as well
+#define RECOUP_RECORDING_VERSION 11u // rises whenever the library answers an event differently
 #define RECOUP_RECORDING_ENTRY_MAX (1u << 28)
 
 // Takes bytes of the recording. Returns 0, or an error, after which no more bytes are given.
@@ -75,7 +76,7 @@ enum recoup_replay_verdict {
     RECOUP_REPLAY_END,       // the recording ends here, in good order
     RECOUP_REPLAY_TRUNCATED, // the recording ends within an entry
     RECOUP_REPLAY_DAMAGED,   // a check does not match, or an entry makes no sense
-    RECOUP_REPLAY_VERSION,   // no recording, or one of another version
+    RECOUP_REPLAY_VERSION,   // no recording, or one of a later version
     RECOUP_REPLAY_DIVERGED,  // this library does something else
     RECOUP_REPLAY_NO_MEMORY,
 };
@@ -107,6 +108,10 @@ bool recoup_replayer_next(struct recoup_replayer *replayer, struct recoup_replay
 
 // The job as it stands, to look into.
 const struct recoup_job *recoup_replayer_job(const struct recoup_replayer *replayer);
+
+// Whether the recording has an earlier version. recoup_replayer_next() then verifies and returns
+// each event with its recorded code, but steps nothing: updates are empty, and the job stays new.
+bool recoup_replayer_only_lists(const struct recoup_replayer *replayer);
 
 #ifdef __cplusplus
 }

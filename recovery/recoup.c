@@ -59,7 +59,7 @@ static bool awaits_snapshots(void *context)
 
     // A retry completes an earlier take, and never its own.
     return repair->missed_take > repair->completed_take &&
-           (repair->needed_take > repair->completed_take || job->replays_version_7);
+           repair->needed_take > repair->completed_take;
 }
 
 static int create_parts(struct recoup_job *job, const struct recoup_config *config)
@@ -137,25 +137,6 @@ int recoup_create(const struct recoup_config *config, struct recoup_job **job)
     RECOUP_ASSERT(made->phase == RECOUP_PHASE_CREATED);
     *job = made;
     return 0;
-}
-
-void recoup__job_as_before(struct recoup_job *job, uint32_t version)
-{
-    RECOUP_ASSERT(job != NULL);
-    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
-    job->releases.ignores_other_consumers = version <= 4;
-    job->snapshots.awaits_completion = job->snapshots.awaits_completion && version > 4;
-    job->asks_only_in_replay = version <= 3;
-    job->replays_version_5 = version <= 5;
-    job->replays_version_6 = version <= 6;
-    job->replays_version_7 = version <= 7;
-    job->releases.holds_all_inputs = version <= 7;
-    job->repair.is_on = job->repair.is_on && version > 6;
-    job->releases.may_hold_back = job->releases.may_hold_back && version > 6;
-    job->silent = version <= 2;
-    if (job->store != NULL) {
-        recoup__store_as_before(job->store, version);
-    }
 }
 
 int recoup__job_pad(struct recoup_job *job, const struct recoup__padding *padding)
@@ -348,7 +329,7 @@ static int step_stop(struct recoup_job *job, bool clear)
     recoup__job_forget_recovery(job);
     recoup__job_move(job, RECOUP_PHASE_STOPPING);
     if (state == RECOUP__STORE_LOST) {
-        bool has_events = job->state.subtasks > 0 && !job->replays_version_5;
+        bool has_events = job->state.subtasks > 0;
 
         recoup__job_move(job, RECOUP_PHASE_STOPPED);
         recoup__actions_push(&job->actions, RECOUP_ACTION_STOPPED)->stopped.error =
@@ -496,9 +477,8 @@ static int dispatch(struct recoup_job *job, const struct recoup_event *event, ui
 // returns would stay until the job ends.
 static int ask_for_missed_partitions(struct recoup_job *job)
 {
-    if (!job->may_miss_partitions || job->asking || job->asks_only_in_replay ||
-        recoup__job_awaits_restart(job) || job->memory.broken != 0 ||
-        recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) == 0) {
+    if (!job->may_miss_partitions || job->asking || recoup__job_awaits_restart(job) ||
+        job->memory.broken != 0 || recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) == 0) {
         return 0;
     }
     int rc = recoup__actions_reserve(&job->actions, 1);
@@ -532,8 +512,7 @@ static int follow_up(struct recoup_job *job, bool is_timer)
     if (rc == 0 && (is_timer || job->repair.is_save_due) && repairs(job)) {
         rc = recoup__repair_continue(job, is_timer);
     }
-    if (job->releases.after_point && recoup__store_has_given_up(job->store) &&
-        !job->replays_version_6) {
+    if (job->releases.after_point && recoup__store_has_given_up(job->store)) {
         recoup__releases_stop_waiting(&job->releases);
     }
     if (job->releases.n_points > 0) {
@@ -564,8 +543,7 @@ static void report_broken(struct recoup_job *job)
         return;
     }
     job->broken_reported = true;
-    job->owes_follow_up |=
-        job->releases.n > 0 && !job->replays_version_6; // they need not wait any longer
+    job->owes_follow_up |= job->releases.n > 0; // they need not wait any longer
     if (job->store != NULL) {
         recoup__store_abandon(job->store, &job->actions);
         job->store_error = job->memory.broken;

@@ -37,8 +37,6 @@ struct recoup__releases {
     bool after_point;                    // policy partitions.release-after
     bool recovered_too;                  // policy partitions.release-recovered
     bool keeps_all;                      // see recoup__job_keeps_partitions
-    bool ignores_other_consumers;        // as in recordings up to version 4
-    bool holds_all_inputs;               // of a discarded stage, as in recordings of version 7
     bool may_hold_back;                  // the job has a stage that a successor can discard
     bool must_requeue;                   // partitions that were held back may have become free
     struct recoup__release_range *queue; // ring

@@ -36,9 +36,6 @@ static bool must_persist(const struct recoup_job *job)
 // The delay lets the rest of the recovery point arrive, which usually makes this unnecessary.
 static void persist_soon(struct recoup_job *job)
 {
-    if (job->replays_version_7) {
-        return;
-    }
     if (!must_persist(job)) {
         job->repair.persist_ns = recoup__later(job->now_ns, SAVE_INTERVAL_NS);
     }
@@ -211,12 +208,10 @@ static int repeat_finish(struct recoup_job *job, const struct division *at,
 
         return rc != 0 ? rc : RECOUP_ELIMIT;
     }
-    if (!recoup__store_can_save(job->store, bytes)) {
-        job->repair.blocked_bytes = bytes;
+    if (!recoup__store_can_save(job->store)) {
         return RECOUP_ELIMIT;
     }
-    flags |= job->replays_version_7 ? 0 : RECOUP__WRITE_STATE;
-    return recoup__job_write(job, &record, flags, &sequence);
+    return recoup__job_write(job, &record, flags | RECOUP__WRITE_STATE, &sequence);
 }
 
 // The greatest take up to which queued snapshots cover a stage.
@@ -256,9 +251,7 @@ static int save_stage(struct recoup_job *job, uint32_t stage)
     note_saved(job, stage, false);
     persist_soon(job);
     // The take may never be complete, and this stage must not be asked again for that reason.
-    if (!job->replays_version_7) {
-        recoup__snapshots_saved(&job->snapshots, stage);
-    }
+    recoup__snapshots_saved(&job->snapshots, stage);
     return 0;
 }
 
@@ -345,7 +338,6 @@ static int save(struct recoup_job *job)
     struct recoup__repair *repair = &job->repair;
     int rc = 0;
 
-    repair->blocked_bytes = 0;
     if (repair->has_oversize) {
         rc = recoup__store_report_oversize(job->store, &job->actions, job->now_ns);
         repair->has_oversize = rc != 0;
@@ -365,8 +357,7 @@ static int save(struct recoup_job *job)
 // A pass queues all that is due, so that no stage is preferred. The backlog limits the memory.
 static bool can_begin(const struct recoup_job *job)
 {
-    return recoup__store_can_save(job->store, job->repair.blocked_bytes) &&
-           !recoup__store_has_state_backlog(job->store);
+    return recoup__store_can_save(job->store) && !recoup__store_has_state_backlog(job->store);
 }
 
 static int64_t save_deadline(const struct recoup_job *job)
@@ -384,8 +375,8 @@ static int64_t save_deadline(const struct recoup_job *job)
 // This does not wait for the backlog, which large snapshots can refill indefinitely.
 static int64_t persist_deadline(const struct recoup_job *job)
 {
-    return must_persist(job) && recoup__store_can_save(job->store, 0) ? job->repair.persist_ns
-                                                                      : RECOUP_NEVER;
+    return must_persist(job) && recoup__store_can_save(job->store) ? job->repair.persist_ns
+                                                                   : RECOUP_NEVER;
 }
 
 static int persist(struct recoup_job *job)

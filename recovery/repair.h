@@ -34,7 +34,6 @@ struct recoup__repair {
     uint32_t shuffle_take;   // whose snapshot of the shuffle master was saved
     uint32_t retries;        // requests by the timer since completed_take changed
     uint64_t boundary_event; // of the last checkpoint
-    uint64_t blocked_bytes;  // of the record that found no room; only in recordings of version 7
     uint64_t wanted_event;   // the last one that should be durable by persist_ns
     uint64_t persisted_event; // the last one that a queued record will make durable
     int64_t persist_ns;

@@ -3,12 +3,17 @@
 // Replaying a recording: entries are checked, decoded and stepped. Nothing in a recording is
 // believed: every length is held against what is left of it, and no memory is taken for more items
 // than its bytes can hold.
+//
+// Only this file knows the versions of recordings. They share their entries, and differ in what the
+// library did with the events. So an earlier version is checked and decoded, but not stepped.
 #include <string.h>
 
 #include "recovery/bytes.h"
 #include "recovery/memory.h"
 #include "recovery/policy.h"
 #include "recovery/recorder_format.h"
+
+#define VERSION_FIRST 2u // its checks do not cover the version
 
 struct recoup_replayer {
     struct recoup__memory memory;
@@ -19,6 +24,7 @@ struct recoup_replayer {
     uint64_t step;
     int64_t now_ns;
     bool over;
+    bool only_lists;
     struct recoup_job *job;
     struct recoup_event event;
     struct recoup_update update;
@@ -297,21 +303,19 @@ static int open_recording(struct recoup_replayer *replayer, struct recoup_replay
         return RECOUP_ECORRUPT;
     }
     version = recoup__get32(replayer->bytes + 8);
-    if (version < RECOUP__RECORDING_VERSION_FIRST || version > RECOUP_RECORDING_VERSION) {
+    if (version < VERSION_FIRST || version > RECOUP_RECORDING_VERSION) {
         (void)stop(replayer, out, RECOUP_REPLAY_VERSION,
                    "the recording has another version; use the library that wrote it");
         return RECOUP_EVERSION;
     }
+    replayer->only_lists = version < RECOUP_RECORDING_VERSION;
     replayer->at = RECOUP__RECORDING_START;
-    replayer->chain = version == RECOUP__RECORDING_VERSION_FIRST ? 0 : version;
+    replayer->chain = version == VERSION_FIRST ? 0 : version;
     if (!read_entry(replayer, &entry, out)) {
         out->offset = 0; // its check is over the version, too
         return RECOUP_ECORRUPT;
     }
     error = entry.kind == RECOUP__ENTRY_CONFIG ? create_job(replayer, &entry) : RECOUP_ECORRUPT;
-    if (error == 0) {
-        recoup__job_as_before(replayer->job, version);
-    }
     if (error != 0) {
         (void)stop(replayer, out,
                    error == RECOUP_ENOMEM ? RECOUP_REPLAY_NO_MEMORY : RECOUP_REPLAY_DAMAGED,
@@ -370,6 +374,12 @@ const struct recoup_job *recoup_replayer_job(const struct recoup_replayer *repla
 {
     RECOUP_ASSERT(replayer != NULL);
     return replayer->job;
+}
+
+bool recoup_replayer_only_lists(const struct recoup_replayer *replayer)
+{
+    RECOUP_ASSERT(replayer != NULL);
+    return replayer->only_lists;
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -589,6 +599,11 @@ static bool step_event(struct recoup_replayer *replayer, struct recoup_replay *o
 {
     RECOUP_ASSERT(replayer->job != NULL);
     replayer->update = (struct recoup_update){0};
+    if (replayer->only_lists) {
+        out->code = known ? wanted : 0;
+        out->checked = known;
+        return true;
+    }
     if (known && wanted == RECOUP_ENOMEM) {
         out->code = wanted;
         return true; // it changed nothing then, and changes nothing now

@@ -204,7 +204,7 @@ static int deliver(struct recoup_job *job, const struct recoup_event *event, boo
     int rc = recoup__actions_reserve(&job->actions, RECOUP__STORE_ACTIONS);
 
     if (rc == 0 && recoup__job_records(job)) {
-        job->is_delivering = !job->replays_version_6;
+        job->is_delivering = true;
         rc = recoup__store_snapshot(job->store, &job->actions, job->now_ns,
                                     event->snapshot.snapshot, event->snapshot.coordinator, failed,
                                     failed ? NULL : event->snapshot.data,
@@ -221,7 +221,7 @@ static int take_failure(struct recoup_job *job, const struct recoup_event *event
     if (rc != 0 || recoup__job_policy(job, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0) {
         return rc;
     }
-    if (job->repair.is_on && !job->replays_version_7) {
+    if (job->repair.is_on) {
         recoup__snapshots_want_retry(&job->snapshots, event->snapshot.coordinator,
                                      event->snapshot.snapshot);
     } else {
@@ -235,7 +235,7 @@ static int take_failure(struct recoup_job *job, const struct recoup_event *event
 // store, and only once.
 static int take_oversize(struct recoup_job *job, const struct recoup_event *event)
 {
-    bool is_repaired = job->repair.is_on && !job->replays_version_7;
+    bool is_repaired = job->repair.is_on;
     int rc = deliver(job, event, is_repaired);
 
     if (rc != 0) {
@@ -266,7 +266,7 @@ int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *even
         return take_failure(job, event);
     }
     if (size > recoup__store_snapshot_bytes_max(job->store)) {
-        return job->replays_version_5 ? take_failure(job, event) : take_oversize(job, event);
+        return take_oversize(job, event);
     }
     int rc = recoup__snapshots_reserve(&job->snapshots, coordinator, take, size, &buffer);
     rc = rc == 0 ? deliver(job, event, false) : rc;

@@ -77,8 +77,10 @@ void results_store_event_line(struct results_text *text, const struct recoup_job
                             event->subtask_finished.attempt);
     }
     if (step->code != 0) {
-        results_text_format(text, ": rejected, %s: %s", recoup_error_name(step->code),
-                            recoup_refusal(job, step->event));
+        results_text_format(text, ": rejected, %s", recoup_error_name(step->code));
+    }
+    if (step->code != 0 && job != NULL) {
+        results_text_format(text, ": %s", recoup_refusal(job, step->event));
     }
     results_text_add(text, step->checked ? "\n" : " (no result was recorded)\n");
 }
@@ -168,20 +170,27 @@ static enum results_store_replayed replay(const void *bytes, size_t size, bool j
     struct recoup_replayer *replayer = NULL;
     struct recoup_replay step;
     uint64_t steps = 0;
+    const struct recoup_job *job = NULL; // stays NULL if the events are only listed
     bool written = true;
 
     if (recoup_replayer_create(bytes, size, &allocator, &replayer, &step) == 0) {
+        job = recoup_replayer_only_lists(replayer) ? NULL : recoup_replayer_job(replayer);
         while (written && recoup_replayer_next(replayer, &step)) {
             steps = step.step;
-            (json ? results_store_replay_json_step : text_step)(recoup_replayer_job(replayer),
-                                                                &step, text);
+            (json ? results_store_replay_json_step : text_step)(job, &step, text);
             written = results_store_output_drain(output, false);
         }
-        (json ? results_store_replay_json_state : text_state)(recoup_replayer_job(replayer), steps,
-                                                              text);
+        if (job != NULL) {
+            (json ? results_store_replay_json_state : text_state)(job, steps, text);
+        } else if (!json) {
+            results_text_format(text,
+                                "verified and listed %" PRIu64 " events; for the actions and the "
+                                "state, replay them with the earlier release that recorded them\n",
+                                steps);
+        }
     }
     if (json) {
-        results_store_replay_json_verdict(&step, text);
+        results_store_replay_json_verdict(&step, job != NULL, text);
     }
     recoup_replayer_destroy(replayer);
     if (!results_store_output_drain(output, true)) {

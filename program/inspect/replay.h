@@ -27,7 +27,8 @@ enum results_store_replayed results_store_replay(const char *path, bool json,
 const char *results_store_event_name(enum recoup_event_type type);    // "SUBTASK_FINISHED"
 const char *results_store_action_name(enum recoup_action_type type);  // "APPEND"
 
-// Appends the line of a step's event, with the reason if `job` rejected it.
+// Appends the line of a step's event, with the reason if `job` rejected it. Here and below, `job`
+// is NULL for an event that is only listed.
 void results_store_event_line(struct results_text *text, const struct recoup_job *job,
                               const struct recoup_replay *step);
 // Appends the line of an action.
@@ -38,6 +39,7 @@ void results_store_replay_json_step(const struct recoup_job *job, const struct r
                                     struct results_text *text);
 void results_store_replay_json_state(const struct recoup_job *job, uint64_t steps,
                                      struct results_text *text);
-void results_store_replay_json_verdict(const struct recoup_replay *end, struct results_text *text);
+void results_store_replay_json_verdict(const struct recoup_replay *end, bool is_replayed,
+                                       struct results_text *text);
 
 #endif

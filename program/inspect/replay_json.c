@@ -283,9 +283,11 @@ void results_store_replay_json_step(const struct recoup_job *job, const struct r
     results_json_put_string(&json, "event", results_store_event_name(step->event->type));
     put_error(&json, "refused", step->code);
     results_json_put_string(&json, "why",
-                            step->code != 0 ? recoup_refusal(job, step->event) : NULL);
+                            step->code != 0 && job != NULL ? recoup_refusal(job, step->event) : NULL);
     results_json_put_bool(&json, "checked", step->checked);
-    results_store_put_u64(&json, "sequence", step->update->event);
+    if (job != NULL) {
+        results_store_put_u64(&json, "sequence", step->update->event);
+    }
     put_event(&json, step->event);
     end(&json, text);
     for (uint32_t i = 0; i < step->update->n_actions; i++) {
@@ -336,13 +338,14 @@ void results_store_replay_json_state(const struct recoup_job *job, uint64_t step
     end(&json, text);
 }
 
-void results_store_replay_json_verdict(const struct recoup_replay *verdict,
+void results_store_replay_json_verdict(const struct recoup_replay *verdict, bool is_replayed,
                                        struct results_text *text)
 {
     struct results_json json;
 
     begin(&json, text, "verdict");
     results_json_put_string(&json, "verdict", verdict_names[verdict->verdict]);
+    results_json_put_bool(&json, "replayed", is_replayed);
     results_json_put_u64(&json, "offset", verdict->offset);
     results_json_put_u64(&json, "step", verdict->step);
     results_json_put_string(&json, "message", verdict->text);

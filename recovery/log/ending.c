@@ -52,7 +52,7 @@ void recoup__ending_reject(struct recoup__store *store, int error)
 // STOP may come before the opening has listed the directory.
 static bool lacks_listing(const struct recoup__store *store)
 {
-    return !store->has_listed && !store->replays_version_5;
+    return !store->has_listed;
 }
 
 static enum recoup__ending after_write(struct recoup__store *store)
@@ -222,8 +222,7 @@ static int stop_error(const struct recoup__store *store)
         return store->clear ? store->rejection : 0; // this master has no events
     }
     // Events from before STOP are missing too, unless a checkpoint has made up for them.
-    if (store->end_error == 0 && !store->clear && !store->writer.protecting
-        && !store->replays_version_5) {
+    if (store->end_error == 0 && !store->clear && !store->writer.protecting) {
         return store->writer.lost_error;
     }
     return store->end_error;

@@ -59,7 +59,7 @@ static bool withdraws_claim(const struct recoup__store *store)
 {
     bool wipes = store->state == RECOUP__STORE_READING && !policy(store, RECOUP_POLICY_ON_DAMAGE);
 
-    return recoup__fence_has_visible_file(store) && !wipes && !store->replays_version_5;
+    return recoup__fence_has_visible_file(store) && !wipes;
 }
 
 static void finish(struct recoup__store *store, int64_t now_ns, enum recoup__opened_result result,
@@ -189,7 +189,7 @@ static void issue_read(struct recoup__store *store)
 static bool is_no_log(const struct recoup__store *store)
 {
     return !store->reader.has_content && policy(store, RECOUP_POLICY_EMPTY) &&
-           policy(store, RECOUP_POLICY_FENCING) && !store->minds_every_gap;
+           policy(store, RECOUP_POLICY_FENCING);
 }
 
 // The result when the last file has been read.
@@ -917,7 +917,7 @@ static void vanished(struct recoup__store *store, int64_t now_ns)
     if (reader->phase == RECOUP__READER_FILES) {
         // A lone file without a byte was the claim of a master that has withdrawn it.
         bool was_claim = file->fenced && reader->file == 0 && store->n_files > 1 && file[1].own
-                         && reader->opened.bytes == 0 && !store->replays_version_5;
+                         && reader->opened.bytes == 0;
 
         if (!was_claim) {
             reader->has_content = true;
@@ -959,7 +959,7 @@ static void operation_failed(struct recoup__store *store, int64_t now_ns, int er
         give_up(store, now_ns, RECOUP_EFENCED);  // this name is taken, or the claim is gone
         return;
     }
-    if (reader->phase == RECOUP__READER_CLAIM_CLOSE && !store->skips_failed_claim) {
+    if (reader->phase == RECOUP__READER_CLAIM_CLOSE) {
         recoup__writer_not_closed(store);
     }
     if (claiming) {

@@ -62,7 +62,7 @@ void recoup__rearm(struct recoup__store *store, int64_t now_ns)
         writer->rearm_look = true;
         recoup__store_issue(store, RECOUP_ACTION_LIST, NULL);
     } else if (writer->lost_error == RECOUP_ENOENT && writer->created == 0
-               && store->reader.entries == 0 && !store->replays_version_5) {
+               && store->reader.entries == 0) {
         // Without a claim, the directory was still empty, and somebody may have tidied it away. One
         // that held a log is not created again, because a successor may have ended the job.
         recoup__store_issue(store, RECOUP_ACTION_MKDIR, NULL);

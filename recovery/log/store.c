@@ -112,25 +112,6 @@ void recoup__store_destroy(struct recoup__store *store)
     recoup__release(store->memory, store, sizeof *store);
 }
 
-void recoup__store_as_before(struct recoup__store *store, uint32_t recording_version)
-{
-    RECOUP_ASSERT(store->state == RECOUP__STORE_CLOSED);
-    store->version = recording_version <= 2 ? 1 : store->version;
-    store->skips_failed_claim = recording_version <= 3;
-    store->awaits_any_operation = recording_version <= 4;
-    store->keeps_throttle = recording_version <= 4;
-    store->keeps_later_points = recording_version <= 4;
-    store->replays_version_5 = recording_version <= 5;
-    store->replays_version_6 = recording_version <= 6;
-    store->replays_version_7 = recording_version <= 7;
-    store->replays_version_8 = recording_version <= 8;
-    store->replays_version_9 = recording_version <= 9;
-    store->replays_version_10 = recording_version <= 10;
-    store->drops_late_waits = store->drops_late_waits && recording_version > 6;
-    store->writer.group.is_enabled = store->writer.group.is_enabled && recording_version > 8;
-    store->minds_every_gap = recording_version <= 3;
-}
-
 void recoup__store_limit_records(struct recoup__store *store, size_t bytes_max)
 {
     RECOUP_ASSERT(store->state == RECOUP__STORE_CLOSED && bytes_max <= RECOUP_EVENT_SIZE_MAX);
@@ -147,9 +128,7 @@ int recoup__store_record_size(const struct recoup__store *store,
 
 size_t recoup__store_snapshot_bytes_max(const struct recoup__store *store)
 {
-    size_t overhead = store->replays_version_5 ? 0 : RECOUP_EVENT_SIZE_MAX - RECOUP_SNAPSHOT_MAX;
-
-    return store->record_bytes_max - overhead;
+    return store->record_bytes_max - (RECOUP_EVENT_SIZE_MAX - RECOUP_SNAPSHOT_MAX);
 }
 
 void recoup__store_flush_again(struct recoup__store *store)
@@ -649,21 +628,16 @@ bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes)
     return bytes <= store->limits.waiting_bytes;
 }
 
-bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes)
+bool recoup__store_can_save(const struct recoup__store *store)
 {
-    uint64_t waiting = store->writer.queue.bytes + store->writer.waits_bytes;
-
     return recoup__store_protected(store) &&
            (store->writer.checkpoint != RECOUP__CHECKPOINT_STREAM ||
-            !store->writer.checkpoint_bounded) &&
-           (!store->replays_version_7 || waiting == 0 ||
-            waiting + bytes <= store->limits.waiting_bytes / 2);
+            !store->writer.checkpoint_bounded);
 }
 
 bool recoup__store_has_state_backlog(const struct recoup__store *store)
 {
-    return store->writer.state_waiting > store->limits.waiting_bytes / 2 &&
-           !store->replays_version_7;
+    return store->writer.state_waiting > store->limits.waiting_bytes / 2;
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -718,7 +692,7 @@ int recoup__store_stop(struct recoup__store *store, struct recoup__actions *acti
     } else {
         recoup__ending_begin(store, clear);
         store->withdraws =
-            !clear && recoup__fences(store) && !store->replays_version_5
+            !clear && recoup__fences(store)
             && (store->state == RECOUP__STORE_OPENING || store->state == RECOUP__STORE_READING);
     }
     recoup__store_move(store, RECOUP__STORE_STOPPING);
@@ -729,7 +703,7 @@ int recoup__store_stop(struct recoup__store *store, struct recoup__actions *acti
 void recoup__store_abandon(struct recoup__store *store, struct recoup__actions *actions)
 {
     recoup__store_leadership_lost(store);
-    if (store->writer.throttled && !store->keeps_throttle) {
+    if (store->writer.throttled) {
         store->writer.throttled = false;
         recoup__actions_push(actions, RECOUP_ACTION_THROTTLE)->throttle.on = false;
     }

@@ -136,12 +136,6 @@ struct recoup__store;
 int recoup__store_create(const struct recoup__store_config *config, struct recoup__store **store);
 void recoup__store_destroy(struct recoup__store *store);  // accepts NULL
 
-// Behaves as the release that made a recording of this version. Up to 2, files are written in
-// format version 1 whatever the log holds. Up to 3, the name of a claim whose close failed is not
-// used again, and a gap fails the recovery even if no file holds a record. Before the store is
-// opened.
-void recoup__store_as_before(struct recoup__store *store, uint32_t recording_version);
-
 // See recoup__job_limit_records(). Before the store is opened.
 void recoup__store_limit_records(struct recoup__store *store, size_t bytes_max);
 // As recoup__record_size(), but with the store's limit. For records with snapshots.
@@ -292,9 +286,8 @@ bool recoup__store_wants_compaction(const struct recoup__store *store);
 // Whether snapshots of `bytes` are within limits.waiting_bytes by themselves.
 bool recoup__store_fits(const struct recoup__store *store, uint64_t bytes);
 // Whether a record of RECOUP__WRITE_STATE can be accepted now. It must not come between the
-// boundary of a checkpoint and its end, where finishes still change their places. Its `bytes`
-// matter only in recordings of version 7.
-bool recoup__store_can_save(const struct recoup__store *store, uint64_t bytes);
+// boundary of a checkpoint and its end, where finishes still change their places.
+bool recoup__store_can_save(const struct recoup__store *store);
 // Whether such records fill half of limits.waiting_bytes, so that no more should be begun.
 bool recoup__store_has_state_backlog(const struct recoup__store *store);
 // Interrupts logging with RECOUP_ELIMIT because snapshots are too large. RECOUP_ENOMEM.

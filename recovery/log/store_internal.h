@@ -223,7 +223,6 @@ struct recoup__writer {
     uint32_t waits_settled; // so many from waits_begin on are known not to be pending
     uint64_t waits_bytes;
     int64_t waits_deadline_ns;
-    int64_t waits_expiry_ns; // no late wait expires earlier; only in recordings of version 6
 
     int64_t lost_ns;  // when recording stopped
     int64_t unprotected_ns;  // before the last time that it stopped
@@ -293,15 +292,6 @@ struct recoup__store {
     enum recoup__store_state state;
     uint64_t epoch;
     uint32_t version;  // of the format that files are written in
-    bool skips_failed_claim; // see recoup__store_as_before()
-    bool awaits_any_operation, keeps_throttle, keeps_later_points; // likewise
-    bool minds_every_gap;    // likewise
-    bool replays_version_5;  // likewise, or an earlier one
-    bool replays_version_6;  // likewise
-    bool replays_version_7;  // likewise
-    bool replays_version_8;  // likewise
-    bool replays_version_9;  // likewise
-    bool replays_version_10; // likewise
     bool drops_late_waits;   // see struct recoup__store_config
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call

@@ -85,7 +85,6 @@ static void trim(struct recoup__store *store)
     if (writer->waits_begin == writer->waits_end) {
         writer->waits_begin = 0;
         writer->waits_end = 0;
-        writer->waits_expiry_ns = RECOUP_NEVER;
     }
     find_deadline(writer);
 }
@@ -194,8 +193,7 @@ void recoup__waits_give_up(struct recoup__store *store)
     struct recoup__writer *writer = &store->writer;
     // Under these policies a recovery point relies on the snapshots of all earlier ones.
     bool is_chained = recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0
-                      && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0
-                      && !store->keeps_later_points;
+                      && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) == 0;
     bool is_broken = false;
 
     for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
@@ -269,7 +267,7 @@ static void limit_late_bytes(struct recoup__store *store)
     struct recoup__writer *writer = &store->writer;
     uint64_t room = store->limits.waiting_bytes / 4;
 
-    if (writer->waits_bytes <= room || store->replays_version_6) {
+    if (writer->waits_bytes <= room) {
         return;
     }
     for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
@@ -294,8 +292,7 @@ void recoup__store_finished_again(struct recoup__store *store, uint32_t stage, u
 {
     struct recoup__writer *writer = &store->writer;
 
-    if (store->drops_late_waits || store->replays_version_6 ||
-        recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0) {
+    if (store->drops_late_waits || recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0) {
         return;
     }
     for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
@@ -303,27 +300,6 @@ void recoup__store_finished_again(struct recoup__store *store, uint32_t stage, u
 
         wait->is_replaced |=
             wait->stage == stage && wait->subtask == subtask && wait->sequence < sequence;
-    }
-}
-
-// In recordings of version 6, a late wait ends after a second timeout.
-static void expire_late(struct recoup__store *store, int64_t now_ns)
-{
-    struct recoup__writer *writer = &store->writer;
-    int64_t timeout_ns = recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT);
-
-    writer->waits_expiry_ns = RECOUP_NEVER;
-    for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {
-        struct recoup__wait *wait = &writer->waits[i];
-
-        if (wait->state != RECOUP__WAIT_LATE) {
-            continue;
-        }
-        if (recoup__later(wait->deadline_ns, timeout_ns) > now_ns) {
-            writer->waits_expiry_ns = recoup__later(wait->deadline_ns, timeout_ns);
-            return;
-        }
-        done(store, wait, 0);
     }
 }
 
@@ -344,9 +320,6 @@ void recoup__waits_timer(struct recoup__store *store, int64_t now_ns)
         }
     }
     limit_late_bytes(store);
-    if (store->replays_version_6 && !store->replays_version_5) {
-        expire_late(store, now_ns);
-    }
     trim(store);
     RECOUP_ASSERT(writer->waits_deadline_ns > now_ns);
 }
@@ -502,7 +475,7 @@ static void fail(struct recoup__store *store, struct recoup__wait *wait)
 // interrupted for the same reason again.
 void recoup__waits_report_too_large(struct recoup__store *store, int64_t now_ns)
 {
-    if (store->writer.protecting && !store->replays_version_5
+    if (store->writer.protecting
         && recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_FAILURE) != 0) {
         recoup__writer_fail(store, now_ns, RECOUP_ELIMIT, false);
     }

@@ -59,7 +59,8 @@ static void logs_are_whole(void **state)
     }
 }
 
-// The second master of each log, step by step: this library does what that one did.
+// The second master of each log. This library does what that one did if the recording has the
+// present version. Otherwise every event is still verified and returned.
 static void recordings_are_replayed(void **state)
 {
     (void)state;
@@ -79,8 +80,12 @@ static void recordings_are_replayed(void **state)
         assert_true(size > 1000 && size < sizeof bytes);
         fclose(file);
         assert_i64(recoup_replayer_create(bytes, size, &allocator, &replayer, &replay), 0);
+        assert_int_equal(recoup_replayer_only_lists(replayer), bytes[8] < RECOUP_RECORDING_VERSION);
         while (recoup_replayer_next(replayer, &replay)) {
+            assert_true(replay.checked);
+            assert_true(!recoup_replayer_only_lists(replayer) || replay.update->n_actions == 0);
         }
+        assert_u64(replay.offset, size);
         assert_text(replay.text, "the recording ends here");
         assert_i64(replay.verdict, RECOUP_REPLAY_END);
         assert_true(replay.step > 15);

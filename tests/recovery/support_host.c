@@ -2,6 +2,7 @@
 #include "support_host.h"
 
 #include "guarded_memory.h"
+#include "recovery/log/store_internal.h"
 
 // ---------------------------------------------------------------------------------------------
 // Memory
@@ -498,7 +499,7 @@ int host_start(struct host *host)
         pad(host);
     }
     if (host->first_version) {
-        recoup__store_as_before(host->store, 2);
+        host->store->version = 1;
     }
     if (host->flushes_again) {
         recoup__store_flush_again(host->store);

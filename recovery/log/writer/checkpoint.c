@@ -63,7 +63,7 @@ static void write_gap(struct recoup__store *store, int64_t now_ns)
 {
     struct recoup__writer *writer = &store->writer;
     struct recoup__record record = {.type = RECOUP__RECORD_GAP};
-    bool is_probe = writer->backoff_ns > 2 * RECOUP__BACKOFF_FIRST_NS && !store->replays_version_7;
+    bool is_probe = writer->backoff_ns > 2 * RECOUP__BACKOFF_FIRST_NS;
 
     record.gap.from_ns = writer->lost_ns;
     record.gap.to_ns = now_ns;
@@ -293,7 +293,7 @@ static int write_boundary(struct recoup__store *store, int64_t now_ns,
     for (uint32_t i = 0; i < n_snapshots; i += piece.finished.n_snapshots) {
         size_t body = cut_boundary(store, boundary, i, &piece);
 
-        if (body == 0 || (i > 0 && store->replays_version_5)) {
+        if (body == 0) {
             return RECOUP_EINVAL;
         }
         bytes += body;
@@ -324,7 +324,7 @@ int recoup__store_checkpoint_write(struct recoup__store *store, int64_t now_ns,
 
     // A mark joins its finish even in a full part. Otherwise a finish that fills a part by itself
     // would be repeated without end.
-    bool is_mark = record->type == RECOUP__RECORD_SNAPSHOT && !store->replays_version_5;
+    bool is_mark = record->type == RECOUP__RECORD_SNAPSHOT;
     int error = is_mark ? reserve_state(store, 1, body) : admit(store, 1, body);
     return error != 0 ? error : enqueue_state(store, now_ns, record, body);
 }
@@ -354,12 +354,12 @@ bool recoup__checkpoint_is_part_complete(const struct recoup__store *store)
 
     // After an error, no event becomes durable between the parts. Each part is another chance to
     // fail, and those of a failed attempt keep their space. Only a timeout outweighs that.
-    if (writer->checkpoint_rearms && !writer->has_timed_out && !store->replays_version_10) {
+    if (writer->checkpoint_rearms && !writer->has_timed_out) {
         return false;
     }
     return writer->checkpoint == RECOUP__CHECKPOINT_STREAM && bytes >= part_bytes(store) &&
            store->storage.durable_at != RECOUP_DURABLE_AT_FLUSH &&
-           recoup__commit_would_be_slow(writer, bytes) && !store->replays_version_9;
+           recoup__commit_would_be_slow(writer, bytes);
 }
 
 // Where a listing may not show a successor's claim, nothing is removed before the job ends.
@@ -440,7 +440,7 @@ bool recoup__checkpoint_is_log_long(const struct recoup__store *store)
     return recoup__store_policy(store, RECOUP_POLICY_COMPACTION) != 0 &&
            (has_many_files(store) || has_many_bytes(store)) && can_remove(store) &&
            store->writer.checkpoint == RECOUP__CHECKPOINT_NONE && store->writer.remove_end == 0 &&
-           !has_backlog(store) && !store->replays_version_8;
+           !has_backlog(store);
 }
 
 bool recoup__store_wants_compaction(const struct recoup__store *store)

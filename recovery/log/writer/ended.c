@@ -121,8 +121,7 @@ static void closed(struct recoup__store *store)
     RECOUP_ASSERT(writer->file_open);
     RECOUP_ASSERT(writer->buffer.used == 0 || !writer->accepting);
     store->files[writer->file].visible = true;
-    writer->removals_due =
-        writer->remove_end > 0 && !store->replays_version_8 ? RECOUP__REMOVALS_PER_FILE : 0;
+    writer->removals_due = writer->remove_end > 0 ? RECOUP__REMOVALS_PER_FILE : 0;
     recoup__writer_forget_file(writer);
     if (durable) {
         advance(store);

@@ -50,7 +50,7 @@ static bool awaits_file_operation(const struct recoup__store *store)
     bool is_of_file =
         store->io.type != RECOUP_ACTION_LIST && store->io.type != RECOUP_ACTION_REMOVE;
 
-    return store->io.busy && (is_of_file || store->awaits_any_operation);
+    return store->io.busy && is_of_file;
 }
 
 void recoup__writer_fail(struct recoup__store *store, int64_t now_ns, int error, bool keep_buffered)

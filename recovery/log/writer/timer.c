@@ -100,7 +100,7 @@ void recoup__writer_timer(struct recoup__store *store, int64_t now_ns)
 
     recoup__writer_note_ticks(store, now_ns, true);
     RECOUP_ASSERT(writer->tick_ns > now_ns);
-    if (writer->waits_deadline_ns <= now_ns || writer->waits_expiry_ns <= now_ns) {
+    if (writer->waits_deadline_ns <= now_ns) {
         recoup__waits_timer(store, now_ns);
     }
     if (writer->linger && writer->linger_ns <= now_ns && !store->io.busy && writer->queue.n == 0) {
@@ -130,7 +130,6 @@ int64_t recoup__writer_deadline(const struct recoup__store *store)
     int64_t deadline = earlier(writer->waits_deadline_ns, recoup__checkpoint_deadline(store));
 
     RECOUP_ASSERT(RECOUP_ERGO(writer->linger, writer->file_open || !free));
-    deadline = earlier(deadline, writer->waits_expiry_ns);
     if (free && writer->queue.n == 0) {
         deadline = earlier(deadline, has_work_for_tick(writer) ? writer->tick_ns : RECOUP_NEVER);
         deadline = earlier(deadline, writer->linger ? writer->linger_ns : RECOUP_NEVER);

@@ -37,7 +37,6 @@ int recoup__writer_init(struct recoup__store *store)
     note_format(writer);
     writer->group.is_enabled = writer->format.contiguous;
     writer->waits_deadline_ns = RECOUP_NEVER;
-    writer->waits_expiry_ns = RECOUP_NEVER;
     writer->retry_ns = RECOUP_NEVER;
     writer->checkpoint_retry_ns = RECOUP_NEVER;
     writer->oldest_ns = RECOUP_NEVER;

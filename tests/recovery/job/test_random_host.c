@@ -20,13 +20,6 @@
 #include "tests/recovery/support_job.h"
 
 #define FINGERPRINT UINT64_C(0xa4e191588a706978)
-#define FINGERPRINT_VERSION_10 UINT64_C(0xe818843d7b30c47b) // from the library of that version
-#define FINGERPRINT_VERSION_9 UINT64_C(0xe818843d7b30c47b) // from the library of that version
-#define FINGERPRINT_VERSION_8 UINT64_C(0x7050a54be7010ebf) // from the library of that version
-#define FINGERPRINT_VERSION_7 UINT64_C(0xee386b21e848237c) // from the library of that version
-#define FINGERPRINT_VERSION_6 UINT64_C(0xde18182f6c94f613) // from the library of that version
-#define FINGERPRINT_VERSION_5 UINT64_C(0xc161529026e5a245) // from the library of that version
-#define FINGERPRINT_VERSION_4 UINT64_C(0xad08168d2aea882) // from the library of that version
 #define MILLISECOND (SECOND / 1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
 #define PICK(world, ...)                                                                           \
@@ -65,7 +58,6 @@ struct world {
     struct life *leader, *former;
 
     bool records;
-    uint32_t version; // of the recordings whose behaviour the library repeats; 0: the present one
     unsigned allocations;        // in steps, of all masters
     unsigned failing_allocation; // UINT32_MAX: none
     bool was_deferred;           // a step met that failure, and succeeded
@@ -435,9 +427,6 @@ static void elect(struct world *w)
     memcpy(master->held, w->former->master.held, master->n_held * sizeof master->held[0]);
     assert_int_equal(master_create(master), 0);
     life->recording_size = 0;
-    if (w->version != 0) {
-        recoup__job_as_before(life->master.job, w->version);
-    }
     life->is_recorded = w->records && !w->imitates;
     if (life->is_recorded) {
         struct recoup_config config = master_config(master);
@@ -885,35 +874,6 @@ static void recordings_replay_and_behaviour_is_unchanged(void **state)
     assert_u64(fingerprint, FINGERPRINT);
 }
 
-static uint64_t fingerprint_of_version(struct life *lives, uint32_t version)
-{
-    uint64_t fingerprint = 0;
-
-    for (uint64_t seed = 1; seed <= RUNS / 4; seed++) {
-        struct world w = {.seed = seed,
-                          .leader = &lives[0],
-                          .former = &lives[1],
-                          .version = version,
-                          .failing_allocation = UINT32_MAX};
-
-        run(&w);
-        fingerprint = MIX(fingerprint, w.fingerprint);
-    }
-    return fingerprint;
-}
-
-// Otherwise stored recordings would diverge.
-static void earlier_versions_are_unchanged(void **state)
-{
-    assert_u64(fingerprint_of_version(*state, 4), FINGERPRINT_VERSION_4);
-    assert_u64(fingerprint_of_version(*state, 5), FINGERPRINT_VERSION_5);
-    assert_u64(fingerprint_of_version(*state, 6), FINGERPRINT_VERSION_6);
-    assert_u64(fingerprint_of_version(*state, 7), FINGERPRINT_VERSION_7);
-    assert_u64(fingerprint_of_version(*state, 8), FINGERPRINT_VERSION_8);
-    assert_u64(fingerprint_of_version(*state, 9), FINGERPRINT_VERSION_9);
-    assert_u64(fingerprint_of_version(*state, 10), FINGERPRINT_VERSION_10);
-}
-
 // A step that succeeds despite the failure defers some work, which changes the rest of its run.
 static void a_step_without_memory_changes_nothing(void **state)
 {
@@ -948,8 +908,6 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(recordings_replay_and_behaviour_is_unchanged,
-                                        allocate_lives, release_lives),
-        cmocka_unit_test_setup_teardown(earlier_versions_are_unchanged,
                                         allocate_lives, release_lives),
         cmocka_unit_test_setup_teardown(a_step_without_memory_changes_nothing, allocate_lives,
                                         release_lives),
