@@ -686,7 +686,6 @@ int main(int argc, char **argv)
     setvbuf(stdout, NULL, _IOLBF, 0);
     prepare(&m, argv[1]);
     recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
-    options.recovery_enabled = true;
     options.snapshot_min_pause_ns = 0;    // the snapshot is small, so every finish gets one
     options.flush_interval_ns = 20000000; // 20 ms: what a kill may cost
     // The only worker reports at once, so a missing partition will not appear later.
@@ -695,7 +694,6 @@ int main(int argc, char **argv)
     snprintf(log, sizeof log, "%s/log", argv[1]);
     config.loop = &m.loop;
     config.directory = log;
-    config.durability = RECOUP_HOST_MACHINE_AT_FLUSH;
     config.engine = &m.engine;
     config.recording = argc > 3 ? argv[3] : NULL; // for `recoup store replay`
     start.start.epoch = m.epoch;

@@ -35,7 +35,7 @@ static int failed(struct recoup__file_operation *operation, const char *call)
 
 static bool syncs(const struct recoup__files *files)
 {
-    RECOUP_ASSERT(files->durability <= RECOUP_HOST_MACHINE_AT_FLUSH);
+    RECOUP_ASSERT(files->durability <= RECOUP_HOST_PROCESS);
     return files->durability != RECOUP_HOST_PROCESS;
 }
 
@@ -483,7 +483,8 @@ int recoup__files_init(struct recoup__files *files, const char *directory,
     memset(files, 0, sizeof *files);
     files->fd = -1;
     files->directory_fd = -1;
-    files->durability = durability;
+    files->durability =
+        durability == RECOUP_HOST_DEFAULT ? RECOUP_HOST_MACHINE_AT_FLUSH : durability;
     if (length == 0 || length > RECOUP_HOST_PATH_MAX) {
         return RECOUP_EINVAL;
     }

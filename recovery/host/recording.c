@@ -5,12 +5,15 @@
 #define _XOPEN_SOURCE 700
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "recovery/host/uv_host.h"
 #include "recovery/memory.h"
 
 #define RECORDING_BYTES_DEFAULT (UINT64_C(1) << 30)
+#define RECORDING_SUFFIX_MAX 9999u
 
 static int write_bytes(void *context, const void *bytes, size_t size)
 {
@@ -38,6 +41,34 @@ static int write_bytes(void *context, const void *bytes, size_t size)
     return 0;
 }
 
+// Returns a descriptor, or -1 with errno. A restarted master must neither destroy the recording of
+// the crash nor be kept from starting by it.
+static int open_unused(const char *path)
+{
+    const int flags = O_WRONLY | O_CLOEXEC;
+    char name[RECOUP_HOST_PATH_MAX + sizeof ".9999"];
+    struct stat status;
+    int fd = open(path, flags | O_CREAT | O_EXCL, 0600);
+
+    if (fd != -1 || errno != EEXIST) {
+        return fd;
+    }
+    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || status.st_size == 0) {
+        return open(path, flags | O_CREAT, 0600); // a device, for example, has nothing to lose
+    }
+    for (unsigned suffix = 1; suffix <= RECORDING_SUFFIX_MAX; suffix++) {
+        if ((size_t)snprintf(name, sizeof name, "%s.%u", path, suffix) >= sizeof name) {
+            errno = ENAMETOOLONG;
+            return -1;
+        }
+        fd = open(name, flags | O_CREAT | O_EXCL, 0600);
+        if (fd != -1 || errno != EEXIST) {
+            break;
+        }
+    }
+    return fd;
+}
+
 int recoup__recording_open(struct recoup_host *host, const struct recoup_host_config *config,
                            const struct recoup_config *job)
 {
@@ -45,8 +76,7 @@ int recoup__recording_open(struct recoup_host *host, const struct recoup_host_co
     RECOUP_ASSERT(host->recording_fd == -1);
     host->recording_left = config->recording_bytes_max > 0 ? config->recording_bytes_max
                                                            : RECORDING_BYTES_DEFAULT;
-    host->recording_fd =
-        open(config->recording, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    host->recording_fd = open_unused(config->recording);
     if (host->recording_fd == -1) {
         return recoup_host_error(errno);
     }

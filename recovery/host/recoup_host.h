@@ -37,15 +37,16 @@ struct recoup_host;
 
 // When the host calls bytes durable, which decides what DURABLE is worth, and its price.
 enum recoup_host_durability {
-    // They survive the death of the process (also SIGKILL), not that of the machine: the kernel has
-    // them. Nothing is ever synced.
-    RECOUP_HOST_PROCESS,
+    RECOUP_HOST_DEFAULT, // the safest: RECOUP_HOST_MACHINE_AT_FLUSH
     // They survive the death of the machine after a sync. The library syncs at recovery points and
     // at stage ends, so DURABLE moves in these steps.
     RECOUP_HOST_MACHINE_AT_SYNC,
     // They survive the death of the machine after each flush, so DURABLE moves with the flush
     // interval; costs one fdatasync per flush.
     RECOUP_HOST_MACHINE_AT_FLUSH,
+    // They survive the death of the process (also SIGKILL), not that of the machine: the kernel has
+    // them. Nothing is ever synced.
+    RECOUP_HOST_PROCESS,
 };
 
 // What storage the host is, for a recoup_config of one's own.
@@ -125,17 +126,17 @@ struct recoup_host_config {
     const char *directory; // of this job's log alone; made with its parents; copied
     enum recoup_host_durability durability;
     const struct recoup_graph *graph;
-    const struct recoup_options *options; // nothing is written unless recovery_enabled is set
+    const struct recoup_options *options; // from recoup_options_init()
     struct recoup_limits limits;
     struct recoup_allocator allocator; // of the job; zeroes: malloc and free
     struct recoup_host_engine *engine; // must outlive the host
     // A file that takes a recording of all events (recorder.h), to be looked into with `recoup
     // store replay`; NULL: none. It holds all payloads and snapshots, and survives the death of the
-    // process up to the last event, but a file that exists is made anew: give each master a name of
-    // its own. Each step costs a few writes of the calling thread more. At recording_bytes_max (0:
-    // 1 GiB), and if it cannot be written, recording ends and the job goes on: see
-    // recoup_host_recording(). If it cannot be opened, recoup_host_create() says why:
-    // RECOUP_EACCES, RECOUP_ENOENT and so on.
+    // process up to the last event. No file is replaced: if this one has content, the recording
+    // takes the first free name of PATH.1 to PATH.9999. Each step costs a few writes of the calling
+    // thread more. At recording_bytes_max (0: 1 GiB), and if it cannot be written, recording ends
+    // and the job goes on: see recoup_host_recording(). If it cannot be opened,
+    // recoup_host_create() says why: RECOUP_EACCES, RECOUP_ENOENT and so on.
     const char *recording;
     uint64_t recording_bytes_max;
 };

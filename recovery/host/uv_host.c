@@ -344,7 +344,7 @@ static const char *wrong_config(const struct recoup_host_config *config)
     if (length == 0 || length > RECOUP_HOST_PATH_MAX) {
         return "directory is missing, empty or longer than RECOUP_HOST_PATH_MAX";
     }
-    if (config->durability > RECOUP_HOST_MACHINE_AT_FLUSH) {
+    if (config->durability > RECOUP_HOST_PROCESS) {
         return "durability is not a value of enum recoup_host_durability";
     }
     if (!engine_ok(config->engine)) {
@@ -377,7 +377,7 @@ const char *recoup_host_config_refusal(const struct recoup_host_config *config)
 
 void recoup_host_storage(enum recoup_host_durability durability, struct recoup_storage *storage)
 {
-    RECOUP_ASSERT(durability <= RECOUP_HOST_MACHINE_AT_FLUSH);
+    RECOUP_ASSERT(durability <= RECOUP_HOST_PROCESS);
     RECOUP_ASSERT(storage != NULL);
     storage->durable_at = durability == RECOUP_HOST_MACHINE_AT_SYNC ? RECOUP_DURABLE_AT_SYNC
                                                                      : RECOUP_DURABLE_AT_FLUSH;

@@ -398,7 +398,7 @@ static void real_directories(void **state)
 {
     (void)state;
     for (const char *const *base = real_bases(); *base != NULL; base++) {
-        for (int durability = RECOUP_HOST_PROCESS; durability <= RECOUP_HOST_MACHINE_AT_FLUSH;
+        for (int durability = RECOUP_HOST_MACHINE_AT_SYNC; durability <= RECOUP_HOST_PROCESS;
              durability++) {
             for (size_t i = 0; i < N_BEHAVIOURS; i++) {
                 struct real_fs real;
@@ -451,7 +451,7 @@ static void the_real_host_keeps_its_duties(void **state)
 {
     (void)state;
     for (const char *const *base = real_bases(); *base != NULL; base++) {
-        for (int durability = RECOUP_HOST_PROCESS; durability <= RECOUP_HOST_MACHINE_AT_FLUSH;
+        for (int durability = RECOUP_HOST_MACHINE_AT_SYNC; durability <= RECOUP_HOST_PROCESS;
              durability++) {
             struct checked checked = {.base = *base,
                                       .durability = (enum recoup_host_durability)durability};

@@ -17,7 +17,7 @@ struct step {
     enum recoup_action_type type;
     const char *file;
     size_t size;
-    const char *calls[3]; // by enum recoup_host_durability
+    const char *calls[3]; // without syncs, with those that the library asks for, at each flush
 };
 
 #define SAME(calls)                                                                                \
@@ -122,13 +122,18 @@ static int perform(struct fixture *f, const struct step *step, unsigned nth, int
 static void each_operation_makes_its_calls(void **state)
 {
     (void)state;
-    for (unsigned durability = 0; durability < 3; durability++) {
+    static const unsigned columns[] = {[RECOUP_HOST_PROCESS] = 0,
+                                       [RECOUP_HOST_MACHINE_AT_SYNC] = 1,
+                                       [RECOUP_HOST_MACHINE_AT_FLUSH] = 2,
+                                       [RECOUP_HOST_DEFAULT] = 2};
+
+    for (unsigned durability = 0; durability <= RECOUP_HOST_PROCESS; durability++) {
         struct fixture f;
 
         begin(&f, durability);
         for (unsigned i = 0; i < STEPS; i++) {
             assert_int_equal(perform(&f, &steps[i], 0, 0), 0);
-            assert_text(calls_trace(), steps[i].calls[durability]);
+            assert_text(calls_trace(), steps[i].calls[columns[durability]]);
         }
         end(&f);
     }

@@ -232,7 +232,7 @@ static void each_missing_member_is_named(void **state)
     ASSERT_REJECTED(engine, engine, NULL, "engine is NULL");
     ASSERT_REJECTED(engine, loop, NULL, "loop is NULL");
     ASSERT_REJECTED(engine, directory, NULL, "directory");
-    ASSERT_REJECTED(engine, durability, RECOUP_HOST_MACHINE_AT_FLUSH + 1, "durability");
+    ASSERT_REJECTED(engine, durability, RECOUP_HOST_PROCESS + 1, "durability");
     ASSERT_REJECTED(engine, graph, NULL, "graph is NULL");
     ASSERT_REJECTED(engine, options, NULL, "options is NULL");
     ASSERT_REJECTED(engine, limits.read_bytes, (1u << 28) + 1, "read_bytes");
@@ -244,7 +244,7 @@ static void each_missing_member_is_named(void **state)
 static void durability_decides_the_storage(void **state)
 {
     (void)state;
-    for (unsigned i = RECOUP_HOST_PROCESS; i <= RECOUP_HOST_MACHINE_AT_FLUSH; i++) {
+    for (unsigned i = RECOUP_HOST_DEFAULT; i <= RECOUP_HOST_PROCESS; i++) {
         struct recoup_storage storage = {.durable_at = RECOUP_DURABLE_AT_CLOSE};
 
         recoup_host_storage((enum recoup_host_durability)i, &storage);

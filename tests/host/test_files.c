@@ -76,7 +76,7 @@ static void end(struct fixture *f)
 static void life_of_a_file(void **state)
 {
     (void)state;
-    for (unsigned i = RECOUP_HOST_PROCESS; i <= RECOUP_HOST_MACHINE_AT_FLUSH; i++) {
+    for (unsigned i = RECOUP_HOST_DEFAULT; i <= RECOUP_HOST_PROCESS; i++) {
         struct fixture f;
 
         begin(&f, (enum recoup_host_durability)i);
@@ -194,7 +194,7 @@ static void a_short_write_is_gone_on_with(void **state)
 // What goes to a file that somebody has removed is never called written or durable.
 static void a_removed_file_is_noticed(void **state)
 {
-    for (unsigned i = 0; i < 3; i++) {
+    for (unsigned i = 0; i <= RECOUP_HOST_PROCESS; i++) {
         struct fixture f;
         char path[400];
 

@@ -382,6 +382,33 @@ static void refuses_a_wrong_configuration(void **state)
     engine_release(&engine);
 }
 
+static void a_second_master_keeps_the_first_recording(void **state)
+{
+    char path[] = "/tmp/recoup-recording-XXXXXX";
+    char second[sizeof path + 2];
+    struct stat first, again, other;
+    struct engine engine;
+
+    (void)state;
+    assert_int_equal(close(mkstemp(path)), 0);
+    snprintf(second, sizeof second, "%s.1", path);
+    for (int i = 0; i < 2; i++) {
+        engine_init(&engine, RECOUP_PROFILE_HARDENED);
+        engine.config.recording = path;
+        engine_start(&engine);
+        if (i == 0) {
+            engine_wait_recovered(&engine);
+            assert_int_equal(engine_initialize(&engine), 0);
+        }
+        engine_release(&engine);
+        assert_int_equal(stat(path, i == 0 ? &first : &again), 0);
+    }
+    assert_int_equal(stat(second, &other), 0);
+    assert_true(other.st_size > 0 && other.st_size < first.st_size);
+    assert_int_equal(again.st_size, first.st_size);
+    assert_int_equal(unlink(path) | unlink(second), 0);
+}
+
 // A recording is an aid: a disk that is full keeps no master from its work.
 static void a_recording_that_cannot_be_written(void **state)
 {
@@ -435,6 +462,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(stops),
     cmocka_unit_test(a_younger_master_fences_the_older),
     cmocka_unit_test(refuses_a_wrong_configuration),
+    cmocka_unit_test(a_second_master_keeps_the_first_recording),
     cmocka_unit_test(a_recording_that_cannot_be_written),
     cmocka_unit_test(errno_has_one_meaning),
 };

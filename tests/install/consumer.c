@@ -34,7 +34,8 @@ int main(void)
     struct recoup_update update;
     struct recoup_job *job;
 
-    recoup_options_init(&options, RECOUP_PROFILE_HARDENED); // recovery is off: no I/O is asked for
+    recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
+    options.recovery_enabled = false; // so no I/O is asked for
     config.allocator.allocate = allocate;
     config.allocator.release = release;
     if (recoup_create(&config, &job) != 0 || recoup_step(job, 0, &event, &update) != 0

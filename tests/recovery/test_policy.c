@@ -100,6 +100,7 @@ static void known_rows(void **state)
         assert_i64(options.policy[i], info(i)->flink);
     }
     recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
+    assert_true(options.recovery_enabled);
     for (unsigned i = 0; i < RECOUP_POLICY_COUNT; i++) {
         assert_i64(options.policy[i], info(i)->hardened);
     }
