@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "campaigns/trunk.h"
+#include "util/date.h"
 #include "util/memory_limit.h"
 #include "util/replace_file.h"
 
@@ -23,13 +24,7 @@ static bool succeeded(const struct campaign_single *single, int error, const cha
 
 static enum campaign_single_status open_database(struct campaign_single *single)
 {
-    time_t now = time(NULL);
-    struct tm utc;
-
-    if (gmtime_r(&now, &utc) == NULL ||
-        strftime(single->started_at, sizeof(single->started_at), "%Y-%m-%dT%H:%M:%SZ", &utc) == 0) {
-        single->started_at[0] = '\0';
-    }
+    util_date_text(time(NULL) * INT64_C(1000000000), single->started_at);
     if (!results_database_open(&single->database, single->database_path,
                                RESULTS_DATABASE_WAIT_MS)) {
         single->print_message("%s", results_text_string(&single->database.message));

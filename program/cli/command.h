@@ -20,9 +20,8 @@ enum cli_exit {
     CLI_FAILED = 1, // an expectation was not met
     CLI_USAGE = 2,  // nothing ran
     CLI_BUG = 3,    // a finding that no active policy explains
-    CLI_INCOMPLETE = 4,
+    CLI_INCOMPLETE = 4, // also: a guard cannot tell
     CLI_NOT_DETERMINISTIC = 5,
-    CLI_COVERAGE = 6,
     CLI_OUTSIDE = 7, // the outside world failed
     CLI_INTERNAL = 70,
     CLI_INTERRUPTED = 130,
@@ -132,12 +131,12 @@ uint64_t cli_arguments_number(const struct cli_arguments *arguments, const char 
 // A number from 0 to 2^63 - 1, decimal or 0x; false when the text is anything else.
 bool cli_parse_seed(const char *text, uint64_t *seed);
 
-// Of two exit codes the one that wins (70, 5, 3, 1, 6, 7, 4).
+// Of two exit codes the one that wins (70, 5, 3, 1, 7, 4).
 static inline int cli_worse(int a, int b)
 {
     static const int order[] = {
-        CLI_INTERRUPTED, CLI_TERMINATED, CLI_INTERNAL, CLI_NOT_DETERMINISTIC, CLI_BUG,
-        CLI_FAILED,      CLI_COVERAGE,   CLI_OUTSIDE,  CLI_INCOMPLETE,        CLI_USAGE};
+        CLI_INTERRUPTED, CLI_TERMINATED, CLI_INTERNAL,   CLI_NOT_DETERMINISTIC, CLI_BUG,
+        CLI_FAILED,      CLI_OUTSIDE,    CLI_INCOMPLETE, CLI_USAGE};
 
     for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++) {
         if (a == order[i] || b == order[i]) {

@@ -15,13 +15,14 @@
 #include "results/statistics/bounds.h"
 #include "results/statistics/compare.h"
 #include "util/allocate.h"
+#include "util/date.h"
 
 struct many_command {
     struct cli_many shared;
     struct campaign_many campaign;
     struct results_database database;
     bool storing;
-    char started_at[32];
+    char started_at[UTIL_DATE_TEXT];
     uint64_t *seeds; // of the runs that were made, as the two below
     const struct results_record **records;
     const char **failures;
@@ -33,8 +34,6 @@ static int open_database(struct many_command *c)
 {
     static const struct cli_output_file file = {"db", RESULTS_OUTPUT_DATABASE};
     const char *path = cli_arguments_value(c->shared.arguments, "db");
-    time_t now = time(NULL);
-    struct tm utc;
 
     if (path == NULL) {
         return CLI_DONE;
@@ -43,10 +42,7 @@ static int open_database(struct many_command *c)
         return CLI_USAGE;
     }
     c->storing = true;
-    if (gmtime_r(&now, &utc) == NULL ||
-        strftime(c->started_at, sizeof(c->started_at), "%Y-%m-%dT%H:%M:%SZ", &utc) == 0) {
-        c->started_at[0] = '\0';
-    }
+    util_date_text(time(NULL) * INT64_C(1000000000), c->started_at);
     if (!results_database_open(&c->database, path, RESULTS_DATABASE_WAIT_MS)) {
         cli_complain("%s", results_text_string(&c->database.message));
         return c->database.refused ? CLI_USAGE : CLI_OUTSIDE;

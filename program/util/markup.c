@@ -65,6 +65,18 @@ void results_markup(struct results_text *text, const char *string)
     }
 }
 
+void results_markup_lines(struct results_text *text, const char *string)
+{
+    while (*string != '\0') {
+        if (*string == '\n') {
+            results_text_add(text, "&#10;");
+            string++;
+        } else {
+            string += markup_character(text, string);
+        }
+    }
+}
+
 static uint32_t characters(const char *string)
 {
     uint32_t n = 0;
@@ -123,5 +135,16 @@ void results_markup_markdown(struct results_text *text, const char *string)
             results_text_bytes(text, string, size);
         }
         string += size == 0 ? 1 : size;
+    }
+}
+
+void results_markup_annotation(struct results_text *text, const char *string, bool is_property)
+{
+    for (; *string != '\0'; string++) {
+        if (strchr(is_property ? "%\r\n:," : "%\r\n", *string) != NULL) {
+            results_text_format(text, "%%%02X", (unsigned)(unsigned char)*string);
+        } else {
+            results_text_char(text, *string);
+        }
     }
 }

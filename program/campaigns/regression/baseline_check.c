@@ -289,24 +289,6 @@ void results_baseline_check_text(const struct results_baseline_check *check,
     tell_changes(check, false, indent, text);
 }
 
-void results_baseline_check_warn(const struct results_baseline_check *check,
-                                 const struct scenario_baseline *baseline,
-                                 struct results_text *warnings)
-{
-    static const char warning[] =
-        "warning: storage requests rose; they are checked once recoup bless updates the baseline\n";
-
-    for (uint32_t i = 0; check->version_changed && !check->fails && i < check->n_changes; i++) {
-        const struct results_baseline_change *change = &check->changes[i];
-
-        if (change->direction > 0 && !change->within &&
-            results_baseline_predates_gate(baseline, change->metric) &&
-            strstr(results_text_string(warnings), warning) == NULL) {
-            results_text_add(warnings, warning);
-        }
-    }
-}
-
 static void change_json(const struct results_baseline_change *change, struct results_json *json)
 {
     static const char *const directions[] = {"better", "neither", "worse"};

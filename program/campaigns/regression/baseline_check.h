@@ -56,10 +56,6 @@ void results_baseline_check_text(const struct results_baseline_check *check,
                                  const struct scenario_baseline *baseline,
                                  const struct results_trail *trail, uint32_t indent,
                                  struct results_text *text);
-// Appends a warning if requests rose under a new model, and the baseline predates their gate.
-void results_baseline_check_warn(const struct results_baseline_check *check,
-                                 const struct scenario_baseline *baseline,
-                                 struct results_text *warnings);
 // What changed as one object.
 void results_baseline_check_json(const struct results_baseline_check *check,
                                  struct results_json *json);

@@ -12,6 +12,7 @@
 #include "results/database/source_digest.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
+#include "util/decode.h"
 
 #define NANO_PERCENT INT64_C(10000000)      // 1 % in 1e-9
 #define DEFAULT_TOLERANCE_NANO NANO_PERCENT // 1 %
@@ -49,8 +50,13 @@ bool results_baseline_why_is_good(const char *why, const char **problem)
     } else if (strlen(why) > SCENARIO_BASELINE_WHY_MAX) {
         *problem = "the reason is longer than 500 bytes; put the details in the commit message";
     }
-    for (const char *c = why; *c != '\0' && *problem == NULL; c++) {
-        if ((unsigned char)*c < 0x20 || *c == 0x7f) {
+    for (size_t at = 0, size = 0; *problem == NULL && why[at] != '\0'; at += size) {
+        uint32_t code = 0;
+
+        size = scenario_utf8_read((const unsigned char *)why + at, strlen(why + at), &code);
+        if (size == 0) {
+            *problem = "the reason is not UTF-8, or ends within a character";
+        } else if (code == '\n' || scenario_character_fault(code, false) != NULL) {
             *problem = "the reason must be one line without control characters";
         }
     }
@@ -79,15 +85,12 @@ static void put_reason(struct results_text *text, const struct scenario_baseline
     results_text_add(text, "}\n");
 }
 
-// If there is no room, the second oldest goes, because `check` compares with the first.
 static void put_reasons(struct results_text *text, const struct scenario_baseline *old,
                         const struct scenario_baseline_reason *added)
 {
     results_text_add(text, "reasons:\n");
     for (uint32_t i = 0; old != NULL && i < old->n_reasons; i++) {
-        if (i != 1 || old->n_reasons < SCENARIO_BASELINE_REASONS_MAX) {
-            put_reason(text, &old->reasons[i]);
-        }
+        put_reason(text, &old->reasons[i]);
     }
     put_reason(text, added);
 }
@@ -142,27 +145,6 @@ static void put_tolerance(struct results_text *text, int64_t nano)
     results_text_char(text, '%');
 }
 
-// Writes to an open file need not count as server requests.
-static bool counts_requests(const struct model_metric *metric)
-{
-    return scenario_choice_index(
-               "io-server-requests|io-requests-append|io-requests-flush|io-requests-sync",
-               metric->name, false) >= 0;
-}
-
-// The gate and the source digest came in one release. A user who removed the gate of the bytes
-// does not want I/O to be checked.
-bool results_baseline_predates_gate(const struct scenario_baseline *old,
-                                    const struct model_metric *metric)
-{
-    const struct scenario_baseline_metric *own = scenario_baseline_metric(old, metric->name);
-    const struct scenario_baseline_metric *bytes =
-        scenario_baseline_metric(old, "io-event-store-bytes");
-
-    return counts_requests(metric) && own != NULL && !own->gate && bytes != NULL && bytes->gate &&
-           old->source_digest[0] == '\0';
-}
-
 // What a crash costs: gated from the first baseline on. The rest is shown when it changes.
 static bool is_cost(const struct model_metric *metric)
 {
@@ -181,7 +163,7 @@ static bool is_cost(const struct model_metric *metric)
             return true;
         }
     }
-    return counts_requests(metric);
+    return scenario_baseline_counts_requests(metric);
 }
 
 static void put_metric(struct results_text *text, const struct results_baseline_new *baseline,
@@ -190,9 +172,7 @@ static void put_metric(struct results_text *text, const struct results_baseline_
     const struct model_metric *metric = scenario_metric_at(index);
     const struct scenario_baseline_metric *policy =
         baseline->old != NULL ? scenario_baseline_metric(baseline->old, metric->name) : NULL;
-    bool has_gate = policy != NULL
-                        ? policy->gate || results_baseline_predates_gate(baseline->old, metric)
-                        : is_cost(metric);
+    bool has_gate = policy != NULL ? policy->gate : is_cost(metric);
 
     results_text_format(text, "  %s: {values: [", metric->name);
     for (uint32_t i = 0; i < baseline->n_trails; i++) {

@@ -38,9 +38,4 @@ void results_baseline_sample_text(const struct results_baseline_new *baseline,
 // wrong.
 bool results_baseline_why_is_good(const char *why, const char **problem);
 
-// Whether `metric` counts requests, and has no gate only because `old` is older than that default.
-// An update of the baseline adds the gate.
-bool results_baseline_predates_gate(const struct scenario_baseline *old,
-                                    const struct model_metric *metric);
-
 #endif

@@ -151,9 +151,8 @@ static void tell_owner(struct blessing *b, const char *owner)
 
 static void compare_notes(struct blessing *b)
 {
-    if (b->item->has_baseline && b->item->baseline.version < SCENARIO_BASELINE_VERSION) {
-        results_text_format(b->text, "      updates the file to version %u\n",
-                            SCENARIO_BASELINE_VERSION);
+    if (b->item->has_baseline && b->item->baseline.is_outdated) {
+        results_text_add(b->text, "      updates the file to the present format\n");
         b->changed = true;
     }
     if (b->item->has_baseline && campaign_notes_lack_scenario(b->bless->check, b->item)) {
@@ -169,14 +168,6 @@ static void compare_notes(struct blessing *b)
         b->changed = true;
     }
     campaign_unsimulated_text(&b->unsimulated, "      ", b->text);
-    if (b->item->has_baseline && campaign_unsimulated_is_unknown(&b->unsimulated)) {
-        results_text_add(b->text, "      adds the options that are not simulated\n");
-        b->changed = true;
-    }
-    if (b->unsimulated.has_old_digests) {
-        results_text_add(b->text, "      updates the digests of options that are not simulated\n");
-        b->changed = true;
-    }
     b->changed = b->changed || b->unsimulated.n_changes > 0;
 }
 
@@ -209,6 +200,24 @@ static int make_folder(const char *path)
     return error;
 }
 
+// A baseline that cannot be read would fail every later check, and lose its history.
+static bool is_readable(struct blessing *b, const struct results_text *text)
+{
+    struct scenario_baseline written;
+    struct results_text errors = {0};
+    bool is_valid = scenario_or_exit(scenario_baseline_parse(
+                        &written, b->item->baseline_path, text->data, text->size)) == SCENARIO_OK;
+
+    if (!is_valid) {
+        results_text_add(&errors, "the baseline was not written, because it would be invalid:\n");
+        results_message(&errors, &written.holder.errors[0], NULL);
+        tell_lines(b, results_text_string(&errors));
+    }
+    results_text_release(&errors);
+    scenario_baseline_release(&written);
+    return is_valid;
+}
+
 // Writes a statistical baseline of `sample` or, if that is NULL, a baseline of the trails.
 static enum campaign_bless_status write_baseline(struct blessing *b,
                                                  const struct campaign_sample *sample)
@@ -237,7 +246,8 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
     } else {
         results_baseline_text(&new, &text);
     }
-    if (error == 0) {
+    bool is_valid = is_readable(b, &text);
+    if (error == 0 && is_valid) {
         error = results_replace_file(path, &text, b->bless->unique);
     }
     results_text_release(&file);
@@ -249,17 +259,7 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
         results_text_format(b->text, ": the baseline could not be written: %s\n", strerror(error));
         return CAMPAIGN_BLESS_FAILED;
     }
-    return CAMPAIGN_BLESS_WRITTEN;
-}
-
-static void tell_new_gates(struct blessing *b)
-{
-    for (uint32_t i = 0; b->item->has_baseline && i < scenario_metric_count(); i++) {
-        if (results_baseline_predates_gate(&b->item->baseline, scenario_metric_at(i))) {
-            results_text_add(b->text, "      sets 'gate: true' for storage requests\n");
-            return;
-        }
-    }
+    return is_valid ? CAMPAIGN_BLESS_WRITTEN : CAMPAIGN_BLESS_REFUSED;
 }
 
 static enum campaign_bless_status bless_runs(struct blessing *b)
@@ -293,7 +293,6 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         (void)refuse(b, "--order-only is set, but more than the order of events changed");
         return CAMPAIGN_BLESS_REFUSED;
     }
-    tell_new_gates(b);
     return b->bless->dry_run ? CAMPAIGN_BLESS_WRITTEN : write_baseline(b, NULL);
 }
 
@@ -365,8 +364,6 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     }
     if (b->item->has_baseline && old->n_crashes == 0) {
         results_text_add(lines, "replaces a baseline of single seeds, and its tolerances\n");
-    } else if (old->n_failure_types == 1) {
-        results_text_add(lines, "adds the other failure types to a baseline of crashes\n");
     } else if (old->n_crashes > 0) {
         tell_types(old->n_failure_types, request->n_types, "adds", lines);
         tell_types(request->n_types, old->n_failure_types, "removes", lines);

@@ -255,39 +255,13 @@ void results_check_tap(const struct results_check_case *cases, uint32_t count,
     }
 }
 
-// Text of an XML attribute or element; what XML cannot hold becomes '?'.
-static void put_xml(struct results_text *text, const char *value)
-{
-    for (const unsigned char *c = (const unsigned char *)value; *c != '\0'; c++) {
-        switch (*c) {
-        case '&':
-            results_text_add(text, "&amp;");
-            break;
-        case '<':
-            results_text_add(text, "&lt;");
-            break;
-        case '>':
-            results_text_add(text, "&gt;");
-            break;
-        case '"':
-            results_text_add(text, "&quot;");
-            break;
-        case '\n':
-            results_text_add(text, "&#10;");
-            break;
-        default:
-            results_text_char(text, *c < 0x20 || *c == 0x7f ? '?' : (char)*c);
-        }
-    }
-}
-
 static void put_first_line(struct results_text *text, const char *details)
 {
     struct results_text line;
 
     results_text_init(&line);
     results_text_bytes(&line, details, strcspn(details, "\n"));
-    put_xml(text, results_text_string(&line));
+    results_markup_lines(text, results_text_string(&line));
     results_text_release(&line);
 }
 
@@ -302,7 +276,7 @@ static void put_xml_path(struct results_text *text, const char *path)
 
     results_text_init(&shown);
     results_shown(&shown, path);
-    put_xml(text, results_text_string(&shown));
+    results_markup_lines(text, results_text_string(&shown));
     results_text_release(&shown);
 }
 
@@ -329,14 +303,14 @@ static void junit_case(const struct results_check_case *one, struct results_text
             results_text_format(text, "    <skipped message=\"%s\"/>\n", gap_of(one));
         }
         results_text_add(text, "    <system-out>");
-        put_xml(text, one->details);
+        results_markup_lines(text, one->details);
         results_text_add(text, "</system-out>\n  </testcase>\n");
         return;
     }
     results_text_add(text, "\">\n    <failure message=\"");
     put_first_line(text, one->details);
     results_text_format(text, "\" type=\"exit-code-%" PRIu32 "\">", one->code);
-    put_xml(text, one->details);
+    results_markup_lines(text, one->details);
     results_text_add(text, "</failure>\n  </testcase>\n");
 }
 
@@ -364,19 +338,6 @@ void results_check_junit(const struct results_check_case *cases, uint32_t count,
     results_text_add(text, "</testsuite>\n</testsuites>\n");
 }
 
-// The escapes of workflow commands; a property also escapes ':' and ','.
-static void put_annotation(struct results_text *text, const char *value, bool property)
-{
-    for (; *value != '\0'; value++) {
-        if (*value == '%' || *value == '\n' || *value == '\r' ||
-            (property && (*value == ':' || *value == ','))) {
-            results_text_format(text, "%%%02X", (unsigned)(unsigned char)*value);
-        } else {
-            results_text_char(text, *value);
-        }
-    }
-}
-
 // The warnings in the details of a scenario, which are their last lines; NULL: there are none.
 static const char *warnings_of(const char *details)
 {
@@ -401,10 +362,10 @@ void results_check_annotations(const struct results_check_case *cases, uint32_t 
         }
         if (said != NULL && !cases[i].skipped && !cases[i].open) {
             results_text_add(text, cases[i].passed ? "::warning file=" : "::error file=");
-            put_annotation(text, cases[i].path, true);
+            results_markup_annotation(text, cases[i].path, true);
             results_text_add(text, ",line=1,title=recoup check::");
             results_text_add(text, cases[i].is_unclear ? "unclear: " : "");
-            put_annotation(text, said, false);
+            results_markup_annotation(text, said, false);
             results_text_char(text, '\n');
         }
     }

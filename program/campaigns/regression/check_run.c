@@ -313,7 +313,6 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     if (compare) {
         results_baseline_check(&item->baseline, trail, check->options.strict, &compared);
         results_baseline_check_text(&compared, &item->baseline, trail, 0, details);
-        results_baseline_check_warn(&compared, &item->baseline, warnings);
         campaign_drift_add(&item->report.drift, &compared);
         code = worse(code, compared.fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE);
     }
@@ -627,7 +626,7 @@ static bool judge_own_run(const struct campaign_check *check, struct campaign_ch
         return true;
     }
     if (own->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-        campaign_notes_outcome(&item->baseline) == MODEL_OUTCOME_FINISHED &&
+        item->baseline.own_outcome == MODEL_OUTCOME_FINISHED &&
         campaign_paired_is_new_cause(paired, own->cause)) {
         results_text_clear(&own->unmet);
         results_text_add(&own->unmet, "the scenario's own run " RESULTS_TURNED_WRONG "\n");

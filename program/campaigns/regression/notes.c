@@ -7,47 +7,8 @@
 #include <sys/stat.h>
 
 #include "util/allocate.h"
-#include "util/input/input.h"
 #include "util/names.h"
 #include "util/shown.h"
-
-#define SCENARIO_LABEL "# Scenario file, relative to this folder: "
-#define OUTCOME_LABEL "# Outcome of the scenario's own run: "
-#define OPTIONS_LABEL "# Options that are not simulated; recoup check reads this list:"
-#define OPTION_INDENT "#   "
-
-// Returns the text after a label, from malloc, or NULL.
-static char *read_note(const char *baseline_path, const char *label)
-{
-    struct util_input input;
-    char *line;
-    size_t size;
-    char *value = NULL;
-    bool is_open = util_input_open(&input, baseline_path);
-
-    while (is_open && util_input_line(&input, &line, &size)) {
-        // The last one counts, because bless keeps the comments at the top of the file.
-        if (util_starts_with(line, label)) {
-            free(value);
-            value = util_strndup(line + strlen(label), strcspn(line + strlen(label), "\r"));
-        }
-    }
-    util_input_close(&input);
-    return value;
-}
-
-// --- the scenario file ---------------------------------------------------------------------------
-
-// Returns the recorded path from malloc, or NULL. A baseline that did not load has no version.
-static char *read_scenario(const struct scenario_baseline *baseline, const char *baseline_path)
-{
-    if (baseline->version <= SCENARIO_BASELINE_VERSION_COMMENTS) {
-        return read_note(baseline_path, SCENARIO_LABEL);
-    }
-    bool has_file = baseline->scenario_file != NULL && baseline->scenario_file[0] != '\0';
-
-    return has_file ? util_strdup(baseline->scenario_file) : NULL;
-}
 
 char *campaign_notes_scenario(const char *baseline_path)
 {
@@ -55,12 +16,11 @@ char *campaign_notes_scenario(const char *baseline_path)
     int folder_size = (int)(util_base_name(baseline_path) - baseline_path);
 
     (void)scenario_or_exit(scenario_baseline_load(&baseline, baseline_path));
-    char *relative = read_scenario(&baseline, baseline_path);
-    char *path =
-        relative != NULL ? util_format("%.*s%s", folder_size, baseline_path, relative) : NULL;
+    char *path = baseline.scenario_file[0] != '\0'
+                     ? util_format("%.*s%s", folder_size, baseline_path, baseline.scenario_file)
+                     : NULL;
 
     scenario_baseline_release(&baseline);
-    free(relative);
     return path;
 }
 
@@ -104,53 +64,9 @@ bool campaign_notes_lack_scenario(const struct campaign_check *check,
                                   const struct campaign_check_item *item)
 {
     struct results_text path = {0};
-    char *recorded = read_scenario(&item->baseline, item->baseline_path);
     bool is_lacking = campaign_notes_put_scenario(check, item, &path) &&
-                      (recorded == NULL || strcmp(recorded, results_text_string(&path)) != 0);
+                      strcmp(item->baseline.scenario_file, results_text_string(&path)) != 0;
 
-    free(recorded);
     results_text_release(&path);
     return is_lacking;
-}
-
-// --- the rest ------------------------------------------------------------------------------------
-
-enum model_outcome campaign_notes_outcome(const struct scenario_baseline *baseline)
-{
-    if (baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS) {
-        return baseline->own_outcome;
-    }
-    char *name = read_note(baseline->path, OUTCOME_LABEL);
-    enum model_outcome outcome = name != NULL ? MODEL_OUTCOME_FINISHED : MODEL_OUTCOME_COUNT;
-
-    while (outcome < MODEL_OUTCOME_COUNT && strcmp(name, model_outcome_name(outcome)) != 0) {
-        outcome++;
-    }
-    free(name);
-    return outcome;
-}
-
-bool campaign_notes_unsimulated(const struct scenario_baseline *baseline,
-                                void (*add)(void *context, const char *option), void *context)
-{
-    if (baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS) {
-        for (uint32_t i = 0; i < baseline->unsimulated.count; i++) {
-            add(context, baseline->unsimulated.items[i]);
-        }
-        return true;
-    }
-    struct util_input input;
-    char *line;
-    size_t size;
-    bool has_list = false;
-    bool is_open = util_input_open(&input, baseline->path);
-
-    while (is_open && util_input_line(&input, &line, &size)) {
-        has_list = has_list || util_starts_with(line, OPTIONS_LABEL);
-        if (has_list && util_starts_with(line, OPTION_INDENT)) {
-            add(context, line + strlen(OPTION_INDENT));
-        }
-    }
-    util_input_close(&input);
-    return has_list;
 }

@@ -83,8 +83,7 @@ void campaign_own_run_release(struct campaign_own_run *own)
 
 static bool accepts(const struct scenario_baseline *baseline, const struct campaign_miss *miss)
 {
-    return baseline == NULL || baseline->accepts_every_miss ||
-           scenario_baseline_lists(&baseline->accepted_misses, miss->name);
+    return baseline == NULL || scenario_baseline_lists(&baseline->accepted_misses, miss->name);
 }
 
 bool campaign_own_run_has_new_miss(const struct campaign_own_run *own,
@@ -112,8 +111,4 @@ void campaign_own_run_warn(const struct campaign_own_run *own,
         }
     }
     results_text_add(text, n > 0 ? "\n" : "");
-    if (n > 0 && baseline != NULL && baseline->accepts_every_miss) {
-        results_text_add(text, "This baseline accepts every miss. After recoup bless, it accepts "
-                               "only these.\n");
-    }
 }

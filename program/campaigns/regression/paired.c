@@ -65,7 +65,8 @@ static bool is_same_release(const struct campaign_paired *paired)
 // A later release has new rules, which no change of the user brought in.
 bool campaign_paired_brings_in(const struct campaign_paired *paired, const struct hazard *hazard)
 {
-    return paired->n_types > 1 && (paired->scenario_changed || is_same_release(paired)) &&
+    return paired->baseline->lists_known_issues &&
+           (paired->scenario_changed || is_same_release(paired)) &&
            campaign_known_issue_is_new(&paired->sample->issues, paired->baseline, hazard);
 }
 
@@ -88,40 +89,10 @@ bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct
 
 // --- the comparison ------------------------------------------------------------------------------
 
-// An older baseline does not record causes, so those of the runs that are still wrong stand for
-// them. If none is left, its wrong output can have had any cause.
-static void infer_old_causes(struct campaign_paired *paired)
-{
-    const struct scenario_baseline *baseline = paired->baseline;
-    bool has_wrong = false;
-    bool has_cause = false;
-
-    for (uint32_t type = 0; type < paired->n_types; type++) {
-        for (uint32_t i = 0; i < baseline->n_crashes; i++) {
-            const struct scenario_baseline_crash *row = &baseline->crashes[type][i];
-
-            if (row->values[SCENARIO_MEASURE_OUTCOME] != MODEL_OUTCOME_WRONG_OUTPUT) {
-                continue;
-            }
-            has_wrong = true;
-            if (i < paired->n_pairs &&
-                paired->sample->runs[type][i].outcome == MODEL_OUTCOME_WRONG_OUTPUT) {
-                paired->had_wrong_output[paired->sample->runs[type][i].cause] = has_cause = true;
-            }
-        }
-    }
-    for (uint32_t root = 0; has_wrong && !has_cause && root < MODEL_ROOT_COUNT; root++) {
-        paired->had_wrong_output[root] = true;
-    }
-}
-
 static void find_old_causes(struct campaign_paired *paired)
 {
     const struct scenario_baseline_list *causes = &paired->baseline->wrong_output_causes;
 
-    if (paired->baseline->version <= SCENARIO_BASELINE_VERSION_COMMENTS) {
-        infer_old_causes(paired);
-    }
     for (uint32_t i = 0; i < causes->count; i++) {
         paired->had_wrong_output[model_root_cause_named(causes->items[i])] = true;
     }
@@ -613,9 +584,7 @@ static uint32_t find_worst_run(const struct campaign_paired *paired)
 static void judge(struct campaign_paired *paired)
 {
     paired->disables_recovery = disables_recovery(paired);
-    if (paired->n_types > 1) {
-        paired->levels = correct_levels(paired);
-    }
+    paired->levels = correct_levels(paired);
     rate(paired);
     paired->main_measure = SCENARIO_MEASURE_LOST_WORK;
     if (select_main(paired, CAMPAIGN_RATING_WORSE) || paired->disables_recovery) {

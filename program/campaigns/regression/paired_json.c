@@ -43,10 +43,11 @@ static void put_cost(const struct campaign_paired_type *type, enum scenario_meas
     results_json_end_object(json);
 }
 
-// Writes the members for one type. I/O has the rating of the type on which it is judged.
+// Writes the members for one type. Only the type on which I/O is judged has it.
 static void put_type(const struct campaign_paired *paired, const struct campaign_paired_type *type,
-                     bool has_io, struct results_json *json)
+                     struct results_json *json)
 {
+    const bool has_io = type->type == paired->io_type;
     struct results_summary summary;
 
     results_summarize_runs(type->after, paired->n_pairs, 0, &summary);
@@ -58,7 +59,7 @@ static void put_type(const struct campaign_paired *paired, const struct campaign
     }
     for (enum scenario_measure k = SCENARIO_MEASURE_BYTES; has_io && k <= SCENARIO_MEASURE_REQUESTS;
          k++) {
-        put_cost(type, k, paired->types[paired->io_type].ratings[k], json);
+        put_cost(type, k, type->ratings[k], json);
     }
     if (type->type == SCENARIO_FAILURE_NONE) {
         put_cost(type, SCENARIO_MEASURE_DURATION, type->ratings[SCENARIO_MEASURE_DURATION], json);
@@ -83,7 +84,7 @@ static void put_types(const struct campaign_paired *paired, struct results_json 
 
         results_json_put_object(json, scenario_failure_info(type->type)->name);
         results_json_put_string(json, "rating", campaign_rating_name(campaign_paired_rating(type)));
-        put_type(paired, type, type->type == paired->io_type, json);
+        put_type(paired, type, json);
         if (type->type == SCENARIO_FAILURE_PAUSED) {
             results_json_put_i64(json, "pause_ns", paired->sample->request.pause_ns);
         }
@@ -116,7 +117,6 @@ void campaign_paired_json(const struct campaign_paired *paired, struct results_j
     results_json_put_string(json, "verdict", verdicts[paired->verdict]);
     results_json_put_u64(json, "runs", paired->n_pairs);
     results_json_put_bool(json, "disables_recovery", paired->disables_recovery);
-    put_type(paired, &paired->types[SCENARIO_FAILURE_KILLED], true, json);
     put_types(paired, json);
     put_rules(paired, "new_known_issues", campaign_paired_brings_in, json);
     put_rules(paired, "failing_known_issues", campaign_paired_fails_by, json);

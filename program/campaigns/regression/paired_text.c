@@ -266,8 +266,7 @@ static void put_wrong_output(const struct campaign_paired *paired, struct result
 
 void campaign_paired_text(const struct campaign_paired *paired, struct results_text *text)
 {
-    bool has_same_pause =
-        paired->n_types == 1 || paired->baseline->pause_ns == paired->sample->request.pause_ns;
+    bool has_same_pause = paired->baseline->pause_ns == paired->sample->request.pause_ns;
 
     if (paired->n_changed == 0 && !paired->scenario_changed) {
         return;

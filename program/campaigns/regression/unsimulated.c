@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "campaigns/regression/notes.h"
 #include "results/database/identity.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
@@ -100,30 +99,23 @@ static void add_harmless_words(const char *key, const char *value, struct result
     }
 }
 
-// A reader masks what looks like another option in a value, as in "orders run_mode=full".
-enum value_form {
-    FORM_RECORDED, // as written, unless that hints at a secret
-    FORM_WRITTEN,  // as in the baselines of 0.8.0
-    FORM_MASKED    // as in those of 0.9.0
-};
-
-static const char *value_in(const struct config_setting *setting, enum value_form form)
+// A reader masks what looks like another option in a value, as in "orders run_mode=full". The value
+// counts as written, unless that hints at a secret.
+static const char *value_of(const struct config_setting *setting)
 {
-    bool is_masked = setting->unmasked == NULL || form == FORM_MASKED ||
-                     (form == FORM_RECORDED && scenario_hints_at_secret(setting->unmasked));
+    bool is_masked = setting->unmasked == NULL || scenario_hints_at_secret(setting->unmasked);
 
     return is_masked ? setting->value : setting->unmasked;
 }
 
 // Appends the value of a key, or those of each process if they differ.
-static void add_values(const struct config *config, const char *key, enum value_form form,
-                       struct results_text *values)
+static void add_values(const struct config *config, const char *key, struct results_text *values)
 {
     const char *previous = NULL;
 
     for (enum config_role role = CONFIG_MASTER; role <= CONFIG_CLIENT; role++) {
         const struct config_setting *setting = config_find(config, role, key);
-        const char *value = setting != NULL ? value_in(setting, form) : NULL;
+        const char *value = setting != NULL ? value_of(setting) : NULL;
 
         if (value != NULL && (previous == NULL || strcmp(previous, value) != 0)) {
             add_harmless_words(key, value, values);
@@ -151,12 +143,12 @@ static void put_digest(struct results_text *values, char out[CAMPAIGN_OPTION_VAL
     (void)snprintf(out, CAMPAIGN_OPTION_VALUE_SIZE, DIGEST "%.4s", digest);
 }
 
-static void put_value(const struct config *config, const char *key, enum value_form form,
+static void put_value(const struct config *config, const char *key,
                       char out[CAMPAIGN_OPTION_VALUE_SIZE])
 {
     struct results_text values = {0};
 
-    add_values(config, key, form, &values);
+    add_values(config, key, &values);
     if (is_quantity(results_text_string(&values))) {
         (void)snprintf(out, CAMPAIGN_OPTION_VALUE_SIZE, "%s", results_text_string(&values));
     } else {
@@ -196,7 +188,7 @@ static void add_option(struct campaign_options *options, const struct config *co
         option.key[i] = key[i];
     }
     if (!is_passed_on(key)) {
-        put_value(config, key, FORM_RECORDED, option.value);
+        put_value(config, key, option.value);
     }
     bool is_empty = option.key[0] == '\0' || option.value[0] == '\0';
     if (!is_empty && is_listed(option.key)) {
@@ -206,9 +198,8 @@ static void add_option(struct campaign_options *options, const struct config *co
 
 // --- the list in a baseline ----------------------------------------------------------------------
 
-static void add_recorded(void *context, const char *line)
+static void add_recorded(struct campaign_options *options, const char *line)
 {
-    struct campaign_options *options = context;
     const char *equals = strstr(line, CAMPAIGN_OPTION_EQUALS);
     struct campaign_option option;
 
@@ -218,34 +209,10 @@ static void add_recorded(void *context, const char *line)
     const char *value = equals + strlen(CAMPAIGN_OPTION_EQUALS);
 
     (void)snprintf(option.key, sizeof(option.key), "%.*s", (int)(equals - line), line);
-    (void)snprintf(option.value, sizeof(option.value), "%.*s", (int)strcspn(value, "\r"), value);
+    (void)snprintf(option.value, sizeof(option.value), "%s", value);
     // A later release may simulate the option.
     if (is_listed(option.key)) {
         add(options, &option);
-    }
-}
-
-// An earlier release may have recorded the same value in another form, which is no change.
-static void update_forms(struct campaign_unsimulated *options, const struct config *config)
-{
-    for (uint32_t i = 0; i < options->before.count; i++) {
-        struct campaign_option *before = &options->before.list[i];
-        const struct campaign_option *after = find(&options->after, before->key);
-        char written[CAMPAIGN_OPTION_VALUE_SIZE];
-        char masked[CAMPAIGN_OPTION_VALUE_SIZE];
-
-        if (after == NULL || is_passed_on(after->key) || strcmp(before->value, after->value) == 0) {
-            continue;
-        }
-        put_value(config, after->key, FORM_WRITTEN, written);
-        put_value(config, after->key, FORM_MASKED, masked);
-        bool is_partial = strcmp(before->value, masked) == 0;
-
-        if (is_partial || strcmp(before->value, written) == 0) {
-            options->has_old_digests = true;
-            options->has_partial_digests = options->has_partial_digests || is_partial;
-            *before = *after;
-        }
     }
 }
 
@@ -285,6 +252,21 @@ static bool next_change(const struct campaign_unsimulated *options, uint32_t *cu
     return false;
 }
 
+static bool affects_recovery(const char *key)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+
+    return row != NULL && (row->option.flags & SCENARIO_NOT_MODELLED) != 0;
+}
+
+// Whether the scenario gives an option that affects recovery another value than Flink's default.
+static bool is_not_modelled(const struct scenario *scenario, const char *key)
+{
+    const struct scenario_baseline_list keys = {scenario->not_modelled, scenario->n_not_modelled};
+
+    return scenario_baseline_lists(&keys, key);
+}
+
 void campaign_unsimulated_compare(struct campaign_unsimulated *options,
                                   const struct scenario *scenario,
                                   const struct scenario_baseline *baseline)
@@ -293,17 +275,22 @@ void campaign_unsimulated_compare(struct campaign_unsimulated *options,
     struct change change;
 
     *options = (struct campaign_unsimulated){0};
-    options->is_recorded =
-        baseline != NULL && campaign_notes_unsimulated(baseline, add_recorded, &options->before);
+    options->is_recorded = baseline != NULL && baseline->lists_unsimulated;
+    for (uint32_t i = 0; options->is_recorded && i < baseline->unsimulated.count; i++) {
+        add_recorded(&options->before, baseline->unsimulated.items[i]);
+    }
     for (uint32_t i = 0; config != NULL && i < config->n_settings; i++) {
         if (is_listed(config->settings[i].key)) {
             add_option(&options->after, config, config->settings[i].key);
         }
     }
-    update_forms(options, config);
     for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
         options->n_changes++;
+        options->may_affect_recovery |=
+            affects_recovery(change.key) &&
+            (find(&options->before, change.key) != NULL || is_not_modelled(scenario, change.key));
     }
+    options->may_affect_recovery |= !options->is_recorded && scenario->n_not_modelled > 0;
 }
 
 void campaign_unsimulated_release(struct campaign_unsimulated *options)
@@ -311,11 +298,6 @@ void campaign_unsimulated_release(struct campaign_unsimulated *options)
     free(options->before.list);
     free(options->after.list);
     *options = (struct campaign_unsimulated){0};
-}
-
-bool campaign_unsimulated_is_unknown(const struct campaign_unsimulated *options)
-{
-    return !options->is_recorded && options->after.count > 0;
 }
 
 void campaign_unsimulated_text(const struct campaign_unsimulated *options, const char *head,

@@ -35,8 +35,7 @@ struct campaign_unsimulated {
     struct campaign_options before, after;
     bool is_recorded; // the baseline has the list; otherwise there are no changes
     uint32_t n_changes;
-    bool has_old_digests;     // of unchanged values, in a form that is no longer written
-    bool has_partial_digests; // one of them covers only the start of a harmless value
+    bool may_affect_recovery; // such an option has changed, or may have if the list is unknown
 };
 
 // Compares the options of a valid scenario with the list in a baseline, which may be NULL. The
@@ -47,8 +46,6 @@ void campaign_unsimulated_compare(struct campaign_unsimulated *options,
 // Frees the lists. Accepts zeroed options.
 void campaign_unsimulated_release(struct campaign_unsimulated *options);
 
-// Whether the scenario has such options, but the baseline lacks the list.
-bool campaign_unsimulated_is_unknown(const struct campaign_unsimulated *options);
 // Appends a line that starts with `head` for each of the first changes, and counts the others.
 void campaign_unsimulated_text(const struct campaign_unsimulated *options, const char *head,
                                struct results_text *text);

@@ -11,6 +11,7 @@
 #include "campaigns/sweep/parts.h"
 #include "results/database/parts.h"
 #include "sim/time_units.h"
+#include "util/date.h"
 
 // At first often, so that there is something to see. Then the longer the sweep has run, the longer
 // it waits: each commit writes the pages of all keys that it added, which lie everywhere, and what
@@ -164,13 +165,9 @@ static bool mark_ended(struct sweep_campaign *campaign, struct sweep_run *run,
 static const char *utc_now(struct sweep_campaign *campaign, int64_t wall_ns)
 {
     time_t started = time(NULL) - (time_t)(wall_ns / NS_PER_S);
-    struct tm utc;
 
-    if ((int64_t)started != campaign->started_at_s &&
-        (gmtime_r(&started, &utc) == NULL ||
-         strftime(campaign->started_at, sizeof(campaign->started_at), "%Y-%m-%dT%H:%M:%SZ", &utc) ==
-             0)) {
-        campaign->started_at[0] = '\0';
+    if ((int64_t)started != campaign->started_at_s) {
+        util_date_text((int64_t)started * NS_PER_S, campaign->started_at);
     }
     campaign->started_at_s = (int64_t)started;
     return campaign->started_at;

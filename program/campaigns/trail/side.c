@@ -43,11 +43,17 @@ static enum campaign_side_status load_trail(struct campaign_side *side, const ch
 {
     struct results_text why;
     struct results_text text = {0};
-    const char *problem = util_input_read_file(path, RESULTS_TRAIL_FILE_MAX, &text).problem;
+    struct util_input_status read = util_input_read_file(path, RESULTS_TRAIL_FILE_MAX, &text);
     bool ok;
 
-    if (problem != NULL) {
-        results_text_format(&side->message, "%s: the trail cannot be read: %s", path, problem);
+    if (read.error == UTIL_INPUT_TOO_LARGE) {
+        results_text_format(&side->message, "%s: a trail can have at most %u MiB", path,
+                            (unsigned)(RESULTS_TRAIL_FILE_MAX >> 20));
+        results_text_release(&text);
+        return CAMPAIGN_SIDE_INVALID;
+    }
+    if (read.problem != NULL) {
+        results_text_format(&side->message, "%s: the trail cannot be read: %s", path, read.problem);
         results_text_release(&text);
         return CAMPAIGN_SIDE_OUTSIDE;
     }

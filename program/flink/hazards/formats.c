@@ -8,6 +8,7 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
 #include "flink/hazards/verdict.h"
+#include "util/markup.h"
 
 static void put_processes(struct results_json *json, const char *key, unsigned processes)
 {
@@ -280,20 +281,6 @@ void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct resu
 
 // --- GitHub --------------------------------------------------------------------------------------
 
-// GitHub's log reads its commands from lines: what would end one, or a property, is escaped.
-static void put_escaped(struct results_text *text, const char *value, bool property)
-{
-    for (; *value != '\0'; value++) {
-        bool special =
-            strchr("%\r\n", *value) != NULL || (property && strchr(":,", *value) != NULL);
-        if (special) {
-            results_text_format(text, "%%%02X", (unsigned)(unsigned char)*value);
-        } else {
-            results_text_char(text, *value);
-        }
-    }
-}
-
 void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct results_text *text)
 {
     static const char *const commands[] = {"error", "warning", "notice"};
@@ -305,10 +292,10 @@ void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct res
             }
             struct results_text message = message_of(finding);
             results_text_format(text, "::%s file=", commands[finding->severity]);
-            put_escaped(text, cases[i].context.config_path, true);
+            results_markup_annotation(text, cases[i].context.config_path, true);
             results_text_format(text, ",line=%u,title=%s::", (unsigned)finding->line,
                                 finding->hazard->name);
-            put_escaped(text, results_text_string(&message), false);
+            results_markup_annotation(text, results_text_string(&message), false);
             results_text_release(&message);
             results_text_char(text, '\n');
         }

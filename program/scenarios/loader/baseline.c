@@ -1,4 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The only file that knows the versions of baselines. They differ from the present one as follows:
+//
+//     1     has no `model`, which was 1
+//     1, 2  have single seeds, and 3 to 5 are statistical
+//     3     has only the runs of `killed`, as `crashes`, and lacks `longest-pause`, `known-issues`
+//           and the tolerance for the duration
+//     4     has the failure types up to `none`
+//     1-5   keep `scenario-file`, `not-simulated` and `own-outcome` in comments, if at all, and have
+//           only `expectations-met: false` for any miss
+//     1-6   have no means in their reasons
 #include "scenarios/loader/baseline.h"
 
 #include <stdlib.h>
@@ -8,10 +19,15 @@
 #include "scenarios/loader/loader.h"
 
 #define RUN_KEYS 7u
+#define VERSION_CRASHES 3u
+#define VERSION_SIX_TYPES 4u
+#define VERSION_COMMENTS 5u // the last one with data in comments
 
 struct reader {
     struct scenario_loader *loader;
     struct scenario_baseline *baseline;
+    const struct scenario_file *file;
+    uint32_t version;
 };
 
 // --- keys and values -----------------------------------------------------------------------------
@@ -205,7 +221,7 @@ static void read_reason(struct reader *r, const struct scenario_node *item,
 
 static void read_reasons(struct reader *r, const struct scenario_node *root)
 {
-    const struct scenario_node *list = list_of(r, root, "reasons", SCENARIO_BASELINE_REASONS_MAX);
+    const struct scenario_node *list = list_of(r, root, "reasons", UINT32_MAX);
     if (list == NULL || list->count == 0) {
         return;
     }
@@ -384,6 +400,28 @@ static void read_metric(struct reader *r, const struct scenario_node *node,
     }
 }
 
+bool scenario_baseline_counts_requests(const struct model_metric *metric)
+{
+    return scenario_choice_index(
+               "io-server-requests|io-requests-append|io-requests-flush|io-requests-sync",
+               metric->name, false) >= 0;
+}
+
+// The gate of the requests and the source digest came in one release. A user who removed the gate
+// of the bytes does not want I/O to be checked.
+static void add_request_gates(const struct scenario_baseline *baseline,
+                              struct scenario_baseline_metric *metrics)
+{
+    const struct scenario_baseline_metric *bytes =
+        scenario_baseline_metric(baseline, "io-event-store-bytes");
+    if (baseline->source_digest[0] != '\0' || bytes == NULL || !bytes->gate) {
+        return;
+    }
+    for (uint32_t i = 0; i < baseline->n_metrics; i++) {
+        metrics[i].gate |= scenario_baseline_counts_requests(metrics[i].metric);
+    }
+}
+
 static void read_metrics(struct reader *r, const struct scenario_node *root)
 {
     const struct scenario_node *map = scenario_node_find(root, "metrics");
@@ -418,6 +456,7 @@ static void read_metrics(struct reader *r, const struct scenario_node *root)
                        scenario_quote(r->loader, node->key),
                        scenario_nearest_text(r->loader, &nearest));
     }
+    add_request_gates(r->baseline, metrics);
 }
 
 // --- statistical baselines -----------------------------------------------------------------------
@@ -549,7 +588,7 @@ static void read_failures(struct reader *r, const struct scenario_node *map)
     for (uint32_t i = 0; i < SCENARIO_FAILURE_COUNT; i++) {
         names[i] = scenario_failure_info((enum scenario_failure_type)i)->name;
     }
-    bool may_have_own = r->baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS;
+    bool may_have_own = r->version > VERSION_COMMENTS;
     if (!check_keys(r, map, "failures", names, may_have_own ? SCENARIO_FAILURE_COUNT : n, n)) {
         return;
     }
@@ -585,33 +624,31 @@ static struct scenario_baseline_list read_list(struct reader *r, const struct sc
 static void read_own_run(struct reader *r, const struct scenario_node *root)
 {
     struct scenario_baseline *baseline = r->baseline;
-    if (baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS) {
+    if (r->version > VERSION_COMMENTS) {
         baseline->own_outcome =
             (enum model_outcome)read_outcome(r, scenario_node_find(root, "own-outcome"));
         baseline->accepted_misses = read_list(r, root, "accepted-misses");
         return;
     }
-    int met = scenario_choice_index("false|true", scalar(r, root, "expectations-met"), false);
-    if (met < 0) {
+    if (scenario_choice_index("false|true", scalar(r, root, "expectations-met"), false) < 0) {
         scenario_error(r->loader, scenario_node_find(root, "expectations-met")->place,
                        "expectations-met must be true or false");
     }
-    baseline->accepts_every_miss = met == 0;
 }
 
 static void read_statistics(struct reader *r, const struct scenario_node *root)
 {
     struct scenario_baseline *baseline = r->baseline;
-    bool has_only_crashes = baseline->version == SCENARIO_BASELINE_VERSION_CRASHES;
-    baseline->n_failure_types = has_only_crashes ? 1
-                                : baseline->version == SCENARIO_BASELINE_VERSION_SIX_TYPES
-                                    ? SCENARIO_FAILURE_NONE + 1
-                                    : SCENARIO_FAILURE_SCENARIO;
+    bool has_only_crashes = r->version == VERSION_CRASHES;
+    baseline->n_failure_types = has_only_crashes                  ? 1
+                                : r->version == VERSION_SIX_TYPES ? SCENARIO_FAILURE_NONE + 1
+                                                                  : SCENARIO_FAILURE_SCENARIO;
     read_own_run(r, root);
     read_tolerances(r, scenario_node_find(root, "tolerances"),
                     has_only_crashes ? SCENARIO_MEASURE_DURATION : SCENARIO_TOLERANCE_COUNT);
     read_settings(r, scenario_node_find(root, "settings"));
     if (has_only_crashes) {
+        baseline->pause_ns = SCENARIO_ASSUMED_PAUSE_NS;
         read_crashes(r, root, "crashes", SCENARIO_FAILURE_KILLED);
         return;
     }
@@ -621,9 +658,48 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
         scenario_error(r->loader, scenario_node_find(root, "longest-pause")->place,
                        "longest-pause must be a positive duration such as '30 s'");
     }
+    baseline->lists_known_issues = true;
     baseline->known_issues = read_list(r, root, "known-issues");
     baseline->wrong_output_causes = read_list(r, root, "wrong-output-causes");
     read_failures(r, scenario_node_find(root, "failures"));
+}
+
+// --- data in comments ----------------------------------------------------------------------------
+
+// Returns the rest of the line at `at` if that begins with `label`, and otherwise NULL.
+static const char *after_label(struct reader *r, const char *at, const char *label)
+{
+    const size_t size = strlen(label);
+    return strncmp(at, label, size) == 0
+               ? scenario_copy(&r->loader->memory, at + size, strcspn(at + size, "\r\n"))
+               : NULL;
+}
+
+// The last comment of a kind counts, because bless keeps the comments at the top of the file.
+static void read_comments(struct reader *r)
+{
+    struct scenario_baseline *baseline = r->baseline;
+    const char **options =
+        scenario_allocate_array(&r->loader->memory, (size_t)r->file->n_lines + 1, sizeof(*options));
+    baseline->unsimulated.items = options;
+    baseline->own_outcome = MODEL_OUTCOME_COUNT;
+    for (uint32_t i = 0; i < r->file->n_lines; i++) {
+        const char *at = r->file->text + r->file->lines[i];
+        const char *path = after_label(r, at, "# Scenario file, relative to this folder: ");
+        const char *outcome = after_label(r, at, "# Outcome of the scenario's own run: ");
+        const char *option = baseline->lists_unsimulated ? after_label(r, at, "#   ") : NULL;
+        baseline->scenario_file = path != NULL ? path : baseline->scenario_file;
+        for (enum model_outcome k = 0; outcome != NULL && k < MODEL_OUTCOME_COUNT; k++) {
+            if (strcmp(outcome, model_outcome_name(k)) == 0) {
+                baseline->own_outcome = k;
+            }
+        }
+        if (option != NULL) {
+            options[baseline->unsimulated.count++] = option;
+        }
+        baseline->lists_unsimulated |=
+            after_label(r, at, "# Options that are not simulated; recoup check reads") != NULL;
+    }
 }
 
 // --- all versions --------------------------------------------------------------------------------
@@ -658,7 +734,7 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
                 {"accepted-misses", STATISTICAL, 6, 0},
                 {"wrong-output-causes", STATISTICAL, 6, 0}};
     const char *keys[sizeof(rows) / sizeof(rows[0]) + 1];
-    uint32_t version = r->baseline->version;
+    uint32_t version = r->version;
     uint32_t n = 0;
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
         if ((rows[i].kinds & kind) != 0 && version >= rows[i].since &&
@@ -681,10 +757,14 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
                        SCENARIO_BASELINE_VERSION);
         return;
     }
-    baseline->version = format > 0 ? (uint32_t)format : SCENARIO_BASELINE_VERSION;
-    bool is_statistical = baseline->version > SCENARIO_BASELINE_VERSION_COMMENTS
+    r->version = format > 0 ? (uint32_t)format : SCENARIO_BASELINE_VERSION;
+    baseline->is_outdated = r->version < SCENARIO_BASELINE_VERSION;
+    if (r->version <= VERSION_COMMENTS) {
+        read_comments(r);
+    }
+    bool is_statistical = r->version > VERSION_COMMENTS
                               ? scenario_node_find(root, "tolerances") != NULL
-                              : baseline->version >= SCENARIO_BASELINE_VERSION_CRASHES;
+                              : r->version >= VERSION_CRASHES;
     if (!check_root(r, root, is_statistical ? STATISTICAL : SINGLE)) {
         return;
     }
@@ -692,8 +772,11 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     baseline->name = scalar(r, root, "baseline");
     baseline->recoup = scalar(r, root, "recoup");
     baseline->source_digest = scalar(r, root, "source-digest");
-    baseline->scenario_file = scalar(r, root, "scenario-file");
-    baseline->unsimulated = read_list(r, root, "not-simulated");
+    if (r->version > VERSION_COMMENTS) {
+        baseline->scenario_file = scalar(r, root, "scenario-file");
+        baseline->unsimulated = read_list(r, root, "not-simulated");
+        baseline->lists_unsimulated = true;
+    }
     digest(r, root, "scenario", baseline->scenario);
     read_reasons(r, root);
     if (is_statistical) {
@@ -717,6 +800,7 @@ static void load(struct reader *r, const char *path, const char *text, size_t si
         file != NULL ? scenario_tree_parse(loader, file, SCENARIO_GIVEN, SCENARIO_TREE_BASELINE)
                      : NULL;
     if (root != NULL) {
+        r->file = file;
         read_baseline(r, root);
     }
 }
@@ -737,8 +821,8 @@ static int load_guarded(struct scenario_loader *loader, struct scenario_baseline
     }
     baseline->path = scenario_copy_text(&loader->memory, path);
     baseline->holder.path = baseline->path;
-    baseline->name = baseline->recoup = "";
-    struct reader r = {loader, baseline};
+    baseline->name = baseline->recoup = baseline->scenario_file = "";
+    struct reader r = {.loader = loader, .baseline = baseline};
     load(&r, baseline->path, text, size);
     scenario_messages_publish(loader);
     return loader->errors_total == 0 ? SCENARIO_OK : SCENARIO_INVALID;

@@ -39,13 +39,8 @@
 //       killed:                            # seed, outcome and the other measures of each run
 //         - [4711, finished, 491000000000, 29340000000000, 5127000, 690, 412]
 //
-// Its reasons have `runs` in place of `seeds`. Reasons from before version 7 have no means.
-//
-// Versions 1 and 2 have single seeds, and 3 to 5 are statistical. They keep `scenario-file`,
-// `not-simulated` and `own-outcome` in comments, if at all (campaigns/regression/notes.h), and have
-// only `expectations-met: false` for any miss. Version 1 has no `model`, which was 1. Version 3 has
-// only the runs of `killed`, as `crashes`, and lacks `longest-pause`, `known-issues` and the
-// tolerance for the duration.
+// Its reasons have `runs` in place of `seeds`. A file of any earlier version fills the same struct,
+// and only baseline.c knows those versions.
 #ifndef RECOUP_SCENARIOS_LOADER_BASELINE_H
 #define RECOUP_SCENARIOS_LOADER_BASELINE_H
 
@@ -53,13 +48,9 @@
 #include "scenarios/loader/metrics.h"
 
 #define SCENARIO_BASELINE_VERSION 7u // that is written; all from 1 on are read
-#define SCENARIO_BASELINE_VERSION_CRASHES 3u
-#define SCENARIO_BASELINE_VERSION_SIX_TYPES 4u
-#define SCENARIO_BASELINE_VERSION_COMMENTS 5u // the last one with data in comments
 #define SCENARIO_BASELINE_CRASHES_MIN 2u
 #define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
-#define SCENARIO_BASELINE_REASONS_MAX 1000u
 #define SCENARIO_BASELINE_POINTS_MAX 32u
 #define SCENARIO_BASELINE_WHY_MAX 500u // bytes of one reason
 #define SCENARIO_BASELINE_DIGEST 33u
@@ -154,9 +145,10 @@ struct scenario_baseline_list {
 
 struct scenario_baseline {
     const char *path;
-    uint32_t version;
-    const char *scenario_file;                 // from version 6 on, as the next one
+    bool is_outdated;                          // the file has an earlier format
+    const char *scenario_file;                 // "" if it is unknown
     struct scenario_baseline_list unsimulated; // "KEY = VALUE"
+    bool lists_unsimulated;                    // otherwise that list is unknown
     const char *name;
     char scenario[SCENARIO_BASELINE_DIGEST];
     const char *recoup;
@@ -171,17 +163,15 @@ struct scenario_baseline {
     // The runs of each failure type. 0: the baseline is not statistical, and the members below are
     // unused.
     uint32_t n_crashes;
-    // The first ones: 1 in version 3, those up to NONE in 4, and later all, with or without
-    // SCENARIO.
-    uint32_t n_failure_types;
+    uint32_t n_failure_types; // the first ones
     const struct scenario_baseline_crash *crashes[SCENARIO_FAILURE_COUNT];
-    int64_t pause_ns; // 0 in version 3
+    int64_t pause_ns;
     struct scenario_baseline_list known_issues;
+    bool lists_known_issues; // otherwise that list is unknown
     const struct scenario_baseline_setting *settings;
     uint32_t n_settings;
     int64_t tolerances_nano[SCENARIO_TOLERANCE_COUNT];
-    bool accepts_every_miss;        // only before version 6
-    enum model_outcome own_outcome; // from version 6 on, as the next two
+    enum model_outcome own_outcome; // MODEL_OUTCOME_COUNT if it is unknown
     struct scenario_baseline_list accepted_misses, wrong_output_causes;
     struct scenario holder; // its errors are the messages of a file that is wrong
 };
@@ -201,6 +191,8 @@ bool scenario_baseline_lists(const struct scenario_baseline_list *list, const ch
 // The policy of a metric; NULL if the baseline does not name it.
 const struct scenario_baseline_metric *
 scenario_baseline_metric(const struct scenario_baseline *baseline, const char *name);
+// Whether a metric counts storage requests. Writes to an open file need not be server requests.
+bool scenario_baseline_counts_requests(const struct model_metric *metric);
 // The index of the run with this seed; n_runs if there is none.
 uint32_t scenario_baseline_run(const struct scenario_baseline *baseline, uint64_t seed);
 // The number of measures that a statistical baseline records for a failure type.

@@ -532,6 +532,8 @@ const struct scenario_node *scenario_config_node(const struct scenario_node *con
                                                  const char *key);
 // Lists a key that changes recovery but is not modelled, and warns.
 void scenario_not_modelled(struct scenario_loader *loader, const struct scenario_node *node);
+// Why no file may hold this code point, or NULL if one may.
+const char *scenario_character_fault(uint32_t code, bool before_newline);
 // The policies behind the n-th choice of `profile`: every version of Flink has the same.
 enum recoup_profile scenario_profile_policies(int profile);
 // Selects the profile and the preset for the version and platform of the config-file.

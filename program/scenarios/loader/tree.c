@@ -31,7 +31,7 @@ struct reader {
 // --- bytes ---------------------------------------------------------------------------------------
 
 // What is wrong with a character; NULL if nothing is.
-static const char *character_fault(uint32_t code, bool before_newline)
+const char *scenario_character_fault(uint32_t code, bool before_newline)
 {
     if (code == '\t') {
         return "tabs are not allowed; use spaces";
@@ -69,7 +69,8 @@ bool scenario_file_check(struct scenario_loader *loader, const struct scenario_f
                            text[i]);
             return false;
         }
-        const char *fault = character_fault(code, i + 1 < file->size && text[i + 1] == '\n');
+        const char *fault =
+            scenario_character_fault(code, i + 1 < file->size && text[i + 1] == '\n');
         if (fault != NULL) {
             // Further tabs of a line say nothing new.
             if (code != '\t' || place.line != line_of_tab) {
@@ -395,7 +396,7 @@ static const char *escaped_fault(const char *text)
     for (size_t i = 0; i < size && fault == NULL;) {
         uint32_t code = 0;
         size_t n = scenario_utf8_read((const unsigned char *)text + i, size - i, &code);
-        fault = character_fault(code, false);
+        fault = scenario_character_fault(code, false);
         i += n > 0 ? n : 1;
     }
     return fault;
