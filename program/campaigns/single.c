@@ -121,6 +121,9 @@ enum campaign_single_status campaign_single_write(struct campaign_single *single
     if (status == RESULTS_DATABASE_DIFFERS) {
         return CAMPAIGN_SINGLE_DIFFERS;
     }
+    if (single->database.refused) {
+        return CAMPAIGN_SINGLE_REJECTED;
+    }
     if (!trace || !trail || !store || status == RESULTS_DATABASE_FAILED) {
         return CAMPAIGN_SINGLE_SYSTEM_ERROR;
     }

@@ -22,7 +22,7 @@ static const struct cli_option bless_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
-     "record a statistical baseline of N runs per failure type; use 200"},
+     "runs per failure type (as recorded, or 200)"},
     CLI_LONGEST_PAUSE_OPTION,
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "number of processes (one per processor)"},
@@ -30,7 +30,7 @@ static const struct cli_option bless_options[] = {
     {"dry-run", NULL, CLI_FLAG, false, "show what would change, and write nothing"},
     {"name", "GLOB", CLI_TEXT, false, "select scenarios whose name or path matches"},
     {"tag", "TAG", CLI_TEXT, false, "select scenarios with this tag"},
-    {"seed", "N", CLI_SEED, true, "seed to record (the recorded seeds and the scenario's own)"},
+    {"seed", "N", CLI_SEED, true, "record only the scenario's own run with this seed"},
     {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
 };
 
@@ -44,7 +44,6 @@ struct bless_command {
     uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX];
     struct sim_arena arena;
     uint32_t counts[CAMPAIGN_BLESS_INTERRUPTED + 1]; // by status
-    bool has_single_seeds;                           // a baseline that was written
     char today[CLI_DATE_SIZE];
 };
 
@@ -160,8 +159,6 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
     } else {
         status = campaign_bless_one(&c->bless, item, &text);
         cli_many_close_line(&c->progress);
-        c->has_single_seeds |=
-            status == CAMPAIGN_BLESS_WRITTEN && c->bless.runs == 0 && item->baseline.n_crashes == 0;
     }
     campaign_check_unload(item);
     c->counts[status]++;
@@ -204,10 +201,6 @@ static int bless_all(struct bless_command *c)
 
     cli_screen_open(&total, NULL);
     name_skipped(&c->check, &total.text);
-    if (c->has_single_seeds) {
-        results_text_add(&total.text, "Single seeds cannot judge a change of Flink's options. "
-                                      "For that, add --runs 200.\n");
-    }
     results_text_format(&total.text, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " rejected",
                         c->counts[CAMPAIGN_BLESS_WRITTEN],
                         c->bless.dry_run ? "would be accepted" : "accepted",
@@ -254,11 +247,12 @@ const struct cli_command cli_bless = {
     .usage = "PATH... --why TEXT [OPTION]...",
     .summary = "Save the current results as baselines",
     .about =
-        "With --runs N, the baseline is statistical. It records N runs of each failure type, at "
-        "times spread over the job, and N runs without a failure. Later updates keep N and "
-        "--longest-pause. Use this form to guard a Flink configuration.\n\n"
-        "Otherwise the baseline records single runs exactly, and a scenario that fails its "
-        "expectations is rejected with exit code 1.\n\n"
+        "A new baseline is statistical. It records 200 runs of each failure type, at times spread "
+        "over the job, and 200 runs without a failure. An update keeps the baseline's kind, its "
+        "number of runs and --longest-pause.\n\n"
+        "With --seed, the baseline records single runs exactly, and they must meet their "
+        "expectations. Wrong output is always rejected, with exit code 1, unless a file accepts "
+        "it.\n\n"
         "Changes are shown first. Reasons, tolerances and leading comments are kept. A baseline "
         "that belongs to another scenario file of the same 'name' is not replaced.\n\n",
     .options = bless_options,
@@ -267,7 +261,6 @@ const struct cli_command cli_bless = {
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no path given: recoup bless PATH --why TEXT",
     .job = CLI_CHECKS_JOBS,
-    .examples = "recoup bless my-job.yaml --runs 200 --why 'first baseline'"
-                "  # record a statistical baseline\n",
+    .examples = "recoup bless my-job.yaml --why 'first baseline'  # record a baseline\n",
     .execute = bless_execute,
 };

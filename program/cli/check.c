@@ -17,6 +17,7 @@
 #include "cli/signals.h"
 #include "util/allocate.h"
 #include "util/names.h"
+#include "util/shown.h"
 
 #define WORKERS_MAX 4096u
 
@@ -33,8 +34,7 @@ static const struct cli_option check_options[] = {
      "require statistical baselines and repeat N of their runs"},
     {"extend", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "compare at least N runs, even if a statistical baseline has fewer"},
-    {"strict", NULL, CLI_FLAG, false,
-     "fail on any difference, and on a missing baseline or scenario"},
+    {"strict", NULL, CLI_FLAG, false, "fail on any difference from the baseline"},
     {"format", "text|json|md", CLI_CHOICE("text|json|md"), false,
      "output format; md is for a pull request (text)"},
     {"tap", NULL, CLI_FLAG, false, "print the results in the Test Anything Protocol"},
@@ -50,6 +50,7 @@ struct check_command {
     struct campaign_check check;
     struct cli_signals signals;
     struct campaign_orphans orphans;
+    struct results_text search_problem; // why some orphans may be missing
     struct results_check_case *cases; // the items, and then the orphans
     uint32_t n_cases;
     struct results_style style;
@@ -94,13 +95,9 @@ static void fill_case(struct check_command *c, uint32_t index)
 
     out->path = item->file->path;
     out->name = item->name;
-    out->passed = item->report.status == CAMPAIGN_CHECK_PASSED;
-    out->gap = item->lacks_baseline              ? RESULTS_CHECK_NO_BASELINE
-               : item->report.has_untested_bound ? RESULTS_CHECK_NOT_TESTED
-                                                 : RESULTS_CHECK_COMPLETE;
-    out->is_unclear = out->passed && item->report.is_unclear;
     out->skipped = item->report.status == CAMPAIGN_CHECK_SKIPPED;
     out->open = item->report.status == CAMPAIGN_CHECK_OPEN;
+    out->verdict = out->open ? UTIL_CANNOT_TELL : item->report.verdict;
     out->code = item->report.code;
     out->details = results_text_string(&item->report.details);
     out->json = results_text_string(&item->report.json);
@@ -194,58 +191,47 @@ static bool is_folder(const char *path, const char *option)
     return false;
 }
 
-// A check that compares nothing would pass for ever.
-static void tell_what_does_not_count(const struct check_command *c)
+static void tell_skipped_bases(const struct check_command *c)
 {
     uint32_t serving = c->check.n_bases;
-    uint32_t bare = 0;
 
     if (serving > 0) {
         cli_complain("skipped %u file%s as a base or as the job of a sweep", (unsigned)serving,
                      serving == 1 ? " that is only used" : "s that are only used");
     }
-    for (uint32_t i = 0; i < c->check.count; i++) {
-        const struct campaign_check_item *item = &c->check.items[i];
-
-        bare += item->report.status == CAMPAIGN_CHECK_OPEN && item->lacks_baseline ? 1 : 0;
-    }
-    if (bare > 0 && !c->check.options.strict && c->check.options.runs == 0) {
-        cli_complain("%u %s no baseline, so only expectations were checked; to record one: "
-                     "recoup bless PATH --runs 200 --why TEXT",
-                     (unsigned)bare, bare == 1 ? "scenario has" : "scenarios have");
-    }
 }
 
-// If the search is incomplete, --strict cannot pass. Baselines that may be in use never fail.
-static int find_orphans(struct check_command *c)
+// A baseline that may serve another folder is left to the check of that folder.
+static void find_orphans(struct check_command *c)
 {
     bool is_complete = campaign_orphans_find(&c->orphans, &c->check);
-    bool is_strict = c->check.options.strict;
+    const struct results_check_case in_doubt = {
+        .verdict = UTIL_CANNOT_TELL, .code = CAMPAIGN_CODE_INCOMPLETE, .json = "", .tables = ""};
 
-    if (!is_complete) {
-        cli_complain("%scannot tell whether every baseline has a scenario: %s",
-                     is_strict ? "" : "warning: ", c->orphans.message);
-        if (is_strict) {
-            return CLI_OUTSIDE;
-        }
-    }
-    c->n_cases = c->check.count + c->orphans.count;
-    c->cases = util_calloc((size_t)c->n_cases + 1, sizeof(*c->cases));
+    c->cases = util_calloc((size_t)c->check.count + c->orphans.count + 1, sizeof(*c->cases));
+    c->n_cases = c->check.count;
     for (uint32_t i = 0; i < c->orphans.count; i++) {
         struct campaign_orphan *orphan = &c->orphans.list[i];
-        bool fails = is_strict && !orphan->may_be_in_use;
+        struct results_check_case *out = &c->cases[c->n_cases++];
 
-        c->cases[c->check.count + i] =
-            (struct results_check_case){.path = orphan->path,
-                                        .name = orphan->name,
-                                        .passed = !fails,
-                                        .gap = RESULTS_CHECK_NO_SCENARIO,
-                                        .code = fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE,
-                                        .details = results_text_string(&orphan->details),
-                                        .json = "",
-                                        .tables = ""};
+        *out = orphan->may_be_in_use
+                   ? (struct results_check_case){.skipped = true, .json = "", .tables = ""}
+                   : in_doubt;
+        out->path = orphan->path;
+        out->name = orphan->name;
+        out->is_orphan = true;
+        out->details = results_text_string(&orphan->details);
     }
-    return CLI_DONE;
+    if (!is_complete) {
+        struct results_check_case *out = &c->cases[c->n_cases++];
+
+        results_text_add(&c->search_problem, "a baseline may have lost its scenario: ");
+        results_shown(&c->search_problem, c->orphans.message);
+        results_text_char(&c->search_problem, '\n');
+        *out = in_doubt;
+        out->path = out->name = c->arguments->words[0];
+        out->details = results_text_string(&c->search_problem);
+    }
 }
 
 static void complain_of_no_scenario(const struct check_command *c)
@@ -290,11 +276,7 @@ static int prepare(struct check_command *c, const struct cli_program *program)
     for (uint32_t i = 0; i < c->check.count; i++) {
         selected += c->check.items[i].report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
     }
-    int code = find_orphans(c);
-
-    if (code != CLI_DONE) {
-        return code;
-    }
+    find_orphans(c);
     if (c->check.count == 0) {
         complain_of_no_scenario(c);
         return CLI_USAGE;
@@ -304,7 +286,7 @@ static int prepare(struct check_command *c, const struct cli_program *program)
                      (unsigned)c->check.count);
         return CLI_USAGE;
     }
-    tell_what_does_not_count(c);
+    tell_skipped_bases(c);
     return CLI_DONE;
 }
 
@@ -425,6 +407,7 @@ static int check_execute(const struct cli_program *program, const struct cli_arg
         campaign_check_release(&c.check);
     }
     cli_overrides_release(&c.overrides);
+    results_text_release(&c.search_problem);
     free(c.cases);
     return code;
 }
@@ -438,21 +421,17 @@ const struct cli_command cli_check = {
         "if it has the key 'version' and either 'job' or 'base'. Its baseline is NAME.yaml in the "
         "nearest folder named 'baselines' or 'results/baselines', searching upwards. "
         "`recoup bless` records baselines. With --config, that configuration is compared with the "
-        "recorded "
-        "one.\n\n"
-        "A statistical baseline fails if any failure type clearly causes more failed runs, hung "
-        "runs, wrong output, delay or lost work. It also fails if recovery is disabled, or if a "
-        "run without a failure takes more time or I/O. A baseline of single seeds fails if a "
-        "metric "
-        "exceeds its tolerance, or if the run changed although the scenario and the model did not. "
-        "Both fail if a run has wrong output for a new reason, or if the scenario misses its "
-        "expectations. The exit code is 1 if a scenario fails. If five or more single-seed "
-        "baselines differ, the output starts with a table of the changes by metric.\n\n"
-        "A rise above its tolerance that may be chance is 'unclear', with exit code 0. It fails "
-        "if a new known issue causes it. --extend makes more runs, and changes no baseline.\n\n"
-        "check also names what it cannot compare: a scenario with no baseline, a changed option "
-        "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
-        "fail only with --strict.\n\n",
+        "recorded one.\n\n"
+        "The exit code is 1 if a scenario misses its expectations, or has wrong output that no "
+        "file accepts. A statistical baseline also fails if a failure type clearly causes more "
+        "failed or hung runs, delay or lost work, or if a run without a failure takes more time or "
+        "I/O. It fails if the change disables recovery, or brings in an error or a rule that "
+        "damages the output. A baseline of single seeds fails if a metric exceeds its tolerance, "
+        "or if the run changed although the scenario and the model did not.\n\n"
+        "The exit code is 4 if check cannot tell: a rise may be chance, an expectation was not "
+        "tested, an option that is not modelled has changed, a baseline has lost its scenario, or "
+        "a scenario has neither a baseline nor `expect`. --extend makes more runs, and changes no "
+        "baseline.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,

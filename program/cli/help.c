@@ -15,16 +15,16 @@
 
 static const struct cli_exit_code exit_codes[] = {
     {CLI_DONE,
-     "Success.",
+     "Success. `run`, `check`, `lint` and `sweep` return it only for a pass.",
      {"`advise`, `explain`, `postmortem`: also if the job fails or no JobManager takes over.",
-      "`lint`: also if there are warnings, or a rule applies to a scenario.",
+      "`lint`: also if there are warnings, unless --strict is given.",
       "`sweep`: instead of 1 and 3 with `--exit-zero`."}},
     {CLI_FAILED,
      "A check failed.",
-     {("`run`, `sweep` of a sweep file: a run failed the scenario's expectations. With `--runs`, "
-       "the worst run counts."),
-      "`sweep --strict`: the runs do not show that the recommended row meets the expectations.",
-      "`lint`: a Flink configuration has an error.",
+     {("`run`: a run missed an expectation, or had wrong output that no file accepts. With "
+       "`--runs`, the worst run counts."),
+      "`sweep`: the recommended row, or a run of a plain sweep file, missed an expectation.",
+      "`lint`: a file has an error, or shows that the output can be wrong.",
       "`check`: a scenario failed, or it or its baseline is invalid.",
       "`bless`: a scenario was rejected.",
       "`recommend --minimize`: no point meets the bounds and finishes every run.",
@@ -33,7 +33,7 @@ static const struct cli_exit_code exit_codes[] = {
       ("`fuzz`, `explore`: a known issue was found, even if every run finished. `explore`: also "
        "any bad outcome."),
       ("`store`: the log is damaged or recovery fails; a recording is truncated, damaged or of "
-       "another format.")}},
+       "a later format.")}},
     {CLI_USAGE,
      "The command line or an input is invalid, or a server denies access or lacks the job.",
      {"`import`: a file is not a recorded job. The other files are imported.",
@@ -44,8 +44,12 @@ static const struct cli_exit_code exit_codes[] = {
      "A run violated an invariant, and no known issue explains it. This is a bug in Recoup.",
      {"`fuzz`, `explore`: also if a run aborts."}},
     {CLI_INCOMPLETE,
-     "The result is incomplete: a run reached its event limit or a sweep's wall-clock limit.",
-     {("`sweep`, `check`, `curve`, `fuzz`, `explore`: interrupted by SIGINT. The completed runs "
+     "Recoup cannot tell whether a check passes, or the result is incomplete.",
+     {"`run`, `check`, `sweep`: an expectation or a fault was not tested, or a limit ended a run.",
+      ("`check`: a rise may be chance, an option that is not modelled has changed, or a baseline "
+       "or its scenario is missing."),
+      "`lint`: a template or unread SQL hides something that a rule needs.",
+      ("`sweep`, `check`, `curve`, `fuzz`, `explore`: interrupted by SIGINT. The completed runs "
        "are reported."),
       "`recommend`: the sweep is incomplete."}},
     {CLI_NOT_DETERMINISTIC,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "advisor/advise/experiments/job.h"
+#include "cli/lint_config.h"
 #include "cli/output.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/redact.h"
@@ -85,6 +86,7 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
         code = cli_worse(code, collect_one(overrides, name, given->value));
     }
     code = cli_worse(code, collect_failure(overrides, arguments));
+    (void)cli_today(overrides->scenario.today);
     overrides->scenario.seed_given = cli_arguments_value(arguments, "seed") != NULL;
     overrides->scenario.seed = cli_arguments_number(arguments, "seed", 0);
     overrides->scenario.sets = overrides->sets.sets;

@@ -9,6 +9,7 @@
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
+#include "results/run/judge.h"
 #include "results/run/report.h"
 #include "results/run/result_json.h"
 #include "sim/error.h"
@@ -89,21 +90,14 @@ static int explain_error(const struct run_command *c, int error)
 
 static int judge(struct run_command *c)
 {
-    int code = CLI_DONE;
+    int code = util_verdict_exit_code(results_run_judge(&c->single.run, NULL));
 
-    // A run that was cut off has its own exit code, and might have met its faults later.
-    if (!c->single.verdict.ok ||
-        (results_lacks_injection(&c->single.result) && !c->single.result.limited &&
-         results_requires_injection(&c->scenario))) {
-        code = cli_worse(code, CLI_FAILED);
-    }
     if (c->single.verdict.unexplained) {
         code = cli_worse(code, CLI_BUG);
     }
     if (c->single.result.limited) {
         cli_complain("the run stopped at its limit of %llu events; raise events-max",
                      (unsigned long long)c->scenario.config.events_max);
-        code = cli_worse(code, CLI_INCOMPLETE);
     }
     return code;
 }
@@ -278,9 +272,10 @@ const struct cli_command cli_run = {
     .about =
         "JOB is a scenario file, the name of a bundled scenario, a recorded job or URL that "
         "`recoup import` reads, or - for standard input. The job is simulated with and without its "
-        "faults, using the same seed. The exit code is 1 if the run fails the scenario's "
-        "expectations, or if it has `expect` and no fault is injected, although none has a random "
-        "time.\n\n"
+        "faults, using the same seed. The exit code is 1 if the run misses an expectation. By "
+        "default, the job must finish with the right output. The exit code is 4 if the run cannot "
+        "tell, for example because a bound needs more runs, or a fault of a scenario with `expect` "
+        "was not injected.\n\n"
         "--failure replaces the scenario's JobManager faults with one failure at a random time. "
         "Its other faults stay. With --runs, the times are spread evenly over the job, and the "
         "seeds are those of `recoup advise`.\n\n"

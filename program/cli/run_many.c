@@ -10,7 +10,7 @@
 #include "cli/many.h"
 #include "cli/output.h"
 #include "results/database/database.h"
-#include "results/run/many.h"
+#include "results/run/judge.h"
 #include "results/run/run.h"
 #include "results/statistics/bounds.h"
 #include "results/statistics/compare.h"
@@ -106,11 +106,8 @@ static int print(struct many_command *c)
         .version = RECOUP_VERSION,
         .deadline_ns = (int64_t)cli_arguments_number(c->shared.arguments, "deadline", 0)};
     struct results_bound *bounds = results_bounds_test(many.scenario, c->records, many.n);
-    bool misses =
-        results_bounds_have(bounds, many.scenario->n_statistical_bounds, RESULTS_BOUND_MISSED);
     struct results_many_summary summary;
     struct cli_screen screen;
-    bool is_limited = false;
 
     cli_command_but_seed(&c->command, c->shared.program, c->shared.arguments);
     many.command = results_text_string(&c->command);
@@ -118,13 +115,10 @@ static int print(struct many_command *c)
     for (uint32_t i = 0; i < many.n; i++) {
         if (c->records[i] != NULL) {
             results_fault_counts_add(&many.faults, c->records[i]);
-            is_limited |= c->records[i]->facts.limited;
         }
     }
     results_many_summarize(&many, &summary);
-    // Runs that were cut off have their own exit code, and might have met their faults later.
-    const bool fails = misses || (summary.lacks_injection && !is_limited &&
-                                  results_requires_injection(many.scenario));
+    const int code = util_verdict_exit_code(results_many_judge(&many, &summary, NULL));
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
         results_many_json(&many, &summary, &screen.text);
@@ -133,7 +127,7 @@ static int print(struct many_command *c)
     }
     results_fault_counts_release(&many.faults);
     free(bounds);
-    return cli_worse(fails ? CLI_FAILED : CLI_DONE, cli_screen_print(&screen));
+    return cli_worse(code, cli_screen_print(&screen));
 }
 
 static int store(struct many_command *c)
@@ -162,7 +156,7 @@ static int store(struct many_command *c)
         cli_complain("%s", results_text_string(&c->database.message));
     }
     if (!done) {
-        return CLI_OUTSIDE;
+        return c->database.refused ? CLI_USAGE : CLI_OUTSIDE;
     }
     cli_complain("%s: %" PRIu32 " runs added, %" PRIu32 " already present", c->database.path,
                  counts[RESULTS_DATABASE_ADDED], counts[RESULTS_DATABASE_PRESENT]);

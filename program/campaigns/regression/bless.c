@@ -73,7 +73,7 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
             (void)refuse(b, code == CAMPAIGN_CODE_BUG
                                 ? "an unexplained violation cannot be accepted; fix the code"
                                 : "a scenario that fails its expectations cannot be accepted; fix "
-                                  "the scenario, or record a statistical baseline with --runs 200");
+                                  "the scenario or its 'expect'");
         }
     }
     tell_lines(b, ok ? results_text_string(&warnings) : "");
@@ -270,7 +270,8 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
     enum campaign_bless_status status = CAMPAIGN_BLESS_REFUSED;
 
     if (b->bless->pause_ns > 0) {
-        (void)refuse(b, "--longest-pause needs a statistical baseline; add --runs 200");
+        (void)refuse(b,
+                     "--longest-pause needs a statistical baseline; use --runs 200 without --seed");
         return CAMPAIGN_BLESS_REFUSED;
     }
     if (seeds == NULL) {
@@ -380,12 +381,17 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     }
 }
 
-static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample)
+static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample,
+                                                struct campaign_own_run *own)
 {
     struct results_text lines = {0};
 
+    if (campaign_sample_rejects_output(sample, &lines) || own->rejects_output) {
+        tell_lines(b, results_text_string(lines.size > 0 ? &lines : &own->unmet));
+        results_text_release(&lines);
+        return CAMPAIGN_BLESS_REFUSED;
+    }
     compare_sample(b, sample, &lines);
-    campaign_sample_warn(sample, &lines);
     results_text_bytes(&lines, sample->own->warnings.data, sample->own->warnings.size);
     campaign_own_run_warn(sample->own, NULL, &lines);
     tell_bounds(sample, &lines);
@@ -414,7 +420,9 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
         .options = &b->bless->check->options,
         .n_types = campaign_sample_count_types(&b->item->scenario, pause_ns),
         .pause_ns = pause_ns > 0 ? pause_ns : SCENARIO_ASSUMED_PAUSE_NS,
-        .runs = b->bless->runs > 0 ? b->bless->runs : b->item->baseline.n_crashes,
+        .runs = b->bless->runs > 0      ? b->bless->runs
+                : b->item->has_baseline ? b->item->baseline.n_crashes
+                                        : CAMPAIGN_SAMPLE_RUNS_ADVISED,
         .workers = b->bless->workers,
         .events = b->bless->events};
     struct results_text problems = {0};
@@ -433,7 +441,7 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
         campaign_own_run_make(&own, b->item);
         sample.own = &own;
     }
-    status = code == CAMPAIGN_CODE_DONE         ? accept_sample(b, &sample)
+    status = code == CAMPAIGN_CODE_DONE         ? accept_sample(b, &sample, &own)
              : code == CAMPAIGN_CODE_INCOMPLETE ? CAMPAIGN_BLESS_INTERRUPTED
              : code == CAMPAIGN_CODE_OUTSIDE    ? CAMPAIGN_BLESS_FAILED
                                                 : CAMPAIGN_BLESS_REFUSED;
@@ -459,7 +467,8 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
     if (owner != NULL) {
         tell_owner(b, owner);
         status = CAMPAIGN_BLESS_REFUSED;
-    } else if (bless->runs > 0 || item->baseline.n_crashes > 0) {
+    } else if (bless->runs > 0 || item->baseline.n_crashes > 0 ||
+               (!item->has_baseline && bless->seeds == NULL)) {
         status = bless_statistical(b);
     } else {
         status = bless_runs(b);

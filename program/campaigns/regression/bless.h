@@ -20,11 +20,11 @@ struct campaign_bless {
     const char *why;
     bool order_only;       // refuse where more than the order of events changed
     bool dry_run;          // show, and write nothing
-    const uint64_t *seeds; // to cover; NULL: those of the baseline and the scenario's own
+    const uint64_t *seeds; // to cover; NULL: those of a baseline of single seeds
     uint32_t n_seeds;      // at most SCENARIO_BASELINE_RUNS_MAX
     uint64_t unique;       // a process id, for temporary names
     struct sim_arena *arena;
-    uint32_t runs;    // of a statistical baseline; 0: the baseline keeps its kind and size
+    uint32_t runs;    // of a statistical baseline; 0: it keeps its kind and size, or gets 200
     int64_t pause_ns; // of such a baseline; 0: it keeps its pause, or gets the assumed one
     uint32_t workers; // that share its runs
     const struct campaign_many_events *events;

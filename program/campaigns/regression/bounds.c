@@ -21,7 +21,6 @@ static void judge_statistical_bounds(struct campaign_bounds *own,
 
         own->has_untested |= bounds[i].state == RESULTS_BOUND_UNTESTED;
         if (bounds[i].state != RESULTS_BOUND_MET) {
-            results_text_add(text, fails ? "" : "warning: ");
             results_bound_describe(&bounds[i], text);
             results_text_char(text, '\n');
         }
@@ -104,7 +103,7 @@ static void count_faults(struct campaign_bounds *own, const struct campaign_samp
     own->has_untested |= results_fault_counts_find_absent(&counts) != NULL;
     if (results_hits_are_few(counts.hits)) {
         own->has_untested = true;
-        results_text_add(&own->warnings, "warning: the history is not tested, because ");
+        results_text_add(&own->warnings, "the history is not tested, because ");
         results_hits_describe_lack(counts.hits, &own->warnings);
         results_text_add(&own->warnings, " (bless --runs)\n");
     }

@@ -293,8 +293,7 @@ static void worker_work(void *context, void *worker, uint64_t number, struct cam
     campaign_check_one(e->check, item, &e->arena);
     campaign_reply_u32(reply, item->report.status);
     campaign_reply_u32(reply, item->report.code);
-    campaign_reply_u32(reply, item->report.has_untested_bound);
-    campaign_reply_u32(reply, item->report.is_unclear);
+    campaign_reply_u32(reply, item->report.verdict);
     campaign_reply_text(reply, results_text_string(&item->report.details));
     campaign_reply_text(reply, results_text_string(&item->report.json));
     campaign_reply_text(reply, results_text_string(&item->report.history));
@@ -348,7 +347,8 @@ static void tell_crash(struct campaign_check_item *item, const struct campaign_o
     struct campaign_check_report *report = &item->report;
     struct results_json json;
 
-    report->status = CAMPAIGN_CHECK_FAILED;
+    report->status = CAMPAIGN_CHECK_JUDGED;
+    report->verdict = UTIL_FAIL;
     report->code = CAMPAIGN_CODE_OUTSIDE;
     results_text_clear(&report->details);
     results_text_clear(&report->json);
@@ -386,8 +386,7 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
     if (outcome->end == CAMPAIGN_ANSWERED) {
         item->report.status = (enum campaign_check_status)campaign_reader_u32(&reader);
         item->report.code = campaign_reader_u32(&reader);
-        item->report.has_untested_bound = campaign_reader_u32(&reader) != 0;
-        item->report.is_unclear = campaign_reader_u32(&reader) != 0;
+        item->report.verdict = (enum util_verdict)campaign_reader_u32(&reader);
         take_text(&reader, &item->report.details);
         take_text(&reader, &item->report.json);
         take_text(&reader, &item->report.history);

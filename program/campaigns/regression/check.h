@@ -13,11 +13,11 @@
 #include "scenarios/loader/baseline.h"
 #include "sim/arena.h"
 #include "util/text.h"
+#include "util/verdict.h"
 
 enum campaign_check_status {
     CAMPAIGN_CHECK_OPEN, // not run (yet)
-    CAMPAIGN_CHECK_PASSED,
-    CAMPAIGN_CHECK_FAILED,
+    CAMPAIGN_CHECK_JUDGED,
     CAMPAIGN_CHECK_SKIPPED // not selected
 };
 
@@ -33,9 +33,12 @@ enum campaign_check_code {
 // What is said about one scenario. The texts may be empty.
 struct campaign_check_report {
     enum campaign_check_status status;
+    enum util_verdict verdict;   // once it is judged
     uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
-    bool has_untested_bound;
+    // Reasons why the check cannot tell, unless it fails. `details` has the particulars.
+    bool has_untested_bound;     // or fault, or outcome
     bool is_unclear;             // the runs can neither show nor rule out a regression
+    bool needs_update;           // the baseline lacks data, or a rule that the scenario has
     struct results_text details; // lines: what is wrong, or worth knowing
     struct results_text json;    // one object
     // Of a statistical baseline: the tables in Markdown, and the bytes of `details` that they
@@ -145,12 +148,7 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
                             struct sim_arena *arena, struct results_trail *trail,
                             struct results_text *details, struct results_text *warnings);
 
-// Appends a warning if a run has wrong output that no expectation covers, unless `warnings` has
-// one.
-void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
-                                         const struct model_result *result,
-                                         struct results_text *warnings);
-// Warns of the bounds on metrics that the run does not measure, and notes them in the report.
+// Warns of the expectations that the run cannot test, and notes them in the report.
 void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
                                        const struct model_result *result,
                                        struct results_text *warnings);

@@ -7,28 +7,20 @@
 
 #include "campaigns/regression/drift.h"
 #include "campaigns/regression/trend.h"
+#include "results/run/judge.h"
 #include "util/json.h"
 #include "util/markup.h"
 #include "util/shown.h"
 
 struct counts {
-    uint32_t passed, failed, skipped, open;
-    uint32_t no_baseline, no_scenario, not_tested; // and not failed
-    uint32_t unclear;                              // in none of the counts above
-    uint32_t unclear_not_tested;                   // those of them with an untested bound
+    uint32_t of[UTIL_FAIL + 1]; // by verdict, without the two below
+    uint32_t skipped, open;
+    enum util_verdict verdict;
 };
 
-// The label of a case that was not fully judged and did not fail; NULL for any other.
-static const char *gap_of(const struct results_check_case *one)
+static bool is_judged(const struct results_check_case *one)
 {
-    static const char *const labels[] = {[RESULTS_CHECK_NO_BASELINE] = "no baseline",
-                                         [RESULTS_CHECK_NO_SCENARIO] = "no scenario",
-                                         [RESULTS_CHECK_NOT_TESTED] = "not tested"};
-
-    if (one->is_unclear) {
-        return "unclear";
-    }
-    return one->passed ? labels[one->gap] : NULL;
+    return !one->skipped && !one->open;
 }
 
 static struct counts count_all(const struct results_check_case *cases, uint32_t count)
@@ -36,18 +28,10 @@ static struct counts count_all(const struct results_check_case *cases, uint32_t 
     struct counts n = {0};
 
     for (uint32_t i = 0; i < count; i++) {
-        if (cases[i].is_unclear) {
-            n.unclear++;
-            n.unclear_not_tested += cases[i].gap == RESULTS_CHECK_NOT_TESTED ? 1 : 0;
-            continue;
-        }
         n.skipped += cases[i].skipped ? 1 : 0;
         n.open += cases[i].open ? 1 : 0;
-        n.passed += cases[i].passed && cases[i].gap == RESULTS_CHECK_COMPLETE ? 1 : 0;
-        n.no_baseline += cases[i].passed && cases[i].gap == RESULTS_CHECK_NO_BASELINE ? 1 : 0;
-        n.no_scenario += cases[i].passed && cases[i].gap == RESULTS_CHECK_NO_SCENARIO ? 1 : 0;
-        n.not_tested += cases[i].passed && cases[i].gap == RESULTS_CHECK_NOT_TESTED ? 1 : 0;
-        n.failed += !cases[i].passed && !cases[i].skipped && !cases[i].open ? 1 : 0;
+        n.of[cases[i].verdict] += is_judged(&cases[i]) ? 1 : 0;
+        n.verdict = util_verdict_worse(n.verdict, cases[i].verdict);
     }
     return n;
 }
@@ -68,18 +52,18 @@ static void put_lines(struct results_text *text, const char *head, const char *l
 void results_check_line(const struct results_check_case *one, const struct results_style *style,
                         struct results_text *text)
 {
+    static const char *const labels[] = {
+        [UTIL_PASS] = "ok  ", [UTIL_CANNOT_TELL] = "cannot tell", [UTIL_FAIL] = "FAIL"};
     struct results_page page;
-    const char *gap = gap_of(one);
 
-    if (one->skipped || one->open || (one->passed && gap == NULL && one->details[0] == '\0')) {
+    if (one->open || (one->verdict == UTIL_PASS && one->details[0] == '\0')) {
         return;
     }
     results_page_init(&page, text, style);
-    if (gap != NULL) {
-        results_text_add(text, gap);
+    if (one->skipped) {
+        results_text_add(text, "skipped");
     } else {
-        results_page_color(&page, one->passed ? RESULTS_GREEN : RESULTS_RED,
-                           one->passed ? "ok  " : "FAIL");
+        results_page_color(&page, results_verdict_color(one->verdict), labels[one->verdict]);
     }
     results_text_add(text, "  ");
     results_shown(text, one->path);
@@ -92,27 +76,16 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
 {
     struct counts n = count_all(cases, count);
     struct results_page page;
-    bool is_green = n.failed + n.no_baseline + n.no_scenario + n.not_tested + n.unclear == 0;
     char number[48];
 
     results_page_init(&page, text, style);
-    (void)snprintf(number, sizeof(number), "%" PRIu32 " passed", n.passed);
-    results_page_color(&page, is_green ? RESULTS_GREEN : RESULTS_PLAIN, number);
-    (void)snprintf(number, sizeof(number), "%" PRIu32 " failed", n.failed);
+    (void)snprintf(number, sizeof(number), "%" PRIu32 " passed", n.of[UTIL_PASS]);
+    results_page_color(&page, n.verdict == UTIL_PASS ? RESULTS_GREEN : RESULTS_PLAIN, number);
+    (void)snprintf(number, sizeof(number), "%" PRIu32 " failed", n.of[UTIL_FAIL]);
     results_text_add(text, ", ");
-    results_page_color(&page, n.failed > 0 ? RESULTS_RED : RESULTS_PLAIN, number);
-    if (n.unclear > 0) {
-        results_text_format(text, ", %" PRIu32 " unclear", n.unclear);
-    }
-    if (n.no_baseline > 0) {
-        results_text_format(text, ", %" PRIu32 " with no baseline", n.no_baseline);
-    }
-    if (n.no_scenario > 0) {
-        results_text_format(text, ", %" PRIu32 " baseline%s with no scenario", n.no_scenario,
-                            n.no_scenario == 1 ? "" : "s");
-    }
-    if (n.not_tested > 0) {
-        results_text_format(text, ", %" PRIu32 " not tested", n.not_tested);
+    results_page_color(&page, n.verdict == UTIL_FAIL ? RESULTS_RED : RESULTS_PLAIN, number);
+    if (n.of[UTIL_CANNOT_TELL] > 0) {
+        results_text_format(text, ", %" PRIu32 " cannot tell", n.of[UTIL_CANNOT_TELL]);
     }
     if (n.skipped > 0) {
         results_text_format(text, ", %" PRIu32 " skipped", n.skipped);
@@ -131,7 +104,7 @@ static void put_orphans(const struct results_check_case *cases, uint32_t count,
     results_json_init(&json, text);
     results_json_array(&json);
     for (uint32_t i = 0; i < count; i++) {
-        if (cases[i].gap == RESULTS_CHECK_NO_SCENARIO) {
+        if (cases[i].is_orphan) {
             results_json_object(&json);
             results_json_put_string(&json, "baseline", cases[i].path);
             results_json_put_string(&json, "name", cases[i].name);
@@ -142,25 +115,20 @@ static void put_orphans(const struct results_check_case *cases, uint32_t count,
     results_json_end_array(&json);
 }
 
-// In schema 1, `passed` includes the scenarios without a baseline or with an untested bound.
-// Unclear scenarios also count as they would if they were clear.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text)
 {
     struct counts n = count_all(cases, count);
     bool first = true;
 
-    n.passed += n.unclear - n.unclear_not_tested;
-    n.not_tested += n.unclear_not_tested;
     results_text_add(text, "{\"schema\":1,\"recoup\":");
     util_json_quote(text, version);
     results_text_format(text,
-                        ",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32 ",\"skipped\":%" PRIu32
-                        ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32
-                        ",\"not_tested\":%" PRIu32 ",\"passed_without_gaps\":%" PRIu32
-                        ",\"unclear\":%" PRIu32 ",\"scenarios\":[",
-                        n.passed + n.no_baseline + n.not_tested, n.failed, n.skipped, n.open,
-                        n.no_baseline, n.not_tested, n.passed, n.unclear);
+                        ",\"verdict\":\"%s\",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32
+                        ",\"cannot_tell\":%" PRIu32 ",\"skipped\":%" PRIu32 ",\"not_run\":%" PRIu32
+                        ",\"scenarios\":[",
+                        util_verdict_name(n.verdict), n.of[UTIL_PASS], n.of[UTIL_FAIL],
+                        n.of[UTIL_CANNOT_TELL], n.skipped, n.open);
     for (uint32_t i = 0; i < count; i++) {
         if (cases[i].json[0] != '\0') {
             results_text_add(text, first ? "" : ",");
@@ -188,13 +156,10 @@ static void markdown_case(const struct results_check_case *one, struct results_t
     size_t size = strlen(one->details);
     size_t from = one->tables[0] != '\0' ? one->tables_from : size;
     size_t to = one->tables[0] != '\0' ? one->tables_to : size;
-    static const char *const titles[] = {[RESULTS_CHECK_COMPLETE] = "Passed",
-                                         [RESULTS_CHECK_NO_BASELINE] = "No baseline",
-                                         [RESULTS_CHECK_NO_SCENARIO] = "No scenario",
-                                         [RESULTS_CHECK_NOT_TESTED] = "Not tested"};
-    const char *title = one->is_unclear ? "Unclear" : titles[one->gap];
+    static const char *const titles[] = {
+        [UTIL_PASS] = "Passed", [UTIL_CANNOT_TELL] = "Cannot tell", [UTIL_FAIL] = "Failed"};
 
-    results_text_format(text, "\n#### %s: ", one->passed ? title : "Failed");
+    results_text_format(text, "\n#### %s: ", one->skipped ? "Skipped" : titles[one->verdict]);
     results_markup_markdown(text, one->path);
     results_text_add(text, "\n\n");
     put_code_block(text, one->details, from);
@@ -212,10 +177,9 @@ void results_check_markdown(const struct results_check_case *cases, uint32_t cou
     results_text_add(text, "### recoup check: ");
     results_check_total(cases, count, &plain, text);
     campaign_drift_summary(cases, count, text);
-    for (int passed = 0; passed <= 1; passed++) {
+    for (int verdict = UTIL_FAIL; verdict >= UTIL_PASS; verdict--) {
         for (uint32_t i = 0; i < count; i++) {
-            if (cases[i].passed == passed && !cases[i].skipped && !cases[i].open &&
-                (cases[i].details[0] != '\0' || gap_of(&cases[i]) != NULL)) {
+            if ((int)cases[i].verdict == verdict && cases[i].details[0] != '\0') {
                 markdown_case(&cases[i], text);
             }
         }
@@ -239,19 +203,16 @@ void results_check_tap(const struct results_check_case *cases, uint32_t count,
 {
     results_text_format(text, "TAP version 13\n1..%" PRIu32 "\n", count);
     for (uint32_t i = 0; i < count; i++) {
-        bool ran = !cases[i].skipped && !cases[i].open;
+        const struct results_check_case *one = &cases[i];
 
-        results_text_format(text, "%s %" PRIu32 " - ", cases[i].passed || !ran ? "ok" : "not ok",
+        results_text_format(text, "%s %" PRIu32 " - ", one->verdict == UTIL_PASS ? "ok" : "not ok",
                             i + 1);
-        put_tap_name(text, cases[i].path);
-        results_text_add(text, cases[i].skipped ? " # SKIP not selected"
-                               : cases[i].open  ? " # SKIP not run"
-                                                : "");
-        if (gap_of(&cases[i]) != NULL) {
-            results_text_format(text, " # SKIP %s", gap_of(&cases[i]));
+        put_tap_name(text, one->path);
+        results_text_add(text, one->skipped ? " # SKIP not selected\n" : "\n");
+        if (one->verdict == UTIL_CANNOT_TELL) {
+            results_text_add(text, one->open ? "# cannot tell: not run\n" : "# cannot tell\n");
         }
-        results_text_char(text, '\n');
-        put_lines(text, "# ", ran ? cases[i].details : "");
+        put_lines(text, "# ", one->details);
     }
 }
 
@@ -282,36 +243,34 @@ static void put_xml_path(struct results_text *text, const char *path)
 
 static void junit_case(const struct results_check_case *one, struct results_text *text)
 {
+    static const char *const elements[] = {
+        [UTIL_PASS] = "system-out", [UTIL_CANNOT_TELL] = "error", [UTIL_FAIL] = "failure"};
+
     results_text_add(text, "  <testcase classname=\"recoup\" name=\"");
     put_xml_path(text, one->path);
     results_text_add(text, "\" file=\"");
     put_xml_path(text, one->path);
     results_text_add(text, "\" time=\"");
     put_seconds(text, one->wall_ns);
-    if (one->skipped || one->open) {
-        results_text_format(text, "\"><skipped message=\"%s\"/></testcase>\n",
-                            one->skipped ? "not selected" : "not run");
+    if (!is_judged(one)) {
+        results_text_format(text, "\">%s</testcase>\n",
+                            one->skipped ? "<skipped message=\"not selected\"/>"
+                                         : "<error message=\"not run\" type=\"exit-code-4\"/>");
         return;
     }
-    if (one->passed && one->details[0] == '\0' && gap_of(one) == NULL) {
+    if (one->details[0] == '\0' && one->verdict == UTIL_PASS) {
         results_text_add(text, "\"/>\n");
         return;
     }
-    if (one->passed) {
-        results_text_add(text, "\">\n");
-        if (gap_of(one) != NULL) {
-            results_text_format(text, "    <skipped message=\"%s\"/>\n", gap_of(one));
-        }
-        results_text_add(text, "    <system-out>");
-        results_markup_lines(text, one->details);
-        results_text_add(text, "</system-out>\n  </testcase>\n");
-        return;
+    results_text_format(text, "\">\n    <%s", elements[one->verdict]);
+    if (one->verdict != UTIL_PASS) {
+        results_text_add(text, " message=\"");
+        put_first_line(text, one->details);
+        results_text_format(text, "\" type=\"exit-code-%" PRIu32 "\"", one->code);
     }
-    results_text_add(text, "\">\n    <failure message=\"");
-    put_first_line(text, one->details);
-    results_text_format(text, "\" type=\"exit-code-%" PRIu32 "\">", one->code);
+    results_text_char(text, '>');
     results_markup_lines(text, one->details);
-    results_text_add(text, "</failure>\n  </testcase>\n");
+    results_text_format(text, "</%s>\n  </testcase>\n", elements[one->verdict]);
 }
 
 void results_check_junit(const struct results_check_case *cases, uint32_t count,
@@ -326,10 +285,8 @@ void results_check_junit(const struct results_check_case *cases, uint32_t count,
     results_text_format(text,
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
                         "<testsuite name=\"recoup check\" tests=\"%" PRIu32 "\" failures=\"%" PRIu32
-                        "\" errors=\"0\" skipped=\"%" PRIu32 "\" time=\"",
-                        count, n.failed,
-                        n.skipped + n.open + n.no_baseline + n.no_scenario + n.not_tested +
-                            n.unclear);
+                        "\" errors=\"%" PRIu32 "\" skipped=\"%" PRIu32 "\" time=\"",
+                        count, n.of[UTIL_FAIL], n.of[UTIL_CANNOT_TELL] + n.open, n.skipped);
     put_seconds(text, wall_ns);
     results_text_add(text, "\">\n");
     for (uint32_t i = 0; i < count; i++) {
@@ -354,17 +311,14 @@ void results_check_annotations(const struct results_check_case *cases, uint32_t 
                                struct results_text *text)
 {
     for (uint32_t i = 0; i < count; i++) {
-        bool is_settled = cases[i].passed && !cases[i].is_unclear;
-        const char *said = is_settled ? warnings_of(cases[i].details) : cases[i].details;
+        enum util_verdict verdict = cases[i].verdict;
+        const char *said = verdict == UTIL_PASS ? warnings_of(cases[i].details) : cases[i].details;
 
-        if (said == NULL && gap_of(&cases[i]) != NULL) {
-            said = cases[i].gap == RESULTS_CHECK_NO_SCENARIO ? cases[i].details : gap_of(&cases[i]);
-        }
-        if (said != NULL && !cases[i].skipped && !cases[i].open) {
-            results_text_add(text, cases[i].passed ? "::warning file=" : "::error file=");
+        if (said != NULL && is_judged(&cases[i])) {
+            results_text_add(text, verdict == UTIL_PASS ? "::warning file=" : "::error file=");
             results_markup_annotation(text, cases[i].path, true);
             results_text_add(text, ",line=1,title=recoup check::");
-            results_text_add(text, cases[i].is_unclear ? "unclear: " : "");
+            results_text_add(text, verdict == UTIL_CANNOT_TELL ? "cannot tell: " : "");
             results_markup_annotation(text, said, false);
             results_text_char(text, '\n');
         }

@@ -5,14 +5,7 @@
 #define RECOUP_CAMPAIGNS_REGRESSION_CHECK_REPORT_H
 
 #include "util/page.h"
-
-// What a case lacks for a comparison. Such a case may fail, but is never shown as passed.
-enum results_check_gap {
-    RESULTS_CHECK_COMPLETE,
-    RESULTS_CHECK_NO_BASELINE,
-    RESULTS_CHECK_NO_SCENARIO,
-    RESULTS_CHECK_NOT_TESTED // one of its bounds
-};
+#include "util/verdict.h"
 
 struct campaign_drift;
 struct campaign_trend;
@@ -20,11 +13,10 @@ struct campaign_trend;
 struct results_check_case {
     const char *path; // of the scenario, or of a baseline without one
     const char *name;
-    bool passed;
-    enum results_check_gap gap;
-    bool is_unclear; // it passed, but a rise needs more runs to be judged
+    enum util_verdict verdict; // a pass if it is skipped
     bool skipped;
-    bool open;           // it never ran: the check was interrupted
+    bool open;           // it never ran, so the check cannot tell
+    bool is_orphan;      // it is a baseline without a scenario
     uint32_t code;       // exit code of this scenario alone
     const char *details; // lines
     const char *json;    // one object; "" where there is none
@@ -37,14 +29,13 @@ struct results_check_case {
 };
 
 // "FAIL  PATH", in red, with the details indented below; "ok    PATH" where a pass has something to
-// say, and "unclear  PATH", "no baseline  PATH" or "no scenario  PATH". Nothing else: what passed
-// is counted by the total.
+// say, and "cannot tell  PATH". Nothing else: what passed is counted by the total.
 void results_check_line(const struct results_check_case *one, const struct results_style *style,
                         struct results_text *text);
-// "3 passed, 1 failed, 1 with no baseline, 2 skipped"; the later parts only if they are not 0.
+// "3 passed, 1 failed, 1 cannot tell, 2 skipped"; the later parts only if they are not 0.
 void results_check_total(const struct results_check_case *cases, uint32_t count,
                          const struct results_style *style, struct results_text *text);
-// One object: schema 1, the counts, the scenarios' objects and the baselines without a scenario.
+// One object: the verdict, the counts, the scenarios and the baselines without a scenario.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text);
 // Markdown for a pull request: the total, and each scenario that has details, failures first.

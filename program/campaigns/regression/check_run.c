@@ -16,9 +16,7 @@
 #include "campaigns/trail/record.h"
 #include "flink/hazards/print.h"
 #include "models/version.h"
-#include "results/run/bounds.h"
-#include "results/run/run.h"
-#include "scenarios/config/config.h"
+#include "results/run/judge.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/error.h"
 #include "util/shell.h"
@@ -71,8 +69,7 @@ void campaign_check_warn_of_absent_faults(struct campaign_check_item *item,
             (results_fault_has_random_time(config, fault) && !lacks_injection)) {
             continue;
         }
-        // A job that an earlier fault has ended needs no later one.
-        item->report.has_untested_bound |= lacks_injection || result->state == MODEL_JOB_FINISHED;
+        item->report.has_untested_bound |= results_lacks_fault(config, result, &result->fired[i]);
         (void)snprintf(head, sizeof(head), "warning: the fault '%s' was not injected, ",
                        fault->name);
         if (strstr(results_text_string(warnings), head) == NULL) {
@@ -84,6 +81,15 @@ void campaign_check_warn_of_absent_faults(struct campaign_check_item *item,
 }
 
 // Several seeds say it once.
+static void note_untested(struct campaign_check_item *item, struct results_text *line,
+                          struct results_text *warnings)
+{
+    if (strstr(results_text_string(warnings), results_text_string(line)) == NULL) {
+        results_text_add(warnings, results_text_string(line));
+    }
+    item->report.has_untested_bound = true;
+}
+
 static void tell_untested(struct campaign_check_item *item,
                           const struct scenario_expectation *expectation, const char *reason,
                           struct results_text *warnings)
@@ -92,17 +98,21 @@ static void tell_untested(struct campaign_check_item *item,
     struct results_text line = {0};
 
     results_bound_describe(&bound, &line);
-    if (strstr(results_text_string(warnings), results_text_string(&line)) == NULL) {
-        results_text_format(warnings, "warning: %s\n", results_text_string(&line));
-    }
+    results_text_char(&line, '\n');
+    note_untested(item, &line, warnings);
     results_text_release(&line);
-    item->report.has_untested_bound = true;
 }
 
 void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
                                        const struct model_result *result,
                                        struct results_text *warnings)
 {
+    struct results_text line = {0};
+
+    if (results_doubt_outcome(&item->scenario, result->jobmanager.heap_needed_bytes, &line)) {
+        note_untested(item, &line, warnings);
+    }
+    results_text_release(&line);
     for (uint32_t i = 0; i < item->scenario.n_expectations; i++) {
         const struct scenario_expectation *expectation = &item->scenario.expectations[i];
 
@@ -165,22 +175,6 @@ static uint32_t judge(const struct campaign_check_item *item, const struct model
     return code;
 }
 
-void campaign_check_warn_of_wrong_output(const struct campaign_check_item *item,
-                                         const struct model_result *result,
-                                         struct results_text *warnings)
-{
-    const char *cause = model_root_cause_name(result->diagnosis.root);
-
-    if (model_result_outcome(result) == MODEL_OUTCOME_WRONG_OUTPUT &&
-        scenario_ignores_output(&item->scenario) &&
-        strstr(results_text_string(warnings), SCENARIO_OUTPUT_ADVICE) == NULL) {
-        results_text_format(warnings,
-                            "warning: the run with seed %" PRIu64
-                            " has wrong output (%s); " SCENARIO_OUTPUT_ADVICE "\n",
-                            item->scenario.config.seed, cause != NULL ? cause : "unknown cause");
-    }
-}
-
 uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,
                                  struct sim_arena *arena, struct results_trail *trail,
                                  struct model_result *result, int64_t *faultless_ns,
@@ -210,7 +204,6 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
         campaign_check_simulate(item, seed, arena, trail, &result, &faultless_ns, details);
 
     if (trail->metrics != NULL) {
-        campaign_check_warn_of_wrong_output(item, &result, warnings);
         campaign_check_warn_of_absent_faults(item, &result, warnings);
         campaign_check_warn_of_unmeasured(item, &result, warnings);
         for (uint32_t i = 0; i < item->scenario.n_statistical_bounds; i++) {
@@ -339,7 +332,7 @@ bool campaign_check_is_misplaced(const struct campaign_check_item *item, struct 
 
     if (kind == CAMPAIGN_KIND_SWEEP) {
         results_shown(text, path);
-        results_text_add(text, " is a sweep; bless its scenario, or use: recoup sweep --strict ");
+        results_text_add(text, " is a sweep; bless its scenario, or use: recoup sweep ");
         results_shell_file(text, path);
         results_text_char(text, '\n');
         return true;
@@ -415,16 +408,10 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
     free(trails);
     if (!item->has_baseline && item->baseline.holder.n_errors > 0) {
         code = worse(code, tell_messages(&item->baseline.holder, &item->report.details));
-    } else if (!item->has_baseline && check->options.strict) {
-        results_text_add(&item->report.details, "no baseline: ");
-        results_shown(&item->report.details, item->baseline_path);
-        results_text_add(&item->report.details, " does not exist\n");
-        code = worse(code, CAMPAIGN_CODE_FAILED);
     }
     if (item->scenario.config.history.is_random) {
         item->report.has_untested_bound = true;
-        tell_bless(check, item,
-                   "warning: the history is not tested, because that needs many starts: ",
+        tell_bless(check, item, "the history is not tested, because that needs many starts: ",
                    CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
     if (item->report.is_unclear && code == CAMPAIGN_CODE_DONE) {
@@ -473,34 +460,44 @@ static void begin_report(const struct campaign_check *check, struct campaign_che
     results_json_put_array(json, "runs");
 }
 
-// No run shows the effect of these options, so a change is a warning, or fails with --strict.
-static uint32_t check_unsimulated(const struct campaign_check *check,
-                                  struct campaign_check_item *item, struct results_json *json)
+// CI systems show the first line as the reason.
+static void put_first(struct campaign_check_report *report, const char *line)
 {
-    struct results_text *details = &item->report.details;
+    struct results_text rest = report->details;
+
+    report->details = (struct results_text){0};
+    results_text_format(&report->details, "%s\n", line);
+    if (report->tables_to > 0) {
+        report->tables_from += report->details.size;
+        report->tables_to += report->details.size;
+    }
+    results_text_add(&report->details, results_text_string(&rest));
+    results_text_release(&rest);
+}
+
+// No run shows the effect of these options. Returns whether they leave the result in doubt.
+static bool check_unsimulated(const struct campaign_check *check, struct campaign_check_item *item,
+                              struct results_json *json)
+{
+    struct campaign_check_report *report = &item->report;
     struct campaign_unsimulated options;
-    uint32_t code = CAMPAIGN_CODE_DONE;
 
     campaign_unsimulated_compare(&options, &item->scenario, &item->baseline);
-    if (options.n_changes > 0 && check->options.strict && item->report.code == CAMPAIGN_CODE_DONE) {
-        code = CAMPAIGN_CODE_FAILED;
-        results_text_add(details, "the configuration changed, which fails with --strict\n");
-        campaign_unsimulated_text(&options, "", details);
+    bool fails = options.n_changes > 0 && check->options.strict;
+    bool is_in_doubt = options.may_affect_recovery;
+
+    campaign_unsimulated_text(&options, fails || is_in_doubt ? "" : "warning: ", &report->details);
+    if ((fails || is_in_doubt) && report->code == CAMPAIGN_CODE_DONE) {
         tell_bless(check, item, "accept: ", 0);
-    } else {
-        campaign_unsimulated_text(&options, "warning: ", details);
     }
-    if (campaign_unsimulated_is_unknown(&options)) {
-        results_text_add(details, "warning: this baseline cannot show changes to options that are "
-                                  "not simulated; update it with recoup bless\n");
-    } else if (options.has_partial_digests) {
-        results_text_add(details, "warning: this baseline misses some changes to options that are "
-                                  "not simulated; update it with recoup bless\n");
+    if (fails && report->code == CAMPAIGN_CODE_DONE) {
+        report->code = CAMPAIGN_CODE_FAILED;
+        put_first(report, "the configuration changed, which fails with --strict");
     }
     results_json_key(json, "not_simulated");
     campaign_unsimulated_json(&options, json);
     campaign_unsimulated_release(&options);
-    return code;
+    return is_in_doubt;
 }
 
 static void warn_of_output_risks(const struct scenario *scenario, struct results_text *details)
@@ -515,76 +512,67 @@ static void warn_of_output_risks(const struct scenario *scenario, struct results
     results_text_release(&text);
 }
 
-// Whether a warning of the loader is about something that the runs cannot show.
-static bool limits_check(const char *warning)
+static void tell_owner(const struct campaign_check *check, struct campaign_check_item *item)
 {
-    static const char *const marks[] = {SCENARIO_SCRIPT_WARNING, SCENARIO_CACHE_WARNING,
-                                        SCENARIO_EXCHANGE_WARNING, SCENARIO_SINKS_WARNING,
-                                        CONFIG_GUESSED};
-
-    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        if (strstr(warning, marks[i]) != NULL) {
-            return true;
-        }
+    if (item->other_owner != NULL) {
+        results_text_add(&item->report.details, "warning: the baseline belongs to ");
+        results_shown(&item->report.details, item->other_owner);
+        results_text_add(&item->report.details, ", which has the same 'name'\n");
+    } else if (check->options.baselines != NULL && campaign_notes_lack_scenario(check, item)) {
+        tell_bless(check, item,
+                   "warning: check may miss the deletion of this file until the baseline records "
+                   "its path: ",
+                   0);
     }
-    return false;
 }
 
-// CI systems show the first line as the reason. The warnings after it say what was not tested.
-static void fail_as_untested(struct campaign_check_report *report)
+// Decides for an item that has not failed. Without a baseline, only a written `expect` can pass.
+static enum util_verdict judge_doubts(const struct campaign_check *check,
+                                      struct campaign_check_item *item, bool has_unmodelled_change)
 {
-    struct results_text rest = report->details;
+    struct campaign_check_report *report = &item->report;
 
-    report->code = CAMPAIGN_CODE_FAILED;
-    report->details = (struct results_text){0};
-    results_text_add(&report->details,
-                     "a fault or a bound was not tested, which fails with --strict\n");
-    if (report->tables_to > 0) {
-        report->tables_from += report->details.size;
-        report->tables_to += report->details.size;
+    if (report->is_unclear || report->code == CAMPAIGN_CODE_INCOMPLETE) {
+        return UTIL_CANNOT_TELL; // the details begin with the reason
     }
-    results_text_add(&report->details, results_text_string(&rest));
-    results_text_release(&rest);
+    if (item->lacks_baseline && (!item->scenario.expects || check->options.strict)) {
+        put_first(report, "the scenario has no baseline");
+        tell_bless(check, item, "record one: ", 0);
+    } else if (report->has_untested_bound) {
+        put_first(report, "a fault or an expectation was not tested");
+    } else if (has_unmodelled_change) {
+        put_first(report, "no run shows the effect of an option that affects recovery");
+    } else if (report->needs_update) {
+        put_first(report, "the baseline is out of date");
+    } else {
+        return UTIL_PASS;
+    }
+    return UTIL_CANNOT_TELL;
 }
 
 static void end_report(const struct campaign_check *check, struct campaign_check_item *item,
                        struct results_json *json)
 {
+    static const char *const statuses[] = {
+        [UTIL_PASS] = "passed", [UTIL_CANNOT_TELL] = "cannot-tell", [UTIL_FAIL] = "failed"};
     struct campaign_check_report *report = &item->report;
+    bool is_compared = item->loaded && item->has_baseline;
+    bool has_unmodelled_change = is_compared && check_unsimulated(check, item, json);
+    bool fails = report->code != CAMPAIGN_CODE_DONE && report->code != CAMPAIGN_CODE_INCOMPLETE;
 
-    if (check->options.strict && report->has_untested_bound && report->code == CAMPAIGN_CODE_DONE) {
-        fail_as_untested(report);
-    }
-    if (item->loaded && item->has_baseline) {
-        report->code = worse(report->code, check_unsimulated(check, item, json));
-        if (item->other_owner != NULL) {
-            results_text_add(&report->details, "warning: the baseline belongs to ");
-            results_shown(&report->details, item->other_owner);
-            results_text_add(&report->details, ", which has the same 'name'\n");
-        } else if (check->options.strict && check->options.baselines != NULL &&
-                   campaign_notes_lack_scenario(check, item)) {
-            tell_bless(check, item,
-                       "warning: --strict may miss the deletion of this file until the baseline "
-                       "records its path: ",
-                       0);
-        }
-    }
-    for (uint32_t i = 0; item->loaded && i < item->scenario.n_warnings; i++) {
-        if (limits_check(item->scenario.warnings[i].text)) {
-            results_text_format(&report->details, "warning: %s\n", item->scenario.warnings[i].text);
-        }
+    report->status = CAMPAIGN_CHECK_JUDGED;
+    report->verdict = fails ? UTIL_FAIL : judge_doubts(check, item, has_unmodelled_change);
+    report->code = fails ? report->code : (uint32_t)util_verdict_exit_code(report->verdict);
+    if (is_compared) {
+        tell_owner(check, item);
     }
     if (item->loaded) {
         warn_of_output_risks(&item->scenario, &report->details);
     }
-    report->status =
-        report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;
-    results_json_put_string(json, "status",
-                            report->status == CAMPAIGN_CHECK_PASSED ? "passed" : "failed");
+    results_json_put_string(json, "status", statuses[report->verdict]);
     results_json_put_bool(json, "no_baseline", item->lacks_baseline);
     results_json_put_bool(json, "not_tested", report->has_untested_bound);
-    results_json_put_bool(json, "unclear",
-                          report->is_unclear && report->code == CAMPAIGN_CODE_DONE);
+    results_json_put_bool(json, "unclear", report->is_unclear && !fails);
     results_json_put_string(json, "baseline_owner", item->other_owner);
     results_json_put_u64(json, "code", report->code);
     results_json_put_string(json, "details", results_text_string(&report->details));
@@ -622,7 +610,7 @@ static bool judge_own_run(const struct campaign_check *check, struct campaign_ch
                           const struct campaign_paired *paired, struct campaign_own_run *own)
 {
     campaign_own_run_make(own, item);
-    if (campaign_own_run_has_new_miss(own, &item->baseline)) {
+    if (own->rejects_output || campaign_own_run_has_new_miss(own, &item->baseline)) {
         return true;
     }
     if (own->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
@@ -641,9 +629,8 @@ static bool tell_missing_types(const struct campaign_check_item *item, struct re
 {
     const struct scenario_baseline *baseline = &item->baseline;
 
-    if (baseline->n_failure_types == 1) {
-        results_text_add(details, "This baseline covers only JobManager crashes. Updating it adds "
-                                  "the other failure types.\n");
+    if (baseline->n_failure_types < SCENARIO_FAILURE_SCENARIO) {
+        results_text_add(details, "This baseline lacks failure types. Updating it adds them.\n");
         return true;
     }
     if (baseline->n_failure_types < SCENARIO_FAILURE_COUNT &&
@@ -704,7 +691,8 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
     bool differs = paired->n_changed > 0 || paired->scenario_changed;
     bool fails = paired->verdict == CAMPAIGN_VERDICT_REGRESSION;
 
-    // The first line is the headline in CI systems.
+    // The first line is the headline in CI systems. No baseline can accept these two.
+    bool rejects_output = campaign_sample_rejects_output(paired->sample, details);
     results_text_add(details, results_text_string(&bounds->misses));
     if (!fails && !breaks_expect && differs && check->options.strict) {
         results_text_add(details, "the scenario or its runs changed, which fails with --strict\n");
@@ -718,7 +706,7 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
     if (breaks_expect && fails) {
         results_text_add(details, results_text_string(&own.unmet));
     }
-    if (paired->verdict == CAMPAIGN_VERDICT_REGRESSION) {
+    if (paired->has_worse_runs && !rejects_output) {
         campaign_sample_repeat(paired->sample, paired->main_type, paired->worst_run, details);
     }
     fails = fails || breaks_expect;
@@ -726,17 +714,19 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
     if (paired->is_unclear) {
         tell_more_runs(check, item, paired);
     }
-    if (tell_missing_types(item, details) || fails ||
-        (paired->n_changed > 0 && !paired->is_unclear)) {
+    item->report.needs_update = tell_missing_types(item, details);
+    item->report.needs_update |= campaign_paired_tell_unknown_issues(paired, details);
+    if (!rejects_output && !own.rejects_output &&
+        (item->report.needs_update || fails || (paired->n_changed > 0 && !paired->is_unclear))) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
     }
     campaign_paired_warnings(paired, details);
-    campaign_sample_warn(paired->sample, details);
     results_text_add(details, results_text_string(&own.warnings));
     campaign_own_run_warn(&own, &item->baseline, details);
     results_text_add(details, results_text_string(&bounds->warnings));
     campaign_own_run_release(&own);
-    return fails || bounds->misses.size > 0 ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
+    return fails || rejects_output || bounds->misses.size > 0 ? CAMPAIGN_CODE_FAILED
+                                                              : CAMPAIGN_CODE_DONE;
 }
 
 static uint32_t check_sample(const struct campaign_check *check, struct campaign_check_item *item,
@@ -798,8 +788,9 @@ void campaign_check_statistical(const struct campaign_check *check,
     begin_report(check, item, &json);
     results_json_end_array(&json);
     item->report.code = check_sample(check, item, &request, &json);
+    bool is_interrupted = item->report.code == CAMPAIGN_CODE_INCOMPLETE;
     end_report(check, item, &json);
-    if (item->report.code == CAMPAIGN_CODE_INCOMPLETE) {
+    if (is_interrupted) {
         item->report.status = CAMPAIGN_CHECK_OPEN;
         results_text_clear(&item->report.details);
         results_text_clear(&item->report.json);

@@ -40,6 +40,20 @@ static void add_report(struct campaign_known_issues *issues, const struct hazard
     }
 }
 
+// Only the findings of lint count, because a plan also has the issues that its fixes bring in.
+static void mark_severe(struct campaign_known_issues *issues, const struct hazard_report *lint)
+{
+    for (uint32_t i = 0; i < lint->n_findings; i++) {
+        const struct hazard_finding *finding = &lint->findings[i];
+        bool is_severe = hazard_finding_is_open(finding) && (finding->severity == HAZARD_ERROR ||
+                                                             finding->damage != HAZARD_DAMAGE_NONE);
+
+        for (uint32_t k = 0; is_severe && k < issues->count; k++) {
+            issues->list[k].is_severe |= issues->list[k].hazard == finding->hazard;
+        }
+    }
+}
+
 void campaign_known_issues_collect(struct campaign_known_issues *issues,
                                    const struct scenario *scenario)
 {
@@ -52,6 +66,7 @@ void campaign_known_issues_collect(struct campaign_known_issues *issues,
     hazard_plan(&context, NULL, &plan);
     add_report(issues, &lint);
     add_report(issues, &plan);
+    mark_severe(issues, &lint);
     hazard_report_release(&lint);
     hazard_report_release(&plan);
 }
@@ -70,6 +85,18 @@ bool campaign_known_issue_is_new(const struct campaign_known_issues *issues,
         if (issues->list[i].hazard == hazard &&
             !scenario_baseline_lists(&baseline->known_issues, issues->list[i].id)) {
             return true;
+        }
+    }
+    return false;
+}
+
+bool campaign_known_issue_is_new_and_severe(const struct campaign_known_issues *issues,
+                                            const struct scenario_baseline *baseline,
+                                            const struct hazard *hazard)
+{
+    for (uint32_t i = 0; baseline->lists_known_issues && i < issues->count; i++) {
+        if (issues->list[i].hazard == hazard && issues->list[i].is_severe) {
+            return !scenario_baseline_lists(&baseline->known_issues, hazard->name);
         }
     }
     return false;

@@ -14,6 +14,7 @@
 // a rule can apply both before and after a part of its fix is removed.
 struct campaign_known_issue {
     const struct hazard *hazard;
+    bool is_severe;                     // the rule is an error, or damages the output
     char id[CAMPAIGN_KNOWN_ISSUE_SIZE]; // "RULE" or "RULE key"; never a value
 };
 
@@ -32,6 +33,10 @@ void campaign_known_issues_release(struct campaign_known_issues *issues);
 bool campaign_known_issue_is_new(const struct campaign_known_issues *issues,
                                  const struct scenario_baseline *baseline,
                                  const struct hazard *hazard);
+// Whether this rule is severe, and the baseline lacks it.
+bool campaign_known_issue_is_new_and_severe(const struct campaign_known_issues *issues,
+                                            const struct scenario_baseline *baseline,
+                                            const struct hazard *hazard);
 // Whether the baseline has exactly these entries.
 bool campaign_known_issues_match(const struct campaign_known_issues *issues,
                                  const struct scenario_baseline *baseline);

@@ -32,7 +32,8 @@ static void collect_misses(struct campaign_own_run *own, const struct scenario *
     struct scenario_verdict verdict;
 
     (void)scenario_or_exit(scenario_evaluate(scenario, result, faultless_ns, &verdict));
-    for (uint32_t i = 0; i < verdict.n_outcomes; i++) {
+    own->rejects_output = verdict.rejects_output;
+    for (uint32_t i = 0; scenario->expects && i < verdict.n_outcomes; i++) {
         if (!verdict.outcomes[i].ok) {
             name_miss(&verdict.outcomes[i], add_miss(own));
         }
@@ -54,16 +55,14 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
     if (trail.metrics != NULL) {
         own->outcome = model_result_outcome(&result);
         own->cause = result.diagnosis.root;
-        campaign_check_warn_of_wrong_output(item, &result, &own->warnings);
         campaign_check_warn_of_unmeasured(item, &result, &own->warnings);
-    }
-    if (trail.metrics != NULL && item->scenario.expects) {
-        // The other runs judge statistical bounds, and all starts in a history.
-        if (!item->scenario.config.history.is_random &&
-            (item->scenario.n_expectations > 0 || item->scenario.n_statistical_bounds == 0)) {
-            campaign_check_warn_of_absent_faults(item, &result, &own->warnings);
-        }
         collect_misses(own, &item->scenario, &result, faultless_ns);
+    }
+    // The other runs judge statistical bounds, and all starts in a history.
+    if (trail.metrics != NULL && item->scenario.expects &&
+        !item->scenario.config.history.is_random &&
+        (item->scenario.n_expectations > 0 || item->scenario.n_statistical_bounds == 0)) {
+        campaign_check_warn_of_absent_faults(item, &result, &own->warnings);
     }
     // The run was cut short, or has no result.
     if (item->scenario.expects && code != CAMPAIGN_CODE_DONE && own->n_misses == 0) {

@@ -14,10 +14,11 @@ struct campaign_miss {
 struct campaign_own_run {
     enum model_outcome outcome;
     enum model_root_cause cause;
+    bool rejects_output;          // which no baseline can accept
     struct campaign_miss *misses; // none without `expect`
     uint32_t n_misses, misses_capacity;
     struct results_text unmet;    // lines: why it misses its `expect`
-    struct results_text warnings; // lines: wrong output that no expectation covers
+    struct results_text warnings; // lines: what the run does not test
 };
 
 // Makes that run. `own` must be released.

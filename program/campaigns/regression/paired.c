@@ -70,6 +70,23 @@ bool campaign_paired_brings_in(const struct campaign_paired *paired, const struc
            campaign_known_issue_is_new(&paired->sample->issues, paired->baseline, hazard);
 }
 
+// The baseline of another release may lack a rule only because that release did. The rule must then
+// not apply with the baseline's options.
+static bool is_due_to_change(const struct campaign_paired *paired, const struct hazard *hazard)
+{
+    return hazard != NULL && campaign_paired_brings_in(paired, hazard) &&
+           (is_same_release(paired) ||
+            !campaign_settings_had_issue(&paired->sample->settings, paired->baseline, hazard));
+}
+
+// The runs need not show the harm of such an issue.
+static bool brings_in_severe(const struct campaign_paired *paired, const struct hazard *hazard)
+{
+    return campaign_known_issue_is_new_and_severe(&paired->sample->issues, paired->baseline,
+                                                  hazard) &&
+           is_due_to_change(paired, hazard);
+}
+
 bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct hazard *hazard)
 {
     enum model_root_cause root = model_root_cause_named(hazard->name);
@@ -84,7 +101,7 @@ bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct
             }
         }
     }
-    return false;
+    return brings_in_severe(paired, hazard);
 }
 
 // --- the comparison ------------------------------------------------------------------------------
@@ -101,7 +118,7 @@ static void find_old_causes(struct campaign_paired *paired)
 bool campaign_paired_is_new_cause(const struct campaign_paired *paired, enum model_root_cause cause)
 {
     return !paired->had_wrong_output[cause] &&
-           !campaign_sample_accepts_wrong(paired->sample, cause);
+           (cause != MODEL_ROOT_SINK_TWICE || paired->sample->allowance == NULL);
 }
 
 static void compare_type(const struct campaign_paired *paired, struct campaign_paired_type *type)
@@ -239,7 +256,6 @@ static enum campaign_rating rate_shifts(const struct shift_context *context,
     enum results_preference preference =
         results_judge_outcomes_by(context->comparison, test_shift, context);
 
-    // A job that fails or hangs commits no rows, so less wrong output cannot offset such a rise.
     if (preference == RESULTS_CLEARLY_WORSE || rises_clearly(context, MODEL_OUTCOME_FAILED)) {
         type->outcome = find_largest_rise(context, type);
         return CAMPAIGN_RATING_WORSE;
@@ -269,55 +285,36 @@ static enum campaign_rating rate_shifts(const struct shift_context *context,
     return CAMPAIGN_RATING_TOLERATED;
 }
 
-static struct results_observation observe_leniently(const struct results_observation *run,
-                                                    enum model_outcome outcome)
+static struct results_observation observe_as(const struct results_observation *run,
+                                             enum model_outcome outcome, enum model_outcome wrong)
 {
-    return (struct results_observation){
-        .seed = run->seed,
-        .position = run->position,
-        .outcome = outcome == MODEL_OUTCOME_WRONG_OUTPUT ? MODEL_OUTCOME_FAILED : outcome};
+    return (struct results_observation){.seed = run->seed,
+                                        .position = run->position,
+                                        .outcome = outcome == MODEL_OUTCOME_WRONG_OUTPUT ? wrong
+                                                                                         : outcome};
 }
 
-// Compares the outcomes as if wrong output were no worse than a failed run.
-static void compare_leniently(const struct campaign_paired *paired,
-                              const struct campaign_paired_type *type,
-                              struct results_comparison *comparison)
+// Compares the outcomes as if runs with wrong output had the outcome `wrong`.
+static void compare_as(const struct campaign_paired *paired,
+                       const struct campaign_paired_type *type, enum model_outcome wrong,
+                       struct results_comparison *comparison)
 {
     uint32_t n = paired->n_pairs;
     struct results_observation *runs = util_calloc(2 * (size_t)n + 1, sizeof(*runs));
 
     for (uint32_t i = 0; i < n; i++) {
-        const struct scenario_baseline_crash *row = &type->before[i];
+        const int64_t before = type->before[i].values[SCENARIO_MEASURE_OUTCOME];
 
-        runs[i] = observe_leniently(&type->after[i],
-                                    (enum model_outcome)row->values[SCENARIO_MEASURE_OUTCOME]);
-        runs[n + i] = observe_leniently(&type->after[i], type->after[i].outcome);
+        runs[i] = observe_as(&type->after[i], (enum model_outcome)before, wrong);
+        runs[n + i] = observe_as(&type->after[i], type->after[i].outcome, wrong);
     }
     results_compare_runs_with(runs, n, runs + n, n, RESULTS_STUDENT, RESULTS_COMPARE_ALL,
                               comparison);
     free(runs);
 }
 
-// Whether most of the rise in wrong output is in runs that had failed or hung.
-static bool replaces_failures(const struct campaign_paired *paired,
-                              const struct campaign_paired_type *type)
-{
-    int64_t n_replaced = 0;
-
-    for (uint32_t i = 0; i < paired->n_pairs; i++) {
-        int64_t before = type->before[i].values[SCENARIO_MEASURE_OUTCOME];
-
-        n_replaced += type->after[i].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-                      (before == MODEL_OUTCOME_FAILED || before == MODEL_OUTCOME_HUNG);
-    }
-    return 2 * n_replaced > campaign_paired_rise(type, MODEL_OUTCOME_WRONG_OUTPUT) &&
-           campaign_paired_rise(type, MODEL_OUTCOME_FAILED) +
-                   campaign_paired_rise(type, MODEL_OUTCOME_HUNG) <
-               0;
-}
-
-// Whether duplicates from a FileSink are better than a failed job is the user's decision. If the
-// user allows them, they count as failed runs, so the total of bad outcomes still must not rise.
+// Whether duplicates from a sink are better than a failed job is the user's decision. If the user
+// accepts them, they count as failed runs, so the total of bad outcomes still must not rise.
 static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
                                           struct campaign_paired_type *type)
 {
@@ -325,24 +322,41 @@ static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
     struct results_comparison comparison;
     const struct shift_context strict = {paired, &type->comparison};
     const struct shift_context lenient = {paired, &comparison};
-    bool is_clear = rises_clearly(&strict, MODEL_OUTCOME_WRONG_OUTPUT);
 
-    type->wrong_output =
-        is_clear ? CAMPAIGN_WRONG_OUTPUT_REGRESSION : CAMPAIGN_WRONG_OUTPUT_NO_CLEAR_RISE;
+    type->wrong_output = rises_clearly(&strict, MODEL_OUTCOME_WRONG_OUTPUT)
+                             ? CAMPAIGN_WRONG_OUTPUT_REGRESSION
+                             : CAMPAIGN_WRONG_OUTPUT_NO_CLEAR_RISE;
     if (wrong->added <= wrong->removed ||
-        type->wrong_causes.runs[MODEL_ROOT_SINK_TWICE] < wrong->added) {
+        type->wrong_causes.runs[MODEL_ROOT_SINK_TWICE] < wrong->added ||
+        !scenario_accepts_duplicates(paired->sample->scenario)) {
         return rate_shifts(&strict, type);
     }
-    compare_leniently(paired, type, &comparison);
-    bool is_total_worse = rises_clearly(&lenient, MODEL_OUTCOME_FAILED);
-    if (paired->sample->allowance != NULL) {
-        type->wrong_output = is_total_worse ? type->wrong_output : CAMPAIGN_WRONG_OUTPUT_ACCEPTED;
-        return rate_shifts(&lenient, type);
+    compare_as(paired, type, MODEL_OUTCOME_FAILED, &comparison);
+    if (!rises_clearly(&lenient, MODEL_OUTCOME_FAILED)) {
+        type->wrong_output = CAMPAIGN_WRONG_OUTPUT_ACCEPTED;
     }
-    if (is_clear && !is_total_worse && replaces_failures(paired, type)) {
-        type->wrong_output = CAMPAIGN_WRONG_OUTPUT_TRADE_OFF;
+    return rate_shifts(&lenient, type);
+}
+
+// A job that fails or hangs commits no rows, so less wrong output cannot offset such a rise.
+static void rate_unfinished(const struct campaign_paired *paired, struct campaign_paired_type *type)
+{
+    struct results_comparison comparison;
+    const struct shift_context context = {paired, &comparison};
+
+    if (type->ratings[SCENARIO_MEASURE_OUTCOME] == CAMPAIGN_RATING_WORSE ||
+        type->comparison.wrong.added + type->comparison.wrong.removed == 0) {
+        return;
     }
-    return rate_shifts(&strict, type);
+    compare_as(paired, type, MODEL_OUTCOME_FINISHED, &comparison);
+    if (rises_clearly(&context, MODEL_OUTCOME_FAILED) ||
+        rises_clearly(&context, MODEL_OUTCOME_HUNG)) {
+        type->ratings[SCENARIO_MEASURE_OUTCOME] = CAMPAIGN_RATING_WORSE;
+        type->outcome = campaign_paired_rise(type, MODEL_OUTCOME_HUNG) >=
+                                campaign_paired_rise(type, MODEL_OUTCOME_FAILED)
+                            ? MODEL_OUTCOME_HUNG
+                            : MODEL_OUTCOME_FAILED;
+    }
 }
 
 // Wrong output raises no alarm on a cluster, so one run with a new cause needs no significance. For
@@ -354,15 +368,6 @@ static void rate_turned(struct campaign_paired_type *type)
         type->outcome = MODEL_OUTCOME_WRONG_OUTPUT;
         type->wrong_output = CAMPAIGN_WRONG_OUTPUT_TURNED;
     }
-}
-
-// The baseline of another release may lack a rule only because that release did. The rule must then
-// not apply with the baseline's options.
-static bool is_due_to_change(const struct campaign_paired *paired, const struct hazard *hazard)
-{
-    return hazard != NULL && campaign_paired_brings_in(paired, hazard) &&
-           (is_same_release(paired) ||
-            !campaign_settings_had_issue(&paired->sample->settings, paired->baseline, hazard));
 }
 
 // The cause of these runs is known and new, so they need no significance either.
@@ -506,6 +511,7 @@ static void rate(struct campaign_paired *paired)
 
             if (k == SCENARIO_MEASURE_OUTCOME) {
                 type->ratings[k] = rate_outcomes(paired, type);
+                rate_unfinished(paired, type);
                 rate_turned(type);
                 rate_new_issues(paired, type);
             } else if (is_judged(paired, type->type, k)) {
@@ -589,6 +595,7 @@ static void judge(struct campaign_paired *paired)
     paired->main_measure = SCENARIO_MEASURE_LOST_WORK;
     if (select_main(paired, CAMPAIGN_RATING_WORSE) || paired->disables_recovery) {
         paired->verdict = CAMPAIGN_VERDICT_REGRESSION;
+        paired->has_worse_runs = true;
         paired->worst_run = find_worst_run(paired);
     } else if (select_main(paired, CAMPAIGN_RATING_BETTER) &&
                paired->main_measure == SCENARIO_MEASURE_OUTCOME) {
@@ -598,6 +605,17 @@ static void judge(struct campaign_paired *paired)
     }
     paired->is_unclear = paired->verdict != CAMPAIGN_VERDICT_REGRESSION &&
                          select_main(paired, CAMPAIGN_RATING_UNCERTAIN);
+}
+
+static void judge_severe_issues(struct campaign_paired *paired)
+{
+    for (uint32_t i = 0, n = hazard_count(); paired->severe_issue == NULL && i < n; i++) {
+        if (brings_in_severe(paired, hazard_at(i))) {
+            paired->severe_issue = hazard_at(i);
+            paired->verdict = CAMPAIGN_VERDICT_REGRESSION;
+            paired->is_unclear = false;
+        }
+    }
 }
 
 static void count_causes(const struct campaign_paired *paired, struct campaign_paired_type *type)
@@ -641,6 +659,7 @@ void campaign_paired_compare(struct campaign_paired *paired,
     if (paired->n_changed > 0) {
         judge(paired);
     }
+    judge_severe_issues(paired);
     for (uint32_t i = 0; i < n_types; i++) {
         if (paired->types[i].ratings[SCENARIO_MEASURE_OUTCOME] >= CAMPAIGN_RATING_UNCERTAIN) {
             count_causes(paired, &paired->types[i]);

@@ -27,9 +27,8 @@ enum campaign_rating {
 enum campaign_wrong_output {
     CAMPAIGN_WRONG_OUTPUT_NO_CLEAR_RISE,
     CAMPAIGN_WRONG_OUTPUT_REGRESSION,
-    CAMPAIGN_WRONG_OUTPUT_TURNED,    // a regression only because of the runs in `n_turned`
-    CAMPAIGN_WRONG_OUTPUT_TRADE_OFF, // a regression only because SINK-TWICE replaces failed runs
-    CAMPAIGN_WRONG_OUTPUT_ACCEPTED   // it is due to SINK-TWICE, which the configuration allows
+    CAMPAIGN_WRONG_OUTPUT_TURNED,  // a regression only because of the runs in `n_turned`
+    CAMPAIGN_WRONG_OUTPUT_ACCEPTED // it is due to SINK-TWICE, which a file accepts
 };
 
 struct campaign_paired_type {
@@ -68,6 +67,8 @@ struct campaign_paired {
     enum scenario_failure_type io_type; // on which I/O is judged
     bool disables_recovery;
     enum campaign_verdict verdict;
+    bool has_worse_runs;               // otherwise only the rule below makes a regression
+    const struct hazard *severe_issue; // the first severe one that a change brought in; or NULL
     bool is_unclear; // there is no regression, but a rise needs more runs to be judged
     // What the verdict quotes: the largest regression, unclear rise or improvement, in this order.
     enum scenario_failure_type main_type;
@@ -80,7 +81,7 @@ void campaign_paired_compare(struct campaign_paired *paired,
                              const struct scenario_baseline *baseline,
                              const struct campaign_sample *sample);
 // Whether one run with wrong output of this cause fails the check: the baseline has no such run,
-// and the configuration does not accept the risk.
+// and no comment accepts the risk.
 bool campaign_paired_is_new_cause(const struct campaign_paired *paired,
                                   enum model_root_cause cause);
 // Returns the change in a measure other than the outcome.
@@ -98,8 +99,13 @@ int64_t campaign_paired_rise(const struct campaign_paired_type *type, enum model
 enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type);
 // Whether a change since the baseline has brought in a known issue.
 bool campaign_paired_brings_in(const struct campaign_paired *paired, const struct hazard *hazard);
-// Whether such an issue fails the check, because it ends runs badly or raises a cost.
+// Whether such an issue fails the check, because it is severe, ends runs badly or raises a cost.
 bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct hazard *hazard);
+
+// Appends a line for each severe rule that the baseline lacks, although no change is known to have
+// brought it in. Returns whether there is one.
+bool campaign_paired_tell_unknown_issues(const struct campaign_paired *paired,
+                                         struct results_text *text);
 
 // Returns the name of a rating in JSON.
 const char *campaign_rating_name(enum campaign_rating rating);

@@ -138,6 +138,8 @@ static void put_verdict(const struct campaign_paired *paired, struct results_tex
         results_text_add(text, "regression: ");
         if (paired->disables_recovery) {
             results_text_add(text, "the change disables job recovery");
+        } else if (!paired->has_worse_runs) {
+            results_text_format(text, "the change brings in %s", paired->severe_issue->name);
         } else {
             put_movement(quoted, paired->main_measure, text);
         }
@@ -218,15 +220,6 @@ static void put_changes(const struct campaign_paired_type *type, struct results_
     }
 }
 
-static void put_how_to_accept(const struct campaign_paired *paired, struct results_text *text)
-{
-    results_text_add(text, "To accept this risk, add a comment to the Flink configuration:\n"
-                           "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
-    if (paired->sample->expired_allowance != NULL) {
-        results_text_add(text, "The existing comment has expired, or lacks a date or a reason.\n");
-    }
-}
-
 // The verdict quotes only the largest change, which must not hide a rise in wrong output.
 static void put_wrong_output(const struct campaign_paired *paired, struct results_text *text)
 {
@@ -246,19 +239,12 @@ static void put_wrong_output(const struct campaign_paired *paired, struct result
         put_movement(turned, SCENARIO_MEASURE_OUTCOME, text);
         results_text_char(text, '\n');
     }
-    type = find_wrong_output(paired, CAMPAIGN_WRONG_OUTPUT_TRADE_OFF);
-    if (type != NULL) {
-        results_text_add(text, "duplicate rows replace failed or hung runs");
-        put_changes(type, text);
-    }
-    if (type != NULL || (turned != NULL && paired->sample->allowance == NULL &&
-                         turned->wrong_causes.runs[MODEL_ROOT_SINK_TWICE] > 0)) {
-        put_how_to_accept(paired, text);
-    }
     type = find_wrong_output(paired, CAMPAIGN_WRONG_OUTPUT_ACCEPTED);
     if (type != NULL && paired->sample->allowance != NULL) {
         results_text_format(text, "note: the configuration allows SINK-TWICE until %s\n",
                             paired->sample->allowance->until);
+    }
+    if (type != NULL) {
         results_text_add(text, "more runs duplicate rows");
         put_changes(type, text);
     }
@@ -268,7 +254,7 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
 {
     bool has_same_pause = paired->baseline->pause_ns == paired->sample->request.pause_ns;
 
-    if (paired->n_changed == 0 && !paired->scenario_changed) {
+    if (paired->n_changed == 0 && !paired->scenario_changed && paired->severe_issue == NULL) {
         return;
     }
     put_verdict(paired, text);
@@ -278,7 +264,7 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
                             paired->baseline->model);
     } else if (paired->n_changed > 0 && results_sources_differ(paired->baseline->source_digest)) {
         results_text_add(text, "changed: Recoup's source digest\n");
-    } else if (!paired->scenario_changed && has_same_pause) {
+    } else if (paired->n_changed > 0 && !paired->scenario_changed && has_same_pause) {
         results_text_add(text, "the scenario is unchanged, so the baseline was edited or comes "
                                "from a different build\n");
     }
@@ -302,13 +288,34 @@ static void warn_of_small_rise(const struct campaign_paired *paired, struct resu
     }
 }
 
+static bool is_unknown_issue(const struct campaign_paired *paired, const struct hazard *hazard)
+{
+    return campaign_known_issue_is_new_and_severe(&paired->sample->issues, paired->baseline,
+                                                  hazard) &&
+           !campaign_paired_fails_by(paired, hazard);
+}
+
+bool campaign_paired_tell_unknown_issues(const struct campaign_paired *paired,
+                                         struct results_text *text)
+{
+    const size_t size = text->size;
+
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        if (is_unknown_issue(paired, hazard_at(i))) {
+            results_text_format(text, "the baseline of an earlier release lacks %s: %s\n",
+                                hazard_at(i)->name, hazard_at(i)->title);
+        }
+    }
+    return text->size > size;
+}
+
 void campaign_paired_warnings(const struct campaign_paired *paired, struct results_text *text)
 {
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
 
         if (campaign_paired_brings_in(paired, hazard) &&
-            !campaign_paired_fails_by(paired, hazard)) {
+            !campaign_paired_fails_by(paired, hazard) && !is_unknown_issue(paired, hazard)) {
             results_text_format(text, "warning: new known issue %s: %s\n", hazard->name,
                                 hazard->title);
         }

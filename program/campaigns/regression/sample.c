@@ -268,12 +268,6 @@ void campaign_sample_describe(const struct campaign_sample *sample, struct resul
     campaign_sample_warn_of_cut_off(sample, text);
 }
 
-bool campaign_sample_accepts_wrong(const struct campaign_sample *sample,
-                                   enum model_root_cause cause)
-{
-    return cause == MODEL_ROOT_SINK_TWICE && sample->allowance != NULL;
-}
-
 struct results_causes campaign_sample_wrong_causes(const struct campaign_sample *sample)
 {
     struct results_causes causes = {0};
@@ -288,21 +282,71 @@ struct results_causes campaign_sample_wrong_causes(const struct campaign_sample 
     return causes;
 }
 
-void campaign_sample_warn(const struct campaign_sample *sample, struct results_text *text)
-{
-    struct results_causes causes = campaign_sample_wrong_causes(sample);
-    uint32_t n = 0;
+struct rejected_output {
+    enum scenario_failure_type type;
+    uint32_t runs, first;
+    uint32_t left_rows; // runs that failed or hung
+    struct results_causes causes;
+};
 
-    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
-        causes.runs[root] = campaign_sample_accepts_wrong(sample, root) ? 0 : causes.runs[root];
-        n += causes.runs[root];
+static struct rejected_output count_rejected(const struct campaign_sample *sample, uint32_t index)
+{
+    const struct campaign_many *many = &sample->many;
+    // The case after the failure types has the scenario's own faults.
+    struct rejected_output found = {.type = index < sample->request.n_types
+                                                ? (enum scenario_failure_type)index
+                                                : SCENARIO_FAILURE_SCENARIO};
+
+    for (uint32_t i = 0; i < many->n_seeds; i++) {
+        const struct results_record *record =
+            &many->runs[(uint64_t)index * many->n_seeds + i].record;
+
+        if (record->facts.rejects_output) {
+            bool leaves_rows = results_record_leaves_rows(record);
+
+            found.first = found.runs++ == 0 ? i : found.first;
+            found.left_rows += leaves_rows;
+            found.causes.runs[leaves_rows ? MODEL_ROOT_SINK_TWICE : record->facts.diagnosis.root]++;
+        }
     }
-    if (n > 0) {
-        results_text_format(text, "warning: wrong output in %" PRIu32 " of %" PRIu32 " runs", n,
-                            sample->request.n_types * sample->request.runs);
-        results_causes_describe(&causes, text);
-        results_text_char(text, '\n');
+    return found;
+}
+
+bool campaign_sample_rejects_output(const struct campaign_sample *sample, struct results_text *text)
+{
+    struct rejected_output most = {0};
+
+    for (uint32_t i = 0; i < sample->many.n_cases; i++) {
+        const struct rejected_output found = count_rejected(sample, i);
+
+        most = found.runs > most.runs ? found : most;
     }
+    if (most.runs == 0) {
+        return false;
+    }
+    results_text_format(
+        text, "wrong output in %" PRIu32 " of %" PRIu32 " runs %s%s", most.runs,
+        sample->request.runs, most.type == SCENARIO_FAILURE_NONE ? "without a failure" : "after ",
+        most.type == SCENARIO_FAILURE_NONE ? "" : scenario_failure_info(most.type)->phrase);
+    results_causes_describe(&most.causes, text);
+    results_text_char(text, '\n');
+    if (most.left_rows > 0) {
+        results_text_format(
+            text, "%" PRIu32 " of them failed or hung, and left rows that a resubmission repeats\n",
+            most.left_rows);
+    }
+    campaign_sample_repeat(sample, most.type, most.first, text);
+    results_text_add(text, "to avoid it, run recoup advise; " SCENARIO_OUTPUT_ADVICE "\n");
+    if (most.causes.runs[MODEL_ROOT_SINK_TWICE] == most.runs) {
+        results_text_add(text, "to accept only these duplicates, add a comment to the Flink "
+                               "configuration:\n"
+                               "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
+        results_text_add(text,
+                         sample->expired_allowance != NULL
+                             ? "the existing comment has expired, or lacks a date or a reason\n"
+                             : "");
+    }
+    return true;
 }
 
 void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,

@@ -68,13 +68,12 @@ void campaign_sample_describe(const struct campaign_sample *sample, struct resul
 // Appends a warning if a limit of the simulation cut runs off.
 void campaign_sample_warn_of_cut_off(const struct campaign_sample *sample,
                                      struct results_text *text);
-// Whether the configuration accepts the risk of wrong output with this cause.
-bool campaign_sample_accepts_wrong(const struct campaign_sample *sample,
-                                   enum model_root_cause cause);
 // Counts the runs with wrong output by their cause.
 struct results_causes campaign_sample_wrong_causes(const struct campaign_sample *sample);
-// Appends a warning if runs have wrong output that the configuration does not accept.
-void campaign_sample_warn(const struct campaign_sample *sample, struct results_text *text);
+// Whether runs have wrong output that no file accepts. If so, appends lines that count them for the
+// failure type with the most, and say how to accept them.
+bool campaign_sample_rejects_output(const struct campaign_sample *sample,
+                                    struct results_text *text);
 // Appends a line with the command that repeats one run.
 void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,
                             uint32_t run, struct results_text *text);

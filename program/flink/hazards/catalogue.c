@@ -122,8 +122,7 @@ static void find_suppression(const struct hazard_context *context, struct hazard
         }
         if (is_refuted(context, finding, comment)) {
             finding->refuted = comment;
-        } else if (comment->until[0] != '\0' && comment->reason[0] != '\0' &&
-                   (context->today == NULL || strcmp(comment->until, context->today) >= 0)) {
+        } else if (config_allowance_holds(comment, context->today)) {
             finding->accepted = comment;
         } else {
             finding->expired = comment;

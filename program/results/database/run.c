@@ -122,24 +122,30 @@ static void append_record(struct results_database *database, const struct result
     }
 }
 
-// Unlike a sweep, single runs reuse no stored result, so other code may add to their point.
-static void warn_of_mixed_sources(struct results_database *database, int64_t point)
+// The means of a point must not mix the results of different code.
+static bool mixes_sources(struct results_database *database, int64_t point)
 {
-    if (RESULTS_QUERY(database, "SELECT count(DISTINCT source_digest) FROM run WHERE point_id = ?",
-                      point) > 1) {
-        results_text_format(&database->message,
-                            "%swarning: the means in %s now mix builds with different source "
-                            "digests; use one database per build",
-                            database->message.size > 0 ? "; " : "", database->path);
-    }
+    return RESULTS_QUERY(
+               database,
+               "SELECT count(DISTINCT coalesce(source_digest, '')) FROM run WHERE point_id = ?",
+               point) > 1;
 }
 
 // Ends the transaction. False: nothing was changed, and the message says why.
 static bool finish(struct results_database *database, int64_t point)
 {
+    if (point != 0 && mixes_sources(database, point)) {
+        results_database_discard(database);
+        database->refused = true;
+        results_text_clear(&database->message);
+        results_text_format(&database->message,
+                            "%s has runs of this scenario from a build with another source digest; "
+                            "nothing was stored, so use another database",
+                            database->path);
+        return false;
+    }
     if (point != 0) {
         results_database_summarize(database, point);
-        warn_of_mixed_sources(database, point);
     }
     if (!results_database_commit(database)) {
         results_database_discard(database);

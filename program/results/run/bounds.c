@@ -25,10 +25,6 @@ struct results_bound results_bound_of_one_run(const struct scenario_expectation 
 void results_bound_set_unmeasured(struct results_bound *bound)
 {
     bound->has_value = false;
-    if (bound->state == RESULTS_BOUND_MISSED) {
-        (void)snprintf(bound->detail, sizeof(bound->detail), "no measured value");
-        return;
-    }
     bound->state = RESULTS_BOUND_UNTESTED;
     (void)snprintf(bound->detail, sizeof(bound->detail), SCENARIO_UNMEASURED_REASON);
 }

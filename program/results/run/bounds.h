@@ -34,8 +34,7 @@ struct results_bound results_bound_untested(const struct scenario_expectation *e
                                             const char *reason);
 // Returns a bound as a single run leaves it.
 struct results_bound results_bound_of_one_run(const struct scenario_expectation *expectation);
-// Corrects the result of a bound whose metric the runs do not measure. Earlier releases tested a
-// stored 0, and that still decides the exit code.
+// Corrects the result of a bound whose metric the runs do not measure: it is untested.
 void results_bound_set_unmeasured(struct results_bound *bound);
 // Corrects the result of a bound if some runs were cut off: an upper limit that their incomplete
 // values meet is untested.

@@ -173,6 +173,12 @@ bool results_run_effective_delay(const struct results_run *run, int64_t *delay_n
     return true;
 }
 
+bool results_record_leaves_rows(const struct results_record *record)
+{
+    return record->facts.values[RESULTS_COLUMN_job_wrong_output].value > 0 &&
+           results_record_outcome(record) != MODEL_OUTCOME_WRONG_OUTPUT;
+}
+
 void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
                           enum model_root_cause root)
 {
@@ -190,6 +196,7 @@ void results_outcomes_add_records(struct results_outcomes *outcomes,
             results_outcomes_add(outcomes, results_record_outcome(records[i]),
                                  records[i]->facts.diagnosis.root);
             outcomes->has_early_cut |= results_record_is_cut_early(records[i]);
+            outcomes->left_rows += results_record_leaves_rows(records[i]);
         }
     }
 }
@@ -198,6 +205,7 @@ void results_outcomes_merge(struct results_outcomes *sum, const struct results_o
 {
     sum->runs += outcomes->runs;
     sum->bad += outcomes->bad;
+    sum->left_rows += outcomes->left_rows;
     sum->has_early_cut |= outcomes->has_early_cut;
     for (int i = 0; i < MODEL_OUTCOME_COUNT; i++) {
         sum->counts[i] += outcomes->counts[i];
@@ -243,6 +251,10 @@ void results_outcomes_explain(const struct results_outcomes *outcomes, struct re
 {
     results_outcomes_describe(outcomes, text);
     results_causes_describe(&outcomes->causes, text);
+    if (outcomes->left_rows > 0) {
+        results_text_format(text, "; %" PRIu32 " left rows that a resubmission repeats",
+                            outcomes->left_rows);
+    }
 }
 
 void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json)
@@ -252,6 +264,8 @@ void results_outcomes_json(const struct results_outcomes *outcomes, struct resul
         results_json_put_u64(json, model_outcome_name((enum model_outcome)i), outcomes->counts[i]);
     }
     results_json_end_object(json);
+    results_json_put_u64(json, "wrong_output",
+                         outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT] + outcomes->left_rows);
     results_causes_json(&outcomes->causes, json);
     results_cut_off_json(outcomes, json);
 }

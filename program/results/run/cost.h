@@ -51,6 +51,8 @@ const char *results_slot_time_like(char buffer[RESULTS_PAGE_WIDTH_MIN], int64_t 
 
 // Returns the outcome of a recorded run.
 enum model_outcome results_record_outcome(const struct results_record *record);
+// Whether it failed or hung, and left rows that a resubmission repeats.
+bool results_record_leaves_rows(const struct results_record *record);
 // Returns a metric of a recorded run, as the database stores it.
 struct results_value results_record_metric(const struct results_record *record,
                                            enum model_metric_id metric);
@@ -74,6 +76,7 @@ struct results_outcomes {
     uint32_t runs;
     uint32_t bad; // runs with any outcome except FINISHED
     uint32_t counts[MODEL_OUTCOME_COUNT];
+    uint32_t left_rows;           // failed or hung runs that also have wrong output
     struct results_causes causes; // of the bad ones
     bool has_early_cut;           // see results_is_cut_early
 };
@@ -93,8 +96,8 @@ double results_outcomes_bad_share(const struct results_outcomes *outcomes);
 void results_outcomes_describe(const struct results_outcomes *outcomes, struct results_text *text);
 // The same, followed by the causes: "15 of 40 runs failed (K8S-RACE)".
 void results_outcomes_explain(const struct results_outcomes *outcomes, struct results_text *text);
-// Writes the members "outcomes", with one count per outcome, and "causes" into the open object,
-// and then that of results_cut_off_json.
+// Writes the members "outcomes", with one count per outcome, "wrong_output" and "causes" into the
+// open object, and then that of results_cut_off_json.
 struct results_json;
 void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json);
 

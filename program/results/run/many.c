@@ -80,6 +80,7 @@ static void count_run(struct results_many_summary *s, const struct results_recor
     if (!facts->expectations_met && s->unmet++ == 0) {
         s->unmet_seed = seed;
     }
+    s->rejected_output += facts->rejects_output ? 1 : 0;
     count_causes(s, record);
     results_backlog_add_run(&s->backlog, facts->values);
     count_findings(s, record, seed);
@@ -113,14 +114,6 @@ bool results_many_leaves_untested(const struct results_many_summary *summary,
 {
     *bound = results_bound_untested(expectation, SCENARIO_UNMEASURED_REASON);
     if (summary->lacks_heap_model && bound->metric->known == MODEL_KNOWN_HEAP_MODEL) {
-        return true;
-    }
-    if (summary->unmet == 0 && results_hits_are_few(summary->hits)) {
-        *bound = results_bound_untested(expectation, "too few runs met a failure of the history");
-        return true;
-    }
-    if (summary->unmet == 0 && summary->lacks_injection) {
-        *bound = results_bound_untested(expectation, RESULTS_BOUND_NO_FAULT);
         return true;
     }
     *bound = results_bound_untested(expectation, "some runs were cut off");

@@ -53,6 +53,7 @@ struct results_many_summary {
     bool lacks_injection;             // the runs have faults, but none was injected
     bool lacks_heap_model;            // so bounds on its metrics were not tested
     uint32_t unmet;                   // that did not meet the expectations
+    uint32_t rejected_output;         // of them, because of wrong output
     uint32_t failed;                  // that left no result
     uint64_t unmet_seed, failed_seed; // the first
     uint64_t cause_seeds[MODEL_ROOT_COUNT]; // the first of each cause of a bad outcome
@@ -79,7 +80,7 @@ void results_many_report(const struct results_many *many,
 // One object and a line feed.
 void results_many_json(const struct results_many *many, const struct results_many_summary *summary,
                        struct results_text *text);
-// Whether some runs could not test a bound on each single run. If so, `bound` has the reason.
+// Whether some runs lack the value for a bound on each single run. If so, `bound` has the reason.
 bool results_many_leaves_untested(const struct results_many_summary *summary,
                                   const struct scenario_expectation *expectation,
                                   struct results_bound *bound);

@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "flink/hazards/print.h"
+#include "results/run/judge.h"
 #include "results/run/many.h"
 #include "util/json.h"
 
@@ -117,20 +118,6 @@ static void put_findings(struct results_json *json, const struct results_many *m
     results_json_end_array(json);
 }
 
-static void put_untested(struct results_json *json, const struct scenario *scenario,
-                         const struct results_many_summary *s)
-{
-    results_json_put_array(json, "expectations_not_tested");
-    for (uint32_t i = 0; i < scenario->n_expectations; i++) {
-        struct results_bound bound;
-
-        if (results_many_leaves_untested(s, &scenario->expectations[i], &bound)) {
-            results_bound_json(&bound, json);
-        }
-    }
-    results_json_end_array(json);
-}
-
 static void put_summary(struct results_json *json, const struct results_many *many,
                         const struct results_many_summary *s)
 {
@@ -157,7 +144,6 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_end_object(json);
     put_causes(json, s);
     put_findings(json, many, s);
-    put_untested(json, many->scenario, s);
     results_fault_counts_json(&many->faults, json);
     if (many->scenario->config.history.is_random) {
         results_json_put_object(json, "metrics_if_hit");
@@ -171,6 +157,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
 void results_many_json(const struct results_many *many, const struct results_many_summary *summary,
                        struct results_text *text)
 {
+    struct results_text doubts = {0};
     struct results_json json;
 
     results_json_begin(&json, text);
@@ -179,6 +166,7 @@ void results_many_json(const struct results_many *many, const struct results_man
     results_json_put_string(&json, "scenario", many->scenario->name);
     results_json_put_string(&json, "profile", results_scenario_profile(many->scenario));
     hazard_incomplete_json(many->scenario->missing, &json);
+    results_verdict_json(results_many_judge(many, summary, &doubts), &doubts, &json);
     results_json_put_u64(&json, "asked", many->asked);
     results_json_put_u64(&json, "made", many->n);
     put_summary(&json, many, summary);

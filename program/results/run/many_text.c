@@ -6,6 +6,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/run/assumptions.h"
+#include "results/run/judge.h"
 #include "results/run/loss_causes.h"
 #include "results/run/many.h"
 #include "results/run/report.h"
@@ -287,18 +288,39 @@ static bool has_fixed_failure_time(const struct model_config *config)
     return is_fixed;
 }
 
-static void bounds(struct results_page *page, const struct results_many *many,
-                   struct results_text *words)
+// A scenario without `expect` whose runs pass needs no such line.
+static void checks(struct results_page *page, const struct results_many *many,
+                   const struct results_many_summary *s, struct results_text *words)
 {
-    static const enum results_color colors[] = {[RESULTS_BOUND_MET] = RESULTS_GREEN,
-                                                [RESULTS_BOUND_MISSED] = RESULTS_RED,
-                                                [RESULTS_BOUND_UNTESTED] = RESULTS_YELLOW};
+    struct results_text doubts = {0};
+    enum util_verdict result = results_many_judge(many, s, &doubts);
 
-    for (uint32_t i = 0; i < many->scenario->n_statistical_bounds; i++) {
-        results_bound_describe(&many->bounds[i], words);
-        results_report_paragraph(page, i == 0 ? "Bounds" : "", colors[many->bounds[i].state],
-                                 words);
+    if (s->unmet > 0) {
+        runs_text(words, s->unmet);
+        results_text_format(words, " failed the scenario's checks (first: seed %" PRIu64 ").",
+                            s->unmet_seed);
+    } else if (result != UTIL_PASS || many->scenario->expects) {
+        results_text_add(words, result == UTIL_PASS   ? "Passed"
+                                : result == UTIL_FAIL ? "FAILED"
+                                                      : "Cannot tell");
     }
+    if (s->rejected_output > 0) {
+        results_text_format(words, " %" PRIu32 " had wrong output; " SCENARIO_OUTPUT_ADVICE ".",
+                            s->rejected_output);
+    }
+    if (words->size > 0) {
+        results_report_paragraph(page, "Checks", results_verdict_color(result), words);
+    }
+    for (uint32_t i = 0; i < many->scenario->n_statistical_bounds; i++) {
+        const enum results_bound_state state = many->bounds[i].state;
+
+        if (state != RESULTS_BOUND_UNTESTED) {
+            results_bound_describe(&many->bounds[i], words);
+            results_report_paragraph(
+                page, "", state == RESULTS_BOUND_MET ? RESULTS_GREEN : RESULTS_RED, words);
+        }
+    }
+    results_violations_print(page, "", REPORT_INDENT, &doubts);
 }
 
 static void describe_late_list(const struct results_many *many,
@@ -320,25 +342,6 @@ static void describe_late_list(const struct results_many *many,
 static void warnings(struct results_page *page, const struct results_many *many,
                      const struct results_many_summary *s, struct results_text *words)
 {
-    if (s->unmet > 0) {
-        runs_text(words, s->unmet);
-        results_text_format(words, " failed the scenario's checks (first: seed %" PRIu64 ").",
-                            s->unmet_seed);
-        note(page, RESULTS_RED, words);
-    }
-    for (uint32_t i = 0; i < many->scenario->n_expectations; i++) {
-        struct results_bound bound;
-
-        if (results_many_leaves_untested(s, &many->scenario->expectations[i], &bound)) {
-            results_bound_describe(&bound, words);
-            note(page, RESULTS_YELLOW, words);
-        }
-    }
-    if (s->unmet == 0 && s->overall.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
-        scenario_ignores_output(many->scenario)) {
-        results_text_add(words, "Wrong output passes the checks; " SCENARIO_OUTPUT_ADVICE ".");
-        note(page, RESULTS_YELLOW, words);
-    }
     if (s->failed > 0) {
         runs_text(words, s->failed);
         results_text_format(words, " produced no result (first: seed %" PRIu64 ").",
@@ -391,8 +394,8 @@ void results_many_report(const struct results_many *many,
         results_backlog_describe(&summary->backlog, "", &words);
         results_report_paragraph(&page, "Backlog", RESULTS_YELLOW, &words);
     }
-    bounds(&page, many, &words);
     findings(&page, many, summary);
+    checks(&page, many, summary, &words);
     warnings(&page, many, summary, &words);
     results_describe_starts(&many->scenario->config, summary->longest_ns, &words);
     if (words.size > 0) {

@@ -29,14 +29,15 @@ bool results_lacks_injection(const struct model_result *result)
     return result->n_fired > 0;
 }
 
-bool results_requires_injection(const struct scenario *scenario)
+bool results_lacks_fault(const struct model_config *config, const struct model_result *result,
+                         const struct model_fired *fired)
 {
-    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
-        if (results_fault_has_random_time(&scenario->config, &scenario->config.faults[i])) {
-            return false;
-        }
+    if (fired->fired) {
+        return false;
     }
-    return scenario->expects;
+    return results_lacks_injection(result) ||
+           (result->state == MODEL_JOB_FINISHED &&
+            !results_fault_has_random_time(config, &config->faults[fired->fault]));
 }
 
 // Its moment came, and there was nothing to strike.

@@ -11,6 +11,7 @@
 #include "results/run/bounds.h"
 #include "results/run/diagnosis.h"
 #include "results/run/history.h"
+#include "results/run/judge.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
 #include "results/run/assumptions.h"
@@ -498,53 +499,30 @@ static void report_expectations(struct results_page *page, const struct results_
                                 struct results_text *words)
 {
     const struct scenario_verdict *verdict = run->verdict;
-    bool misses_output = model_result_outcome(run->result) == MODEL_OUTCOME_WRONG_OUTPUT &&
-                         scenario_ignores_output(run->scenario);
-    enum results_color passed = misses_output ? RESULTS_YELLOW : RESULTS_GREEN;
+    struct results_text doubts = {0};
+    enum util_verdict result = results_run_judge(run, &doubts);
     uint32_t met = 0;
-    uint32_t untested = 0;
     uint32_t shown = 0;
 
-    if (verdict->ok && run->scenario->expects && results_lacks_injection(run->result)) {
-        results_text_add(words, "Not tested, because " RESULTS_BOUND_NO_FAULT);
-        results_report_paragraph(
-            page, "Checks",
-            results_requires_injection(run->scenario) ? RESULTS_RED : RESULTS_YELLOW, words);
-        return;
-    }
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
-        met += verdict->outcomes[i].ok && scenario_outcome_is_tested(&verdict->outcomes[i]);
-        untested += verdict->outcomes[i].ok && !scenario_outcome_is_tested(&verdict->outcomes[i]);
+        met += results_run_passes(run, &verdict->outcomes[i]);
     }
-    results_text_format(words, "%" PRIu32 " of %" PRIu32 " passed", met, verdict->n_outcomes);
-    if (met == verdict->n_outcomes) {
+    if (result == UTIL_CANNOT_TELL) {
+        results_text_add(words, "Cannot tell");
+    } else {
+        results_text_format(words, "%" PRIu32 " of %" PRIu32 " passed", met, verdict->n_outcomes);
+    }
+    if (result == UTIL_PASS) {
         name_checks(run, words);
-    } else if (untested > 0) {
-        results_text_format(words, ", %" PRIu32 " not tested", untested);
-        passed = RESULTS_YELLOW;
     }
-    results_report_paragraph(page, "Checks",
-                             met + untested == verdict->n_outcomes ? passed : RESULTS_RED, words);
+    results_report_paragraph(page, "Checks", results_verdict_color(result), words);
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         if (!verdict->outcomes[i].ok && (shown++ < REPORT_OUTCOMES_MAX || run->is_verbose)) {
             results_text_format(words, "FAILED: %s", verdict->outcomes[i].text);
             results_report_paragraph(page, "", RESULTS_RED, words);
-        } else if (verdict->outcomes[i].ok && !scenario_outcome_is_tested(&verdict->outcomes[i])) {
-            results_text_add(words, verdict->outcomes[i].text);
-            results_report_paragraph(page, "", RESULTS_YELLOW, words);
         }
     }
-    for (uint32_t i = 0; i < run->scenario->n_statistical_bounds; i++) {
-        const struct results_bound bound =
-            results_bound_of_one_run(&run->scenario->statistical_bounds[i]);
-
-        results_bound_describe(&bound, words);
-        results_report_paragraph(page, "", RESULTS_YELLOW, words);
-    }
-    if (misses_output && verdict->ok) {
-        results_text_add(words, "Wrong output passes the checks; " SCENARIO_OUTPUT_ADVICE ".");
-        results_report_paragraph(page, "Warning", RESULTS_YELLOW, words);
-    }
+    results_violations_print(page, "", REPORT_INDENT, &doubts);
 }
 
 // --- faults that never fired, what it rests on, how to repeat it ---------------------------------
@@ -716,7 +694,7 @@ static void report_not_modelled(struct results_page *page, const struct results_
 static void report_output_risks(struct results_page *page, const struct results_run *run,
                                 struct results_text *words)
 {
-    if (model_result_outcome(run->result) == MODEL_OUTCOME_WRONG_OUTPUT) {
+    if (model_has_wrong_output(run->result)) {
         return;
     }
     const struct hazard_context context = hazard_context_of_scenario(run->scenario);

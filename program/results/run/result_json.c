@@ -6,6 +6,7 @@
 #include "results/run/cut_off.h"
 #include "results/run/diagnosis.h"
 #include "flink/hazards/print.h"
+#include "results/run/judge.h"
 #include "results/run/rules.h"
 #include "scenarios/loader/times.h"
 #include "util/json.h"
@@ -293,8 +294,7 @@ static const char *bound_name(enum scenario_bound bound)
     return NULL;
 }
 
-static void write_bound(const struct scenario_outcome *outcome, bool lacks_injection,
-                        struct results_json *json)
+static void write_bound(const struct scenario_outcome *outcome, struct results_json *json)
 {
     const struct scenario_expectation *expectation = outcome->expectation;
 
@@ -308,9 +308,6 @@ static void write_bound(const struct scenario_outcome *outcome, bool lacks_injec
         results_json_put_i64(json, "limit", expectation->a);
     }
     results_json_put_optional(json, "value", outcome->computed, outcome->value);
-    if (!scenario_outcome_is_tested(outcome) || (outcome->ok && lacks_injection)) {
-        results_json_put_bool(json, "not_tested", true);
-    }
 }
 
 static void write_expectations(const struct results_run *run, struct results_json *json)
@@ -320,12 +317,16 @@ static void write_expectations(const struct results_run *run, struct results_jso
     results_json_put_array(json, "expectations");
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         const struct scenario_outcome *outcome = &verdict->outcomes[i];
+        const bool passes = results_run_passes(run, outcome);
 
         results_json_object(json);
         results_json_put_string(json, "metric", outcome->metric);
-        results_json_put_bool(json, "ok", outcome->ok);
+        results_json_put_bool(json, "ok", passes);
+        if (outcome->ok && !passes) {
+            results_json_put_bool(json, "not_tested", true);
+        }
         if (outcome->kind == SCENARIO_OUTCOME_BOUND && outcome->expectation != NULL) {
-            write_bound(outcome, results_lacks_injection(run->result), json);
+            write_bound(outcome, json);
         }
         if (outcome->invariant != NULL) {
             results_json_put_string(json, "invariant", outcome->invariant);
@@ -373,6 +374,7 @@ static void write_basis(const struct scenario *scenario, struct results_json *js
 
 void results_run_json(const struct results_run *run, struct results_text *text)
 {
+    struct results_text doubts = {0};
     struct results_json json;
 
     results_json_begin(&json, text);
@@ -386,6 +388,7 @@ void results_run_json(const struct results_run *run, struct results_text *text)
     write_faults(run, &json);
     write_history(run->result, &json);
     write_findings(run, &json);
+    results_verdict_json(results_run_judge(run, &doubts), &doubts, &json);
     write_expectations(run, &json);
     write_untested_bounds(run->scenario, &json);
     write_basis(run->scenario, &json);

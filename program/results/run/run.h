@@ -44,9 +44,10 @@ bool results_fault_has_random_time(const struct model_config *config,
                                    const struct model_fault *fault);
 // Whether the run has faults, and none of them was injected.
 bool results_lacks_injection(const struct model_result *result);
-// Whether runs without any injection fail the scenario's `expect`: it has one, and no other seed
-// would inject a fault either.
-bool results_requires_injection(const struct scenario *scenario);
+// Whether a fault stayed away, so that the run tests less than its scenario says. If other faults
+// were injected, one with a random time may stay away, and so may one after the job has failed.
+bool results_lacks_fault(const struct model_config *config, const struct model_result *result,
+                         const struct model_fired *fired);
 // Appends why a fault never fired: "because the job ended earlier, at 35.6 s".
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,
                            const struct model_fired *fired, struct results_text *text);

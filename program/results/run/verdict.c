@@ -166,6 +166,9 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
         results_report_plural(text, r->tasks_duplicated, "subtask");
         results_text_char(text, '.');
     }
+    if (r->leaves_rows) {
+        results_text_add(text, " WRONG OUTPUT: a resubmission repeats the rows that it wrote.");
+    }
     results_diagnosis_describe(&run->scenario->config, &r->diagnosis, text);
     describe_moved_faults(run, text);
     results_cut_off_describe(&outcomes, NULL, text);

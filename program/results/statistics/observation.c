@@ -19,6 +19,7 @@ struct results_observation results_observe(const struct results_record *record, 
     if (run.outcome == MODEL_OUTCOME_FAILED || run.outcome == MODEL_OUTCOME_HUNG) {
         run.has_cost[RESULTS_COST_MAKESPAN] = false;
         run.has_cost[RESULTS_COST_OUTAGE] = false;
+        run.leaves_rows = results_record_leaves_rows(record);
         run.is_cut_early = results_record_is_cut_early(record);
     }
     return run;

@@ -142,6 +142,9 @@ struct config_allowance {
     uint32_t line;
 };
 
+// Whether a comment has a reason, and a date that has not passed. `today` may be NULL or "".
+bool config_allowance_holds(const struct config_allowance *comment, const char *today);
+
 enum config_workload_kind {
     CONFIG_WORKLOAD_NONE,     // the file only has options
     CONFIG_WORKLOAD_OPERATOR, // a FlinkDeployment

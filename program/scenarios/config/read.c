@@ -297,6 +297,12 @@ static void read_allowances(struct config_reader *reader, struct scenario_memory
     }
 }
 
+bool config_allowance_holds(const struct config_allowance *comment, const char *today)
+{
+    return comment->until[0] != '\0' && comment->reason[0] != '\0' &&
+           (today == NULL || strcmp(comment->until, today) >= 0);
+}
+
 void config_add_allowances(struct config *config, struct scenario_memory *memory, const char *text,
                            size_t size)
 {

@@ -38,6 +38,7 @@ static void bind_outcome(struct scenario_loader *loader, const struct scenario_n
     if (scenario_bind_scalar(loader, scenario_options_find(SCENARIO_SECTION_EXPECT, "outcome"),
                              node, &choice, &canonical)) {
         loader->scenario->expects_outcome = true;
+        loader->scenario->names_outcome = true;
         loader->scenario->expected_outcome = (enum model_outcome)choice;
         scenario_record(loader, "expect.outcome", canonical, node);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Expectations against a result: those of the scenario, and the default ones (the job finishes, and
-// nothing is found that was not expected).
+// Expectations against a result: those of the scenario, and the default ones (the job finishes with
+// the right output, and nothing is found that was not expected).
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -118,9 +118,42 @@ static bool is_allowed(const struct scenario *scenario, enum model_outcome outco
     return (scenario->allowed_outcomes >> outcome & 1) != 0;
 }
 
-bool scenario_ignores_output(const struct scenario *scenario)
+static bool expects_wrong_output(const struct scenario *scenario)
 {
-    return !scenario->expects_outcome && !is_allowed(scenario, MODEL_OUTCOME_WRONG_OUTPUT);
+    return is_allowed(scenario, MODEL_OUTCOME_WRONG_OUTPUT) ||
+           (scenario->names_outcome && scenario->expected_outcome == MODEL_OUTCOME_WRONG_OUTPUT);
+}
+
+bool scenario_accepts_duplicates(const struct scenario *scenario)
+{
+    const struct config *config = scenario->flink;
+    for (uint32_t i = 0; config != NULL && i < config->n_allowances; i++) {
+        const struct config_allowance *comment = &config->allowances[i];
+        if (scenario_choice_index("SINK-TWICE", comment->rule, true) == 0 &&
+            config_allowance_holds(comment, scenario->today)) {
+            return true;
+        }
+    }
+    return expects_wrong_output(scenario);
+}
+
+static bool rejects_output(const struct scenario *scenario, const struct model_result *result)
+{
+    bool is_due_to_sink = result->leaves_rows || (result->splits_missing == 0 &&
+                                                  result->diagnosis.root == MODEL_ROOT_SINK_TWICE);
+    return model_has_wrong_output(result) &&
+           !(is_due_to_sink ? scenario_accepts_duplicates(scenario)
+                            : expects_wrong_output(scenario));
+}
+
+static void fail_output(const struct model_result *result, struct scenario_outcome *out)
+{
+    out->kind = SCENARIO_OUTCOME_STATE;
+    out->metric = "output";
+    out->computed = true;
+    (void)snprintf(out->text, sizeof(out->text), "%s; " SCENARIO_OUTPUT_ADVICE,
+                   result->leaves_rows ? "the output is wrong once the job is resubmitted"
+                                       : "the output is wrong");
 }
 
 static void judge_outcome(const struct scenario *scenario, const struct model_result *result,
@@ -132,8 +165,11 @@ static void judge_outcome(const struct scenario *scenario, const struct model_re
                              outcome != MODEL_OUTCOME_WRONG_OUTPUT;
     out->kind = SCENARIO_OUTCOME_STATE;
     out->metric = "outcome";
-    out->ok =
-        outcome == scenario->expected_outcome || has_allowed_state || is_allowed(scenario, outcome);
+    // Unless `outcome` rules it out, a comment can accept it too.
+    bool is_accepted = outcome == MODEL_OUTCOME_WRONG_OUTPUT && !scenario->names_outcome &&
+                       !rejects_output(scenario, result);
+    out->ok = outcome == scenario->expected_outcome || has_allowed_state || is_accepted ||
+              is_allowed(scenario, outcome);
     out->computed = true;
     (void)snprintf(out->text, sizeof(out->text), "outcome is %s, expected %s",
                    model_outcome_name(outcome),
@@ -190,8 +226,9 @@ static void judge_bound(const struct scenario_expectation *expectation,
     out->computed =
         scenario_metric_value(result, faultless_ns, expectation->metric, &out->value) == 0;
     out->ok = bound_holds(expectation, out->value);
-    // Earlier releases tested such a bound on 0, and that still decides the exit code.
     if (!scenario_metric_is_measured(result, expectation->metric)) {
+        out->ok = true;
+        out->computed = false;
         (void)snprintf(out->text, sizeof(out->text),
                        "%.30s %s %.60s: not tested, because " SCENARIO_UNMEASURED_REASON,
                        out->metric, bound_text(expectation->bound), expectation->text);
@@ -322,7 +359,7 @@ int scenario_evaluate(const struct scenario *scenario, const struct model_result
     memset(verdict, 0, sizeof(*verdict));
     SIM_ALWAYS(result->n_findings <= MODEL_FINDINGS_MAX);
     mark_unexpected(scenario, result, is_unexpected);
-    size_t count = (size_t)2 + scenario->n_expectations + scenario->n_expected_findings;
+    size_t count = (size_t)3 + scenario->n_expectations + scenario->n_expected_findings;
     for (uint32_t i = 0; i < result->n_findings; i++) {
         count += is_unexpected[i] ? 1 : 0;
     }
@@ -336,6 +373,11 @@ int scenario_evaluate(const struct scenario *scenario, const struct model_result
     }
     if (scenario->expects_state || !scenario->expects_outcome) {
         judge_state(scenario, result, &verdict->outcomes[n++]);
+    }
+    verdict->rejects_output = rejects_output(scenario, result);
+    // A written outcome has already failed a job that finished with wrong output.
+    if (verdict->rejects_output && (!scenario->expects_outcome || result->leaves_rows)) {
+        fail_output(result, &verdict->outcomes[n++]);
     }
     for (uint32_t i = 0; i < scenario->n_expectations; i++) {
         judge_bound(&scenario->expectations[i], result, faultless_ns, &verdict->outcomes[n++]);

@@ -52,9 +52,9 @@ enum scenario_outcome_kind {
 struct scenario_outcome {
     enum scenario_outcome_kind kind;
     const char *metric; // "outcome", "lost-work", "findings"; lives as long as the scenario
-    bool ok;
-    bool computed;          // the metric has a value (BOUND); otherwise `ok` is no pass
-    bool is_cut_off;        // that value is incomplete, so `ok` is no pass either
+    bool ok;            // it was not missed, which is a pass only if it was tested
+    bool computed;      // the metric has a value (BOUND)
+    bool is_cut_off;    // that value is incomplete
     int64_t value;          // BOUND: the metric's value; UNEXPECTED: how many findings
     const struct scenario_expectation *expectation;  // BOUND; else NULL
     struct scenario_expectation resolved; // what that points to: percentages have become values
@@ -73,6 +73,7 @@ struct scenario_verdict {
     struct scenario_outcome *outcomes;
     uint32_t n_outcomes;
     bool ok;             // every outcome is
+    bool rejects_output; // the output is wrong, and no file accepts that
     bool unexplained;    // a finding that no active policy explains occurred, expected or not (exit
                          // code 3)
 };
@@ -86,14 +87,14 @@ void scenario_expectation_name(const struct scenario_expectation *expectation,
 void scenario_expectation_value(const struct scenario_expectation *expectation, int64_t value,
                                 char text[SCENARIO_VALUE_TEXT]);
 
-// Ends a warning about wrong output.
-#define SCENARIO_OUTPUT_ADVICE "to reject it, add `outcome: finished` to `expect`"
+// Ends a message about wrong output.
+#define SCENARIO_OUTPUT_ADVICE "to accept it, add `allow: [wrong-output]` to `expect`"
 
-// Whether `expect` neither rejects nor accepts wrong output, so that a command must warn about it.
-bool scenario_ignores_output(const struct scenario *scenario);
+// Whether `expect` accepts wrong output, or a comment that has not expired accepts SINK-TWICE.
+bool scenario_accepts_duplicates(const struct scenario *scenario);
 
-// Judges a run by the scenario's expectations and the default ones (the job finishes, no findings).
-// Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.
+// Judges a run by the scenario's expectations and the default ones (the job finishes, its output is
+// right, no findings). Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.
 int scenario_evaluate(const struct scenario *scenario, const struct model_result *result,
                       int64_t faultless_ns, struct scenario_verdict *verdict);
 void scenario_verdict_release(struct scenario_verdict *verdict);  // accepts a zeroed verdict

@@ -249,6 +249,9 @@ int scenario_load_counted(struct scenario *scenario, const char *path, const cha
     }
     scenario->memory = loader;
     scenario->path = scenario_copy_text(&loader->memory, path);
+    if (overrides != NULL) {
+        memcpy(scenario->today, overrides->today, sizeof(scenario->today));
+    }
     load(loader, scenario->path, text, size, overrides);
     scenario_messages_publish(loader);
     if (allocations != NULL) {

@@ -12,6 +12,7 @@
 #include "models/outcome.h"
 #include "models/result.h"
 #include "util/allocate.h"
+#include "util/date.h"
 #include "util/input/held.h"
 #include "util/secrets.h"
 #include "util/text.h"
@@ -95,13 +96,15 @@ struct scenario {
     // "a node loss", if the failure of the overrides has changed the faults; otherwise NULL.
     const char *failure;
     uint32_t n_replaced_faults; // with `failure`
+    char today[UTIL_DATE_TEXT]; // as in struct scenario_overrides
     bool expects;          // `expect` is given
     bool expects_state;    // `expect.state` given: else the job must finish
     enum model_job_state expected_state;
     uint32_t allowed_states;  // `expect.allow`: bit 1 << state for each further state that passes
     uint32_t allowed_outcomes; // the same for outcomes
     uint64_t allowed_roots;    // the same for the known issues whose findings pass
-    bool expects_outcome;      // `expect` names an outcome, so the output counts too
+    bool expects_outcome;      // `expect` has `outcome`, or allows one
+    bool names_outcome;        // it has `outcome`
     enum model_outcome expected_outcome;
     const struct scenario_expectation *expectations;
     uint32_t n_expectations;
@@ -122,6 +125,7 @@ struct scenario {
     uint32_t n_values;
     const char *const *not_modelled;       // Flink keys that change recovery but are not modelled
     uint32_t n_not_modelled;
+    const char *unsimulated_damage; // why runs may not show wrong output, as a clause; or NULL
     const struct scenario_message *warnings;
     uint32_t n_warnings;
     const struct scenario_message *errors; // filled by scenario_load when it fails
@@ -143,7 +147,8 @@ struct scenario_overrides {
     const struct results_text *text; // replaces the content of the file; may be NULL
     const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
     const struct util_held *held;           // read instead of files of these names; may be NULL
-    bool warns_of_replaced_fault;           // set by the loader: `failure` replaced an override
+    bool discards_fault;                    // set by the loader: `failure` replaced an override
+    char today[UTIL_DATE_TEXT]; // "2027-01-31"; "": comments that accept a risk do not expire
 };
 
 // Loads the scenario file at `path`. Returns 0; SCENARIO_INVALID: `scenario->errors` says why (exit
