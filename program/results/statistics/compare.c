@@ -62,7 +62,8 @@ void results_summarize_runs(const struct results_observation *runs, size_t n, in
     for (size_t i = 0; i < n; i++) {
         results_outcomes_add(&summary->outcomes, runs[i].outcome, runs[i].cause);
         summary->outcomes.has_early_cut |= runs[i].is_cut_early;
-        summary->outcomes.left_rows += runs[i].leaves_rows;
+        summary->outcomes.left_rows +=
+            runs[i].has_wrong_output && runs[i].outcome != MODEL_OUTCOME_WRONG_OUTPUT;
         summary->deadline_missed += results_misses_deadline(&runs[i], deadline_ns);
     }
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {

@@ -20,7 +20,8 @@ struct results_observation {
     enum model_outcome outcome;
     enum model_root_cause cause; // of a bad outcome
     bool is_cut_early;           // see results_is_cut_early
-    bool leaves_rows;            // see results_record_leaves_rows
+    bool has_wrong_output;       // also of a failed or hung run; see model_has_wrong_output
+    bool lacks_rows;             // otherwise wrong output consists of duplicates
     int64_t first_commit_ns;     // 0: nothing was committed
     bool has_cost[RESULTS_COST_COUNT];
     int64_t costs[RESULTS_COST_COUNT];

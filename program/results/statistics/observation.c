@@ -12,6 +12,8 @@ struct results_observation results_observe(const struct results_record *record, 
                                       .cause = record->facts.diagnosis.root,
                                       .first_commit_ns = record->facts.first_commit_ns};
 
+    run.has_wrong_output = record->facts.values[RESULTS_COLUMN_job_wrong_output].value > 0;
+    run.lacks_rows = record->facts.values[RESULTS_COLUMN_job_splits_missing].value > 0;
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
     }
@@ -19,7 +21,6 @@ struct results_observation results_observe(const struct results_record *record, 
     if (run.outcome == MODEL_OUTCOME_FAILED || run.outcome == MODEL_OUTCOME_HUNG) {
         run.has_cost[RESULTS_COST_MAKESPAN] = false;
         run.has_cost[RESULTS_COST_OUTAGE] = false;
-        run.leaves_rows = results_record_leaves_rows(record);
         run.is_cut_early = results_record_is_cut_early(record);
     }
     return run;
