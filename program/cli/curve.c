@@ -51,8 +51,10 @@ static int load_own(struct curve_command *c)
     c->shared.overrides.scenario.failure = NULL;
     int code = cli_many_load(&c->shared, NULL, 0, &c->own);
 
-    if (code == CLI_DONE && scenario_failure_replaces_override(&c->own)) {
-        cli_complain("warning: curve also replaces the JobManager faults of --set");
+    // Without --failure, such a fault gives the curve its kind.
+    if (code == CLI_DONE && given != NULL && scenario_failure_replaces_override(&c->own)) {
+        cli_complain(CLI_DISCARDED_FAULT);
+        return CLI_USAGE;
     }
     c->curve.result.scenario = &c->own;
     c->curve.result.failure = given != NULL ? *given : scenario_failure_of(&c->own);

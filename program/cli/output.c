@@ -248,6 +248,10 @@ int cli_complain_scenario(const struct scenario *scenario, int error)
         cli_complain("there are more errors; fix these first");
     }
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
+    if (scenario->discards_override) {
+        cli_complain(CLI_DISCARDED_FAULT);
+        return CLI_USAGE;
+    }
     struct scenario_message message;
     if (error == SCENARIO_OK && hazard_forgoes_recovery(scenario, &message)) {
         cli_complain_input(&message, 1, "warning");

@@ -73,4 +73,8 @@ uint32_t cli_width(uint32_t elsewhere);
 // may be NULL.
 void cli_style(struct results_style *style, const struct cli_arguments *arguments);
 
+#define CLI_DISCARDED_FAULT                                                                        \
+    "--failure would replace the JobManager fault of --fault or --set; omit that fault or "        \
+    "--failure"
+
 #endif

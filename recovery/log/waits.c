@@ -292,7 +292,8 @@ void recoup__store_finished_again(struct recoup__store *store, uint32_t stage, u
 {
     struct recoup__writer *writer = &store->writer;
 
-    if (store->drops_late_waits || recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0) {
+    if (store->drops_late_waits ||
+        recoup__store_policy(store, RECOUP_POLICY_SNAPSHOT_TIMEOUT) == 0) {
         return;
     }
     for (uint32_t i = writer->waits_begin; i < writer->waits_end; i++) {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 7
+version: 8
 baseline: bug-forward-edge
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -7,12 +7,13 @@ reasons:
   - {why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.', recoup: '0.11.0'}
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.001319 slot-h, delay: 0.1668 min, written: 8.08 KiB, requests: 16, seeds: 1, model: 16, recoup: '0.12.0'}
+  - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.001319 slot-h, delay: 0.1668 min, written: 8.08 KiB, requests: 16, seeds: 1, model: 17, recoup: '0.13.0'}
 scenario: 998cb68b22124e6f7a31e6a02cf5a24d
 scenario-file: '../../scenarios/bugs/forward-edge.yaml'
 not-simulated: []
-recoup: '0.12.0'
-model: 16
-source-digest: 'e805ab51c7910c0c'
+recoup: '0.13.0'
+model: 17
+source-digest: '611b2df5cd3b340b'
 runs:
   - seed: 1
     state: FINISHED

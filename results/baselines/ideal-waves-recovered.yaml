@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 7
+version: 8
 baseline: ideal-waves-recovered
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -7,12 +7,13 @@ reasons:
   - {why: 'Model 15: after SIGTERM, Flink halts the JVM within 5 s.', recoup: '0.11.0'}
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.005556 slot-h, delay: 0.25 min, written: 83.22 KiB, requests: 35, seeds: 1, model: 16, recoup: '0.12.0'}
+  - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.005556 slot-h, delay: 0.25 min, written: 83.22 KiB, requests: 35, seeds: 1, model: 17, recoup: '0.13.0'}
 scenario: b8d625d9e52ad085753144939b848124
 scenario-file: '../../scenarios/ideal/waves-recovered.yaml'
 not-simulated: []
-recoup: '0.12.0'
-model: 16
-source-digest: 'e805ab51c7910c0c'
+recoup: '0.13.0'
+model: 17
+source-digest: '611b2df5cd3b340b'
 runs:
   - seed: 1
     state: FINISHED

@@ -288,15 +288,6 @@ static void put_failure(struct results_text *text, const struct campaign_sample 
     }
 }
 
-static void put_own_run(struct results_text *text, const struct campaign_own_run *own)
-{
-    results_text_format(text, "own-outcome: %s\n", model_outcome_name(own->outcome));
-    begin_list(text, "accepted-misses", own->n_misses > 0);
-    for (uint32_t i = 0; i < own->n_misses; i++) {
-        put_item(text, own->misses[i].name);
-    }
-}
-
 static void put_wrong_output_causes(struct results_text *text, const struct campaign_sample *sample)
 {
     struct results_causes causes = campaign_sample_wrong_causes(sample);
@@ -324,7 +315,7 @@ void results_baseline_sample_text(const struct results_baseline_new *baseline,
     put_tolerances(text, baseline->old);
     scenario_units_duration_text(sample->request.pause_ns, pause);
     results_text_format(text, "longest-pause: %s\n", pause);
-    put_own_run(text, sample->own);
+    results_text_format(text, "own-outcome: %s\n", model_outcome_name(sample->own->outcome));
     put_wrong_output_causes(text, sample);
     results_text_add(text, "settings:\n");
     for (uint32_t i = 0; i < sample->settings.count; i++) {

@@ -327,13 +327,16 @@ static void tell_replaced(const struct blessing *b, const struct campaign_sample
     results_text_add(lines, lines->size > size ? "\n" : "");
 }
 
-static void tell_bounds(const struct campaign_sample *sample, struct results_text *lines)
+static void tell_misses(const struct campaign_sample *sample, struct campaign_own_run *own,
+                        struct results_text *lines)
 {
     struct campaign_bounds bounds;
 
     campaign_bounds_judge(&bounds, sample, NULL);
-    if (bounds.misses.size > 0) {
-        results_text_format(lines, "warning: check fails until the scenario meets its bounds:\n%s",
+    if (own->fails || bounds.misses.size > 0) {
+        results_text_format(lines,
+                            "warning: check fails until the scenario meets its 'expect':\n%s%s",
+                            own->fails ? results_text_string(&own->unmet) : "",
                             results_text_string(&bounds.misses));
     }
     results_text_add(lines, results_text_string(&bounds.warnings));
@@ -354,9 +357,8 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&
                          old->n_failure_types == request->n_types;
     b->changed = !has_same_runs || paired.n_changed > 0 || paired.scenario_changed ||
-                 paired.model_changed || old->accepted_misses.count != sample->own->n_misses ||
-                 campaign_own_run_has_new_miss(sample->own, old) ||
-                 old->own_outcome != sample->own->outcome || old->pause_ns != request->pause_ns ||
+                 paired.model_changed || old->own_outcome != sample->own->outcome ||
+                 old->pause_ns != request->pause_ns ||
                  !campaign_known_issues_match(&sample->issues, old);
     b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
     if (paired.n_pairs > 0) {
@@ -393,8 +395,7 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
     }
     compare_sample(b, sample, &lines);
     results_text_bytes(&lines, sample->own->warnings.data, sample->own->warnings.size);
-    campaign_own_run_warn(sample->own, NULL, &lines);
-    tell_bounds(sample, &lines);
+    tell_misses(sample, own, &lines);
     if (b->changed && sample->request.runs < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
         results_text_format(&lines,
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",

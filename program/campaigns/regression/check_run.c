@@ -610,7 +610,7 @@ static bool judge_own_run(const struct campaign_check *check, struct campaign_ch
                           const struct campaign_paired *paired, struct campaign_own_run *own)
 {
     campaign_own_run_make(own, item);
-    if (own->rejects_output || campaign_own_run_has_new_miss(own, &item->baseline)) {
+    if (own->fails) {
         return true;
     }
     if (own->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
@@ -716,13 +716,12 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
     }
     item->report.needs_update = tell_missing_types(item, details);
     item->report.needs_update |= campaign_paired_tell_unknown_issues(paired, details);
-    if (!rejects_output && !own.rejects_output &&
+    if (!rejects_output && !own.fails &&
         (item->report.needs_update || fails || (paired->n_changed > 0 && !paired->is_unclear))) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
     }
     campaign_paired_warnings(paired, details);
     results_text_add(details, results_text_string(&own.warnings));
-    campaign_own_run_warn(&own, &item->baseline, details);
     results_text_add(details, results_text_string(&bounds->warnings));
     campaign_own_run_release(&own);
     return fails || rejects_output || bounds->misses.size > 0 ? CAMPAIGN_CODE_FAILED

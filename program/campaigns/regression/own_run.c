@@ -1,45 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "campaigns/regression/own_run.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
-#include "util/array.h"
 #include "util/memory_limit.h"
-#include "util/shown.h"
-
-static struct campaign_miss *add_miss(struct campaign_own_run *own)
-{
-    UTIL_ARRAY_RESERVE(own->misses, own->misses_capacity, own->n_misses + 1);
-    return &own->misses[own->n_misses++];
-}
-
-static void name_miss(const struct scenario_outcome *outcome, struct campaign_miss *miss)
-{
-    if (outcome->kind == SCENARIO_OUTCOME_BOUND) {
-        scenario_expectation_name(outcome->expectation, miss->name);
-    } else if (outcome->kind == SCENARIO_OUTCOME_STATE) {
-        (void)snprintf(miss->name, sizeof(miss->name), "%s", outcome->metric);
-    } else {
-        (void)snprintf(miss->name, sizeof(miss->name), "%s violation of %s",
-                       outcome->kind == SCENARIO_OUTCOME_FINDING ? "a" : "no", outcome->invariant);
-    }
-}
-
-static void collect_misses(struct campaign_own_run *own, const struct scenario *scenario,
-                           const struct model_result *result, int64_t faultless_ns)
-{
-    struct scenario_verdict verdict;
-
-    (void)scenario_or_exit(scenario_evaluate(scenario, result, faultless_ns, &verdict));
-    own->rejects_output = verdict.rejects_output;
-    for (uint32_t i = 0; scenario->expects && i < verdict.n_outcomes; i++) {
-        if (!verdict.outcomes[i].ok) {
-            name_miss(&verdict.outcomes[i], add_miss(own));
-        }
-    }
-    scenario_verdict_release(&verdict);
-}
 
 void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_item *item)
 {
@@ -56,7 +18,7 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
         own->outcome = model_result_outcome(&result);
         own->cause = result.diagnosis.root;
         campaign_check_warn_of_unmeasured(item, &result, &own->warnings);
-        collect_misses(own, &item->scenario, &result, faultless_ns);
+        own->rejects_output = scenario_rejects_output(&item->scenario, &result);
     }
     // The other runs judge statistical bounds, and all starts in a history.
     if (trail.metrics != NULL && item->scenario.expects &&
@@ -64,10 +26,8 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
         (item->scenario.n_expectations > 0 || item->scenario.n_statistical_bounds == 0)) {
         campaign_check_warn_of_absent_faults(item, &result, &own->warnings);
     }
-    // The run was cut short, or has no result.
-    if (item->scenario.expects && code != CAMPAIGN_CODE_DONE && own->n_misses == 0) {
-        *add_miss(own) = (struct campaign_miss){"a complete run"};
-    }
+    // Without `expect`, the baseline shows whether a bad outcome is new.
+    own->fails = own->rejects_output || (item->scenario.expects && code != CAMPAIGN_CODE_DONE);
     model_result_release(&result);
     sim_arena_release(&arena);
     results_trail_release(&trail);
@@ -75,39 +35,6 @@ void campaign_own_run_make(struct campaign_own_run *own, struct campaign_check_i
 
 void campaign_own_run_release(struct campaign_own_run *own)
 {
-    free(own->misses);
     results_text_release(&own->unmet);
     results_text_release(&own->warnings);
-}
-
-static bool accepts(const struct scenario_baseline *baseline, const struct campaign_miss *miss)
-{
-    return baseline == NULL || scenario_baseline_lists(&baseline->accepted_misses, miss->name);
-}
-
-bool campaign_own_run_has_new_miss(const struct campaign_own_run *own,
-                                   const struct scenario_baseline *baseline)
-{
-    for (uint32_t i = 0; i < own->n_misses; i++) {
-        if (!accepts(baseline, &own->misses[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-void campaign_own_run_warn(const struct campaign_own_run *own,
-                           const struct scenario_baseline *baseline, struct results_text *text)
-{
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < own->n_misses; i++) {
-        if (accepts(baseline, &own->misses[i])) {
-            results_text_add(text, n++ > 0 ? ", "
-                                           : "warning: the scenario's own run does not meet its "
-                                             "'expect'; the baseline accepts that: ");
-            results_shown(text, own->misses[i].name);
-        }
-    }
-    results_text_add(text, n > 0 ? "\n" : "");
 }

@@ -7,9 +7,9 @@
 //     3     has only the runs of `killed`, as `crashes`, and lacks `longest-pause`, `known-issues`
 //           and the tolerance for the duration
 //     4     has the failure types up to `none`
-//     1-5   keep `scenario-file`, `not-simulated` and `own-outcome` in comments, if at all, and have
-//           only `expectations-met: false` for any miss
+//     1-5   keep `scenario-file`, `not-simulated` and `own-outcome` in comments, if at all
 //     1-6   have no means in their reasons
+//     3-7   record whether `expect` was missed, as `expectations-met` or `accepted-misses`
 #include "scenarios/loader/baseline.h"
 
 #include <stdlib.h>
@@ -621,21 +621,6 @@ static struct scenario_baseline_list read_list(struct reader *r, const struct sc
     return (struct scenario_baseline_list){items, n};
 }
 
-static void read_own_run(struct reader *r, const struct scenario_node *root)
-{
-    struct scenario_baseline *baseline = r->baseline;
-    if (r->version > VERSION_COMMENTS) {
-        baseline->own_outcome =
-            (enum model_outcome)read_outcome(r, scenario_node_find(root, "own-outcome"));
-        baseline->accepted_misses = read_list(r, root, "accepted-misses");
-        return;
-    }
-    if (scenario_choice_index("false|true", scalar(r, root, "expectations-met"), false) < 0) {
-        scenario_error(r->loader, scenario_node_find(root, "expectations-met")->place,
-                       "expectations-met must be true or false");
-    }
-}
-
 static void read_statistics(struct reader *r, const struct scenario_node *root)
 {
     struct scenario_baseline *baseline = r->baseline;
@@ -643,7 +628,10 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
     baseline->n_failure_types = has_only_crashes                  ? 1
                                 : r->version == VERSION_SIX_TYPES ? SCENARIO_FAILURE_NONE + 1
                                                                   : SCENARIO_FAILURE_SCENARIO;
-    read_own_run(r, root);
+    if (r->version > VERSION_COMMENTS) {
+        baseline->own_outcome =
+            (enum model_outcome)read_outcome(r, scenario_node_find(root, "own-outcome"));
+    }
     read_tolerances(r, scenario_node_find(root, "tolerances"),
                     has_only_crashes ? SCENARIO_MEASURE_DURATION : SCENARIO_TOLERANCE_COUNT);
     read_settings(r, scenario_node_find(root, "settings"));
@@ -731,7 +719,7 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
                 {"scenario-file", BOTH, 6, 0},
                 {"not-simulated", BOTH, 6, 0},
                 {"own-outcome", STATISTICAL, 6, 0},
-                {"accepted-misses", STATISTICAL, 6, 0},
+                {"accepted-misses", STATISTICAL, 6, 7},
                 {"wrong-output-causes", STATISTICAL, 6, 0}};
     const char *keys[sizeof(rows) / sizeof(rows[0]) + 1];
     uint32_t version = r->version;

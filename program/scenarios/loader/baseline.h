@@ -4,7 +4,7 @@
 // read as strictly as a scenario, with the same messages; written by
 // campaigns/regression/baseline_text.h.
 //
-//     version: 7                           # of this format
+//     version: 8                           # of this format
 //     baseline: trim                       # the scenario's name
 //     reasons:                             # of every change that was accepted, the oldest first
 //       - {why: First., bad-runs: 0%, lost-work: 1.2 slot-h, ..., seeds: 1, model: 1, recoup:
@@ -31,7 +31,6 @@
 //     tolerances: {failed-runs: 10%, ...}
 //     longest-pause: 30 s                  # of the failure type `paused`
 //     own-outcome: finished                # of the scenario's own run
-//     accepted-misses: [lost-work at most 1 slot-h]    # the expectations that this run misses
 //     wrong-output-causes: [SINK-TWICE]    # in any run
 //     settings: {config.heartbeat.timeout: 20 s, job: digest, ...}
 //     known-issues: [STOP, STOP env.java.opts.jobmanager]
@@ -47,7 +46,7 @@
 #include "scenarios/loader/failure.h"
 #include "scenarios/loader/metrics.h"
 
-#define SCENARIO_BASELINE_VERSION 7u // that is written; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION 8u // that is written; all from 1 on are read
 #define SCENARIO_BASELINE_CRASHES_MIN 2u
 #define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
@@ -172,7 +171,7 @@ struct scenario_baseline {
     uint32_t n_settings;
     int64_t tolerances_nano[SCENARIO_TOLERANCE_COUNT];
     enum model_outcome own_outcome; // MODEL_OUTCOME_COUNT if it is unknown
-    struct scenario_baseline_list accepted_misses, wrong_output_causes;
+    struct scenario_baseline_list wrong_output_causes;
     struct scenario holder; // its errors are the messages of a file that is wrong
 };
 

@@ -137,7 +137,7 @@ bool scenario_accepts_duplicates(const struct scenario *scenario)
     return expects_wrong_output(scenario);
 }
 
-static bool rejects_output(const struct scenario *scenario, const struct model_result *result)
+bool scenario_rejects_output(const struct scenario *scenario, const struct model_result *result)
 {
     bool is_due_to_sink = result->leaves_rows || (result->splits_missing == 0 &&
                                                   result->diagnosis.root == MODEL_ROOT_SINK_TWICE);
@@ -167,7 +167,7 @@ static void judge_outcome(const struct scenario *scenario, const struct model_re
     out->metric = "outcome";
     // Unless `outcome` rules it out, a comment can accept it too.
     bool is_accepted = outcome == MODEL_OUTCOME_WRONG_OUTPUT && !scenario->names_outcome &&
-                       !rejects_output(scenario, result);
+                       !scenario_rejects_output(scenario, result);
     out->ok = outcome == scenario->expected_outcome || has_allowed_state || is_accepted ||
               is_allowed(scenario, outcome);
     out->computed = true;
@@ -374,7 +374,7 @@ int scenario_evaluate(const struct scenario *scenario, const struct model_result
     if (scenario->expects_state || !scenario->expects_outcome) {
         judge_state(scenario, result, &verdict->outcomes[n++]);
     }
-    verdict->rejects_output = rejects_output(scenario, result);
+    verdict->rejects_output = scenario_rejects_output(scenario, result);
     // A written outcome has already failed a job that finished with wrong output.
     if (verdict->rejects_output && (!scenario->expects_outcome || result->leaves_rows)) {
         fail_output(result, &verdict->outcomes[n++]);

@@ -365,7 +365,7 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     struct scenario_overrides all = *overrides;
     bool changes = scenario_failure_changes(scenario, overrides->failure);
     uint32_t n_replaced = scenario->config.n_faults - scenario_count_kept_faults(scenario);
-    all.discards_fault = changes && scenario_failure_replaces_override(scenario);
+    bool discards_override = scenario_failure_replaces_override(scenario);
     struct results_text set = {0};
     results_text_add(&set, "faults=");
     scenario_failure_faults(scenario, overrides->failure, &set);
@@ -380,6 +380,7 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     if (status == SCENARIO_OK && changes) {
         scenario->failure = types[overrides->failure->type].phrase;
         scenario->n_replaced_faults = n_replaced;
+        scenario->discards_override = discards_override;
     }
     free((void *)joined);
     results_text_release(&set);

@@ -92,6 +92,8 @@ void scenario_expectation_value(const struct scenario_expectation *expectation, 
 
 // Whether `expect` accepts wrong output, or a comment that has not expired accepts SINK-TWICE.
 bool scenario_accepts_duplicates(const struct scenario *scenario);
+// Whether a run has wrong output that no file accepts.
+bool scenario_rejects_output(const struct scenario *scenario, const struct model_result *result);
 
 // Judges a run by the scenario's expectations and the default ones (the job finishes, its output is
 // right, no findings). Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.

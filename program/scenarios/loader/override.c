@@ -460,11 +460,6 @@ bool scenario_override(struct scenario_loader *loader, const struct scenario_fil
     for (uint32_t i = 0; i < overrides->n_faults; i++) {
         fault_apply(loader, file->folder, overrides->faults[i]);
     }
-    if (overrides->discards_fault) {
-        scenario_error(loader, scenario_no_place(),
-                       "--failure would replace the JobManager fault of --fault or --set; omit "
-                       "either that fault or --failure");
-    }
     if (overrides->seed_given) {
         seed_apply(loader, overrides->seed);
     }

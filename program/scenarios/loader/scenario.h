@@ -96,6 +96,7 @@ struct scenario {
     // "a node loss", if the failure of the overrides has changed the faults; otherwise NULL.
     const char *failure;
     uint32_t n_replaced_faults; // with `failure`
+    bool discards_override;     // one of them came from the overrides
     char today[UTIL_DATE_TEXT]; // as in struct scenario_overrides
     bool expects;          // `expect` is given
     bool expects_state;    // `expect.state` given: else the job must finish
@@ -147,7 +148,6 @@ struct scenario_overrides {
     const struct results_text *text; // replaces the content of the file; may be NULL
     const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
     const struct util_held *held;           // read instead of files of these names; may be NULL
-    bool discards_fault;                    // set by the loader: `failure` replaced an override
     char today[UTIL_DATE_TEXT]; // "2027-01-31"; "": comments that accept a risk do not expire
 };
 
