@@ -44,7 +44,7 @@ static enum util_codec_status convert(struct utf16 *state, struct util_codec_buf
     // With less room, the library would allocate its result.
     SIM_ALWAYS(b->out_size >= (size_t)UNITS_MAX * UNIT_BYTES_MAX);
     if (u16_to_u8(state->units, state->n_units - n_waiting, (uint8_t *)b->out, &b->out_used) ==
-            NULL) {
+        NULL) {
         return UTIL_CODEC_DAMAGED;
     }
     state->units[0] = last;
@@ -62,7 +62,9 @@ static enum util_codec_status step_big(void *state, struct util_codec_buffers *b
     return convert(state, buffers, 0);
 }
 
-const struct util_codec util_codec_utf16_little = {"\xff\xfe", 2, DAMAGED, create, free, step_little, true};
-const struct util_codec util_codec_utf16_big = {"\xfe\xff", 2, DAMAGED, create, free, step_big, true};
+const struct util_codec util_codec_utf16_little = {"\xff\xfe", 2,           DAMAGED, create,
+                                                   free,       step_little, true};
+const struct util_codec util_codec_utf16_big = {"\xfe\xff", 2,        DAMAGED, create,
+                                                free,       step_big, true};
 
 #endif
