@@ -123,10 +123,6 @@ static int read_config(struct cli_job *job, const struct cli_arguments *argument
         if (!is_loaded_again) {
             cli_complain_version(job->config);
         }
-        if (!is_loaded_again && config_is_guessed(job->config, name != NULL ? name + 1 : NULL)) {
-            cli_complain("warning: " CONFIG_GUESSED_FORMAT, job->config->name, path,
-                         job->config->name);
-        }
         code = find_path(job, path, name != NULL ? name : "") ? CLI_DONE : CLI_OUTSIDE;
     } else if (error == CONFIG_OK) {
         const char *first = job->file.configs[0].name;

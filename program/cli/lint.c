@@ -29,8 +29,7 @@ static const struct cli_option lint_options[] = {
     {"verbose", NULL, CLI_FLAG, false, "print every value of a scenario with its origin"},
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
     {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
-    {"strict", NULL, CLI_FLAG, false,
-     "also fail on most warnings, and in a scenario"},
+    {"strict", NULL, CLI_FLAG, false, "also fail on warnings"},
     {"quiet", NULL, CLI_FLAG, false, "print no summary and skip unrelated files"},
 };
 
@@ -39,6 +38,11 @@ static bool asks_for_values(const struct cli_arguments *arguments)
     return cli_arguments_value(arguments, "verbose") != NULL ||
            cli_arguments_value(arguments, "given") != NULL ||
            cli_arguments_value(arguments, "assumed") != NULL;
+}
+
+static bool is_strict(const struct cli_arguments *arguments)
+{
+    return cli_arguments_value(arguments, "strict") != NULL;
 }
 
 static int print(const struct scenario *scenario, const struct cli_arguments *arguments, bool json)
@@ -51,7 +55,7 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
     if (json) {
         char today[CLI_DATE_SIZE];
 
-        results_lint_json(scenario, &choice, cli_today(today), &screen.text);
+        results_lint_json(scenario, &choice, cli_today(today), is_strict(arguments), &screen.text);
     } else {
         results_lint_text(scenario, &choice, cli_width(RESULTS_PAGE_WIDTH_MAX), &screen.text);
     }
@@ -59,8 +63,8 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
 }
 
 // Findings are messages about the input, like its warnings.
-static void print_hazards(struct cli_lint_files *files, const struct scenario *scenario,
-                          uint32_t *n_issues, bool *fails_strict)
+static enum util_verdict print_hazards(struct cli_lint_files *files,
+                                       const struct scenario *scenario, uint32_t *n_issues)
 {
     const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
     struct results_text text = {0};
@@ -69,16 +73,17 @@ static void print_hazards(struct cli_lint_files *files, const struct scenario *s
     char today[CLI_DATE_SIZE];
 
     results_page_init(&page, &text, &style);
-    *n_issues =
-        results_lint_hazards(scenario, cli_today(today), &files->printed, &page, fails_strict);
+    const enum util_verdict verdict = results_lint_hazards(
+        scenario, cli_today(today), files->is_strict, &files->printed, &page, n_issues);
+
     results_shown_lines(&shown, text.data, text.size);
     (void)fputs(results_text_string(&shown), stderr);
     results_text_release(&text);
     results_text_release(&shown);
+    return verdict;
 }
 
-static int print_summary(const char *path, const struct scenario *scenario, uint32_t n_issues,
-                         bool suggests_strict)
+static int print_summary(const char *path, const struct scenario *scenario, uint32_t n_issues)
 {
     struct results_text text = {0};
 
@@ -88,9 +93,6 @@ static int print_summary(const char *path, const struct scenario *scenario, uint
     } else {
         results_text_format(&text, " can be simulated, but %u lint rule%s to it.\n",
                             (unsigned)n_issues, n_issues == 1 ? " applies" : "s apply");
-    }
-    if (suggests_strict) {
-        results_text_add(&text, "To exit with 1 for an error or a warning, add --strict.\n");
     }
     if (scenario->expects) {
         results_text_add(&text,
@@ -117,12 +119,11 @@ static int lint_file(const struct cli_arguments *arguments, struct cli_lint_file
                      const struct scenario_overrides *overrides, const char *path, bool is_alone)
 {
     bool json = cli_arguments_is(arguments, "format", "json");
-    bool is_strict = cli_arguments_value(arguments, "strict") != NULL;
     bool values = is_alone && (json || asks_for_values(arguments));
     struct scenario scenario;
     int error = scenario_load(&scenario, path, overrides);
     uint32_t n_issues = 0;
-    bool fails_strict = false;
+    enum util_verdict verdict = UTIL_PASS;
 
     print_errors(files, scenario.errors, scenario.n_errors, scenario.errors_cut);
     cli_lint_complain(files, scenario.warnings, scenario.n_warnings, "warning");
@@ -132,62 +133,60 @@ static int lint_file(const struct cli_arguments *arguments, struct cli_lint_file
         code = cli_worse(print(&scenario, arguments, json), code);
     }
     if (error == SCENARIO_OK) {
-        print_hazards(files, &scenario, &n_issues, &fails_strict);
+        verdict = print_hazards(files, &scenario, &n_issues);
     }
     if (code == CLI_DONE && is_alone && !values) {
-        code = print_summary(path, &scenario, n_issues, fails_strict && !is_strict);
-    }
-    if (fails_strict && is_strict) {
-        code = cli_worse(code, CLI_FAILED);
+        code = print_summary(path, &scenario, n_issues);
     }
     scenario_release(&scenario);
-    return code;
+    return cli_worse(code, util_verdict_exit_code(verdict));
 }
 
-// Prints the findings of the scenario in the condition of `point`, and returns whether they fail
-// --strict. The values of settings are not applied, because a sweep tries bad ones on purpose.
-static bool lint_condition(struct cli_lint_files *files, const struct scenario_sweep *sweep,
-                           const struct scenario_point *point)
+// Prints the findings of the scenario in the condition of `point`. The values of settings are not
+// applied, because a sweep tries bad ones on purpose.
+static enum util_verdict lint_condition(struct cli_lint_files *files,
+                                        const struct scenario_sweep *sweep,
+                                        const struct scenario_point *point)
 {
     const struct scenario_condition *condition = &sweep->conditions[point->condition];
     const struct scenario_overrides overrides = {.sets = condition->sets,
                                                  .n_sets = condition->n_sets};
     struct scenario scenario;
     uint32_t n_issues = 0;
-    bool fails_strict = false;
+    enum util_verdict verdict = UTIL_PASS;
 
     // The sweep is valid even if its scenario is so only with the values of a point.
     if (scenario_or_exit(scenario_load(&scenario, point->scenario, &overrides)) == SCENARIO_OK) {
-        print_hazards(files, &scenario, &n_issues, &fails_strict);
+        verdict = print_hazards(files, &scenario, &n_issues);
     }
     scenario_release(&scenario);
-    return fails_strict;
+    return verdict;
 }
 
-// Returns whether the sweep fails --strict. A condition other than the scenario's own can be bad on
-// purpose, so without that one, all must fail. `n_failing` receives the number of those that do.
-static bool lint_conditions(struct cli_lint_files *files, const struct scenario_sweep *sweep,
-                            uint32_t *n_failing)
+// A condition other than the scenario's own can be bad on purpose, so without that one, the best
+// condition counts. `n_failing` receives the number of those that do not pass.
+static enum util_verdict lint_conditions(struct cli_lint_files *files,
+                                         const struct scenario_sweep *sweep, uint32_t *n_failing)
 {
     uint32_t next = 0; // conditions are numbered in the order of their first points
-    bool does_own_fail = false;
+    enum util_verdict own = UTIL_PASS;
+    enum util_verdict best = UTIL_PASS;
 
     for (uint32_t i = 0; i < sweep->n_points && next < sweep->n_conditions; i++) {
         if (sweep->points[i].condition == next) {
-            const bool fails = lint_condition(files, sweep, &sweep->points[i]);
+            const enum util_verdict verdict = lint_condition(files, sweep, &sweep->points[i]);
 
-            *n_failing += fails ? 1 : 0;
-            does_own_fail |= fails && next == sweep->own_condition;
+            *n_failing += verdict != UTIL_PASS ? 1 : 0;
+            own = next == sweep->own_condition ? verdict : own;
+            best = next == 0 || verdict < best ? verdict : best;
             next++;
         }
     }
-    return does_own_fail || (next > 0 && *n_failing == next);
+    return util_verdict_worse(own, best);
 }
 
-static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_files *files,
-                      const char *path)
+static int lint_sweep(struct cli_lint_files *files, const char *path)
 {
-    bool is_strict = cli_arguments_value(arguments, "strict") != NULL;
     struct scenario_sweep sweep;
     int error = scenario_or_exit(scenario_sweep_load(&sweep, path));
 
@@ -196,10 +195,11 @@ static int lint_sweep(const struct cli_arguments *arguments, struct cli_lint_fil
     int code = error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
     uint32_t n_failing = 0;
 
-    if (code == CLI_DONE && lint_conditions(files, &sweep, &n_failing) && is_strict) {
-        code = CLI_FAILED;
-    } else if (n_failing > 0 && is_strict) {
-        cli_complain("%s: --strict passes, because these findings are for %u of %u conditions; it "
+    if (code == CLI_DONE) {
+        code = util_verdict_exit_code(lint_conditions(files, &sweep, &n_failing));
+    }
+    if (code == CLI_DONE && n_failing > 0) {
+        cli_complain("%s passes, because these findings are for %u of %u conditions; a sweep "
                      "fails only if all conditions fail, or the scenario's own",
                      path, (unsigned)n_failing, (unsigned)sweep.n_conditions);
     }
@@ -239,7 +239,7 @@ static int lint_others(const struct cli_arguments *arguments, struct cli_lint_fi
             continue;
         }
         if (file->type == CLI_LINT_SWEEP) {
-            code = cli_worse(code, lint_sweep(arguments, files, file->path));
+            code = cli_worse(code, lint_sweep(files, file->path));
         } else if (!quiet && file->is_named) {
             bool is_alone = count == 1 && !files->has_folder;
 
@@ -284,22 +284,25 @@ static bool overrides_scenario(const struct cli_arguments *arguments)
            cli_arguments_value(arguments, "fault") != NULL;
 }
 
-// Earlier releases accepted these arguments beside --config, so they are not errors.
-static void warn_of_scenario_arguments(const struct cli_arguments *arguments)
+// With --config, every file is taken for a Flink configuration.
+static bool fit_configs(const struct cli_arguments *arguments)
 {
     if (overrides_scenario(arguments)) {
-        cli_complain("warning: --set and --fault apply to scenarios, and have no effect with "
-                     "--config; put the option into a file for --overlay");
+        cli_complain("--set and --fault apply to scenarios, not to --config; put the option into a "
+                     "file for --overlay");
+        return false;
     }
     for (uint32_t i = 0; i < arguments->n_words; i++) {
         const char *path = arguments->words[i];
 
         if (util_is_file(path) && campaign_kind_of(path) == CAMPAIGN_KIND_SCENARIO) {
-            cli_complain("warning: %s is a scenario, but --config reads it as a Flink "
-                         "configuration; use --set config-file=FILE instead",
+            cli_complain("%s is a scenario, but --config reads it as a Flink configuration; use "
+                         "--set config-file=FILE instead",
                          path);
+            return false;
         }
     }
+    return true;
 }
 
 // Complains about options that do not fit the files.
@@ -350,7 +353,7 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
 {
     bool are_configs = cli_arguments_value(arguments, "config") != NULL ||
                        cli_arguments_value(arguments, "overlay") != NULL;
-    struct cli_lint_files files = {0};
+    struct cli_lint_files files = {.is_strict = is_strict(arguments)};
 
     (void)program;
     if (arguments->n_words == 0 && !are_configs) {
@@ -359,9 +362,7 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
     }
     int code = find_files(arguments, are_configs, &files);
 
-    if (are_configs) {
-        warn_of_scenario_arguments(arguments);
-    } else if (!options_fit(arguments, &files)) {
+    if (are_configs ? !fit_configs(arguments) : !options_fit(arguments, &files)) {
         cli_lint_files_release(&files);
         return CLI_USAGE;
     }
@@ -375,10 +376,9 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
     }
     print_counts(&files, cli_arguments_value(arguments, "quiet") != NULL);
     // A wrong path in a CI job must not pass. A hook's list of unrelated files may.
-    if (code == CLI_DONE && files.has_folder && count_checked(&files) == 0 &&
-        cli_arguments_value(arguments, "strict") != NULL) {
-        cli_complain("--strict fails, because no Flink configuration, scenario or sweep was found");
-        code = CLI_FAILED;
+    if (code == CLI_DONE && files.has_folder && count_checked(&files) == 0) {
+        cli_complain("cannot tell, because no Flink configuration, scenario or sweep was found");
+        code = util_verdict_exit_code(UTIL_CANNOT_TELL);
     }
     cli_lint_files_release(&files);
     return code;
@@ -400,10 +400,9 @@ const struct cli_command cli_lint = {
         "(http://HOST:PORT/jobs/ID). " CLI_URLS_HELP "\n\n"
         "For a scenario, lint reports errors in the file and the rules that apply to the "
         "job.\n\n"
-        "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
-        "invalid. With --strict, it is 1 if any rule reports an error or a warning, in a "
-        "configuration or in a scenario. Notes and suppressed rules never fail, nor do the "
-        "warnings of REPORT-RACE, FORWARD-EDGE and the others that docs/ci.md lists.\n\n",
+        "The exit code is 1 if a rule reports an error, or with --strict a warning. Otherwise it "
+        "is 4 if lint cannot tell, as for a template in a simulated option or for unread SQL, and "
+        "2 if a file is invalid. Notes and suppressed rules never fail.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

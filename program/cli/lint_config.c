@@ -19,7 +19,7 @@
 
 struct checkup {
     bool quiet; // files that hold no configuration of Flink are left out
-    bool is_strict; // warnings fail too
+    bool has_invalid_file;
     char today[CLI_DATE_SIZE];
     struct cli_lint_files *all; // also the scenarios
     struct config_file *files;
@@ -220,9 +220,6 @@ static const struct config *selection(const struct config_file *file, const char
 {
     const char *name = given + cli_lint_path_size(given);
     const struct config *config = *name != '\0' ? config_named(file, name + 1) : NULL;
-    if (config != NULL && config_is_guessed(config, name + 1)) {
-        return NULL;
-    }
     if (*code == CLI_DONE && *name != '\0' && config == NULL) {
         cli_complain("%s has no configuration '%s'; omit the name to list all of them", file->path,
                      name + 1);
@@ -271,6 +268,7 @@ static void examine(struct checkup *checkup, uint32_t index)
     }
     const struct config *selected = selection(file, source->path, &code);
     checkup->code = cli_worse(checkup->code, code);
+    checkup->has_invalid_file = checkup->has_invalid_file || code != CLI_DONE;
     for (uint32_t i = 0; code == CLI_DONE && i < file->n_configs; i++) {
         const struct config *config = &file->configs[i];
         if (selected != NULL && selected != config) {
@@ -283,12 +281,10 @@ static void examine(struct checkup *checkup, uint32_t index)
         struct hazard_case item = {.context = hazard_context_of_config(config),
                                    .is_named = file->n_configs > 1};
         item.context.today = cli_today(checkup->today);
-        hazard_lint(&item.context, &item.report);
+        hazard_lint_case(&item, checkup->all->is_strict);
         check_allowances(file, &file->configs[i]);
         cli_complain_version(config);
-        bool fails = checkup->is_strict ? hazard_report_fails_strict(&item.report)
-                                        : item.report.n_errors > 0;
-        checkup->code = cli_worse(checkup->code, fails ? CLI_FAILED : CLI_DONE);
+        checkup->code = cli_worse(checkup->code, util_verdict_exit_code(item.verdict));
         add_case(checkup, &item);
     }
 }
@@ -305,7 +301,7 @@ static int print(struct checkup *checkup)
         return cli_output_page(text);
     }
     if (strcmp(checkup->format, "json") == 0) {
-        hazard_cases_json(checkup->cases, checkup->n_cases, text);
+        hazard_cases_json(checkup->cases, checkup->n_cases, checkup->has_invalid_file, text);
     } else if (strcmp(checkup->format, "sarif") == 0) {
         hazard_cases_sarif(checkup->cases, checkup->n_cases, text);
     } else {
@@ -321,7 +317,6 @@ static void checkup_init(struct checkup *checkup, const struct cli_arguments *ar
     memset(checkup, 0, sizeof(*checkup));
     checkup->format = format != NULL ? format : "text";
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
-    checkup->is_strict = cli_arguments_value(arguments, "strict") != NULL;
     checkup->files = util_calloc(files, sizeof(*checkup->files));
     checkup->errors = util_calloc(files, sizeof(*checkup->errors));
     checkup->sources = util_calloc(files, sizeof(const struct cli_lint_file *));

@@ -23,11 +23,12 @@ struct cli_lint_file {
     bool is_named; // on the command line, rather than found in a folder
 };
 
-struct cli_lint_files { // starts zeroed
+struct cli_lint_files { // starts zeroed, except for is_strict
     struct cli_lint_file *list;
     uint32_t count, capacity;
     uint32_t counts[CLI_LINT_OTHER + 1]; // by type; those of other types in folders are not listed
     bool has_folder;
+    bool is_strict; // warnings fail too
     struct results_printed printed; // the messages about these files so far
 };
 

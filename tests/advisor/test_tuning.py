@@ -69,7 +69,6 @@ axes:
   - {{path: execution.batch.job-recovery.previous-worker.recovery.timeout, values: [30 s, 2 min]}}
   - {{path: heartbeat.timeout, values: [50 s]}}
 replications: 20
-measure: [lost-work, delay]
 '''
 FEW = ('--vary', 'min-pause=0s,20s,10min')
 

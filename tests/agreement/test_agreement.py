@@ -49,7 +49,6 @@ axes:
   - {{path: storage, values: [s3, hdfs]}}
   - {{path: config.{LEASE}, name: lease, values: [15 s, 2 min]}}
 replications: {RUNS}
-measure: [delay]
 """
 OUTCOMES = {'FINISHED': 'finished', 'FAILED': 'failed', 'SUSPENDED': 'failed', 'TIMEOUT': 'hung'}
 SUMMARY = re.compile(r'(\d+ of \d+ runs [\w (),-]+)\. Mean per run: (.*?) written\.')

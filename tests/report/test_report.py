@@ -48,7 +48,6 @@ SPARSE_SWEEP = '''version: 1
 name: sparse
 scenario: sparse-job.yaml
 tune: true
-stop-early: false
 fixes:
   config.cluster.registration.initial-timeout: 10 s
   config.taskmanager.registration.timeout: 1 d

@@ -86,7 +86,6 @@ static struct hazard_check begin(const struct hazard_context *context, const str
 {
     *finding = (struct hazard_finding){.hazard = hazard,
                                        .severity = hazard->severity,
-                                       .passes_strict = hazard->passes_strict,
                                        .path = context->config_path};
     if (hazard->impact == HAZARD_WRONG_OUTPUT) {
         bool needs_recovery = hazard->rules_out_recovery || hazard->loses_rows;
@@ -201,7 +200,6 @@ static void hold_back(struct hazard_check *check, const struct hazard_finding *i
                    issue->message);
     // The configuration is then the safe one, so it must not fail a check.
     if (issue->hazard->rules_out_recovery) {
-        finding->passes_strict = true;
         finding->exemption = check->context->job.is_known ? issue->hazard->title : NULL;
     }
 }
@@ -328,6 +326,28 @@ void hazard_remedy(const struct hazard_context *context, const struct hazard *ha
     }
 }
 
+// A job that continues instead of failing can commit rows twice, and so can one that recovers. The
+// advice never rejects the fix of a rejected job, or one that prevents wrong output.
+void hazard_defer_to_advice(const struct hazard_context *context, struct hazard_finding *finding)
+{
+    const struct hazard *hazard = finding->hazard;
+    const bool is_safe = hazard->impact == HAZARD_WRONG_OUTPUT ||
+                         hazard->impact == HAZARD_MISCONFIGURATION || hazard->prevents_start ||
+                         hazard->rules_out_recovery;
+    if (finding->fix.n_options == 0 ||
+        (!hazard->is_manual && (is_safe || !hazard_forbids_duplicates(context)))) {
+        return;
+    }
+    finding->fix.n_options = finding->alternative.n_options = 0;
+    finding->fix.cost[0] = '\0';
+    finding->warning = NULL;
+    // The options of a manual fix break another rule, so the general remedy takes their place.
+    if (!hazard->is_manual) {
+        finding->remedy = "The job's sink can write rows twice, so run `recoup advise`, which "
+                          "tests the fix for that.";
+    }
+}
+
 bool hazard_finding_is_always_shown(const struct hazard_finding *finding)
 {
     return (finding->hazard->is_always_shown || finding->doubts_remedy) &&
@@ -364,18 +384,6 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
         }
     }
     return NULL;
-}
-
-bool hazard_report_fails_strict(const struct hazard_report *report)
-{
-    for (uint32_t i = 0; i < report->n_findings; i++) {
-        const struct hazard_finding *finding = &report->findings[i];
-        if (hazard_finding_is_open(finding) && !finding->only_warns &&
-            (finding->severity == HAZARD_ERROR || !finding->passes_strict)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 void hazard_report_release(struct hazard_report *report)

@@ -31,7 +31,7 @@
 #define HAZARD_TEXT_SIZE 512u
 
 enum hazard_severity {
-    HAZARD_ERROR,   // the job can fail, hang or lose all finished work
+    HAZARD_ERROR,   // the job can fail, hang, lose all finished work or have wrong output
     HAZARD_WARNING, // a failure costs more than necessary
     HAZARD_NOTE     // the risk depends on something that a configuration does not show
 };
@@ -110,7 +110,7 @@ struct hazard {
     bool enables_recovery;          // its fix does, so every such issue is a precondition
     bool is_always_shown;           // its note is about a value that the user has set
     bool is_missing_option;         // it is the lack of an option that every cluster needs
-    bool passes_strict;             // its warning must not fail files that earlier releases passed
+    bool hides_input;               // the other rules may miss something, so `lint` cannot tell
     bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
 
     // The condition. NULL: no configuration shows the hazard.
@@ -156,9 +156,8 @@ enum hazard_damage {
 struct hazard_finding {
     const struct hazard *hazard;
     enum hazard_severity severity;
-    enum hazard_damage damage; // this and the next start as the entry says; a condition may differ
-    bool passes_strict;
-    bool only_warns;  // it holds back no fix, and passes `lint --strict`
+    enum hazard_damage damage; // starts as the entry says; a condition may differ
+    bool only_warns;  // it holds back no fix
     bool doubts_remedy; // the files have the remedy, but do not show what it needs
     bool is_uncertain; // the files do not show whether it applies, so no plan includes its fix
     const char *path; // the file and line of the cause
@@ -248,6 +247,10 @@ bool hazard_can_duplicate(const struct hazard_job *job);
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,
                    struct hazard_finding *finding);
 
+// Removes a finding's options if only simulations can show whether they are safe, and makes its
+// remedy refer to `advise`. Every command but `advise` calls it before it prints a fix.
+void hazard_defer_to_advice(const struct hazard_context *context, struct hazard_finding *finding);
+
 // Tests every condition. Findings are ordered by severity, with accepted ones last. The report must
 // be released.
 void hazard_lint(const struct hazard_context *context, struct hazard_report *report);
@@ -283,8 +286,6 @@ bool hazard_finding_is_open(const struct hazard_finding *finding);
 bool hazard_finding_is_always_shown(const struct hazard_finding *finding);
 // Whether a comment of the configuration suppresses the hazard, even if that does not apply now.
 bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard);
-// Whether the report has a finding that fails `lint --strict`.
-bool hazard_report_fails_strict(const struct hazard_report *report);
 
 // The processes that read an option, for a change that no entry computes.
 unsigned hazard_processes_of(const char *key);

@@ -218,6 +218,16 @@ bool hazard_is_object_store(struct hazard_check *check)
            scenario_storage_profile(scheme->kind)->storage.durable_at == RECOUP_DURABLE_AT_CLOSE;
 }
 
+bool hazard_states_storage(const struct scenario *scenario)
+{
+    for (uint32_t i = 0; scenario != NULL && i < scenario->n_values; i++) {
+        if (strcmp(scenario->values[i].path, "storage.profile") == 0) {
+            return scenario->values[i].origin != SCENARIO_CONFIG;
+        }
+    }
+    return false;
+}
+
 bool hazard_is_streaming(struct hazard_check *check)
 {
     if (check->context->job.is_known || hazard_value_is(check, "execution.runtime-mode", "batch") ||

@@ -99,6 +99,7 @@ void hazard_violation_json(const struct hazard_context *context, enum model_root
     char page[64];
     if (hazard != NULL) {
         hazard_remedy(context, hazard, &finding);
+        hazard_defer_to_advice(context, &finding);
         (void)snprintf(page, sizeof(page), "docs/flink-hazards.md#%s", hazard->name);
         for (char *at = page; *at != '\0'; at++) {
             *at = (char)tolower((unsigned char)*at);
@@ -126,9 +127,7 @@ void hazard_finding_json(const struct hazard_context *context, const struct haza
     results_json_put_i64(json, "line", finding->line);
     results_json_put_string(json, "title", hazard->title);
     results_json_put_string(json, "sentence", finding->message);
-    // As in the text, the remedy takes the place of options that would break another rule.
-    static const struct hazard_fix none = {0};
-    const struct hazard_fix *fix = hazard->is_manual ? &none : &finding->fix;
+    const struct hazard_fix *fix = &finding->fix;
     hazard_fix_json(context, fix, "lines", json);
     hazard_fix_json(context, &finding->alternative, "alternative", json);
     results_json_put_string(json, "remedy",
@@ -152,18 +151,25 @@ static struct results_text message_of(const struct hazard_finding *finding)
     return message;
 }
 
-void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct results_text *text)
+void hazard_cases_json(const struct hazard_case *cases, uint32_t n, bool is_partial,
+                       struct results_text *text)
 {
     struct results_json json;
+    enum util_verdict verdict = is_partial ? UTIL_CANNOT_TELL : UTIL_PASS;
+    for (uint32_t i = 0; i < n; i++) {
+        verdict = util_verdict_worse(verdict, cases[i].verdict);
+    }
     results_json_begin(&json, text);
     results_json_put_i64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", RECOUP_VERSION);
+    results_json_put_string(&json, "verdict", util_verdict_name(verdict));
     results_json_put_array(&json, "configurations");
     for (uint32_t i = 0; i < n; i++) {
         const struct hazard_report *report = &cases[i].report;
         results_json_object(&json);
         results_json_put_string(&json, "file", cases[i].context.config_path);
         results_json_put_string(&json, "name", cases[i].context.config->name);
+        results_json_put_string(&json, "verdict", util_verdict_name(cases[i].verdict));
         hazard_incomplete_json(config_missing(cases[i].context.config), &json);
         results_json_put_i64(&json, "errors", report->n_errors);
         results_json_put_i64(&json, "warnings", report->n_warnings);

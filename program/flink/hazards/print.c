@@ -232,8 +232,7 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
                       struct results_page *page)
 {
     const struct hazard_option *previous = NULL;
-    // The options of a manual fix break another rule, so lint names the remedy in their place.
-    const uint32_t n_options = finding->hazard->is_manual ? 0 : finding->fix.n_options;
+    const uint32_t n_options = finding->fix.n_options;
     for (uint32_t i = 0; i < n_options; i++) {
         const struct hazard_option *option = &finding->fix.options[i];
         char line[HAZARD_TEXT_SIZE];
@@ -300,11 +299,6 @@ void hazard_print_finding(const struct hazard_context *context,
                         finding->hazard->name, finding->hazard->title);
     if (finding->accepted == NULL) {
         results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->message);
-        // The advice may withhold any fix that lets a failed job continue.
-        if (finding->hazard->impact == HAZARD_FAILED_JOB && !finding->hazard->prevents_start &&
-            finding->fix.n_options > 0 && hazard_forbids_duplicates(context)) {
-            results_page_wrap(page, "", 2, RESULTS_PLAIN, HAZARD_DUPLICATES_DECISION);
-        }
         print_fix(context, finding, page);
     }
     if (finding->accepted == NULL && finding->alternative.n_options > 0) {
@@ -354,7 +348,7 @@ void hazard_print_case(const struct hazard_case *item, struct results_page *page
         results_text_format(text, ", %" PRIu32 " skipped because of unknown values",
                             report->n_unknown);
     }
-    results_text_char(text, '\n');
+    results_text_add(text, item->verdict == UTIL_CANNOT_TELL ? "; cannot tell\n" : "\n");
     if (config_missing(item->context.config) != NULL) {
         struct results_text sentence = {0};
         hazard_print_incomplete(config_missing(item->context.config), &sentence);

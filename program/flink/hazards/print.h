@@ -7,6 +7,7 @@
 #include "flink/hazards/catalogue.h"
 #include "util/json.h"
 #include "util/page.h"
+#include "util/verdict.h"
 
 #define HAZARD_LABEL_COLUMNS 18u // of a list whose labels are rule names
 #define HAZARD_COSTS_COLUMNS 9u  // of the label of the costs, and of the lines that follow them
@@ -107,14 +108,19 @@ struct hazard_case {
     struct hazard_context context;
     struct hazard_report report;
     bool is_named; // its file has several configurations
+    enum util_verdict verdict;
 };
+// Fills the report and the verdict of a case that has its context. With `is_strict`, warnings fail.
+void hazard_lint_case(struct hazard_case *item, bool is_strict);
 // Prints the findings of a case and a summary line.
 void hazard_print_case(const struct hazard_case *item, struct results_page *page);
 // Writes the members of a lint finding into the open object.
 void hazard_finding_json(const struct hazard_context *context, const struct hazard_finding *finding,
                          struct results_json *json);
 // Append all cases as one JSON document, as SARIF 2.1.0, or as annotations for GitHub Actions.
-void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct results_text *text);
+// With `is_partial`, some file could not be read, so the verdict is not a pass.
+void hazard_cases_json(const struct hazard_case *cases, uint32_t n, bool is_partial,
+                       struct results_text *text);
 void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct results_text *text);
 void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct results_text *text);
 

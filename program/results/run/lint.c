@@ -186,18 +186,11 @@ static void write_messages(struct results_json *json, const struct scenario_mess
 
 static void write_errors_and_warnings(struct results_json *json, const struct scenario *scenario)
 {
-    struct scenario_message recovery_off;
-
     results_json_put_array(json, "errors");
     write_messages(json, scenario->errors, scenario->n_errors);
     results_json_end_array(json);
     results_json_put_array(json, "warnings");
     write_messages(json, scenario->warnings, scenario->n_warnings);
-    // `advice` has it too, but scripts for earlier releases look here.
-    if (scenario->n_errors == 0 && scenario->name != NULL &&
-        hazard_forgoes_recovery(scenario, &recovery_off)) {
-        write_messages(json, &recovery_off, 1);
-    }
     results_json_end_array(json);
 }
 
@@ -224,14 +217,15 @@ static void write_values(struct results_json *json, const struct scenario *scena
 }
 
 // The caller releases the report.
-static struct hazard_case find_hazards(const struct scenario *scenario, const char *today)
+static struct hazard_case find_hazards(const struct scenario *scenario, const char *today,
+                                       bool is_strict)
 {
-    struct hazard_case found = {0};
+    struct hazard_case found = {.verdict = UTIL_CANNOT_TELL};
 
     if (scenario->n_errors == 0 && scenario->name != NULL) {
         found.context = hazard_context_of_scenario(scenario);
         found.context.today = today;
-        hazard_lint(&found.context, &found.report);
+        hazard_lint_case(&found, is_strict);
     }
     return found;
 }
@@ -295,31 +289,31 @@ static bool is_shown(const struct hazard_finding *finding)
     return hazard_finding_is_open(finding) || hazard_finding_is_always_shown(finding);
 }
 
-uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,
-                              struct results_printed *printed, struct results_page *page,
-                              bool *fails_strict)
+enum util_verdict results_lint_hazards(const struct scenario *scenario, const char *today,
+                                       bool is_strict, struct results_printed *printed,
+                                       struct results_page *page, uint32_t *n_issues)
 {
-    struct hazard_case found = find_hazards(scenario, today);
-    uint32_t n = 0;
+    struct hazard_case found = find_hazards(scenario, today, is_strict);
 
+    *n_issues = 0;
     for (uint32_t i = 0; i < found.report.n_findings; i++) {
         const struct hazard_finding *finding = &found.report.findings[i];
 
-        n += is_shown(finding) ? 1 : 0;
+        *n_issues += is_shown(finding) ? 1 : 0;
         if (is_shown(finding) && add_finding(printed, finding)) {
             hazard_print_finding(&found.context, finding, page);
         }
     }
-    *fails_strict = hazard_report_fails_strict(&found.report);
     hazard_report_release(&found.report);
-    return n;
+    return found.verdict;
 }
 
 static void write_advice(struct results_json *json, const struct scenario *scenario,
-                         const char *today)
+                         const char *today, bool is_strict)
 {
-    struct hazard_case found = find_hazards(scenario, today);
+    struct hazard_case found = find_hazards(scenario, today, is_strict);
 
+    results_json_put_string(json, "verdict", util_verdict_name(found.verdict));
     results_json_put_array(json, "advice");
     for (uint32_t i = 0; i < found.report.n_findings; i++) {
         const struct hazard_finding *finding = &found.report.findings[i];
@@ -341,7 +335,7 @@ static void write_advice(struct results_json *json, const struct scenario *scena
 }
 
 void results_lint_json(const struct scenario *scenario, const struct results_lint_choice *choice,
-                       const char *today, struct results_text *text)
+                       const char *today, bool is_strict, struct results_text *text)
 {
     bool valid = scenario->n_errors == 0;
     struct results_json json;
@@ -352,7 +346,7 @@ void results_lint_json(const struct scenario *scenario, const struct results_lin
     results_json_put_string(&json, "scenario", scenario->name);
     results_json_put_string(&json, "profile", valid ? results_scenario_profile(scenario) : NULL);
     write_errors_and_warnings(&json, scenario);
-    write_advice(&json, scenario, today);
+    write_advice(&json, scenario, today, is_strict);
     write_values(&json, scenario, choice);
     results_json_put_strings(&json, "not_modelled", scenario->not_modelled,
                              scenario->n_not_modelled);

@@ -6,6 +6,7 @@
 
 #include "scenarios/loader/scenario.h"
 #include "util/page.h"
+#include "util/verdict.h"
 
 // The messages that lint has printed. Scenarios share configurations and bases, whose messages must
 // appear once. Starts zeroed.
@@ -23,11 +24,11 @@ void results_printed_add_case(struct results_printed *printed, const struct haza
 // Notes a message as printed. Returns false if it already was, under any path of its file.
 bool results_printed_add(struct results_printed *printed, const struct scenario_message *message);
 // Prints the errors and warnings of the hazard catalogue that affect the job of a valid scenario,
-// unless they have been printed. `today` is as in struct hazard_context. Returns the number of all,
-// and sets whether one of them fails --strict.
-uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,
-                              struct results_printed *printed, struct results_page *page,
-                              bool *fails_strict);
+// unless they have been printed. `today` is as in struct hazard_context. `n_issues` receives the
+// number of all. With `is_strict`, warnings fail.
+enum util_verdict results_lint_hazards(const struct scenario *scenario, const char *today,
+                                       bool is_strict, struct results_printed *printed,
+                                       struct results_page *page, uint32_t *n_issues);
 
 // Which values are shown: without a choice all, with both those of either.
 struct results_lint_choice {
@@ -42,6 +43,6 @@ void results_lint_text(const struct scenario *scenario, const struct results_lin
                        uint32_t width, struct results_text *text);
 // The chosen values as one object, errors of an invalid scenario included.
 void results_lint_json(const struct scenario *scenario, const struct results_lint_choice *choice,
-                       const char *today, struct results_text *text);
+                       const char *today, bool is_strict, struct results_text *text);
 
 #endif

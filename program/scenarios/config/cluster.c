@@ -324,16 +324,8 @@ bool config_has_role(const struct config *config, enum config_role role)
     return false;
 }
 
-bool config_is_guessed(const struct config *config, const char *name)
-{
-    return config->whole != NULL && (name == NULL || strcmp(name, config->whole->name) == 0);
-}
-
 const struct config *config_named(const struct config_file *file, const char *name)
 {
-    if (file->n_configs > 0 && config_is_guessed(&file->configs[0], name)) {
-        return &file->configs[file->n_configs - 1];
-    }
     if (name == NULL) {
         return file->n_configs == 1 ? &file->configs[0] : NULL;
     }

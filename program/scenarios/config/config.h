@@ -443,14 +443,7 @@ void config_add_allowances(struct config *config, struct scenario_memory *memory
                            size_t size);
 
 // The configuration with this name or number, or the only one if `name` is NULL; otherwise NULL.
-// Earlier releases read the clusters of a `whole` as one, so its name or NULL selects the last.
 const struct config *config_named(const struct config_file *file, const char *name);
-
-// Whether config_named has chosen `config` for a `name` that does not select one cluster.
-bool config_is_guessed(const struct config *config, const char *name);
-// The warning for that case. It takes the name of the configuration, the path and the name again.
-#define CONFIG_GUESSED "the file has several clusters"
-#define CONFIG_GUESSED_FORMAT CONFIG_GUESSED ", and only '%s' is used; select one, as in %s#%s"
 
 // The block that a new line for `role` belongs into; NULL if the file has none that can be written.
 const struct config_block *config_target(const struct config *config, enum config_role role);

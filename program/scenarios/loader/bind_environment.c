@@ -249,12 +249,6 @@ static void bind_latency(struct scenario_loader *loader,
     const char *path = scenario_key_path(loader, "storage", name);
     struct sim_law *latency = &loader->draft.config.storage.latency[op];
     const struct scenario_node *node = scenario_node_find(map, name);
-    const struct scenario_node *other =
-        op == MODEL_STORAGE_CREATE ? scenario_node_find(map, "open") : NULL;
-    if (node != NULL && other != NULL) {
-        scenario_error(loader, other->key_place, "open is an alias of create; remove one of them");
-    }
-    node = node != NULL ? node : other;
     struct scenario_law law;
     if (node == NULL) {
         const char *text = scenario_law_text(loader, latency, SCENARIO_LAW_NS);

@@ -116,10 +116,6 @@ static const struct config *choose(struct scenario_loader *loader, const struct 
                        "the file has %u configurations: %s; select one with '#', as in '%s#%s'",
                        (unsigned)read->n_configs, names.text, scenario_quote(loader, read->path),
                        scenario_quote(loader, read->configs[0].name));
-    } else if (config_is_guessed(config, name)) {
-        const char *own = scenario_quote(loader, config->name);
-        scenario_warning(loader, node->place, CONFIG_GUESSED_FORMAT, own,
-                         scenario_quote(loader, read->path), own);
     }
     return config;
 }

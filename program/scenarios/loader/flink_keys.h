@@ -124,6 +124,9 @@ bool scenario_flink_lacks(const char *name, const char *version_text, char *clau
 const char *scenario_flink_profile(const char *version);
 // Whether the value of a key, by any of its names, is filled in later.
 bool scenario_flink_is_later(const struct config *config, const char *key);
+// The first option that affects recovery and has a template or a mask as its value; or NULL.
+// Addresses do not count.
+const char *scenario_flink_find_template(const struct config *config);
 // Whether it names a version before 1.20, the first that recovers batch jobs: "1.17.2", "v1_17".
 bool scenario_flink_recovers_nothing(const char *version);
 

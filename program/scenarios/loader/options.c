@@ -423,8 +423,6 @@ static const struct scenario_option rows[] = {
     OPERATION("read"),
     OPERATION("remove"),
 #undef OPERATION
-    {SCENARIO_SECTION_STORAGE, "open", SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "Alias of create.", NULL},
     {SCENARIO_SECTION_STORAGE, "bandwidth", SCENARIO_RATE, NULL, 1, TIME_MAX, NULL, 0, NONE, NONE,
      "Transfer rate.", NULL},
     {SCENARIO_SECTION_STORAGE, "capacity", SCENARIO_SIZE, NULL, 1, INT64_MAX, NULL, 0,

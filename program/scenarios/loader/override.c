@@ -9,6 +9,7 @@
 #include "scenarios/config/config.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/old_keys.h"
 #include "scenarios/loader/metrics.h"
 #include "scenarios/loader/vocabulary.h"
 #include "util/names.h"
@@ -313,12 +314,11 @@ static bool is_misspelled(const struct path *path)
 // `config` as a whole has no place here: its keys have origins of their own.
 static bool path_check(struct path *path, const char *text, size_t size, const char *config_hint)
 {
-    path->short_name = scenario_short_name_find(SCENARIO_NAMES_PATH,
-                                                scenario_copy(&path->loader->memory, text, size));
-    if (path->short_name != NULL) {
-        text = path->short_name->full;
-        size = strlen(text);
-    }
+    struct scenario_loader *loader = path->loader;
+    text = scenario_upgrade_path(loader, scenario_copy(&loader->memory, text, size), path->place);
+    path->short_name = scenario_short_name_find(SCENARIO_NAMES_PATH, text);
+    text = path->short_name != NULL ? path->short_name->full : text;
+    size = strlen(text);
     if (!path_split(path, text, size) || !may_be_set(path) || is_misspelled(path)) {
         return false;
     }

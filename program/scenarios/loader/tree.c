@@ -9,6 +9,7 @@
 
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/old_keys.h"
 
 struct reader {
     struct scenario_loader *loader;
@@ -664,6 +665,9 @@ struct scenario_node *scenario_tree_parse(struct scenario_loader *loader,
     }
     loader->memory.cleanup = NULL;
     reader_cleanup(r);
+    if (loader->errors_total == errors_before) {
+        scenario_upgrade_keys(loader, r->root, kind);
+    }
     return loader->errors_total == errors_before ? r->root : NULL;
 }
 

@@ -311,7 +311,7 @@ static void programs_read_the_same(void **state)
     struct hazard_case one = {context, report, false};
 
     results_text_init(&text);
-    hazard_cases_json(&one, 1, &text);
+    hazard_cases_json(&one, 1, false, &text);
     json_t *root = json_loads(results_text_string(&text), 0, NULL);
     json_t *findings =
         json_object_get(json_array_get(json_object_get(root, "configurations"), 0), "findings");

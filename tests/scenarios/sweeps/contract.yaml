@@ -9,4 +9,3 @@ axes:
 where: flush-interval <= min-pause or min-pause == 0 s      # an axis is named by its last key
 replications: 200
 random-numbers: common
-measure: [delay]

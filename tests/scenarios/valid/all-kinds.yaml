@@ -50,7 +50,7 @@ storage:
   profile: hdfs
   durable-at: sync
   flush: {exponential: {mean: 2 ms}}
-  open: 3 ms
+  create: 3 ms
   bandwidth: 50 mb/s
   price: {append: 1 nano-usd, close: 5000 nano-usd}
 network: {latency: {uniform: {from: 100 us, to: 1 ms}}}

@@ -286,8 +286,7 @@ static const struct hazard job_id = {
         " on YARN. On Flink 2.3, cluster.id takes precedence. The Kubernetes operator draws a new "
         "job ID for each run. An ID in " CONFIG_JOB_ID " or --job-id applies on every "
         "platform, also under the operator and without high availability. With job recovery, a "
-        "run can also replay the event log of an abandoned run, and read that run's input. That "
-        "warning does not fail `lint --strict`.",
+        "run can also replay the event log of an abandoned run, and read that run's input.",
     .evidence = "A standalone application with ZooKeeper, on Flink 1.20.5 with Iceberg 1.9.2 and "
                 "on 2.3.0 with 1.11.0, one run each: the second load of 800 rows FINISHED and "
                 "added none. With a new cluster ID, it added 800. SQL's default sink was not "
@@ -404,6 +403,8 @@ static bool main_again_applies(struct hazard_check *check)
         finding->remedy = MAIN_REMEDY " On a session cluster, set execution.target to remote.";
     } else if (mode == CONFIG_MODE_UNKNOWN) {
         finding->severity = HAZARD_NOTE;
+    } else if (deletes) {
+        finding->severity = HAZARD_ERROR;
     }
     finding->damage = deletes ? HAZARD_DAMAGE_BY_RECOVERY : HAZARD_DAMAGE_NONE;
     finding->only_warns = !deletes;
@@ -439,7 +440,7 @@ static const struct hazard main_again = {
     .cost = "A crash then restarts the job; to keep job recovery, delete before the application "
             "starts, or for Paimon use CREATE TABLE IF NOT EXISTS and INSERT OVERWRITE.",
     .caveat = "Recoup sees only SQL scripts, so check any other main() yourself. The rule is a "
-              "note if the files show no deployment mode. Only a deletion fails `lint --strict`.",
+              "note if the files show no deployment mode. Only a deletion is an error.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,

@@ -118,17 +118,6 @@ void hazard_disable_auto_parallelism(struct hazard_check *check)
     default_parallelism_fix(check);
 }
 
-// Whether the scenario names its storage, instead of deriving it from the directory.
-static bool states_storage(const struct scenario *scenario)
-{
-    for (uint32_t i = 0; scenario != NULL && i < scenario->n_values; i++) {
-        if (strcmp(scenario->values[i].path, "storage.profile") == 0) {
-            return scenario->values[i].origin != SCENARIO_CONFIG;
-        }
-    }
-    return false;
-}
-
 static bool store_hang_applies(struct hazard_check *check)
 {
     hazard_describe(check, KEY_AUTO_PARALLELISM,
@@ -140,12 +129,11 @@ static bool store_hang_applies(struct hazard_check *check)
     bool is_object_store = hazard_is_object_store(check);
     struct scenario_flink_value directory = hazard_value(check, KEY_STORAGE_DIR);
     if (!directory.is_set || !scenario_storage_is_foreign(directory.text) ||
-        (is_object_store && states_storage(check->context->scenario))) {
+        (is_object_store && hazard_states_storage(check->context->scenario))) {
         return is_object_store && hazard_decides_parallelism(check);
     }
-    // A hang loses no rows, so it must not fail files that earlier releases passed.
+    // Recoup has no measurement of this storage.
     check->finding->severity = HAZARD_WARNING;
-    check->finding->passes_strict = true;
     if (scenario_storage_scheme_of(directory.text) == NULL) {
         check->finding->is_uncertain = true;
         hazard_describe(check, KEY_STORAGE_DIR,
@@ -188,9 +176,8 @@ static const struct hazard store_hang = {
     .caveat = "For a SQL job, " SCENARIO_SQL_PARALLELISM_KEY " overrides parallelism.default. "
               "A job that sets the parallelism of every stage is not affected. Recoup assumes that "
               "only if a recorded job shows it, or if the scenario has `job.fixed-parallelism: "
-              "true`. On cosn:// and on a scheme that Recoup does not know, this rule is a warning "
-              "that does not fail `lint --strict`. For an unknown scheme, `advise` does not apply "
-              "the fix.",
+              "true`. On cosn:// and on a scheme that Recoup does not know, this rule is a "
+              "warning. For an unknown scheme, `advise` does not apply the fix.",
     .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
     .is_verified = true,
     .has_policy = true,

@@ -68,11 +68,10 @@ static const struct hazard precommit_compact = {
     .remedy = "Do not use job recovery, or remove precommit-compact and compact in a separate job.",
     .cost = "A crash then restarts the job; to keep job recovery, remove precommit-compact.",
     .caveat = "Recoup does not simulate it, and does not see the options that only a catalog "
-              "stores. This warning does not fail `lint --strict`.",
+              "stores.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .rules_out_recovery = true,
-    .passes_strict = true,
     .applies = precommit_compact_applies,
     .fix = hazard_disable_recovery,
 };
@@ -130,10 +129,9 @@ static const struct hazard speculation_hang = {
     .remedy = "Set " KEY_BLOCK_DURATION " to 0 s on the JobManager.",
     .cost = "Slow nodes are no longer avoided.",
     .caveat = "Recoup does not simulate speculative execution. A cluster with other nodes should "
-              "only lose capacity. This warning does not fail `lint --strict`.",
+              "only lose capacity.",
     .side_effects = "A speculative attempt can run on the same slow node as the first attempt.",
     .is_verified = true,
-    .passes_strict = true,
     .applies = speculation_hang_applies,
     .fix = speculation_hang_fix,
 };

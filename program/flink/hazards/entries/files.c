@@ -238,34 +238,36 @@ static const struct hazard old_file = {
 
 static bool template_applies(struct hazard_check *check)
 {
-    const struct config *config = check->context->config;
-    // Without a job, lint's summary reports the skipped rules.
-    for (uint32_t i = 0; check->context->job.is_known && i < config->n_later_keys; i++) {
-        const struct scenario_flink_key *key = scenario_flink_keys_find(config->later_keys[i]);
-        if (key != NULL && (key->option.flags & SCENARIO_NO_EFFECT) == 0) {
-            hazard_describe(check, key->option.key,
-                            "The value of %s is unknown. Its default is simulated, and fixes that "
-                            "depend on it are missing. Pass the rendered file, or supply the value "
-                            "with --overlay FILE.",
-                            key->option.key);
-            return true;
-        }
+    const struct hazard_context *context = check->context;
+    const char *key = scenario_flink_find_template(context->config);
+    struct hazard_check reading = *check; // the rule is about the unknown values
+    // The scheme of that address decides which storage is simulated.
+    if (key == NULL && context->job.is_known && !hazard_states_storage(context->scenario) &&
+        scenario_flink_is_later(context->config, KEY_STORAGE_DIR)) {
+        key = KEY_STORAGE_DIR;
     }
-    return false;
+    if (key == NULL || hazard_is_streaming(&reading)) {
+        return false;
+    }
+    hazard_describe(check, key,
+                    "The value of %s is unknown, so the rules that depend on it are skipped.", key);
+    return true;
 }
 
 static const struct hazard unrendered = {
     .name = "TEMPLATE",
     .impact = HAZARD_MISCONFIGURATION,
     .basis = HAZARD_IS_OWN,
-    .severity = HAZARD_ERROR,
+    .severity = HAZARD_WARNING,
     .title = "an option that affects recovery has an unknown value",
     .description =
         "Recoup cannot simulate a job or compute a fix from a template variable, or "
-        "from a value that Flink masks as `******`. This rule applies only if a job is given.",
+        "from a value that Flink masks as `******`. `lint` then cannot tell, and a "
+        "simulation is refused. Addresses may stay unknown.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`. Supply a "
               "masked value with `--overlay`.",
+    .hides_input = true,
     .applies = template_applies,
 };
 
@@ -283,8 +285,7 @@ static bool sql_unread_applies(struct hazard_check *check)
                                          : "may contain Flink SQL");
     check->finding->path = sql->place.path;
     check->finding->line = sql->place.line;
-    check->finding->severity =
-        sql->is_embedded && sql->starts_client && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
+    check->finding->severity = sql->starts_client && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
     check->finding->remedy = has_layer ? "Check that your SQL overlays have all of it." : NULL;
     return true;
 }
@@ -298,11 +299,11 @@ static const struct hazard sql_unread = {
     .description =
         "Recoup does not read SQL in a here-document, an argument or a variable, nor the files "
         "that a script passes to the SQL client. The rules miss its options, sources and sinks. "
-        "This rule is a warning only if the script has the statements and starts the SQL client, "
-        "and "
-        "no overlay has SQL. Otherwise it is a note.",
+        "If the script starts the SQL client and no overlay has SQL, `lint` cannot tell. "
+        "Otherwise this rule is a note.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Put the statements in a .sql file, and add it with `--overlay`.",
+    .hides_input = true,
     .applies = sql_unread_applies,
 };
 
@@ -328,7 +329,6 @@ static bool mixed_options_applies(struct hazard_check *check)
     struct scenario_difference shown = {0};
     enum hazard_severity severity = HAZARD_NOTE;
     unsigned count = 0;
-    bool fails_strict = false;
     for (struct scenario_difference at = {0};
          scenario_flink_next_difference(context->config, &at);) {
         // An applied fix gives all processes its value, which has no setting.
@@ -336,13 +336,10 @@ static bool mixed_options_applies(struct hazard_check *check)
         if (value.is_set && value.setting == NULL) {
             continue;
         }
-        // Earlier releases passed different heartbeat options.
-        const bool fails = !at.is_heartbeat && severity_of(check, &at) != HAZARD_NOTE;
-        if (count++ == 0 || severity_of(check, &at) < severity || (fails && !fails_strict)) {
+        if (count++ == 0 || severity_of(check, &at) < severity) {
             shown = at;
             severity = severity_of(check, &at);
         }
-        fails_strict = fails_strict || fails;
     }
     if (count == 0 || hazard_is_streaming(check)) {
         return false;
@@ -363,7 +360,6 @@ static bool mixed_options_applies(struct hazard_check *check)
     }
     hazard_locate(check, shown.role, shown.key);
     check->finding->severity = severity;
-    check->finding->passes_strict = !fails_strict;
     check->finding->remedy = shown.is_heartbeat ? "Give all processes the same value." : NULL;
     return true;
 }
@@ -382,8 +378,7 @@ static const struct hazard mixed_options = {
         "The addresses of servers may differ, but not the cluster's ID or its storage folder. "
         "Heartbeat options are also compared between the roles: the JobManager's values decide "
         "when "
-        "a TaskManager is lost, and the other way round. That warning does not fail `lint "
-        "--strict`.",
+        "a TaskManager is lost, and the other way round.",
     .evidence = "Read in Flink's source.",
     .remedy = "Give all JobManagers the same value, and likewise all TaskManagers.",
     .applies = mixed_options_applies,

@@ -57,8 +57,9 @@ static bool overwrite_applies(struct hazard_check *check)
     if (sink != NULL) {
         check->finding->path = sink->place.path;
         check->finding->line = sink->place.line;
-        check->finding->passes_strict =
-            sink->connector == NULL && !hazard_job_has(job, JOB_STATED_OVERWRITE);
+        if (sink->connector == NULL && !hazard_job_has(job, JOB_STATED_OVERWRITE)) {
+            check->finding->severity = HAZARD_WARNING;
+        }
     }
     if (!hazard_job_has(job, JOB_OVERWRITE) && hazard_job_has(job, JOB_UNKNOWN_WRITE_MODE) &&
         hazard_job_has(job, JOB_PUBLICATION) && script->sinks == NULL) {
@@ -84,7 +85,7 @@ static const struct hazard overwrite = {
     .impact = HAZARD_WRONG_OUTPUT,
     .basis = HAZARD_WAS_RUN,
     .numbers = "H46",
-    .severity = HAZARD_WARNING,
+    .severity = HAZARD_ERROR,
     .title = "a crash while INSERT OVERWRITE publishes loses rows",
     .benefit = "Prevents missing rows from INSERT OVERWRITE.",
     .description =
@@ -104,7 +105,7 @@ static const struct hazard overwrite = {
     .cost = RESTART_COST,
     .caveat = "An archive does not show the statement. Pass the script with --overlay, or set "
               "job.overwrite. A table whose connector the script does not show counts as a Hive "
-              "table, but does not fail `lint --strict`.",
+              "table, with only a warning.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
@@ -131,11 +132,11 @@ static bool iceberg_overwrite_applies(struct hazard_check *check)
     bool is_first = true;
     for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
         if (config_sink_connector(context->config, at) == connector &&
-            (is_first || finding->passes_strict)) {
+            (is_first || finding->severity == HAZARD_WARNING)) {
             finding->path = at->place.path;
             finding->line = at->place.line;
             // The next run replaces such a table anyway, so only another writer brings the loss.
-            finding->passes_strict = at->is_unpartitioned;
+            finding->severity = at->is_unpartitioned ? HAZARD_WARNING : HAZARD_ERROR;
             is_first = false;
         }
     }
@@ -151,7 +152,7 @@ static const struct hazard iceberg_overwrite = {
     .name = "ICEBERG-OVERWRITE",
     .impact = HAZARD_WRONG_OUTPUT,
     .basis = HAZARD_WAS_RUN,
-    .severity = HAZARD_WARNING,
+    .severity = HAZARD_ERROR,
     .title = "snapshot expiry can delete the files of a recovered Iceberg overwrite",
     .benefit = "Keeps Iceberg's snapshot expiry from deleting the job's files.",
     .description = "If the JobManager crashes between the commit and the committer's finish, the "
@@ -166,8 +167,8 @@ static const struct hazard iceberg_overwrite = {
     .cost = "A crash then restarts the job; to keep job recovery, use " HAZARD_ICEBERG_V2
             ", but see JOB-ID.",
     .caveat = "Recoup does not simulate it, and a drill does not show it before snapshots expire. "
-              "If the script defines the table in an Iceberg catalog and without partitions, the "
-              "warning does not fail `lint --strict`. With Sink V2 on Flink 1.20, a note remains "
+              "If the script defines the table in an Iceberg catalog and without partitions, this "
+              "rule is a warning. With Sink V2 on Flink 1.20, a note remains "
               "unless ADD JAR or an option such as pipeline.jars shows Iceberg's version.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
@@ -242,7 +243,7 @@ static bool forward_edge_applies(struct hazard_check *check)
                     "edge, unless the job sets its parallelism.");
     check->finding->damage = HAZARD_DAMAGE_NONE;
     bool has_job = context->job.is_known || context->scenario != NULL;
-    check->finding->severity = has_job ? HAZARD_NOTE : HAZARD_WARNING;
+    check->finding->severity = HAZARD_NOTE;
     bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER) ||
                          hazard_job_has(&context->job, JOB_COMMIT_BY_JOB_ID);
     return (has_job ? hazard_job_has(&context->job, JOB_UNKNOWN_EDGES) && has_committer
@@ -287,13 +288,12 @@ static const struct hazard forward_edge = {
         "A run at the maximum parallelism loses nothing, but a smaller input lowers the "
         "parallelism. SQL has forward edges with a committing Sink V2, or if " CONFIG_CHAINING
         " is false. None of 94 TPC-DS queries had one otherwise. "
-        "Without a job that shows one, this rule is a warning that does not fail `lint --strict`.",
+        "Without a job that shows one, this rule is a note.",
     .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
     .harms = HAZARD_HARM_SLOWER,
     .is_verified = true,
     .is_silent = true,
     .loses_rows = true,
-    .passes_strict = true,
     .has_policy = true,
     .applies = forward_edge_applies,
     .fix = forward_edge_fix,
@@ -314,6 +314,7 @@ static bool kafka_timeout_applies(struct hazard_check *check)
     if (timeout_ns >= CONFIG_TRANSACTION_TIMEOUT_NS &&
         timeout_ns > job->max_duration_ns + job->restart_ns) {
         check->finding->damage = HAZARD_DAMAGE_NONE;
+        check->finding->severity = HAZARD_WARNING;
     }
     return has_transactional_sink(check->context) && hazard_recovers(check);
 }
@@ -322,7 +323,7 @@ static const struct hazard kafka_timeout = {
     .name = "KAFKA-TIMEOUT",
     .impact = HAZARD_WRONG_OUTPUT,
     .basis = HAZARD_WAS_RUN,
-    .severity = HAZARD_WARNING,
+    .severity = HAZARD_ERROR,
     .title = "Kafka transactions that expire in a failover lose their rows",
     .description = "Kafka aborts a transaction that is not committed in time. A recovered writer "
                    "does not write its rows again, and the committer only logs the error. The job "
@@ -332,9 +333,9 @@ static const struct hazard kafka_timeout = {
     .remedy = "Set the sink's properties.transaction.timeout.ms above the time from a writer's "
               "start to its commit, plus the longest failover. The brokers' "
               "transaction.max.timeout.ms must allow that.",
-    .caveat = "Recoup does not simulate it. This warning does not fail `lint --strict`.",
+    .caveat = "Recoup does not simulate it. With a timeout of 1 h or more that covers the job's "
+              "longest subtask, this rule is a warning.",
     .loses_rows = true,
-    .passes_strict = true,
     .applies = kafka_timeout_applies,
 };
 
@@ -369,7 +370,7 @@ static const struct hazard kafka_offsets = {
     .name = "KAFKA-OFFSETS",
     .impact = HAZARD_WRONG_OUTPUT,
     .basis = HAZARD_WAS_PARTLY_RUN,
-    .severity = HAZARD_WARNING,
+    .severity = HAZARD_ERROR,
     .title = "a Kafka source that commits its own offsets loses rows in a rerun",
     .description = "With properties.enable.auto.commit, Kafka's client stores its offsets while it "
                    "reads. With scan.startup.mode group-offsets, which is the default, a reader "
@@ -384,9 +385,7 @@ static const struct hazard kafka_offsets = {
               "specific-offsets, and scan.bounded.mode to one of these or latest-offset. With "
               "specific-offsets, list every partition, because the others use their committed "
               "offsets.",
-    .caveat = "Recoup does not simulate it, and sees it only in a SQL script. This warning does "
-              "not fail `lint --strict`.",
-    .passes_strict = true,
+    .caveat = "Recoup does not simulate it, and sees it only in a SQL script.",
     .applies = kafka_offsets_applies,
 };
 

@@ -50,7 +50,7 @@ static bool describe_script(struct hazard_check *check)
         check->finding->remedy = "If `recoup help INPUT-TWICE` does not list your version of the "
                                  "connector, enable job recovery yourself.";
     }
-    check->finding->severity = is_certain || is_new ? HAZARD_WARNING : HAZARD_NOTE;
+    check->finding->severity = is_certain ? HAZARD_ERROR : is_new ? HAZARD_WARNING : HAZARD_NOTE;
     check->finding->path = source != NULL ? source->path : unknown->path;
     check->finding->line = source != NULL ? source->line : unknown->line;
     return true;
@@ -82,7 +82,7 @@ static const struct hazard input_twice = {
                    "its finished subtasks, but assigns all splits again to the remaining ones. The "
                    "job ends as FINISHED. Hudi, HBase and JDBC up to 3.3 and in 4.0 have such a "
                    "source; see `recoup list connectors`. For a table in a SQL script, the rule is "
-                   "a warning, or a note if the connector or its version is unknown.",
+                   "only a note if the connector or its version is unknown.",
     .evidence = "12 rows instead of 8 in 2 of 2 crashes on Flink 1.20.5 and 1 of 1 on 2.3.0. With "
                 "job recovery disabled: 8 rows. Iceberg 1.9.2 with its legacy source: 1,500 rows "
                 "instead of 800. JDBC 3.3 duplicated rows, and 4.1 did not. Hudi and HBase were "
@@ -144,6 +144,7 @@ static void describe_early_commit(struct hazard_check *check)
     if (commits_files(context) && waits_for_all_writers(&context->job)) {
         check->finding->remedy = "The committer already waits for all writers, so only a failure "
                                  "during the commit itself is a risk.";
+        check->finding->severity = HAZARD_WARNING;
     }
     if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,
@@ -177,14 +178,22 @@ static bool writes_without_transactions(const struct hazard_context *context)
     return hazard_has_sink(context, "jdbc") || hazard_has_sink(context, "kafka");
 }
 
+// `scenario` may be NULL.
+static bool expects_duplicates(const struct scenario *scenario)
+{
+    return scenario != NULL &&
+           ((scenario->allowed_outcomes >> MODEL_OUTCOME_WRONG_OUTPUT & 1) != 0 ||
+            (scenario->allowed_roots >> MODEL_ROOT_SINK_TWICE & 1) != 0 ||
+            (scenario->expects_outcome &&
+             scenario->expected_outcome == MODEL_OUTCOME_WRONG_OUTPUT));
+}
+
 static bool sink_twice_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
     struct hazard_finding *finding = check->finding;
     struct hazard_check reading = *check;
     bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER);
-    // Earlier releases passed the other cases, and they lose no rows.
-    finding->passes_strict = !has_committer || hazard_job_has(&context->job, JOB_SCRIPT_SINK);
     if (appends_again(context)) {
         finding->remedy = hazard_iceberg_remedy(context->config);
         hazard_describe(check, KEY_MIN_PAUSE,
@@ -199,18 +208,23 @@ static bool sink_twice_applies(struct hazard_check *check)
                         "The sink has no transactions, so every writer that runs again repeats its "
                         "rows, with or without job recovery.");
     } else if (publishes_rebalanced_rows(context) && hazard_ha(check) != MODEL_HA_NONE) {
+        finding->severity = HAZARD_WARNING;
         finding->remedy = "Remove sink.parallelism, or check the output after a failover at the "
                           "end of the job.";
         hazard_describe(check, KEY_HA_TYPE,
                         "A crash while INSERT INTO publishes its files can duplicate rows, because "
                         "with sink.parallelism, writers that run again get other rows.");
     } else if (publishes_source(context) && hazard_ha(check) != MODEL_HA_NONE) {
+        finding->severity = HAZARD_WARNING;
         finding->remedy = "Check the output after a failover at the end of the job.";
         hazard_describe(check, KEY_HA_TYPE,
                         "A crash while INSERT INTO publishes its files can duplicate rows, because "
                         "writers that run again get other splits.");
     } else if (!hazard_doubts_iceberg_version(check, false)) {
         return false;
+    }
+    if (finding->severity == HAZARD_ERROR && expects_duplicates(context->scenario)) {
+        finding->severity = HAZARD_WARNING;
     }
     return !hazard_is_streaming(&reading);
 }
@@ -248,7 +262,7 @@ static const struct hazard sink_twice = {
     .impact = HAZARD_WRONG_OUTPUT,
     .basis = HAZARD_WAS_RUN,
     .numbers = "H38",
-    .severity = HAZARD_WARNING,
+    .severity = HAZARD_ERROR,
     .title = "a sink can commit rows twice",
     .benefit = "Makes duplicate rows after a crash rarer.",
     .description =
@@ -279,8 +293,8 @@ static const struct hazard sink_twice = {
     .caveat = "A failure during the commit of the compacted files still duplicates rows or fails "
               "the job, so check the output after a failover. Recoup cannot change the job's code. "
               "With the event log on replicated HDFS, it may therefore narrow the window with "
-              "options, and states their cost (ZERO-PAUSE). Only a committer in a scenario fails "
-              "`lint --strict`.",
+              "options, and states their cost (ZERO-PAUSE). The rule is a warning if only the "
+              "final commit or publication is at risk, or if `expect` allows wrong output.",
     .last_resort = "Use FileSink's enableCompact, or check the output after a failover.",
     .cost = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
             "added 0.9 s.",

@@ -28,9 +28,7 @@ static const struct hazard pruning_lost = {
     .evidence = "Paimon on Flink 1.20.5: a job of 29 slot-seconds took 204 after a crash with job "
                 "recovery, and 53 without (one run each). Hive was read in the source.",
     .remedy = "Set source.filter-keeps, and compare the delay with and without job recovery.",
-    .caveat = "The longer scan counts as delay, but not as lost work. This warning does not fail "
-              "`lint --strict`.",
-    .passes_strict = true,
+    .caveat = "The longer scan counts as delay, but not as lost work.",
     .applies = pruning_lost_applies,
 };
 
@@ -56,8 +54,6 @@ static const struct hazard hybrid_source = {
                 "were right.",
     .remedy = "Set a restart strategy. To keep finished work, read the sources separately and "
               "combine them with union.",
-    .caveat = "This warning does not fail `lint --strict`.",
-    .passes_strict = true,
     .applies = hybrid_source_applies,
 };
 

@@ -132,6 +132,26 @@ bool scenario_flink_is_later(const struct config *config, const char *key)
     return false;
 }
 
+// Whether the scenario or --set replaces the value.
+static bool is_supplied(const struct config *config, const char *key)
+{
+    const struct config_setting *setting =
+        scenario_flink_value(config, scenario_flink_reader(config, key), key).setting;
+    return setting != NULL && config->blocks[setting->block].wrapper == CONFIG_WRAPPER_SCENARIO;
+}
+
+const char *scenario_flink_find_template(const struct config *config)
+{
+    for (uint32_t i = 0; i < config->n_later_keys; i++) {
+        const struct scenario_flink_key *row = scenario_flink_keys_find(config->later_keys[i]);
+        if (row != NULL && (row->option.flags & SCENARIO_NO_EFFECT) == 0 &&
+            !scenario_flink_is_address(row->option.key) && !is_supplied(config, row->option.key)) {
+            return row->option.key;
+        }
+    }
+    return NULL;
+}
+
 bool scenario_flink_read(const struct scenario_flink_key *key, const char *text, int64_t *number)
 {
     const struct scenario_option *row = &key->option;

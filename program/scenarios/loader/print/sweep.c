@@ -46,8 +46,6 @@ static const char *value_text(struct scenario_loader *loader, const struct sweep
                               SCENARIO_SWEEP_REPLICATIONS_MAX);
     case SWEEP_HALF_WIDTH:
         return "percentage, or value of the metric";
-    case SWEEP_MEASURES:
-        return "list of metrics";
     case SWEEP_SETTINGS:
         return "map, path to value";
     case SWEEP_FIXES:
@@ -177,9 +175,6 @@ static void type_schema(FILE *out, const struct sweep_key *row)
                 SCENARIO_SWEEP_REPLICATIONS_MAX);
         reference(out, row->child);
         fputs("]", out);
-        break;
-    case SWEEP_MEASURES:
-        fputs("\"type\": \"array\", \"items\": {\"type\": \"string\"}", out);
         break;
     case SWEEP_SETTINGS:
         fputs("\"type\": \"object\"", out);

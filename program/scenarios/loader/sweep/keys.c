@@ -44,8 +44,6 @@ static const struct sweep_key rows[] = {
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
         "With `tune`: in each condition, varies one setting at a time, from the last to the first, "
         "and keeps the value that it chose. Other combinations do not run."),
-    SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
-           "Has no effect, because every point runs in full."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_FIXES, NONE, false,
           "`advised` applies the fixes of `recoup advise` at every point, and adds the current "
           "value to each axis. A map lists your own fixes, and needs `tune`. In each condition, "
@@ -74,8 +72,6 @@ static const struct sweep_key rows[] = {
            "starts in a history. `history-start: random` makes that the default."),
     SCALAR(SWEEP_ROOT, "seed", SCENARIO_COUNT64, NULL, 0, INT64_MAX, false, "1",
            "The seed from which the replications' seeds are derived."),
-    OTHER(SWEEP_ROOT, "measure", SWEEP_MEASURES, NONE, false,
-          "Has no effect, because every sweep measures all metrics."),
     OTHER(SWEEP_ROOT, "limits", SWEEP_MAP, SWEEP_LIMITS, false, "Limits of one run."),
 
     SCALAR(SWEEP_AXIS, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,

@@ -54,7 +54,6 @@ enum sweep_key_kind {
     SWEEP_CONDITION,  // `where`
     SWEEP_REPEATS,    // a number, or a map of section `child`
     SWEEP_HALF_WIDTH, // a share, or a number with the metric's unit
-    SWEEP_MEASURES    // a list of metrics
 };
 
 struct sweep_key {

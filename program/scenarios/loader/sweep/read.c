@@ -258,10 +258,6 @@ static void read_search(struct sweep_reader *reader, bool tunes)
     static const char *const excluded[] = {"where", "points", "sobol"};
     struct scenario_loader *loader = &reader->loader;
     int64_t is_set = 0;
-    if (sweep_scalar(reader, SWEEP_ROOT, reader->root, "stop-early", &is_set) && is_set != 0) {
-        scenario_warning(loader, scenario_node_find(reader->root, "stop-early")->key_place,
-                         "'stop-early' has no effect; to save runs, use 'one-at-a-time: true'");
-    }
     if (!sweep_scalar(reader, SWEEP_ROOT, reader->root, "one-at-a-time", &is_set) || is_set == 0) {
         return;
     }
@@ -316,22 +312,6 @@ static void read_replications(struct sweep_reader *reader)
     if (tunes != 0) {
         r->tuning = (uint32_t)count;
         r->at_least = r->at_most = r->is_stepwise ? r->tuning : 2 * r->tuning;
-    }
-}
-
-// Every metric is always measured, so the list is only checked.
-static void read_measure(struct sweep_reader *reader)
-{
-    const struct scenario_node *list = scenario_node_find(reader->root, "measure");
-    if (list == NULL) {
-        return;
-    }
-    if (list->kind != SCENARIO_NODE_LIST) {
-        scenario_error(&reader->loader, list->place, "measure must be a list such as [delay]");
-        return;
-    }
-    for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
-        (void)read_metric(reader, item);
     }
 }
 
@@ -504,7 +484,6 @@ void sweep_read(struct sweep_reader *reader)
     read_names(reader);
     sweep_read_failure(reader);
     read_random(reader);
-    read_measure(reader);
     read_replications(reader);
     sweep_read_settings(reader);
     read_limits(reader);

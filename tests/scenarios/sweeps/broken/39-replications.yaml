@@ -4,5 +4,4 @@ scenario: ../job.yaml
 replications: 0
 random-numbers: commn
 seed: -1
-measure: [lost-wrk]
 limits: {virtual-time: 5, event: 3}
