@@ -287,6 +287,7 @@ struct model_storage {
 struct model_timeouts {
     int64_t heartbeat_interval_ns;
     int64_t heartbeat_timeout_ns;
+    int64_t master_heartbeat_timeout_ns;     // for its workers; 0: the same as theirs
     int32_t heartbeat_rpc_failures;          // -1: off
     int64_t registration_initial_timeout_ns; // cluster.registration.*
     int64_t registration_max_timeout_ns;

@@ -14,6 +14,7 @@
 #define MODEL_TRACKED_OPTIONS(X)                                                                   \
     X(HEARTBEAT_INTERVAL, int64_t, timeouts.heartbeat_interval_ns)                                 \
     X(HEARTBEAT_TIMEOUT, int64_t, timeouts.heartbeat_timeout_ns)                                   \
+    X(MASTER_HEARTBEAT_TIMEOUT, int64_t, timeouts.master_heartbeat_timeout_ns)                     \
     X(HEARTBEAT_FAILURES, int32_t, timeouts.heartbeat_rpc_failures)                                \
     X(FIRST_REGISTRATION, int64_t, timeouts.registration_initial_timeout_ns)                       \
     X(RETENTION, int64_t, timeouts.worker_registration_timeout_ns)                                 \

@@ -164,6 +164,8 @@ void workers_leader_published(struct model_world *w);
 void workers_old_master_wakes(struct model_world *w, uint32_t incarnation);
 // It learns that its master is gone, and drops its partitions only without job recovery.
 void worker_notices_loss(struct model_world *w, uint32_t worker);
+// The time without a heartbeat after which the master gives up a worker.
+int64_t workers_heartbeat_timeout_ns(const struct model_world *w);
 // Event: its heartbeat timeout.
 void worker_notice(struct model_world *w, uint32_t worker, uint64_t life);
 // It sees the leader's address and registers with it.

@@ -543,7 +543,7 @@ static bool exits_with_workers(struct model_world *w)
     }
     e->stops_workers = true;
     e->back_ns = 0;
-    master_terminate(w, world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT));
+    master_terminate(w, workers_heartbeat_timeout_ns(w));
     return true;
 }
 
@@ -562,7 +562,7 @@ void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_f
         e->suspended = w->config->ha.kind == MODEL_HA_KUBERNETES;
         e->held_until_ns = e->back_ns = w->now_ns + (e->suspended ? 0 : found_again_ns(w, 0));
     }
-    master_terminate(w, world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT));
+    master_terminate(w, workers_heartbeat_timeout_ns(w));
     SIM_ASSERT(SIM_ERGO(w->master.alive, e->leading));
 }
 
@@ -616,7 +616,7 @@ void election_restarts(struct model_world *w, int64_t lasts_ns)
     e->down_until_ns = w->now_ns + found_again_ns(w, lasts_ns);
     e->back_ns = e->down_until_ns;
     e->suspended = true;
-    master_terminate(w, world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT));
+    master_terminate(w, workers_heartbeat_timeout_ns(w));
     SIM_ASSERT(SIM_ERGO(w->master.alive, w->election.leading));
 }
 

@@ -303,8 +303,8 @@ static bool missed_heartbeats(const struct model_world *w, const struct model_zo
 {
     SIM_ASSERT(z->wakes_ns >= z->since_ns);
     return world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) > 0 &&
-           world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) > 0 &&
-           z->wakes_ns - z->since_ns > world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+           workers_heartbeat_timeout_ns(w) > 0 &&
+           z->wakes_ns - z->since_ns > workers_heartbeat_timeout_ns(w);
 }
 
 // Like any master, it ignores the report of an attempt that it has cancelled. The world's subtasks

@@ -53,6 +53,13 @@ void worker_notices_loss(struct model_world *w, uint32_t worker)
 
 // --- heartbeats ---------------------------------------------------------------------------------
 
+int64_t workers_heartbeat_timeout_ns(const struct model_world *w)
+{
+    const int64_t own_ns = world_option(w, MODEL_OPTION_MASTER_HEARTBEAT_TIMEOUT);
+
+    return own_ns > 0 ? own_ns : world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+}
+
 // The first heartbeat request to a worker at or after an instant. They are sent every interval,
 // from a phase on that is drawn once a connection.
 static int64_t heartbeat_from(struct model_world *w, uint32_t worker, int64_t at_ns)
@@ -136,16 +143,19 @@ void workers_master_killed(struct model_world *w)
     }
 }
 
-// When a worker gives up the frozen master: a heartbeat timeout after the last request.
+// When a worker and the frozen master lose each other: the shorter of their heartbeat timeouts
+// after the last request.
 static int64_t master_silent_ns(struct model_world *w, uint32_t worker)
 {
     const struct model_worker *self = worker_of(w, worker);
     int64_t since_ns =
         w->master.froze_ns > self->connected_ns ? w->master.froze_ns : self->connected_ns;
+    const int64_t own_ns = world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+    const int64_t masters_ns = workers_heartbeat_timeout_ns(w);
 
     SIM_ASSERT(w->master.thaws_ns >= w->now_ns);
     return heartbeat_before(w, self, heartbeat_from(w, worker, since_ns)) +
-           world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+           (own_ns < masters_ns ? own_ns : masters_ns);
 }
 
 void workers_master_frozen(struct model_world *w)
@@ -568,7 +578,7 @@ static int64_t silence_noticed(struct model_world *w, uint32_t worker, bool is_r
     }
     next_ns = heartbeat_from(w, worker, w->now_ns);
     by_timeout_ns = heartbeat_before(w, worker_of(w, worker), next_ns) +
-                    world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+                    workers_heartbeat_timeout_ns(w);
     if (by_timeout_ns < w->now_ns) {
         by_timeout_ns = w->now_ns;
     }
@@ -592,7 +602,7 @@ void worker_silence_unnoticed(struct model_world *w, uint32_t worker)
         return;
     }
     int64_t lost_ns = heartbeat_before(w, self, heartbeat_from(w, worker, w->now_ns)) +
-                      world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+                      workers_heartbeat_timeout_ns(w);
     if (lost_ns < self->thaws_ns) {
         world_push(w, lost_ns > w->now_ns ? lost_ns : w->now_ns, MODEL_EVENT_WORKER_DEAD_NOTICED,
                    worker, self->registrations);

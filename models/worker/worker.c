@@ -357,7 +357,7 @@ void worker_kill(struct model_world *w, uint32_t worker, enum model_worker_end e
     self->awaits_request = cluster->is_on_demand && !w->master.running;
     if (!self->awaits_request) {
         // Nobody orders a replacement before the silence is noticed.
-        replace(w, worker, vanishes ? world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT) : 0);
+        replace(w, worker, vanishes ? workers_heartbeat_timeout_ns(w) : 0);
     }
     SIM_ASSERT(self->listed == 0 || w->error != 0);
 }

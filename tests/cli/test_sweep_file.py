@@ -115,7 +115,7 @@ class SweepFile(unittest.TestCase):
 
     def test_defaults_of_a_failure(self):
         for text, wanted in (('failure: crash\n', (True, 'stratified')),
-                             ('failure: crash\nmeasure: []\nrandom-numbers: common\n',
+                             ('failure: crash\nrandom-numbers: common\n',
                               (True, 'common')),
                              ('failure: none\n', (True, 'common'))):
             self.sweep(text + PAUSES)

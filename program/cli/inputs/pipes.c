@@ -66,7 +66,7 @@ static bool copy(int from, FILE *to)
         }
         size += (uint64_t)got;
         if (size > LIMIT_MIB(LIMIT_PIPE_MIB)) {
-            errno = EFBIG;
+            errno = EOVERFLOW; // unlike EFBIG, no write gives this
             return false;
         }
     }
@@ -82,14 +82,18 @@ static int replace_with_file(int descriptor, const char *path)
     // The path names the file from now on, and each who opens it reads it from its start.
     kept = file != NULL && copy(descriptor, file) && lseek(fileno(file), 0, SEEK_SET) == 0 &&
            dup2(fileno(file), descriptor) == descriptor;
-    if (!kept) {
+    const bool is_too_large = !kept && errno == EOVERFLOW;
+    if (is_too_large) {
+        cli_complain("the input from %s exceeds the limit of %d MiB; save it as a file", path,
+                     LIMIT_PIPE_MIB);
+    } else if (!kept) {
         cli_complain("cannot buffer the input from %s: %s; save it as a file", path,
                      strerror(errno));
     }
     if (file != NULL) {
         (void)fclose(file);
     }
-    return kept ? CLI_DONE : CLI_OUTSIDE;
+    return kept ? CLI_DONE : is_too_large ? CLI_USAGE : CLI_OUTSIDE;
 }
 
 static int keep(const char *path)

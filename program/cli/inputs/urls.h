@@ -10,6 +10,7 @@
 
 #define CLI_URLS_HELP                                                                              \
     "Requests use curl, with a login from ~/.netrc or a bearer token from RECOUP_TOKEN. "          \
+    "The token is sent only over https or to the loopback address. "                               \
     "RECOUP_CA_FILE names a PEM file of trusted certificates, and RECOUP_TIMEOUT limits each "     \
     "request (60 s)."
 

@@ -287,9 +287,26 @@ void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct resu
 
 // --- GitHub --------------------------------------------------------------------------------------
 
+#define GITHUB_SHOWN_MAX 10u // annotations of each kind in one step
+
+static void describe_hidden(const uint32_t counts[HAZARD_NOTE + 1], struct results_text *text)
+{
+    for (enum hazard_severity kind = HAZARD_ERROR; kind <= HAZARD_NOTE; kind++) {
+        if (counts[kind] > GITHUB_SHOWN_MAX) {
+            results_text_format(text,
+                                "GitHub annotates only %u of these %u %ss; the other %u are only "
+                                "in this log.\n",
+                                GITHUB_SHOWN_MAX, (unsigned)counts[kind],
+                                hazard_severity_name(kind),
+                                (unsigned)(counts[kind] - GITHUB_SHOWN_MAX));
+        }
+    }
+}
+
 void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct results_text *text)
 {
     static const char *const commands[] = {"error", "warning", "notice"};
+    uint32_t counts[HAZARD_NOTE + 1] = {0};
     for (uint32_t i = 0; i < n; i++) {
         for (uint32_t k = 0; k < cases[i].report.n_findings; k++) {
             const struct hazard_finding *finding = &cases[i].report.findings[k];
@@ -304,6 +321,8 @@ void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct res
             results_markup_annotation(text, results_text_string(&message), false);
             results_text_release(&message);
             results_text_char(text, '\n');
+            counts[finding->severity]++;
         }
     }
+    describe_hidden(counts, text);
 }

@@ -281,7 +281,6 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     job.is_pipelined = config->is_pipelined;
     job.has_fixed_parallelism = config->has_fixed_parallelism;
     job.slots = config->cluster.slots;
-    add_if(&job, JOB_UNSTATED_EXCHANGE, scenario->lacks_commit_exchange);
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         parallelism[i] = model_expected_parallelism(config, i, parallelism);

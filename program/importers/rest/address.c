@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#define _POSIX_C_SOURCE 200809L
 #include "importers/rest/address.h"
 
+#include <arpa/inet.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
+#include "util/allocate.h"
 #include "util/names.h"
 
 #define DIGITS "0123456789"
 #define ALPHANUMERIC DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define PORT_MAX 65535
+#define LOOPBACK_NETWORK 127u
 
 bool rest_is_id(const char *text)
 {
@@ -139,4 +144,19 @@ const char *rest_address_parse(struct rest_address *address, const char *url)
                "the web UI";
     }
     return NULL;
+}
+
+bool rest_is_confidential(const char *base)
+{
+    const char *host = strstr(base, "://") + strlen("://");
+    const bool is_ipv6 = host[0] == '[';
+    char *name = util_strndup(host + is_ipv6, strcspn(host + is_ipv6, is_ipv6 ? "]" : ":/"));
+    struct in6_addr six;
+    struct in_addr four;
+    const bool is_loopback =
+        strcasecmp(name, "localhost") == 0 ||
+        (inet_pton(AF_INET6, name, &six) == 1 && IN6_IS_ADDR_LOOPBACK(&six)) ||
+        (inet_pton(AF_INET, name, &four) == 1 && ntohl(four.s_addr) >> 24 == LOOPBACK_NETWORK);
+    free(name);
+    return is_loopback || util_starts_with(base, "https://");
 }

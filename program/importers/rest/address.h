@@ -17,6 +17,8 @@ struct rest_address {
 // Parses a URL that starts with http:// or https://. Returns NULL, or what is wrong and how to fix
 // it. An invalid URL may contain credentials and must not be shown.
 const char *rest_address_parse(struct rest_address *address, const char *url);
+// Whether requests to the `base` of an address are encrypted, or stay on this machine.
+bool rest_is_confidential(const char *base);
 // Whether a text is the ID of a job or vertex, as Flink writes it.
 bool rest_is_id(const char *text);
 

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "importers/rest/address.h"
 #include "sim/time_units.h"
 #include "util/shown.h"
 #include "util/units.h"
@@ -297,6 +298,11 @@ enum rest_status rest_get(const struct rest_client *client, const char *base,
     struct results_text config = {0};
     if (n == 0) {
         return REST_OK;
+    }
+    if (client->token != NULL && !rest_is_confidential(base)) {
+        return rest_complain(client, REST_REFUSED, base, "",
+                             "RECOUP_TOKEN is not sent unencrypted; use https, a tunnel to "
+                             "localhost, or no token");
     }
     put_config(&t, answers, n, &config);
     int error = run(&t, &config);

@@ -385,6 +385,9 @@ const struct config_setting *config_find_above(const struct config *config, cons
 // Whether a layer is a SQL script, which may be a copy of `unread_sql`.
 bool config_has_sql_layer(const struct config *config);
 
+// The kind of a script's source, as its table and the options select it.
+enum scenario_source_kind config_source_kind(const struct config *config,
+                                             const struct config_source *source);
 // The source of the scripts that is most surely an InputFormat, or NULL.
 const struct config_source *config_find_input_format(const struct config *config);
 

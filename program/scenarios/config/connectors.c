@@ -17,6 +17,15 @@
 #define PUBLISHED_AT_THE_END                                                                       \
     "a crash during the publication can lose rows (OVERWRITE) or repeat them (SINK-TWICE)"
 
+#define AT_LEAST_ONCE                                                                              \
+    .commit = SCENARIO_COMMIT_DIRECT, .writer = SCENARIO_WRITER_KEPT,                              \
+    .commit_evidence = "Flink's Fault Tolerance Guarantees: at least once; see SINK-TWICE"
+#define ONLY_SINK .source = SCENARIO_SOURCE_NONE, .source_evidence = "it is only a sink"
+#define SAME_DOCUMENT_ID                                                                           \
+    .other_signs = "a primary key in a script", .commit = SCENARIO_COMMIT_SAFE,                    \
+    .commit_evidence = "a retry replaces the documents with the same ID",                          \
+    .writer = SCENARIO_WRITER_KEPT
+
 static const struct scenario_connector connectors[] = {
     {.name = "number-sequence", SEQUENCE_SOURCE},
     {.name = "datagen",
@@ -69,6 +78,7 @@ static const struct scenario_connector connectors[] = {
     {.name = "jdbc",
      .sql = "jdbc",
      .jar = "connector-jdbc",
+     .upsert = "jdbc-upsert",
      .source = SCENARIO_SOURCE_INPUT_FORMAT,
      .source_evidence = "the SQL source is an InputFormat up to jdbc 3.3 and in 4.0",
      .input_format_versions = "-3.0.|-3.1.|-3.2.|-3.3.|-4.0.",
@@ -83,7 +93,7 @@ static const struct scenario_connector connectors[] = {
      .source = SCENARIO_SOURCE_NONE,
      .source_evidence = "it is only a sink",
      .commit = SCENARIO_COMMIT_SAFE,
-     .commit_evidence = "a retry replaces the rows with the same primary key",
+     .commit_evidence = "a retry replaces the rows with the same key, if the database has it too",
      .is_commit_run = true,
      .writer = SCENARIO_WRITER_KEPT,
      .is_writer_run = true},
@@ -119,6 +129,23 @@ static const struct scenario_connector connectors[] = {
      .commit = SCENARIO_COMMIT_SAFE,
      .commit_evidence = "a retry writes the same keys; with transactions, see KAFKA-TIMEOUT",
      .writer = SCENARIO_WRITER_KEPT},
+    {.name = "kinesis",
+     .sql = "kinesis",
+     .source_evidence = "assumption: not tested",
+     AT_LEAST_ONCE},
+    {.name = "firehose", .sql = "firehose", ONLY_SINK, AT_LEAST_ONCE},
+    {.name = "elasticsearch",
+     .sql = "elasticsearch-*",
+     .upsert = "elasticsearch-upsert",
+     ONLY_SINK,
+     AT_LEAST_ONCE},
+    {.name = "elasticsearch-upsert", ONLY_SINK, SAME_DOCUMENT_ID},
+    {.name = "opensearch",
+     .sql = "opensearch*",
+     .upsert = "opensearch-upsert",
+     ONLY_SINK,
+     AT_LEAST_ONCE},
+    {.name = "opensearch-upsert", ONLY_SINK, SAME_DOCUMENT_ID},
     {.name = "paimon",
      .sql = "paimon",
      .jar = "paimon",

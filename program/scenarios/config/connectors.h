@@ -63,6 +63,7 @@ struct scenario_connector {
     const char *commit_evidence;
     bool is_commit_run;
     bool has_idle_committer;   // the plan has a committer, although there is nothing to commit
+    const char *upsert;        // the connector that a table with a repeatable primary key has
     const char *commit_option; // SQL commits in that way only if this option is true
 
     enum scenario_writer_kind writer;

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Finds the separate clusters among the processes of one file. A JobManager forms a cluster with
-// the processes that would find it: those with its cluster ID, or without high availability those
-// that have its address.
+// the processes that would find it: those with its cluster ID and its root in ZooKeeper, or without
+// high availability those that have its address.
 #include <string.h>
 
 #include "scenarios/config/parts.h"
 
 struct identity {           // how a process finds its cluster
     const char *cluster_id; // NULL without high availability
+    const char *root;       // of ZooKeeper's paths; "" for another service
     const char *address;    // of the JobManager; "" if it is not set
 };
 
@@ -29,22 +30,42 @@ static const char *value_of(const struct config *config, const struct config_mem
     return NULL;
 }
 
+// The value under the first of several names that the process has, without its leading slashes.
+static const char *path_of(const struct config *config, const struct config_members *members,
+                           const struct config_member *member, const char *const *keys,
+                           const char *usual)
+{
+    for (; *keys != NULL; keys++) {
+        const char *value = value_of(config, members, member, *keys);
+
+        if (value != NULL) {
+            return value + strspn(value, "/");
+        }
+    }
+    return usual;
+}
+
 static struct identity identity_of(const struct config *config,
                                    const struct config_members *members,
                                    const struct config_member *member)
 {
+    static const char *const kubernetes_ids[] = {"kubernetes.cluster-id", NULL};
+    static const char *const ids[] = {"high-availability.cluster-id",
+                                      "high-availability.zookeeper.path.namespace",
+                                      "recovery.zookeeper.path.namespace", NULL};
+    static const char *const roots[] = {"high-availability.zookeeper.path.root",
+                                        "recovery.zookeeper.path.root", NULL};
     const char *type = value_of(config, members, member, "high-availability.type");
     const char *address = value_of(config, members, member, "jobmanager.rpc.address");
-    struct identity identity = {NULL, address != NULL ? address : ""};
+    struct identity identity = {NULL, "", address != NULL ? address : ""};
 
     type = type != NULL ? type : value_of(config, members, member, "high-availability");
     if (type != NULL && !config_is_one_of(type, "NONE none None")) {
         const bool is_kubernetes = config_mentions(type, strlen(type), "kubernetes|KUBERNETES");
-        const char *id =
-            value_of(config, members, member,
-                     is_kubernetes ? "kubernetes.cluster-id" : "high-availability.cluster-id");
 
-        identity.cluster_id = id != NULL ? id + strspn(id, "/") : "default";
+        identity.cluster_id =
+            path_of(config, members, member, is_kubernetes ? kubernetes_ids : ids, "default");
+        identity.root = is_kubernetes ? "" : path_of(config, members, member, roots, "flink");
     }
     return identity;
 }
@@ -68,7 +89,7 @@ static bool finds(struct identity own, struct identity master, const char *maste
 {
     if (own.cluster_id != NULL || master.cluster_id != NULL) {
         return own.cluster_id != NULL && master.cluster_id != NULL &&
-               strcmp(own.cluster_id, master.cluster_id) == 0;
+               strcmp(own.cluster_id, master.cluster_id) == 0 && strcmp(own.root, master.root) == 0;
     }
     return strcmp(own.address, master.address) == 0 || strcmp(own.address, master_name) == 0;
 }

@@ -81,6 +81,53 @@ static bool input_is_new(struct scenario_loader *loader, const struct scenario_n
     return true;
 }
 
+static bool has_same_width(const struct model_stage *a, const struct model_stage *b)
+{
+    return a->is_auto == b->is_auto && a->parallelism == b->parallelism &&
+           a->recorded_parallelism == b->recorded_parallelism;
+}
+
+// Flink feeds a committer pointwise from its writer, so both have the same parallelism. Returns the
+// input `map` with that exchange if the stage is a committer and the map has none.
+static const struct scenario_node *feed_committer(struct scenario_loader *loader,
+                                                  const struct names *names,
+                                                  const struct scenario_node *map,
+                                                  const struct model_stage *stage)
+{
+    static const struct scenario_note note = {.source = "Flink feeds a committer pointwise"};
+    const struct scenario_node *from = scenario_node_find(map, "from");
+    const struct model_stage *writer = from != NULL && from->kind == SCENARIO_NODE_SCALAR
+                                           ? config_symbols_find(names->table, from->text)
+                                           : NULL;
+    // A single subtask reads all writers with either exchange.
+    if (!stage->commits || stage->appends_again || stage->parallelism == 1 || writer == NULL ||
+        writer >= stage || scenario_node_find(map, "exchange") != NULL) {
+        return map;
+    }
+    if (!has_same_width(writer, stage)) {
+        scenario_error(loader, map->place,
+                       "a committer has the parallelism of its writer, but '%s' and '%s' differ; "
+                       "if '%s' is the writer, add the stage {name: commit, parallelism: %s, "
+                       "duration: 1 s, inputs: [%s], %s} in place of its own sink, and otherwise "
+                       "state this input's exchange",
+                       stage->name, writer->name, stage->name,
+                       stage->is_auto
+                           ? "auto"
+                           : scenario_print(&loader->memory, "%" PRIu32, stage->parallelism),
+                       stage->name,
+                       stage->sink_connector != NULL
+                           ? scenario_print(&loader->memory, "sink: %s", stage->sink_connector)
+                           : "commits: true");
+        return map;
+    }
+    struct scenario_node *fed = scenario_node_copy(loader, map, NULL, NULL);
+    struct scenario_node *exchange =
+        scenario_node_default(loader, "pointwise", SCENARIO_DEFAULT, &note);
+    exchange->key = "exchange";
+    scenario_node_append(fed, exchange);
+    return fed;
+}
+
 static void bind_input(struct scenario_loader *loader, const struct names *names,
                        const struct scenario_node *item, const char *path, uint32_t self,
                        uint32_t count, struct model_input *inputs, uint32_t *n)
@@ -101,6 +148,7 @@ static void bind_input(struct scenario_loader *loader, const struct names *names
     if (!scenario_bind_keys(loader, SCENARIO_SECTION_INPUT, item, item_path)) {
         return;
     }
+    item = feed_committer(loader, names, item, &names->stages[self]);
     item_path = scenario_copy_text(&loader->memory, item_path);
     scenario_bind_section(loader, SCENARIO_SECTION_INPUT, item, item_path, &inputs[*n]);
     const struct scenario_node *from = scenario_node_find(item, "from");
@@ -109,29 +157,6 @@ static void bind_input(struct scenario_loader *loader, const struct names *names
         scenario_record(loader, scenario_key_path(loader, item_path, "from"), from->text, from);
         (*n)++;
     }
-}
-
-// Flink feeds a committer pointwise. The default exchange would make it wait for all writers, so
-// that the runs would show hardly any of its duplicate rows.
-static void warn_of_default_exchange(struct scenario_loader *loader,
-                                     const struct scenario_node *item,
-                                     const struct model_stage *stage)
-{
-    const bool has_exchange =
-        item->kind == SCENARIO_NODE_MAP && scenario_node_find(item, "exchange") != NULL;
-    // A single subtask reads all writers with either exchange.
-    if (!stage->commits || stage->appends_again || stage->parallelism == 1 || has_exchange) {
-        return;
-    }
-    const bool is_file_sink =
-        stage->sink_connector == NULL || strcmp(stage->sink_connector, SCENARIO_FILESYSTEM) == 0;
-    loader->scenario->lacks_commit_exchange = true;
-    scenario_warning(loader, item->place,
-                     SCENARIO_EXCHANGE_WARNING
-                     ", and the default, all-to-all, hides "
-                     "most duplicate rows; a committer is a stage after its writer, with "
-                     "'exchange: pointwise'%s",
-                     is_file_sink ? ", or 'exchange: all-to-all' for enableCompact" : "");
 }
 
 static void bind_inputs(struct scenario_loader *loader, const struct names *names,
@@ -153,7 +178,6 @@ static void bind_inputs(struct scenario_loader *loader, const struct names *name
         scenario_allocate_array(&loader->memory, list->count + 1, sizeof(*inputs));
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
         bind_input(loader, names, item, path, self, count, inputs, &stage->n_inputs);
-        warn_of_default_exchange(loader, item, stage);
     }
     stage->inputs = inputs;
 }
@@ -276,9 +300,6 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
     } else if (commits != NULL && stage->commits != duplicates && !stage->is_idle_committer) {
         scenario_error(loader, commits->key_place,
                        "the sink determines commits; remove one of the two");
-    } else if (connector->commit == SCENARIO_COMMIT_UNKNOWN) {
-        scenario_warning(loader, named->place,
-                         "a retry of this sink may write rows twice, which is not simulated");
     } else if (stage->appends_again && !scenario_is_single_committer(map, stage)) {
         scenario_warning(loader, named->place,
                          "this sink has one committer, so these subtasks overstate the duplicates; "
@@ -504,7 +525,7 @@ static void bind_stage(struct scenario_loader *loader, const struct names *names
     if (inputs != NULL) {
         bind_inputs(loader, names, inputs, path, index, count, stage);
     }
-    const struct scenario_node *source = scenario_node_find(map, "source");
+    const struct scenario_node *source = scenario_find_source(loader, map, stage);
     if (source != NULL) {
         bind_source(loader, source, scenario_key_path(loader, path, "source"), stage);
     }
@@ -550,7 +571,7 @@ void scenario_bind_job(struct scenario_loader *loader, const struct scenario_nod
     scenario_bind_section(loader, SCENARIO_SECTION_JOB, map, "job", &loader->draft);
     const struct scenario_node *delay = scenario_node_find(map, "scheduling-delay");
     if (delay != NULL) {
-        scenario_law_warn_of_list(loader, delay, &loader->draft.config.scheduling_delay);
+        scenario_law_refuse_list(loader, delay, &loader->draft.config.scheduling_delay);
     }
     const struct scenario_node *list = scenario_node_find(map, "stages");
     if (list != NULL) {

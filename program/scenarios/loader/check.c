@@ -54,10 +54,15 @@ static void check_timeouts(struct scenario_loader *loader)
 {
     const struct model_timeouts *t = &loader->draft.config.timeouts;
     const struct model_ha *ha = &loader->draft.config.ha;
+    const bool has_roles = t->master_heartbeat_timeout_ns > 0;
     if (t->heartbeat_timeout_ns < t->heartbeat_interval_ns) {
         scenario_error(loader,
                        key_place_either(loader, "heartbeat.timeout", "heartbeat.interval"),
-                       "heartbeat.timeout is less than heartbeat.interval");
+                       "%sheartbeat.timeout is less than %sheartbeat.interval",
+                       has_roles ? "the TaskManagers' " : "", has_roles ? "the JobManager's " : "");
+    } else if (has_roles && t->master_heartbeat_timeout_ns < t->heartbeat_interval_ns) {
+        scenario_error(loader, key_place(loader, "heartbeat.interval"),
+                       "the JobManager's heartbeat.timeout is less than heartbeat.interval");
     }
     if (t->registration_initial_timeout_ns > t->registration_max_timeout_ns) {
         scenario_error(loader,
@@ -225,50 +230,9 @@ bool scenario_has_lower_bounds(const struct model_config *config)
     return false;
 }
 
-// The model loses rows on the edge between a writer and its committer.
-static void warn_missing_forward_edge(struct scenario_loader *loader)
+static void warn_idle_filter(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
-    if (!config->forgets_forward_groups || !config->auto_parallelism.enabled ||
-        !config->options.recovery_enabled) {
-        return;
-    }
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        const struct model_stage *stage = &config->stages[i];
-        bool has_edge = false;
-        for (uint32_t k = 0; k < stage->n_inputs; k++) {
-            has_edge |= config->stages[stage->inputs[k].stage].forward_max_parallelism != 0;
-        }
-        if (stage->is_auto && stage->commits && !has_edge) {
-            scenario_warning(loader, scenario_no_place(),
-                             "the runs cannot show FORWARD-EDGE for '%s'; make the sink's writer a "
-                             "stage of its own, with 'parallelism: auto' and a pointwise exchange",
-                             stage->name);
-        }
-    }
-}
-
-static void warn_unsimulated_losses(struct scenario_loader *loader)
-{
-    const struct model_config *config = &loader->draft.config;
-    bool publishes = false;
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        publishes = publishes || config->stages[i].is_published;
-    }
-    if (config->overwrites && !publishes) {
-        scenario_warning(loader, scenario_no_place(),
-                         "the job overwrites, but no stage writes a filesystem or Hive table, so "
-                         "OVERWRITE is not checked; give that stage 'sink: sql-filesystem'");
-    }
-    if (config->caches_result && config->options.recovery_enabled) {
-        scenario_warning(loader, scenario_no_place(), SCENARIO_CACHE_WARNING);
-    }
-    if (config->overwrites && publishes && config->publish_ns == 0 &&
-        config->options.recovery_enabled) {
-        scenario_warning(loader, scenario_no_place(),
-                         "a crash while the job publishes can lose rows (OVERWRITE); the runs show "
-                         "that only with job.publish");
-    }
     for (uint32_t i = 0; i < config->n_stages; i++) {
         if (config->stages[i].source.kept_nano != 0 && config->stages[i].n_inputs == 0) {
             scenario_warning(loader, scenario_no_place(),
@@ -294,13 +258,6 @@ static void warn_default_bound(struct scenario_loader *loader)
             return;
         }
     }
-}
-
-static const struct config_source *find_script_input_format(const struct scenario_loader *loader)
-{
-    const struct scenario_node *config = scenario_node_find(loader->root, "config");
-    const struct config *file = config != NULL ? config->cluster : NULL;
-    return file != NULL ? config_find_input_format(file) : NULL;
 }
 
 static void warn_recovery(struct scenario_loader *loader)
@@ -345,37 +302,6 @@ static void warn_storage(struct scenario_loader *loader)
     }
 }
 
-static void warn_script_source(struct scenario_loader *loader)
-{
-    const struct model_config *model = &loader->draft.config;
-    const struct config_source *source = find_script_input_format(loader);
-    for (uint32_t i = 0; i < model->n_stages; i++) {
-        // The runs show such a source, and a record shows which kind the connector's version has.
-        bool is_settled = source != NULL && source->connector->input_format_versions != NULL &&
-                          model->stages[i].recorded_parallelism != 0;
-        source = model->stages[i].source.is_input_format || is_settled ? NULL : source;
-    }
-    if (source != NULL && model->options.recovery_enabled && model->ha.kind != MODEL_HA_NONE) {
-        scenario_warning(loader, key_place(loader, "execution.batch.job-recovery.enabled"),
-                         SCENARIO_SCRIPT_WARNING ", because "
-                         "the %s source at %s:%u %s an InputFormat; the runs show that only if its "
-                         "stage has 'source: {connector: %s}'",
-                         source->connector->name, source->path, (unsigned)source->line,
-                         source->connector->input_format_versions == NULL ? "is" : "can be",
-                         source->connector->name);
-    }
-}
-
-static void warn_unread_sql(struct scenario_loader *loader)
-{
-    const struct scenario_node *config = scenario_node_find(loader->root, "config");
-    const struct config *file = config != NULL ? config->cluster : NULL;
-    if (file != NULL && file->unread_sql.is_embedded && !config_has_sql_layer(file)) {
-        scenario_warning(loader, scenario_no_place(), "%s:%u: " CONFIG_SQL_UNREAD,
-                         file->unread_sql.place.path, (unsigned)file->unread_sql.place.line);
-    }
-}
-
 // Results, baselines and reports know a scenario by its name alone.
 static void warn_name(struct scenario_loader *loader)
 {
@@ -400,14 +326,12 @@ void scenario_check(struct scenario_loader *loader)
     if (loader->errors_total == 0) {
         warn_recovery(loader);
         warn_unknown_splits(loader);
-        warn_unsimulated_losses(loader);
-        warn_missing_forward_edge(loader);
+        scenario_check_unsimulated(loader);
+        warn_idle_filter(loader);
         warn_default_bound(loader);
         warn_storage(loader);
-        warn_script_source(loader);
-        warn_unread_sql(loader);
         warn_name(loader);
         scenario_warn_of_unused_options(loader);
-        scenario_warn_of_differences(loader);
+        scenario_check_differences(loader);
     }
 }

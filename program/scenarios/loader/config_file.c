@@ -377,6 +377,12 @@ void scenario_config_file_apply(struct scenario_loader *loader, const struct sce
     }
 }
 
+const struct config *scenario_config_file(const struct scenario_loader *loader)
+{
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    return config != NULL ? config->cluster : NULL;
+}
+
 // A copy of an array with room for `extra` more items.
 static void *extended(struct scenario_loader *loader, const void *items, size_t n, size_t extra,
                       size_t size)
@@ -407,7 +413,7 @@ static struct config_block own_block(const struct scenario_node *config,
     return block;
 }
 
-void scenario_warn_of_differences(struct scenario_loader *loader)
+void scenario_check_differences(struct scenario_loader *loader)
 {
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
     const struct config *file = config != NULL ? config->cluster : NULL;
@@ -420,20 +426,41 @@ void scenario_warn_of_differences(struct scenario_loader *loader)
         if (node != NULL && !node->from_file) {
             continue;
         }
-        if (at.splits_cluster) {
+        if (at.is_doubt) {
             scenario_warning(loader, scenario_no_place(),
-                             "%s, so they are not one cluster; the simulation assumes that they "
-                             "are (MIXED-OPTIONS)",
+                             "%s; the simulation takes them for one ensemble (MIXED-OPTIONS)",
                              at.clause);
-        } else {
+        } else if (at.is_ordered || file->unread != NULL) {
+            // The unread part of a file may give all processes the same value.
             scenario_warning(loader, scenario_no_place(),
                              "%s; the value of %s is simulated for all %s (MIXED-OPTIONS)",
                              at.clause, at.process,
-                             at.is_heartbeat            ? "processes"
-                             : at.role == CONFIG_MASTER ? "JobManagers"
-                                                        : "TaskManagers");
+                             at.role == CONFIG_MASTER ? "JobManagers" : "TaskManagers");
+        } else {
+            scenario_error(loader, scenario_file_place(config->place.file),
+                           "%s, %s; give them the same value (MIXED-OPTIONS)", at.clause,
+                           at.splits_cluster ? "so they are not one cluster"
+                                             : "which Recoup cannot simulate");
         }
     }
+}
+
+// The scenario or --set can supply the value of a template.
+static void drop_supplied_keys(struct scenario_loader *loader, const struct scenario_node *config,
+                               struct config *all)
+{
+    const char **keys =
+        scenario_allocate_array(&loader->memory, all->n_later_keys + 1, sizeof(*keys));
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < all->n_later_keys; i++) {
+        const struct scenario_node *own =
+            scenario_config_node(config, scenario_flink_name(all->later_keys[i]));
+        if (own == NULL || own->from_file) {
+            keys[n++] = all->later_keys[i];
+        }
+    }
+    all->later_keys = keys;
+    all->n_later_keys = n;
 }
 
 const struct config *scenario_config_combine(struct scenario_loader *loader,
@@ -463,6 +490,7 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
                 .block = all->n_blocks};
         }
     }
+    drop_supplied_keys(loader, config, all);
     // With a Flink file, suppressions belong there, where lint finds them without the job.
     if (file == NULL && own != NULL) {
         config_add_allowances(all, &loader->memory, own->text, own->size);

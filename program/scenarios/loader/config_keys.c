@@ -133,6 +133,18 @@ static void unknown_config_key(struct scenario_loader *loader, const struct scen
                                         : "; see `recoup list options`");
 }
 
+// Flink ignores such a key in a cluster's file, but a scenario's author meant the option.
+static bool is_misspelled(struct scenario_loader *loader, const struct scenario_node *node)
+{
+    struct scenario_nearest nearest;
+    if (node->from_file || config_key_is_flink(node->key)) {
+        return false;
+    }
+    scenario_nearest_init(&nearest, node->key);
+    offer_all(loader, &nearest);
+    return nearest.best != NULL && nearest.distance <= SCENARIO_SLIP_LETTERS_MAX;
+}
+
 // Whether a key that is not modelled has Flink's default anyway.
 static bool has_default(const struct scenario_option *row, const struct scenario_node *node)
 {
@@ -212,7 +224,7 @@ static void classify(struct scenario_loader *loader, const struct scenario_node 
                          "'%s' has no effect in config, because Flink has no short names; set %s",
                          node->key, scenario_full_name(SCENARIO_NAMES_PATH, node->key));
     } else if (row == NULL && !scenario_key_is_policy(node->key)) {
-        if (scenario_config_key_is_modelled_prefix(node->key)) {
+        if (scenario_config_key_is_modelled_prefix(node->key) || is_misspelled(loader, node)) {
             unknown_config_key(loader, node);
         } else {
             count_other(loader, node);
@@ -287,9 +299,10 @@ static void bind_flink_key(struct scenario_loader *loader, const struct scenario
     }
     if (node != NULL && row->type == SCENARIO_SIZE && node->kind == SCENARIO_NODE_SCALAR
         && scenario_units_flink_refuses(node->text)) {
-        scenario_warning(loader, node->place, "Flink rejects '%s'; use the unit b, kb, mb, gb or "
-                                              "tb",
-                         scenario_quote(loader, node->text));
+        // Only a cluster's own file keeps it from starting.
+        (node->from_file ? scenario_error : scenario_warning)(
+            loader, node->place, "Flink rejects '%s'; use the unit b, kb, mb, gb or tb",
+            scenario_quote(loader, node->text));
     }
     if (node != NULL && key->bind != NULL) {
         key->bind(loader, row, node);

@@ -176,7 +176,8 @@ struct scenario_difference {
     const char *key;
     enum config_role role;
     bool is_ordered; // the value that counts is known to be the worse one
-    bool is_heartbeat;   // the value that counts is simulated for both roles
+    bool is_heartbeat;   // it matters without job recovery too
+    bool is_doubt;       // the values may be two names of one thing
     bool splits_cluster; // the processes do not find each other, which is not simulated
     // "KEY is not set in a, but 1 d in b", where the value of `process` comes first. No secrets.
     char clause[SCENARIO_DIFFERENCE_SIZE];
@@ -184,8 +185,7 @@ struct scenario_difference {
     uint32_t next;       // of the iteration
 };
 
-// Moves to the next option that differs within a role, and is simulated or names the cluster. A
-// heartbeat option also counts if it differs between the roles.
+// Moves to the next option that differs within a role, and is simulated or names the cluster.
 // `difference` starts zeroed. Returns false after the last one.
 bool scenario_flink_next_difference(const struct config *config,
                                     struct scenario_difference *difference);

@@ -128,6 +128,29 @@ static void follow_process(struct scenario_loader *loader, const struct config *
     }
 }
 
+// heartbeat.timeout is the TaskManagers' value. The scenario's own replaces those of both roles.
+static void follow_heartbeat(struct scenario_loader *loader, const struct scenario_node *config)
+{
+    static const char key[] = "heartbeat.timeout";
+    const struct scenario_node *node = scenario_config_node(config, key);
+    const struct scenario_flink_value own =
+        scenario_flink_value(config->cluster, CONFIG_MASTER, key);
+    const struct scenario_flink_value workers =
+        scenario_flink_value(config->cluster, scenario_flink_reader(config->cluster, key), key);
+    char text[SCENARIO_UNITS_TEXT];
+    if ((node != NULL && !node->from_file) || own.number == workers.number || workers.is_wrong) {
+        return;
+    }
+    if (own.is_wrong) {
+        scenario_error(loader, config->place,
+                       "Flink rejects the JobManager's %s; write a duration such as 50 s", key);
+        return;
+    }
+    scenario_units_duration_text(own.number, text);
+    follow_master(loader, "heartbeat-timeout", scenario_copy_text(&loader->memory, text),
+                  "config-file: the JobManager's heartbeat.timeout");
+}
+
 bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node)
 {
     int64_t replicas = 0;
@@ -158,6 +181,7 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
     }
     loader->draft.standby = config->cluster->masters > 1;
     follow_process(loader, config->cluster);
+    follow_heartbeat(loader, config);
     const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
     bool none = type == NULL || (type->kind == SCENARIO_NODE_SCALAR &&
                                  scenario_choice_index("none", type->text, true) == 0);

@@ -459,13 +459,13 @@ bool scenario_law_has_list(const struct sim_law *law, uint32_t count)
     return false;
 }
 
-void scenario_law_warn_of_list(struct scenario_loader *loader, const struct scenario_node *node,
-                               const struct sim_law *law)
+void scenario_law_refuse_list(struct scenario_loader *loader, const struct scenario_node *node,
+                              const struct sim_law *law)
 {
     if (scenario_law_has_list(law, 2)) {
-        scenario_warning(loader, node->place,
-                         "this is sampled once per run, so only the first value of the list is "
-                         "used; to choose at random, write quantiles or a mixture of constants");
+        scenario_error(loader, node->place,
+                       "this is sampled once per run, so it cannot be a list; "
+                       "to choose at random, write quantiles or a mixture of constants");
     }
 }
 

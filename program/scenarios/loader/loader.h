@@ -409,9 +409,9 @@ const struct scenario_trace_column *scenario_trace_of(const struct scenario_load
                                                       const struct scenario_node *node);
 // Whether the law, or a part of its mixture, is a list of at least `count` values.
 bool scenario_law_has_list(const struct sim_law *law, uint32_t count);
-// Warns if a law that is sampled only once per run has a list. `node` has been parsed into `law`.
-void scenario_law_warn_of_list(struct scenario_loader *loader, const struct scenario_node *node,
-                               const struct sim_law *law);
+// Refuses a list in a law that is sampled only once per run. `node` has been parsed into `law`.
+void scenario_law_refuse_list(struct scenario_loader *loader, const struct scenario_node *node,
+                              const struct sim_law *law);
 // The parsed `node` as the value of an override or of a sweep.
 const char *scenario_law_loadable(struct scenario_loader *loader, const struct scenario_node *node);
 const char *scenario_law_text(struct scenario_loader *loader, const struct sim_law *law,
@@ -485,6 +485,11 @@ void scenario_apply_recorded(struct scenario_loader *loader, const struct scenar
 // Finds the forward edges and the published stages among the bound `stages`, and whether the job
 // overwrites its table.
 void scenario_describe_outputs(struct scenario_loader *loader, struct model_stage *stages);
+// The `source` of the stage at `map`, whose inputs are bound, or else that of its SQL scripts; or
+// NULL.
+const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
+                                                 const struct scenario_node *map,
+                                                 const struct model_stage *stage);
 // The `sink` of the stage at `map`, as its SQL scripts complete it; or NULL.
 const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
                                                const struct scenario_node *map,
@@ -523,6 +528,9 @@ void scenario_check_fault_intervals(struct scenario_loader *loader,
 void scenario_expect_normalise(struct scenario_loader *loader, struct scenario_node *map);
 void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_node *map);
 void scenario_check(struct scenario_loader *loader);
+// Refuses what the runs would have to replace by another value, and finds the damage that they
+// cannot show (unsimulated.c).
+void scenario_check_unsimulated(struct scenario_loader *loader);
 
 // The keys and rules of Flink's configuration (config_keys.c).
 bool scenario_config_key_is_modelled_prefix(const char *key);
@@ -578,9 +586,12 @@ int scenario_load_counted(struct scenario *scenario, const char *path, const cha
 int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
                                 size_t size, const struct scenario_overrides *overrides);
 
-// Warns of each option that differs between the processes of a role, and names the simulated value.
-void scenario_warn_of_differences(struct scenario_loader *loader);
+// Refuses an option that differs between the processes of a role, unless one value is known to be
+// the worse. That one is simulated, with a warning.
+void scenario_check_differences(struct scenario_loader *loader);
 
+// What config-file describes; NULL without one.
+const struct config *scenario_config_file(const struct scenario_loader *loader);
 // The value of scenario.flink for the node `config`, which may be NULL.
 const struct config *scenario_config_combine(struct scenario_loader *loader,
                                              const struct scenario_node *config);

@@ -76,7 +76,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ROOT, "history-start", SCENARIO_SPECIAL, "random, a time or a date", 0, 0,
      NULL, 0, NONE, NONE,
      "Where the job starts in a failure history, which consists of the faults whose `at` is a list "
-     "or a trace. Without it, their times count from the job's start.",
+     "or a trace. Without it, their times count from the job's start, and a trace must not outlast "
+     "the job.",
      NULL},
     {SCENARIO_SECTION_ROOT, "expect", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The expected result. By default, the job must finish, even if with wrong output. With only "
@@ -232,7 +233,9 @@ static const struct scenario_option rows[] = {
      "Name of the producing stage.", NULL},
     {SCENARIO_SECTION_INPUT, "exchange", SCENARIO_CHOICE, "pointwise|all-to-all", 0, 0,
      "all-to-all", 0, MODEL(input, exchange), NONE,
-     "Whether a consumer reads only its share of the producers, or all.", NULL},
+     "Whether a consumer reads only its share of the producers, or all. A committer with several "
+     "subtasks has the default pointwise; all-to-all stands for enableCompact.",
+     NULL},
     {SCENARIO_SECTION_INPUT, "also-pointwise", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      MODEL(input, is_also_pointwise), NONE,
      "Whether an all-to-all consumer also reads this producer pointwise, as in a broadcast "
@@ -376,6 +379,11 @@ static const struct scenario_option rows[] = {
      "delays split requests, 4.4 ms per MiB written, and 3 ms per MiB plus 0.35 ms per event "
      "replayed.",
      "measured on Flink 1.20.5 with two cores"},
+    {SCENARIO_SECTION_MASTER, "heartbeat-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
+     CONFIG(timeouts.master_heartbeat_timeout_ns), NONE,
+     "The JobManager's heartbeat.timeout, if it differs from the TaskManagers'. It decides when a "
+     "TaskManager is lost. A config-file sets it.",
+     NULL},
     {SCENARIO_SECTION_MASTER, "uptime", SCENARIO_DURATION, NULL, 1, TIME_MAX, "30 d", 0,
      CONFIG(master.uptime_ns), NONE,
      "Uptime of the JobManager hosts when the job starts. Flink skips a JobManager's first "

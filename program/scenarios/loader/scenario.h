@@ -20,12 +20,6 @@
 #define SCENARIO_ERRORS_MAX 20u
 
 // One message about the input. `file` is the path as given ("--set" and "--fault" for overrides).
-// Begins the warning that the runs cannot show the wrong output of a SQL script's source.
-#define SCENARIO_SCRIPT_WARNING "a recovered job can finish with duplicate rows (INPUT-TWICE)"
-#define SCENARIO_EXCHANGE_WARNING "this committer's input has no exchange"
-#define SCENARIO_SINKS_WARNING "the SQL script has several kinds of sink"
-#define SCENARIO_CACHE_WARNING "a recovered job can hang, which the runs do not show (CACHE-HANG)"
-
 struct scenario_message {
     const char *file;
     uint32_t line;         // from 1; 0 where there is no place
@@ -89,7 +83,6 @@ struct scenario {
     const char *preset;
     bool is_preset_assumed; // neither the scenario nor its configuration shows the platform
     const char *profile;   // as given: "flink-2.1" has the policies of flink-1.20
-    bool lacks_commit_exchange; // the input of a committer has none, although it matters
     bool profile_given;
     bool lacks_profile;    // its files have none, although an override may give one
     bool cluster_set;      // an override names `cluster`, so that it counts as a whole

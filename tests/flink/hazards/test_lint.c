@@ -249,7 +249,7 @@ static void people_read_where_what_and_the_line(void **state)
     struct results_text text;
     (void)state;
     examine("batch-on-s3.yaml", &file);
-    struct hazard_case one = {context, report, false};
+    struct hazard_case one = {context, report, false, UTIL_PASS};
     struct results_page page;
     results_text_init(&text);
     results_page_init(&page, &text, &(struct results_style){.width = 80});
@@ -308,7 +308,7 @@ static void programs_read_the_same(void **state)
     struct results_text text;
     (void)state;
     examine("accepted-config.yaml", &file);
-    struct hazard_case one = {context, report, false};
+    struct hazard_case one = {context, report, false, UTIL_PASS};
 
     results_text_init(&text);
     hazard_cases_json(&one, 1, false, &text);

@@ -292,17 +292,6 @@ static void describe_kept_faults(const struct scenario *scenario, struct results
     }
 }
 
-static void describe_assumed_sinks(const struct scenario *scenario, struct results_text *text)
-{
-    for (uint32_t i = 0; i < scenario->n_warnings; i++) {
-        if (util_starts_with(scenario->warnings[i].text, SCENARIO_SINKS_WARNING)) {
-            results_text_add(text, " The SQL script has several kinds of sink, so a last stage "
-                                   "without `sink` writes to the riskiest.");
-            return;
-        }
-    }
-}
-
 static void print_assumptions(const struct advice *advice, struct results_page *page)
 {
     const struct advise_job *job = &advice->job;
@@ -332,7 +321,6 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     }
     results_describe_assumed_reading(&job->scenario, &text);
     results_describe_assumed_assignment(&job->scenario, &text);
-    describe_assumed_sinks(&job->scenario, &text);
     if (hazard_lacks_worker_options(&job->context)) {
         results_text_add(&text, " The TaskManagers have the JobManager's options.");
     }

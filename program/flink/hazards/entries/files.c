@@ -142,6 +142,26 @@ static bool slot_limit_allows_no_worker(struct hazard_check *check)
     return true;
 }
 
+// Whether the heartbeat interval of `sender` exceeds the timeout of `receiver`.
+static bool outlasts_timeout(struct hazard_check *check, enum config_role sender,
+                             enum config_role receiver)
+{
+    struct scenario_flink_value interval = hazard_value_for(check, sender, KEY_HEARTBEAT_INTERVAL);
+    struct scenario_flink_value timeout = hazard_value_for(check, receiver, KEY_HEARTBEAT_TIMEOUT);
+    const char *key = timeout.is_set ? KEY_HEARTBEAT_TIMEOUT : KEY_HEARTBEAT_INTERVAL;
+    if (interval.is_wrong || timeout.is_wrong || interval.number <= timeout.number) {
+        return false;
+    }
+    hazard_describe(check, key,
+                    "%sheartbeat.timeout (%s) is shorter than %sheartbeat.interval (%s).",
+                    sender != receiver ? "The TaskManagers' " : "",
+                    hazard_duration(timeout.number).text,
+                    sender != receiver ? "the JobManager's " : "",
+                    hazard_duration(interval.number).text);
+    hazard_locate(check, timeout.is_set ? receiver : sender, key);
+    return true;
+}
+
 static bool bad_value_applies(struct hazard_check *check)
 {
     const struct config *config = check->context->config;
@@ -155,15 +175,11 @@ static bool bad_value_applies(struct hazard_check *check)
     if (jobmanager_lacks_memory(check) || slot_limit_allows_no_worker(check)) {
         return true;
     }
-    struct scenario_flink_value interval = hazard_value(check, KEY_HEARTBEAT_INTERVAL);
-    struct scenario_flink_value timeout = hazard_value(check, KEY_HEARTBEAT_TIMEOUT);
-    if (interval.is_wrong || timeout.is_wrong || interval.number <= timeout.number) {
-        return false;
-    }
-    hazard_describe(check, timeout.is_set ? KEY_HEARTBEAT_TIMEOUT : KEY_HEARTBEAT_INTERVAL,
-                    "heartbeat.timeout (%s) is shorter than heartbeat.interval (%s).",
-                    hazard_duration(timeout.number).text, hazard_duration(interval.number).text);
-    return true;
+    // Only the JobManager sends heartbeats, but each process checks its own pair of options.
+    return outlasts_timeout(check, CONFIG_MASTER, CONFIG_MASTER) ||
+           (config_has_role(config, CONFIG_WORKERS) &&
+            (outlasts_timeout(check, CONFIG_WORKERS, CONFIG_WORKERS) ||
+             outlasts_timeout(check, CONFIG_MASTER, CONFIG_WORKERS)));
 }
 
 static const struct hazard bad_value = {
@@ -310,8 +326,8 @@ static const struct hazard sql_unread = {
 static enum hazard_severity severity_of(struct hazard_check *check,
                                         const struct scenario_difference *difference)
 {
-    if (check->context->config->unread != NULL) {
-        return HAZARD_NOTE; // the missing part may have the option
+    if (check->context->config->unread != NULL || difference->is_doubt) {
+        return HAZARD_NOTE; // the missing part may have the option, or the names may be aliases
     }
     // The other rules see "off", but the JobManager with recovery can still replay its own log.
     if (difference->role == CONFIG_MASTER && strcmp(difference->key, KEY_RECOVERY) == 0) {
@@ -349,18 +365,20 @@ static bool mixed_options_applies(struct hazard_check *check)
         (void)snprintf(more, sizeof(more), " %u more %s too.", count - 1,
                        count > 2 ? "options differ" : "option differs");
     }
-    if (shown.splits_cluster) {
+    if (shown.is_doubt) {
         hazard_describe(check, shown.key,
-                        "%s, so they are not one cluster. Recoup does not simulate that.%s",
+                        "%s. Unless those are one ensemble, neither is the other's standby.%s",
                         shown.clause, more);
+    } else if (shown.splits_cluster) {
+        hazard_describe(check, shown.key, "%s, so they are not one cluster.%s", shown.clause, more);
     } else {
-        hazard_describe(
-            check, shown.key, "%s. Recoup checks and simulates %s the value of %.60s.%s",
-            shown.clause, shown.is_ordered ? "the worse one," : "only", shown.process, more);
+        hazard_describe(check, shown.key, "%s. Recoup checks %s the value of %.60s.%s",
+                        shown.clause,
+                        shown.is_ordered ? "and simulates the worse one," : "only", shown.process,
+                        more);
     }
     hazard_locate(check, shown.role, shown.key);
     check->finding->severity = severity;
-    check->finding->remedy = shown.is_heartbeat ? "Give all processes the same value." : NULL;
     return true;
 }
 
@@ -375,10 +393,8 @@ static const struct hazard mixed_options = {
         "without job recovery neither writes nor replays an event log, so a failover to or from it "
         "recovers nothing. That difference is an error. Another difference is a note if the other "
         "rules check the worse value, and a warning if Recoup cannot tell which value is worse. "
-        "The addresses of servers may differ, but not the cluster's ID or its storage folder. "
-        "Heartbeat options are also compared between the roles: the JobManager's values decide "
-        "when "
-        "a TaskManager is lost, and the other way round.",
+        "A simulation is then refused. The addresses of servers may differ, but not the cluster's "
+        "ID or its storage folder.",
     .evidence = "Read in Flink's source.",
     .remedy = "Give all JobManagers the same value, and likewise all TaskManagers.",
     .applies = mixed_options_applies,

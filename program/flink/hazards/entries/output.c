@@ -7,7 +7,8 @@
 #include "util/text.h"
 
 #define DIRECT_REMEDY                                                                              \
-    "Give a JDBC table a primary key. For Kafka, let the readers remove duplicates."
+    "Give a table or index a primary key that does not come from UUID(); with JDBC, the database " \
+    "needs it too. For a stream, let the readers remove duplicates."
 
 // `import` names the newer versions of a connector "other".
 static bool is_recorded_with_source_api(const struct hazard_job *job)
@@ -122,8 +123,7 @@ static bool can_narrow_window(struct hazard_check *check)
 // As with enableCompact.
 static bool waits_for_all_writers(const struct hazard_job *job)
 {
-    return !hazard_job_has(job, JOB_EARLY_COMMITTER) && !hazard_job_has(job, JOB_SCRIPT_SINK) &&
-           !hazard_job_has(job, JOB_UNSTATED_EXCHANGE);
+    return !hazard_job_has(job, JOB_EARLY_COMMITTER) && !hazard_job_has(job, JOB_SCRIPT_SINK);
 }
 
 static void describe_early_commit(struct hazard_check *check)
@@ -175,7 +175,14 @@ static bool publishes_rebalanced_rows(const struct hazard_context *context)
 
 static bool writes_without_transactions(const struct hazard_context *context)
 {
-    return hazard_has_sink(context, "jdbc") || hazard_has_sink(context, "kafka");
+    for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
+        const struct scenario_connector *connector = scenario_connectors_at(i);
+        if (connector->commit == SCENARIO_COMMIT_DIRECT &&
+            hazard_has_sink(context, connector->name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 // `scenario` may be NULL.
@@ -269,8 +276,9 @@ static const struct hazard sink_twice = {
         "A FileSink commits the files of one writer while other writers still run. A "
         "writer that runs again after that writes the same rows under new file names, "
         "and the job ends as FINISHED. So does Kafka with transactions. On Flink 2.x, only "
-        "job recovery makes them commit that early. A JDBC table without a primary key "
-        "and Kafka's default sink repeat the rows of every writer that runs again. "
+        "job recovery makes them commit that early. Kafka's default sink, Kinesis and Firehose "
+        "repeat the rows of every writer that runs again. So do JDBC, Elasticsearch and OpenSearch "
+        "without a primary key, or if the script calls UUID(). "
         "Iceberg's default sink appends all rows again if its committer runs twice. "
         "INSERT INTO a filesystem or Hive table can duplicate rows after a crash during "
         "its publication, if the writers also read the source or the table has sink.parallelism. "

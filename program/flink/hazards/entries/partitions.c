@@ -381,12 +381,23 @@ static const struct hazard leader_first = {
               "restart strategy lets the job continue (see NO-RESTART).",
 };
 
+// The role with the shorter heartbeat timeout, which ends a connection first.
+static enum config_role impatient_role(struct hazard_check *check)
+{
+    return hazard_value_for(check, CONFIG_MASTER, KEY_HEARTBEAT_TIMEOUT).number <
+                   hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number
+               ? CONFIG_MASTER
+               : scenario_flink_reader(check->context->config, KEY_HEARTBEAT_TIMEOUT);
+}
+
 static bool gc_pause_applies(struct hazard_check *check)
 {
-    int64_t timeout_ns = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
+    const enum config_role role = impatient_role(check);
+    int64_t timeout_ns = hazard_value_for(check, role, KEY_HEARTBEAT_TIMEOUT).number;
     hazard_describe(check, KEY_HEARTBEAT_TIMEOUT,
                     "A process that pauses for more than %s counts as failed.",
                     hazard_duration(timeout_ns).text);
+    hazard_locate(check, role, KEY_HEARTBEAT_TIMEOUT);
     return timeout_ns < 20 * NS_PER_S;
 }
 
@@ -426,10 +437,12 @@ static void raise_heartbeat(struct hazard_check *check, int64_t pause_ns)
     // The timeout counts from the last heartbeat before the pause.
     int64_t timeout_ns =
         round_up(pause_ns + hazard_value(check, KEY_HEARTBEAT_INTERVAL).number + 1, 10 * NS_PER_S);
-    if (pause_ns == 0 || hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number >= timeout_ns) {
+    if (pause_ns == 0 ||
+        hazard_value_for(check, impatient_role(check), KEY_HEARTBEAT_TIMEOUT).number >=
+            timeout_ns) {
         return;
     }
-    hazard_raise(check, HAZARD_CLUSTER, KEY_HEARTBEAT_TIMEOUT, timeout_ns);
+    hazard_set(check, HAZARD_CLUSTER, KEY_HEARTBEAT_TIMEOUT, hazard_duration(timeout_ns).text);
     hazard_cost(&check->finding->fix, "A process that hangs is noticed only after %s.",
                 hazard_duration(timeout_ns).text);
     if (hazard_recovers(check) && hazard_ha(check) == MODEL_HA_KUBERNETES &&

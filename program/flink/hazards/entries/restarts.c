@@ -87,7 +87,8 @@ static bool restarts_are_unlimited(struct hazard_check *check)
 // minute.
 static int64_t attempts_until_noticed(struct hazard_check *check)
 {
-    int64_t minutes = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number / (60 * NS_PER_S);
+    int64_t minutes =
+        hazard_value_for(check, CONFIG_MASTER, KEY_HEARTBEAT_TIMEOUT).number / (60 * NS_PER_S);
     bool needs_timeout = hazard_value(check, "heartbeat.rpc-failure-threshold").number <= 0;
     return needs_timeout && minutes > 0 ? ATTEMPTS_STEP + minutes : 0;
 }
@@ -320,7 +321,7 @@ int64_t hazard_loss_noticed_ns(struct hazard_check *check)
     int64_t failures = hazard_value(check, "heartbeat.rpc-failure-threshold").number;
     int64_t interval_ns = hazard_value(check, KEY_HEARTBEAT_INTERVAL).number;
     int64_t reported_ns = check->context->job.exit_notice_ns;
-    int64_t ns = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
+    int64_t ns = hazard_value_for(check, CONFIG_MASTER, KEY_HEARTBEAT_TIMEOUT).number;
     if (failures > 0 && interval_ns > 0 && failures <= ns / interval_ns) {
         ns = failures * interval_ns;
     }

@@ -66,6 +66,8 @@ struct scanner {
     struct config_position position;
     struct config_symbols *symbols; // of struct symbol
     const struct config_assignment *precommit_sets; // in force after the statements so far
+    // This statement, or a definition, calls UUID(). Without a parser, any key may come from it.
+    bool draws_keys, defines_drawn_keys;
     struct level *levels;
     uint32_t depth, capacity;
 };

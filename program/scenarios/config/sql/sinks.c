@@ -52,15 +52,24 @@ static void read_write_mode(struct scanner *s, const struct table *table, struct
 {
     const struct scenario_connector *connector = sink->connector;
     if (is_connector(connector, "kafka") || is_connector(connector, "kafka-upsert")) {
+        // The deprecated option wins (KafkaDynamicTableFactory).
+        const char *semantic = sql_option_of(s, table, "sink.semantic");
         sink->is_transactional =
-            sql_option_is(s, table, "sink.delivery-guarantee", "exactly-once") ||
-            sql_option_is(s, table, "sink.semantic", "exactly-once");
+            equals(semantic != NULL ? semantic : sql_option_of(s, table, "sink.delivery-guarantee"),
+                   "exactly-once");
     } else if (is_connector(connector, "iceberg")) {
         read_iceberg_mode(s, table, sink);
     } else if (is_connector(connector, "hive")) {
         sink->compacts = sql_option_is(s, table, "auto-compaction", "true");
     } else {
         sink->upserts = table->has_primary_key || sql_option_of(s, table, "primary-key") != NULL;
+    }
+    // Each attempt makes new keys, so it replaces no row.
+    if (s->draws_keys) {
+        sink->upserts = false;
+        if (is_connector(connector, "kafka-upsert")) {
+            sink->connector = scenario_connectors_find("kafka");
+        }
     }
     const char *parallelism = sql_option_of(s, table, "sink.parallelism");
     sink->is_rebalanced = parallelism != NULL && read_count(parallelism) != 1;
@@ -164,8 +173,8 @@ const struct scenario_connector *config_sink_connector(const struct config *conf
     if (sink->is_transactional && is_connector(sink->connector, "kafka")) {
         return scenario_connectors_find("kafka-exactly-once");
     }
-    if (is_connector(sink->connector, "jdbc") && sink->upserts) {
-        return scenario_connectors_find("jdbc-upsert");
+    if (sink->connector != NULL && sink->connector->upsert != NULL && sink->upserts) {
+        return scenario_connectors_find(sink->connector->upsert);
     }
     if (!is_connector(sink->connector, "iceberg")) {
         return sink->connector;

@@ -262,6 +262,17 @@ static void read_reset(struct scanner *s, struct sql_token operand)
     }
 }
 
+static bool calls_uuid(struct sql_token token)
+{
+    for (struct sql_token next; strchr(";", *token.at) == NULL; token = next) {
+        next = sql_token_at(token.end);
+        if (sql_is(token, "UUID") && *next.at == '(') {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void read_statement(struct scanner *s, struct sql_token first, bool defines)
 {
     struct sql_token kind = sql_skip(first, "CREATE OR REPLACE ALTER TEMPORARY MATERIALIZED");
@@ -286,8 +297,10 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         }
         config_note_iceberg_jars(sql_text(s->memory, path), &s->result->iceberg_version);
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
+        s->defines_drawn_keys = s->defines_drawn_keys || calls_uuid(kind);
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET")) {
+        s->draws_keys = s->defines_drawn_keys || calls_uuid(first);
         read_query(s, kind.at != first.at ? sql_find_query(kind) : first);
     }
 }
@@ -328,20 +341,24 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
                                 sql_symbol_of(&s, CONFIG_CHAINING_OLD)->is_disabled;
 }
 
+enum scenario_source_kind config_source_kind(const struct config *config,
+                                             const struct config_source *source)
+{
+    if (source->kind != SCENARIO_SOURCE_UNKNOWN || source->connector == NULL) {
+        return source->kind;
+    }
+    const char *key = source->connector->source_option;
+    // Any other option acts only in a table's definition or a hint.
+    bool is_global = key != NULL && util_starts_with(key, "table.");
+    const struct config_setting *set = is_global ? config_find(config, CONFIG_CLIENT, key) : NULL;
+    return scenario_connector_source(source->connector, set != NULL ? set->value : NULL);
+}
+
 const struct config_source *config_find_input_format(const struct config *config)
 {
     const struct config_source *found = NULL;
     for (const struct config_source *at = config->script.sources; at != NULL; at = at->next) {
-        enum scenario_source_kind kind = at->kind;
-        if (kind == SCENARIO_SOURCE_UNKNOWN && at->connector != NULL) {
-            const char *key = at->connector->source_option;
-            // Any other option acts only in a table's definition or a hint.
-            bool is_global = key != NULL && util_starts_with(key, "table.");
-            const struct config_setting *set =
-                is_global ? config_find(config, CONFIG_CLIENT, key) : NULL;
-            kind = scenario_connector_source(at->connector, set != NULL ? set->value : NULL);
-        }
-        if (kind == SCENARIO_SOURCE_INPUT_FORMAT &&
+        if (config_source_kind(config, at) == SCENARIO_SOURCE_INPUT_FORMAT &&
             (found == NULL || found->connector->input_format_versions != NULL)) {
             found = at;
         }

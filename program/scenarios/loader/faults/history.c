@@ -201,12 +201,35 @@ static void check_span(struct scenario_loader *loader, struct scenario_place pla
     }
 }
 
+// Every run would replay only the beginning of such a trace.
+static void require_start(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    const struct scenario_node *list = scenario_node_find(loader->root, "faults");
+    const struct scenario_node *map = list != NULL ? list->first : NULL;
+    for (const struct model_fault *fault = config->faults; map != NULL; map = map->next, fault++) {
+        const struct scenario_node *at = scenario_node_find(map, "at");
+        char last[RESULTS_UNITS_SIZE];
+        if (fault->trigger != MODEL_TRIGGER_AT_TIMES || scenario_trace_of(loader, at) == NULL) {
+            continue;
+        }
+        const int64_t last_ns = fault->law.points[fault->law.count - 1].value;
+        if (last_ns > estimate_least_duration_ns(loader)) {
+            scenario_error(loader, at->place,
+                           "this trace ends after %s, so it can outlast the job; add '" KEY
+                           ": random' to use all of it, or '" KEY ": 0 s' for its beginning",
+                           results_duration(last, last_ns));
+        }
+    }
+}
+
 void scenario_check_history(struct scenario_loader *loader)
 {
     const struct scenario_node *node = scenario_node_find(loader->root, KEY);
     struct model_config *config = &loader->draft.config;
     bool has_list = false;
     if (node == NULL) {
+        require_start(loader);
         return;
     }
     for (uint32_t i = 0; i < config->n_faults; i++) {

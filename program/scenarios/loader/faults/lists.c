@@ -35,15 +35,15 @@ bool scenario_check_fault_times(struct scenario_loader *loader, const struct sce
     }
     if (scenario_fault_targets_each(fault)) {
         if (scenario_law_has_list(&times->law, workers + 1)) {
-            scenario_warning(loader, node->place,
-                             "with 'target: each', each TaskManager takes one time, so only the "
-                             "first %" PRIu32 " are used; remove 'target' to use all",
-                             workers);
+            scenario_error(loader, node->place,
+                           "with 'target: each', each TaskManager takes one time, but the list "
+                           "has more than %" PRIu32 "; shorten it, or remove 'target'",
+                           workers);
         }
         return false;
     }
     if (times->law.kind == SIM_LAW_MIXTURE) {
-        scenario_law_warn_of_list(loader, node, &times->law);
+        scenario_law_refuse_list(loader, node, &times->law);
         return false;
     }
     if (times->decrease != NULL) {

@@ -28,8 +28,8 @@ static bool is_decided_by_client(const struct config *config, const char *key)
 
 enum config_role scenario_flink_reader(const struct config *config, const char *key)
 {
-    static const char *const prefixes[] = {"taskmanager.", "cluster.registration.", "heartbeat.",
-                                           SCENARIO_FRAME_KEY, "akka.framesize"};
+    static const char *const prefixes[] = {"taskmanager.", "cluster.registration.",
+                                           "heartbeat.timeout", SCENARIO_FRAME_KEY, "akka.framesize"};
     for (size_t i = 0; i < sizeof(prefixes) / sizeof(prefixes[0]); i++) {
         if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0 &&
             config_has_role(config, CONFIG_WORKERS)) {
@@ -132,20 +132,12 @@ bool scenario_flink_is_later(const struct config *config, const char *key)
     return false;
 }
 
-// Whether the scenario or --set replaces the value.
-static bool is_supplied(const struct config *config, const char *key)
-{
-    const struct config_setting *setting =
-        scenario_flink_value(config, scenario_flink_reader(config, key), key).setting;
-    return setting != NULL && config->blocks[setting->block].wrapper == CONFIG_WRAPPER_SCENARIO;
-}
-
 const char *scenario_flink_find_template(const struct config *config)
 {
     for (uint32_t i = 0; i < config->n_later_keys; i++) {
         const struct scenario_flink_key *row = scenario_flink_keys_find(config->later_keys[i]);
         if (row != NULL && (row->option.flags & SCENARIO_NO_EFFECT) == 0 &&
-            !scenario_flink_is_address(row->option.key) && !is_supplied(config, row->option.key)) {
+            !scenario_flink_is_address(row->option.key)) {
             return row->option.key;
         }
     }

@@ -88,17 +88,16 @@ static struct scenario_flink_value read_memory(const char *key, const struct sce
     return value;
 }
 
-// Earlier releases ignored the memory options, so every mistake in them is only a warning.
 void scenario_flink_bind_memory(struct scenario_loader *loader, const struct scenario_option *row,
                                 const struct scenario_node *node)
 {
     int64_t value = 0;
     const char *canonical = "";
     if (read_memory(row->key, node).is_wrong) {
-        scenario_warning(loader, node->place,
-                         "Flink rejects this %s, so it is not simulated; write %s", node->key,
-                         row->type == SCENARIO_SIZE ? "a size such as 1600m or 4g"
-                                                    : "a number from 0 to 1");
+        scenario_error(loader, node->place,
+                       "Flink rejects this %s; write %s", node->key,
+                       row->type == SCENARIO_SIZE ? "a size such as 1600m or 4g"
+                                                  : "a number from 0 to 1");
     } else if (scenario_bind_scalar(loader, row, node, &value, &canonical)) {
         scenario_record(loader, scenario_key_path(loader, "config", row->key), canonical, node);
     }
@@ -182,7 +181,10 @@ void scenario_memory_bind_heap(struct scenario_loader *loader)
     int64_t heap = scenario_memory_heap(values);
     char problem[SCENARIO_MEMORY_PROBLEM_SIZE];
     if (total != NULL && scenario_memory_prevents_start(values, total->key, problem)) {
-        scenario_warning(loader, total->place, "%s", problem);
+        const struct config *file = scenario_config_file(loader);
+        // The rest of an incomplete configuration may shrink the other parts of the memory.
+        (file != NULL && config_missing(file) != NULL ? scenario_warning : scenario_error)(
+            loader, total->place, "%s", problem);
     }
     loader->draft.config.master.heap_bytes = heap > 0 ? (uint64_t)heap : 0;
 }
@@ -220,17 +222,16 @@ bool scenario_frame_size_read(const char *text, int64_t *bytes)
     return false;
 }
 
-// Earlier releases ignored the option, so a value that Flink rejects is only a warning.
 void scenario_flink_bind_frame_size(struct scenario_loader *loader,
                                     const struct scenario_option *row,
                                     const struct scenario_node *node)
 {
     int64_t bytes = 0;
     if (node->kind != SCENARIO_NODE_SCALAR || !scenario_frame_size_read(node->text, &bytes)) {
-        scenario_warning(loader, node->place,
-                         "Flink rejects this %s, so the default is simulated; write a size from "
-                         "32k to 2047m, such as 20m or 20971520b",
-                         row->key);
+        scenario_error(loader, node->place,
+                       "Flink rejects this %s; write a size from "
+                       "32k to 2047m, such as 20m or 20971520b",
+                       row->key);
         return;
     }
     loader->draft.config.cluster.frame_bytes = (uint64_t)bytes;

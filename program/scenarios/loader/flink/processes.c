@@ -13,6 +13,7 @@
 #define KEY_RECOVERY "execution.batch.job-recovery.enabled"
 #define KEY_HA_TYPE "high-availability.type"
 #define KEY_STORAGE_DIR "high-availability.storageDir"
+#define KEY_QUORUM "high-availability.zookeeper.quorum"
 #define KEY_JVM_OPTIONS "env.java.opts.jobmanager"
 #define ELECTION "high-availability.kubernetes.leader-election."
 #define RESTART "restart-strategy."
@@ -215,7 +216,8 @@ static bool is_simulated_for(const struct config *config, enum config_role role,
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     bool has_effect =
         is_jvm_key(key) || (row->option.flags & (SCENARIO_NO_EFFECT | SCENARIO_NOT_MODELLED)) == 0;
-    bool is_for_both = strcmp(key, KEY_RECOVERY) == 0 || strcmp(key, KEY_HA_TYPE) == 0;
+    bool is_for_both = strcmp(key, KEY_RECOVERY) == 0 || strcmp(key, KEY_HA_TYPE) == 0 ||
+                       strcmp(key, "heartbeat.timeout") == 0;
     return has_effect && !scenario_flink_is_later(config, key) &&
            (is_for_both || scenario_flink_reader(config, key) == role);
 }
@@ -277,48 +279,16 @@ static bool find_difference(const struct config *config, struct scenario_differe
         }
         found = true;
         difference->process = name_of(worst.viewed);
+        // A short heartbeat timeout is worse in a pause, and a long one after a crash.
         difference->is_ordered =
-            order_of(key) != NULL && rank_of(&worst, role, key) < rank_of(&view, role, key);
+            !difference->is_heartbeat && order_of(key) != NULL &&
+            rank_of(&worst, role, key) < rank_of(&view, role, key);
         (void)snprintf(difference->clause, sizeof(difference->clause),
                        "%s is %.*s in %.60s, but %.*s in %.60s", key, VALUE_SIZE,
                        counted.is_set ? counted.text : "not set", difference->process, VALUE_SIZE,
                        other.is_set ? other.text : "not set", name_of(process));
     }
     return found;
-}
-
-// Each process builds its heartbeat services from its own options: the JobManager's values decide
-// when a TaskManager is lost, and the other way round. The model has one value for both.
-static bool find_heartbeat_difference(const struct config *config,
-                                      struct scenario_difference *difference)
-{
-    static const enum config_role roles[] = {CONFIG_MASTER, CONFIG_WORKERS};
-    static const char *const names[] = {"the JobManager", "the TaskManagers"};
-    const char *key = difference->key;
-    const struct config worst = scenario_flink_worst_view(config, difference->role, key);
-    const struct scenario_flink_value counted = essence_of(&worst, difference->role, key);
-    difference->is_ordered = false;
-    difference->process =
-        worst.viewed != NULL ? name_of(worst.viewed) : names[difference->role == CONFIG_WORKERS];
-    for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
-        const struct config_block *process = config_next_variant(config, roles[i], NULL);
-        while (config_has_role(config, roles[i])) {
-            const struct config view = config_view(config, process);
-            const struct scenario_flink_value other = essence_of(&view, roles[i], key);
-            if (!is_same(key, counted, other)) {
-                (void)snprintf(difference->clause, sizeof(difference->clause),
-                               "%s is %.*s in %.60s, but %.*s in %.60s", key, VALUE_SIZE,
-                               counted.text, difference->process, VALUE_SIZE, other.text,
-                               process != NULL ? name_of(process) : names[i]);
-                return true;
-            }
-            if (process == NULL ||
-                (process = config_next_variant(config, roles[i], process)) == NULL) {
-                break;
-            }
-        }
-    }
-    return false;
 }
 
 // The options by which the processes of a cluster find each other's state. Unlike the address of a
@@ -386,17 +356,61 @@ static bool find_split(const struct config *config, const struct identity *ident
     return false;
 }
 
+// Whether two lists such as "a:2181,b:2181" name a common host.
+static bool share_host(const char *quorum, const char *other)
+{
+    for (const char *a = quorum; *a != '\0'; a += strcspn(a, ",")) {
+        a += strspn(a, ", ");
+        const size_t size = strcspn(a, ":,");
+        for (const char *b = other; *b != '\0'; b += strcspn(b, ",")) {
+            b += strspn(b, ", ");
+            if (strcspn(b, ":,") == size && strncmp(a, b, size) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+// Completes `difference` if two JobManagers have no ZooKeeper server in common.
+static bool find_other_ensemble(const struct config *config, struct scenario_difference *difference)
+{
+    const char *first = NULL;
+    for (const struct config_block *process = NULL;
+         difference->role == CONFIG_MASTER &&
+         (process = config_next_variant(config, CONFIG_MASTER, process)) != NULL;) {
+        const struct config view = config_view(config, process);
+        const struct scenario_flink_value own =
+            scenario_flink_value(&view, CONFIG_MASTER, KEY_QUORUM);
+        if (own.is_set && first == NULL) {
+            first = own.text;
+            difference->process = name_of(process);
+        } else if (own.is_set && !share_host(first, own.text)) {
+            difference->key = KEY_QUORUM;
+            difference->is_ordered = difference->splits_cluster = false;
+            difference->is_doubt = true;
+            (void)snprintf(difference->clause, sizeof(difference->clause),
+                           "%.60s and %.60s name different ZooKeeper servers", difference->process,
+                           name_of(process));
+            return true;
+        }
+    }
+    return false;
+}
+
 bool scenario_flink_next_difference(const struct config *config,
                                     struct scenario_difference *difference)
 {
     const uint32_t n_rows = scenario_flink_keys_count();
-    const uint32_t n_keys = n_rows + 1 + N_IDENTITIES; // the JVM options have no row
+    const uint32_t n_keys = n_rows + 2 + N_IDENTITIES; // with the JVM options and the ensemble
     while (difference->next < 2 * n_keys) {
         uint32_t index = difference->next % n_keys;
         difference->role = difference->next++ < n_keys ? CONFIG_MASTER : CONFIG_WORKERS;
-        difference->is_heartbeat = false;
+        difference->is_heartbeat = difference->is_doubt = false;
         if (index > n_rows) {
-            if (find_split(config, &identities[index - n_rows - 1], difference)) {
+            if (index + 1 == n_keys
+                    ? find_other_ensemble(config, difference)
+                    : find_split(config, &identities[index - n_rows - 1], difference)) {
                 return true;
             }
             continue;
@@ -406,11 +420,9 @@ bool scenario_flink_next_difference(const struct config *config,
         difference->splits_cluster =
             difference->role == CONFIG_WORKERS && strcmp(difference->key, KEY_HA_TYPE) == 0;
         difference->is_heartbeat = util_starts_with(difference->key, "heartbeat.");
-        const bool may_differ =
-            difference->is_heartbeat || config_next_variant(config, difference->role, NULL) != NULL;
-        if (may_differ && is_simulated_for(config, difference->role, difference->key) &&
-            (difference->is_heartbeat ? find_heartbeat_difference : find_difference)(config,
-                                                                                     difference)) {
+        if (config_next_variant(config, difference->role, NULL) != NULL &&
+            is_simulated_for(config, difference->role, difference->key) &&
+            find_difference(config, difference)) {
             return true;
         }
     }

@@ -81,16 +81,15 @@ void scenario_bind_submission(struct scenario_loader *loader, const struct scena
 
 // --- slots ---------------------------------------------------------------------------------------
 
-// Earlier releases ignored the option, so a value that Flink rejects is only a warning.
 void scenario_flink_bind_slot_limit(struct scenario_loader *loader,
                                     const struct scenario_option *row,
                                     const struct scenario_node *node)
 {
     int64_t limit = 0;
     if (!scenario_flink_read(scenario_flink_keys_find(row->key), text_of(node), &limit)) {
-        scenario_warning(loader, node->place,
-                         "Flink rejects this %s, so no limit is simulated; write a number of slots",
-                         row->key);
+        scenario_error(loader, node->place,
+                       "Flink rejects this %s; write a number of slots",
+                       row->key);
         return;
     }
     loader->draft.slot_limit = (uint32_t)limit;

@@ -333,8 +333,8 @@ void scenario_flink_bind_hybrid_constraint(struct scenario_loader *loader,
     const char *text = word_bind(loader, row, node);
     int64_t choice = 0;
     if (text != NULL && !scenario_flink_read(scenario_flink_keys_find(row->key), text, &choice)) {
-        scenario_warning(loader, node->place, "Flink rejects '%s'; expected %s",
-                         scenario_quote(loader, text), row->choices);
+        scenario_error(loader, node->place, "Flink rejects '%s'; expected %s",
+                       scenario_quote(loader, text), row->choices);
     } else if (choice > 0) {
         loader->draft.config.hybrid_hangs = false;
     }
@@ -406,7 +406,6 @@ void scenario_flink_bind_remote_tier(struct scenario_loader *loader,
     }
 }
 
-// Earlier releases ignored the option, so a value that Flink rejects is only a warning.
 void scenario_flink_bind_remote_threads(struct scenario_loader *loader,
                                         const struct scenario_option *row,
                                         const struct scenario_node *node)
@@ -414,10 +413,10 @@ void scenario_flink_bind_remote_threads(struct scenario_loader *loader,
     int64_t threads = 0;
     if (node->kind != SCENARIO_NODE_SCALAR ||
         !scenario_flink_read(scenario_flink_keys_find(row->key), node->text, &threads)) {
-        scenario_warning(loader, node->place,
-                         "Flink rejects this %s, so the default is simulated; write a number of "
-                         "threads, such as 1",
-                         row->key);
+        scenario_error(loader, node->place,
+                       "Flink rejects this %s; write a number of "
+                       "threads, such as 1",
+                       row->key);
         return;
     }
     loader->draft.config.master.has_one_remote_thread = threads == 1;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Gives the last stages of a job the sink that its SQL scripts show.
+// Gives the first and last stages of a job the sources and sinks that its SQL scripts show.
 #include <string.h>
 
 #include "scenarios/config/config.h"
@@ -16,14 +16,18 @@ static const struct scenario_node *find_member(const struct scenario_node *map, 
     return member != NULL && member->kind == kind ? member : NULL;
 }
 
+static const struct scenario_node *first_stage(const struct scenario_loader *loader)
+{
+    return scenario_node_find(scenario_node_find(loader->root, "job"), "stages")->first;
+}
+
+// --- sinks ---------------------------------------------------------------------------------------
+
 static bool is_named_by_a_stage(const struct scenario_loader *loader,
                                 const struct scenario_connector *sink)
 {
-    const struct scenario_node *job = find_member(loader->root, "job", SCENARIO_NODE_MAP);
-    const struct scenario_node *stages =
-        job != NULL ? find_member(job, "stages", SCENARIO_NODE_LIST) : NULL;
-    const struct scenario_node *stage = stages != NULL ? stages->first : NULL;
-    for (; stage != NULL; stage = stage->next) {
+    for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
+         stage = stage->next) {
         const struct scenario_node *named = find_member(stage, "sink", SCENARIO_NODE_SCALAR);
         if (named != NULL && strcmp(named->text, sink->name) == 0) {
             return true;
@@ -46,15 +50,13 @@ static unsigned rank_risk(const struct scenario_connector *sink)
 
 struct script_sink {
     const struct scenario_connector *connector; // may be NULL
-    bool is_assumed;                            // the script has other kinds of sink too
+    bool is_mixed;                              // the script has other kinds of sink too
 };
 
-// A script does not show which stage writes which table. Of several kinds of sink, the riskiest
-// that no stage names is assumed, because leaving it out would hide its duplicate rows.
+// Of several kinds of sink, returns the riskiest that no stage names.
 static struct script_sink find_script_sink(const struct scenario_loader *loader)
 {
-    const struct scenario_node *options = scenario_node_find(loader->root, "config");
-    const struct config *file = options != NULL ? options->cluster : NULL;
+    const struct config *file = scenario_config_file(loader);
     if (file == NULL || file->script.sinks == NULL) {
         return (struct script_sink){0};
     }
@@ -68,7 +70,7 @@ static struct script_sink find_script_sink(const struct scenario_loader *loader)
             riskiest = sink;
         }
     }
-    return (struct script_sink){.connector = is_mixed ? riskiest : first, .is_assumed = is_mixed};
+    return (struct script_sink){.connector = is_mixed ? riskiest : first, .is_mixed = is_mixed};
 }
 
 static bool has_consumer(const struct scenario_node *map, const char *name)
@@ -77,13 +79,29 @@ static bool has_consumer(const struct scenario_node *map, const char *name)
         const struct scenario_node *inputs = find_member(later, "inputs", SCENARIO_NODE_LIST);
         const struct scenario_node *input = inputs != NULL ? inputs->first : NULL;
         for (; input != NULL; input = input->next) {
-            const struct scenario_node *from = find_member(input, "from", SCENARIO_NODE_SCALAR);
+            const struct scenario_node *from =
+                input->kind == SCENARIO_NODE_SCALAR
+                    ? input
+                    : find_member(input, "from", SCENARIO_NODE_SCALAR);
             if (from != NULL && strcmp(from->text, name) == 0) {
                 return true;
             }
         }
     }
     return false;
+}
+
+// Whether the stage at `map` writes every table of the scripts.
+static bool writes_all_tables(const struct scenario_loader *loader, const struct scenario_node *map)
+{
+    for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
+         stage = stage->next) {
+        const struct scenario_node *name = find_member(stage, "name", SCENARIO_NODE_SCALAR);
+        if (stage != map && name != NULL && !has_consumer(stage, name->text)) {
+            return false;
+        }
+    }
+    return scenario_config_file(loader)->script.second_job_line == 0;
 }
 
 // An archive does not show the write mode, so `import` names the sink that appends.
@@ -132,15 +150,85 @@ const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
     if (sink->commit == SCENARIO_COMMIT_APPENDS && !scenario_is_single_committer(map, stage)) {
         return named;
     }
-    if (found.is_assumed) {
-        scenario_warning(loader, map->place,
-                         SCENARIO_SINKS_WARNING ", so the stage %s is assumed to write to %s, "
-                                                "which can duplicate rows; give each last stage "
-                                                "its 'sink'",
-                         stage->name, sink->name);
+    if (found.is_mixed && !writes_all_tables(loader, map)) {
+        scenario_error(loader, map->place,
+                       "the SQL script has several kinds of sink, of which %s can duplicate rows; "
+                       "name the one that this stage writes, as in 'sink: %s', or with --set "
+                       "job.stages.%s.sink=%s",
+                       sink->name, sink->name, stage->name, sink->name);
+        return named;
     }
     struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
     note->source = "the table that the SQL script writes";
     loader->has_script_sink = loader->has_script_sink || !stage->commits;
     return scenario_node_default(loader, sink->name, SCENARIO_DEFAULT, note);
+}
+
+// --- sources -------------------------------------------------------------------------------------
+
+static bool has_stated_source(const struct scenario_loader *loader)
+{
+    for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
+         stage = stage->next) {
+        if (find_member(stage, "source", SCENARIO_NODE_MAP) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The name of a connector that has the kind of this source, which its table's options can change.
+static const char *name_of_source(const struct config *file, const struct config_source *source)
+{
+    const enum scenario_source_kind kind = config_source_kind(file, source);
+    if (kind == source->connector->source) {
+        return source->connector->name;
+    }
+    return kind == SCENARIO_SOURCE_INPUT_FORMAT ? SCENARIO_INPUT_FORMAT : SCENARIO_OTHER_CONNECTOR;
+}
+
+// Whether the scripts show the kind of every source. A connector's version is not in them.
+static bool shows_all_sources(const struct config *file)
+{
+    for (const struct config_source *at = file->script.sources; at != NULL; at = at->next) {
+        if (at->connector == NULL || at->connector->input_format_versions != NULL ||
+            config_source_kind(file, at) <= SCENARIO_SOURCE_NONE) {
+            return false;
+        }
+    }
+    return file->script.sources != NULL && file->script.unknown.count == 0;
+}
+
+const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
+                                                 const struct scenario_node *map,
+                                                 const struct model_stage *stage)
+{
+    static const struct scenario_note note = {.source = "the table that the SQL script reads"};
+    const struct config *file = scenario_config_file(loader);
+    if (stage->n_inputs > 0 || scenario_node_find(map, "source") != NULL || file == NULL ||
+        scenario_node_find(map, "coordinator") != NULL || !shows_all_sources(file) ||
+        has_stated_source(loader)) {
+        return scenario_node_find(map, "source");
+    }
+    const struct config_source *first = file->script.sources;
+    for (const struct config_source *at = first->next; at != NULL; at = at->next) {
+        if (config_source_kind(file, at) != config_source_kind(file, first)) {
+            scenario_error(loader, map->place,
+                           "the SQL script reads %s and %s, which recover differently; name the "
+                           "one that this stage reads, as in 'source: {connector: %s}'",
+                           first->connector->name, at->connector->name, name_of_source(file, at));
+            return NULL;
+        }
+    }
+    // A rerun has a duration of its own only if its subtask keeps its splits.
+    const bool is_fixed = scenario_node_find(map, "rerun-duration") != NULL;
+    struct scenario_node *source = scenario_node_default(
+        loader,
+        scenario_print(&loader->memory, "{connector: %s%s}", name_of_source(file, first),
+                       is_fixed ? ", assignment: fixed" : ""),
+        SCENARIO_DEFAULT, &note);
+    for (struct scenario_node *child = source->first; child != NULL; child = child->next) {
+        child->note = &note;
+    }
+    return source;
 }
