@@ -117,14 +117,14 @@ class Connectors(Case):
         for text, severity in [
                 (table('jdbc') + 'INSERT INTO lake.db.t SELECT * FROM t;', 'note'),
                 (table('jdbc') + 'INSERT INTO t SELECT a, t FROM other;', 'note'),
-                (table('hudi') + 'INSERT INTO o SELECT * FROM x, t WHERE x.a = t.a;', 'warning'),
-                (table('hudi') + 'CREATE VIEW v AS SELECT * FROM x JOIN db.t ON true;', 'warning'),
+                (table('hudi') + 'INSERT INTO o SELECT * FROM x, t WHERE x.a = t.a;', 'error'),
+                (table('hudi') + 'CREATE VIEW v AS SELECT * FROM x JOIN db.t ON true;', 'error'),
                 (table('hudi', ", 'read.source-v2.enabled' = 'true'") + 'SELECT * FROM t;', None),
                 (table('iceberg') + 'SELECT * FROM t;', None),
                 ("SET 'table.exec.iceberg.use-flip27-source' = 'false';" + table('iceberg')
-                 + 'SELECT * FROM t;', 'warning'),
-                (catalog + 'INSERT INTO o SELECT * FROM lake.db.x;', 'warning'),
-                (catalog + 'USE CATALOG lake; INSERT INTO o SELECT * FROM x;', 'warning'),
+                 + 'SELECT * FROM t;', 'error'),
+                (catalog + 'INSERT INTO o SELECT * FROM lake.db.x;', 'error'),
+                (catalog + 'USE CATALOG lake; INSERT INTO o SELECT * FROM x;', 'error'),
                 (catalog + "INSERT INTO lake.db.x SELECT 'FROM lake.db.x' FROM y;", 'note'),
                 (table('hudi') + 'SELECT * FROM `t', 'note')]:
             self.user.write('job.sql', text)

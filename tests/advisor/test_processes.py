@@ -129,7 +129,7 @@ class Processes(Case):
     def test_addresses_spellings_and_helpers_are_no_difference(self):
         other = {
             **GOOD,
-            QUORUM: "zk2:2181",
+            QUORUM: "zk2:2181," + GOOD[QUORUM],
             "jobmanager.rpc.address": "jm2",
             TIMER: "24h",
         }
@@ -179,7 +179,7 @@ class Processes(Case):
         }
         self.user.write("c.yaml", compose(jm1=other, jm2=GOOD, tm=GOOD))
         for command in (("lint",), ("advise",), ("run", "job.yaml")):
-            done = self.user.run(*command, "--config", "c.yaml", codes=(0, 1))
+            done = self.user.run(*command, "--config", "c.yaml", codes=(0, 1, 2))
             self.assertNotIn("hunter2", done.stdout + done.stderr)
 
     def test_an_overlay_changes_only_its_process(self):

@@ -20,7 +20,7 @@ V2 = "'read.source-v2.enabled' = 'true'"
 LEGACY = "SET 'table.exec.iceberg.use-flip27-source' = "
 # A script, and the severity of INPUT-TWICE.
 SOURCES = [
-    *((TABLES + text, 'warning') for text in [
+    *((TABLES + text, 'error') for text in [
         'INSERT INTO o SELECT * FROM (SELECT id FROM f WHERE id > 0) x, h',
         'INSERT INTO o SELECT * FROM (h JOIN f ON true)',
         'INSERT INTO o TABLE h',
@@ -44,7 +44,7 @@ SOURCES = [
         f'CREATE TABLE g WITH ({V2}) LIKE h; SELECT * FROM g',
         "CREATE TABLE g WITH ('connector' = 'filesystem') LIKE h; SELECT * FROM g",
         'CREATE VIEW v AS SELECT * FROM f; INSERT OVERWRITE TABLE h SELECT * FROM v']),
-    *((LAKE + text, 'warning') for text in [
+    *((LAKE + text, 'error') for text in [
         'SELECT * FROM (SELECT id FROM f WHERE id > 0) x, t',
         'SELECT * FROM (t JOIN f ON true)',
         'WITH t AS (SELECT * FROM t) SELECT * FROM t',
@@ -56,14 +56,14 @@ SOURCES = [
     (TABLES + 'SELECT * FROM elsewhere.shop.f', 'note'),
     (TABLES + 'USE CATALOG elsewhere; SELECT * FROM f', 'note'),
     (TABLES + 'SELECT * FROM default_catalog.default_database.f, default_database.f', None),
-    (TABLES + LAKE.replace('TABLE f', 'TABLE g') + 'SELECT * FROM f', 'warning'),
+    (TABLES + LAKE.replace('TABLE f', 'TABLE g') + 'SELECT * FROM f', 'error'),
     (LAKE + 'INSERT INTO t WITH a AS (SELECT EXTRACT(DAY FROM d), x IS DISTINCT FROM y, z FROM f),'
      'b AS (SELECT * FROM a, UNNEST(z) AS u (k, v)) SELECT * FROM b ORDER BY k, v', None),
     *((f"CREATE TABLE t WITH ('connector' = '{name}'); SELECT * FROM t", severity)
-      for name, severity in [('hbase-1.4', 'warning'), ('hbase-2.6', 'warning'), ('kafka', None),
+      for name, severity in [('hbase-1.4', 'error'), ('hbase-2.6', 'error'), ('kafka', None),
                              ('datagen', 'note'), ('own', 'note')]),
     (f"CREATE TABLE t WITH ('connector' = 'iceberg'); {LEGACY}'false'; SELECT * FROM t;"
-     f"{LEGACY}'true'; SELECT * FROM t", 'warning')]
+     f"{LEGACY}'true'; SELECT * FROM t", 'error')]
 # A statement, and whether it submits a job.
 STATEMENTS = [
     ("CREATE TABLE t (a AS CAST(b AS INT) COMMENT ' select ') WITH ('k' = ' as select ')", False),
@@ -125,7 +125,7 @@ class Scripts(Case):
     def test_an_unquoted_option_selects_the_source_of_an_earlier_job(self):
         jobs = f'{LEGACY}false; SELECT * FROM t; {LEGACY}true; SELECT * FROM t'.replace("'", '')
         found = self.severities("CREATE TABLE t WITH ('connector' = 'iceberg');" + jobs)
-        self.assertEqual(found.get('INPUT-TWICE'), 'warning')
+        self.assertEqual(found.get('INPUT-TWICE'), 'error')
 
     def test_jobs(self):
         for statement, is_job in STATEMENTS:
@@ -144,7 +144,7 @@ class Scripts(Case):
                 with self.subTest(case['name'], table=table):
                     self.assertNotEqual(script, case['script'])
                     found = self.severities(script.replace("'probe'", "'filesystem'"))
-                    self.assertEqual(found.get('INPUT-TWICE'), 'warning')
+                    self.assertEqual(found.get('INPUT-TWICE'), 'error')
 
     def test_the_jobs_are_those_of_flink(self):
         for case in PLANNED:
@@ -156,13 +156,13 @@ class Scripts(Case):
     def test_a_comment_does_not_make_a_script_another_kind_of_file(self):
         for comment in ('/*\nparallelism.default: 4\n*/', '--Owner: sales\n ',
                         '/*\n2026-01-01 10:00:00 changed\n*/'):
-            self.assertEqual(self.severities(comment + SOURCES[0][0])['INPUT-TWICE'], 'warning')
+            self.assertEqual(self.severities(comment + SOURCES[0][0])['INPUT-TWICE'], 'error')
 
     def test_the_content_makes_a_file_a_script(self):
         for name, header in (('load.hql', ''), ('load', 'SET hive.exec.parallel=true;'),
                              ('load.sql.j2', "{{ config(tags={'a': 1}) }}\n-- Owner: sales\n")):
             self.user.write(name, header + SOURCES[0][0])
-            self.assertEqual(self.user.lint('on.yaml', name)['INPUT-TWICE']['severity'], 'warning')
+            self.assertEqual(self.user.lint('on.yaml', name)['INPUT-TWICE']['severity'], 'error')
             self.user.run('advise', '--config', 'off.yaml', '--overlay', name, '--write')
             self.assertNotIn(RECOVERY, self.user.read('off.yaml'))
 
@@ -199,15 +199,15 @@ class Scripts(Case):
         found = self.severities(
             "CREATE TABLE ${db}.h_{{ day }} WITH ('connector' = 'hudi'); SELECT 1; {# it's late #}"
             '{% if full %} SELECT * FROM h_{{ day }}; {% endif %}')
-        self.assertEqual((found['INPUT-TWICE'], found['ONE-EXECUTE']), ('warning', 'warning'))
+        self.assertEqual((found['INPUT-TWICE'], found['ONE-EXECUTE']), ('error', 'warning'))
 
     def test_each_branch_of_a_template_can_name_a_table(self):
         query = 'SELECT * FROM {% if full %} f x {%- else %} h x {% endif %}'
-        self.assertEqual(self.severities(TABLES + query).get('INPUT-TWICE'), 'warning')
+        self.assertEqual(self.severities(TABLES + query).get('INPUT-TWICE'), 'error')
 
     def test_a_tag_with_a_plus_is_no_hint(self):
         for query in f'SELECT * FROM h {{#+ {V2} #}}', "{#+ it's late #} SELECT * FROM h":
-            self.assertEqual(self.severities(TABLES + query).get('INPUT-TWICE'), 'warning')
+            self.assertEqual(self.severities(TABLES + query).get('INPUT-TWICE'), 'error')
 
     def test_an_unclosed_quote_or_comment_is_reported(self):
         for opening in "'", '`', '/*', "/*+ '", '{#':
@@ -216,15 +216,13 @@ class Scripts(Case):
                                    codes=(0, 1)).stderr
             self.assertRegex(unwrapped(errors), r'job.sql:2:8: .* unclosed quote or comment')
 
-    def test_commands_that_simulate_warn_of_duplicate_rows(self):
+    def test_the_source_of_a_script_is_simulated(self):
         self.user.write('job.sql', TABLES + 'INSERT INTO o TABLE h;')
-        for config, warns in ('on', True), ('off', False):
-            self.user.write('sql.yaml', f'version: 1\nname: {config}\nbase: job.yaml\n'
-                            f'config-file: [{config}.yaml, job.sql]\n')
-            for command in ['run'], ['check'], ['sweep', '--vary', 'workers=2,3', '--runs', 2]:
-                done = self.user.run(*command, 'sql.yaml', codes=range(6))
-                self.assertEqual('the hudi source at job.sql:1 is an InputFormat'
-                                 in unwrapped(done.stdout + done.stderr), warns, done)
+        for config, is_wrong in ('on', True), ('off', False):
+            job = self.user.json('run', 'job.yaml', f'--config={config}.yaml', '--overlay=job.sql',
+                                 '--set=job.stages.scan.parallelism=8', '--set=min-pause=1s',
+                                 '--set=faults.0.at=7min')['job']
+            self.assertEqual(job['outcome'], 'wrong-output' if is_wrong else 'finished')
 
     def test_the_headline_has_duplicate_rows_and_failed_runs(self):
         self.user.write('job.sql', TABLES + 'INSERT INTO o TABLE h;')
@@ -234,16 +232,17 @@ class Scripts(Case):
         wording.check('The changes prevent both duplicates and failed runs',
                       wording.headline(done.stdout))
 
-    def test_lint_says_that_a_configuration_ignores_the_arguments_of_a_scenario(self):
-        for words, warning in ((['--set', f'{RECOVERY}=false'], 'have no effect with --config'),
+    def test_lint_refuses_the_arguments_of_a_scenario_with_a_configuration(self):
+        for words, warning in ((['--set', f'{RECOVERY}=false'], 'not to --config'),
                                (['job.yaml'], 'job.yaml is a scenario')):
-            done = self.user.run('lint', '--config', 'on.yaml', *words, codes=(0, 1, 2))
+            done = self.user.run('lint', '--config', 'on.yaml', *words, codes=(2,))
             self.assertIn(warning, unwrapped(done.stderr))
 
     def test_a_scenario_knows_hbase_and_names_the_general_case(self):
         source = 'job.stages.scan.source={connector: %s}'
         self.assertIn('INPUT-TWICE', self.user.run(
-            'lint', 'job.yaml', '--set', source % 'hbase', '--set', 'config-file=on.yaml').stderr)
+            'lint', 'job.yaml', '--set', source % 'hbase', '--set', 'config-file=on.yaml',
+            codes=(1,)).stderr)
         self.assertIn("'input-format'", self.user.run(
             'run', 'job.yaml', '--set', source % 'cassandra', codes=(2,)).stderr)
 

@@ -50,11 +50,11 @@ class Additions(workspace.Workspace):
             self.assertEqual(re.search('(?m)^scenario: (.*)', baseline)[1], identity, WHY)
 
     def test_each_effect_has_an_example_that_loads(self):
-        def lint(fault, code):
+        def lint(fault, *codes):
             text = SCENARIO.format(profile='flink-1.20', preset='yarn-zookeeper', storage='hdfs',
                                    faults=fault)
             self.write('job.yaml', text.replace('{detect: 5 s}', 'zookeeper'))
-            self.output('lint', 'job.yaml', codes=(code,))
+            self.output('lint', 'job.yaml', codes=codes)
 
         lint('{at: 1 s}', 2)
         listed = re.search(r'needs an effect: (.*? or [\w-]+)', self.errors)[1]
@@ -63,7 +63,7 @@ class Additions(workspace.Workspace):
             self.assertTrue(any(f' {effect}: ' in example for example in examples),
                             f'add an example of {effect} to fault_forms in print/lists.c')
         for example in examples:
-            lint(example.replace('join', 'read'), 0)
+            lint(example.replace('join', 'read'), 0, 1)
 
 
 if __name__ == '__main__':

@@ -112,10 +112,18 @@ class Clusters(workspace.Workspace):
                        workload('taskmanager', 'prod', HEALTHY))
         self.assertIn('MIXED-OPTIONS', self.findings(codes=(1,))[''])
 
-    def test_cluster_ids_separate_clusters(self):
-        key = 'high-availability.cluster-id'
-        self.compose({**pair('a', {**HEALTHY, key: 'a'}), **pair('b', {**HEALTHY, key: 'b'})})
-        self.assertEqual(self.findings(codes=(0,)), {'jobmanager-a': [], 'jobmanager-b': []})
+    def test_cluster_ids_and_roots_separate_clusters(self):
+        for name in 'cluster-id', 'zookeeper.path.namespace', 'zookeeper.path.root':
+            key = f'high-availability.{name}'
+            self.compose({**pair('a', {**HEALTHY, key: 'a'}), **pair('b', {**HEALTHY, key: 'b'})})
+            self.assertEqual(self.findings(codes=(0,)), {'jobmanager-a': [], 'jobmanager-b': []})
+
+    def test_different_ensembles_get_a_note(self):
+        for quorum, is_noted in ('other:2181', True), ('other:2181, zookeeper:2181', False):
+            self.compose({**pair('a', HEALTHY),
+                          **pair('b', {**HEALTHY, 'high-availability.zookeeper.quorum': quorum})})
+            text = self.output('lint', '--strict', '--config', 'cluster.yaml')
+            self.assertEqual('note MIXED-OPTIONS' in text, is_noted)
 
     def test_a_standby_with_another_id_is_a_mistake(self):
         other = {**HEALTHY, 'high-availability.cluster-id': 'other'}
@@ -130,8 +138,8 @@ class Clusters(workspace.Workspace):
         self.assertNotIn('manager-b', advice + self.errors)
         self.write('job.yaml', JOB)
         for words in ('advise',), ('run', 'job.yaml'):
-            self.output(*words, '--config', 'cluster.yaml')
-            self.assertEqual(self.errors.count("only 'jobmanager-b' is used"), 1)
+            self.output(*words, '--config', 'cluster.yaml', codes=(2,))
+            self.assertIn('cluster.yaml#jobmanager-a', self.errors)
 
     def test_a_file_from_configs_makes_the_configuration_incomplete(self):
         spot = {'image': 'flink:2.3.0', 'command': 'taskmanager', 'restart': 'always',
@@ -139,23 +147,39 @@ class Clusters(workspace.Workspace):
         self.compose({**pair('a', HEALTHY), 'spot': spot})
         self.assertIn('incomplete', self.recoup('lint', '--strict', '--config', 'cluster.yaml'))
 
-    def test_heartbeat_options_that_differ_are_named(self):
-        short = {**HEALTHY, 'heartbeat.timeout': '15 s'}
+    def roles(self, jobmanager, taskmanager):
         self.write('job.yaml', JOB)
-        for services, simulated in (
-                ({'jm': service('jobmanager', short), 'tm': service('taskmanager', HEALTHY)},
-                 '50 s in the TaskManagers, but 15 s in the JobManager'),
-                ({**pair('a', HEALTHY), 'tm': service('taskmanager', short)},
-                 '50 s in taskmanager-a, but 15 s in tm'),
-                ({**pair('a', HEALTHY), 'jm': service('jobmanager', short)},
-                 '50 s in the TaskManagers, but 15 s in jm')):
-            self.compose(services)
-            self.assertEqual(self.findings(codes=(0,)), {'': ['MIXED-OPTIONS']})
-            self.output('run', 'job.yaml', '--config', 'cluster.yaml')
-            self.assertIn(f'heartbeat.timeout is {simulated}', self.errors)
-        self.compose(pair('a', short))
+        self.compose({'jm': service('jobmanager', {**HEALTHY, **jobmanager}),
+                      'tm': service('taskmanager', {**HEALTHY, **taskmanager})})
+
+    def test_the_jobmanagers_timeout_decides_when_a_taskmanager_is_lost(self):
+        short = {'heartbeat.interval': '1 s', 'heartbeat.timeout': '5 s'}
+        for jobmanager, taskmanager, words, is_lost in (
+                (short, {}, [], True), ({}, {'heartbeat.timeout': '10 s'}, [], False),
+                (short, {}, ['--set', 'heartbeat.timeout=50s'], False)):
+            self.roles(jobmanager, taskmanager)
+            job = self.json('run', 'job.yaml', '--config', 'cluster.yaml', *words)['job']
+            self.assertEqual(job['lost_work_ns'] > 0, is_lost)
+            self.assertNotIn('heartbeat', self.errors)
+
+    def test_only_the_jobmanagers_interval_counts(self):
+        slow = {'heartbeat.interval': '60 s', 'heartbeat.timeout': '5 min'}
+        self.roles(slow, {})
+        self.assertIn('BAD-VALUE', self.findings(codes=(1,))[''])
+        self.output('run', 'job.yaml', '--config', 'cluster.yaml', codes=(2,))
+        self.assertIn("TaskManagers' heartbeat.timeout is less than the JobManager's", self.errors)
+        self.roles({}, slow)
+        self.assertEqual(self.findings(codes=(0,)), {'': []})
         self.output('run', 'job.yaml', '--config', 'cluster.yaml')
-        self.assertNotIn('heartbeat', self.errors)
+
+    def test_heartbeat_timeouts_that_differ_within_a_role_are_refused(self):
+        short = {**HEALTHY, 'heartbeat.timeout': '25 s'}
+        self.write('job.yaml', JOB)
+        for role in 'jobmanager', 'taskmanager':
+            self.compose({**pair('a', HEALTHY), 'odd': service(role, short)})
+            self.assertEqual(self.findings(codes=(1,)), {'': ['MIXED-OPTIONS']})
+            self.output('run', 'job.yaml', '--config', 'cluster.yaml', codes=(2,))
+            self.assertIn(f'heartbeat.timeout is not set in {role}-a, but 25 s in odd', self.errors)
 
     def test_one_service_among_equal_ones_counts(self):
         short = {**HEALTHY, 'taskmanager.registration.timeout': '5 min'}

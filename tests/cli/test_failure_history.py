@@ -81,9 +81,11 @@ class Order(Case):
         self.assertEqual((result['times'], result['skipped']), (2, 1))
 
     def test_each_taskmanager_takes_one_time(self):
-        fault = 'at: {values: [90 s, 30 s, 60 s, 2 min, 3 min]}, kill: taskmanager, target: each'
+        fault = 'at: {values: [90 s, 30 s, 60 s, 2 min]}, kill: taskmanager, target: each'
         self.assertEqual(self.injected_s(fault), [30, 60, 90, 120])
-        self.assertIn('only the first 4 are used', self.errors)
+        self.output('run', 'job.yaml', '--fault', '{' + fault.replace(']', ', 3 min]') + '}',
+                    codes=(2,))
+        self.assertIn('the list has more than 4', self.errors)
 
     def test_intervals_start_again_until_the_count_is_reached(self):
         every = 'every: {values: [1 min, 5 min, 2 min]}, count: 5'
@@ -115,11 +117,11 @@ class Order(Case):
             self.assertEqual([round(failover['phases'][phase] / SECOND_NS)
                               for failover in result['failovers']], expected_s)
 
-    def test_a_list_that_is_sampled_once_gets_a_warning(self):
+    def test_a_list_that_is_sampled_once_is_refused(self):
         for setting in ('job.scheduling-delay={values: [1 s, 2 s]}',
                         'faults=[{at: {mixture: [[1, {values: [1 s, 2 s]}]]}, kill: jobmanager}]'):
-            self.output('lint', 'job.yaml', '--set', setting)
-            self.assertIn('only the first value of the list is used', self.errors)
+            self.output('lint', 'job.yaml', '--set', setting, codes=(2,))
+            self.assertIn('it cannot be a list', self.errors)
 
 
 class Files(Case):
@@ -152,7 +154,8 @@ class Files(Case):
 
     def test_a_million_rows(self):
         self.history(range(300, 300_000_001, 300))
-        self.assertEqual(self.injected_s(f'at: {HISTORY}, freeze: storage, for: 1 s')[:3],
+        self.assertEqual(self.injected_s(f'at: {HISTORY}, freeze: storage, for: 1 s',
+                                         '--set', 'history-start=0s')[:3],
                          [300, 600, 900])
 
     def test_real_failure_records(self):
@@ -167,7 +170,7 @@ class Files(Case):
         times_s = [minute - sorted(minutes)[1000] + 1 for minute in sorted(minutes)[1000:]]
         self.history(times_s)
         words = '--set', 'cluster.workers=64', '--set', 'job.stages.write.duration=2 h'
-        injected_s = self.injected_s(f'at: {HISTORY}, {fault}', *words)
+        injected_s = self.injected_s(f'at: {HISTORY}, {fault}', *words, '--set=history-start=0s')
         self.assertGreater(len(injected_s), 10)
         self.assertEqual(injected_s, times_s[:len(injected_s)])
         self.history(later - time for time, later in itertools.pairwise([0, *times_s]))

@@ -35,8 +35,8 @@ class Findings(Workspace):
     def test_lint_of_a_sweep_reports_its_scenario(self):
         self.configure({**OPTIONS, TIMER: None})
         self.write('grid.yaml', SWEEP + '  - {path: cluster.workers, values: [2, 3]}\n')
-        for code, words in (0, []), (1, ['--strict']), (0, ['job.yaml']):
-            self.output('lint', 'grid.yaml', *words, codes=(code,))
+        for words in [], ['--strict'], ['job.yaml']:
+            self.output('lint', 'grid.yaml', *words, codes=(1,))
             self.assertEqual(self.errors.count('error WORKER-TIMER'), 1)
 
     def test_lint_of_a_sweep_applies_set_and_fixes(self):
@@ -54,7 +54,8 @@ class Findings(Workspace):
         self.assertRegex(self.errors, r'other.yaml:\d+: error WORKER-TIMER')
 
     def test_lint_fixes_duplicate_rows_with_compaction(self):
-        self.output('lint', 'job.yaml', '--set', 'job.stages.write.sink=filesystem')
+        self.output('lint', 'job.yaml', '--set', 'job.stages.write.sink=filesystem',
+                    '--set', 'job.stages.write.inputs.0.exchange=pointwise', codes=(1,))
         self.assertIn('Call enableCompact', self.errors)
         self.assertNotIn('min-pause: 0 s', self.errors)
 

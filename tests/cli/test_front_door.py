@@ -182,10 +182,10 @@ class WhatIf(Case):
 
 class SmallFaults(Case):
     def test_lint_prints_findings_and_the_values_only_on_request(self):
-        done = self.recoup('lint', 'job.yaml', codes=(0,))
+        done = self.recoup('lint', 'job.yaml', codes=(1,))
         count = len(re.findall(r': (?:error|warning) [A-Z]', done.stderr))
         self.assertIn(f'job.yaml can be simulated, but {count} lint rules apply', done.stdout)
-        self.assertEqual(len(done.stdout.splitlines()), 3)
+        self.assertEqual(len(done.stdout.splitlines()), 2)
         self.assertRegex(self.text('lint', 'job.yaml', '--verbose'), r'cluster.workers +2 +given')
 
     def test_check_and_bless_recognize_a_configuration(self):

@@ -60,7 +60,7 @@ class Starts(Case):
         self.assertEqual(started['history'], {'start': '218 min', 'start_ns': 218 * 60 * SECOND_NS,
                                               'failures': 3})
         self.history(f'{minute - 218} min' for minute in MINUTES if minute >= 218)
-        self.describe(None, f'{SPOT}, {crash.format("8 min, 1 d")}')
+        self.describe('0 s', f'{SPOT}, {crash.format("8 min, 1 d")}')
         self.assertEqual(started['job'], self.json('run', 'job.yaml')['job'])
 
     def test_random_starts_cover_the_history_evenly(self):
@@ -99,12 +99,20 @@ class Starts(Case):
         self.assertIn('repeats after its mean gap of 2 min',
                       self.recoup('run', 'job.yaml', '--runs', 2))
 
-    def test_without_the_key_the_warning_names_it(self):
+    def test_a_trace_that_outlasts_the_job_needs_the_key(self):
         self.describe(None)
+        self.rejects("add 'history-start: random'")
+        self.history(['1 min', '7 min'])
+        short = self.json('run', 'job.yaml')
+        self.assertNotIn('history', short)
+        self.describe('0 s')
+        self.assertEqual(short['job'], self.json('run', 'job.yaml')['job'])
+
+    def test_written_times_count_from_the_start_of_the_job(self):
+        self.describe(None, '{at: {values: [100 min, 220 min]}, kill: taskmanager}')
         for words in (), ('--runs', 3):
-            self.assertRegex(self.recoup('run', 'job.yaml', *words),
+            self.assertRegex(self.recoup('run', 'job.yaml', *words, codes=(0, 4)),
                              'its first time is 100 min. .* `history-start: random`')
-        self.assertNotIn('history', self.json('run', 'job.yaml'))
 
 
 class Times(Case):
@@ -234,7 +242,7 @@ class Answers(Case):
             self.assertIn(((NEW_YEAR_S + 60 * minute) * SECOND_NS, failures), rows)
 
     def test_a_sweep_names_the_crash_that_it_adds(self):
-        for number, start in enumerate((None, 'random')):
+        for number, start in enumerate(('0 s', 'random')):
             self.describe(start)
             screen = self.recoup('sweep', 'job.yaml', '--failure', 'crash', '--vary',
                                  'min-pause=10s', '--runs', 10, '--db', f'{number}.db')

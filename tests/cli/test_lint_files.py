@@ -98,7 +98,7 @@ class Lint(unittest.TestCase):
             (folder / f'{name}.yaml').write_text(
                 f'{JOB}{CLUSTER}config-file: {config}flink.yaml\n')
         (folder / 'sweep.yaml').write_text((SWEEP % 'workers').replace('job.yaml', 'a.yaml'))
-        for code, words in ((1, ['shared']), (0, ['shared/a.yaml', 'shared/below/c.yaml']),
+        for code, words in ((1, ['shared']), (1, ['shared/a.yaml', 'shared/below/c.yaml']),
                             (1, ['shared/a.yaml', 'shared/b.yaml', '--strict'])):
             output = self.lint(code, *words)
             self.assertEqual(output.count(' NO-RESTART: '), 1, output)

@@ -238,12 +238,9 @@ reasons:
                          {"'-Xrs", "'-B2", "'+A1", '-1'})
 
     def test_lint_does_not_call_a_scenario_with_errors_valid(self):
-        done = self.recoup('lint', 'job.yaml')
+        done = self.recoup('lint', 'job.yaml', codes=(1,))
         self.assertIn(': error ', done.stderr)
-        self.assertIn('add --strict', done.stdout)
-        strict = self.recoup('lint', 'job.yaml', '--strict', codes=(1,))
-        self.assertNotIn('--strict', strict.stdout)
-        self.assertNotIn('valid', done.stdout + strict.stdout)
+        self.assertNotIn('valid', done.stdout)
 
 
 if __name__ == '__main__':

@@ -278,7 +278,7 @@ class StrictLint(Case):
         self.write('ci/job.yaml', JOB % 'job' + 'config-file: ../config.yaml\n')
         self.write('config.yaml', config)
         findings = self.json('lint', 'config.yaml', code=1)['configurations'][0]['findings']
-        findings += self.json('lint', 'ci/job.yaml')['advice']
+        findings += self.json('lint', 'ci/job.yaml', code=1)['advice']
         for allowed, code, strict_code in (((), 1, 1), (('error',), 0, 1),
                                            (('error', 'warning'), 0, 0)):
             self.write('config.yaml', config + ''.join(
@@ -287,7 +287,7 @@ class StrictLint(Case):
             for words in (('ci/job.yaml',), ('ci',), ('ci/job.yaml', '--format', 'json'),
                           ('config.yaml',), ('--config', 'config.yaml')):
                 with self.subTest(allowed=allowed, words=words):
-                    self.recoup('lint', *words, code=code if 'config.yaml' in words else 0)
+                    self.recoup('lint', *words, code=code)
                     self.recoup('lint', *words, '--strict', code=strict_code)
 
 

@@ -106,7 +106,7 @@ class Storage(Case):
                                        ('cosn', 'warning', 0), ('other', 'warning', 0)):
             with self.subTest(scheme):
                 self.assertEqual(self.severity(SAFE % scheme), severity)
-                self.assertEqual(self.recoup('lint --strict', SAFE % scheme).returncode, code)
+                self.assertEqual(self.recoup('lint', SAFE % scheme).returncode, code)
 
     def test_fixed_parallelism_is_safe_everywhere(self):
         for scheme in ('cosn', 'other'):
@@ -129,7 +129,7 @@ class Storage(Case):
                 values = self.json('lint job.yaml')['values']
                 self.assertEqual([v['value'] for v in values if v['path'] == 'storage.profile'],
                                  [expected])
-                self.assertEqual(self.recoup('lint --strict job.yaml').returncode, code)
+                self.assertEqual(self.recoup('lint job.yaml').returncode, code)
 
 
 class Version(Case):

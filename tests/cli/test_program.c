@@ -393,7 +393,7 @@ static void output_that_cannot_be_written_is_exit_code_7(void **state)
 {
     static const char *const calls[][4] = {
         {"run", TINY},          {"run", TINY, "--format", "json"},
-        {"lint", TINY},         {"list", "options"},
+        {"help", "rules"},      {"list", "options"},
         {"list", "invariants"}, {"--version"},
         {"run", "--help"},      {"check", TINY}};
 

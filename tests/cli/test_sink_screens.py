@@ -38,7 +38,7 @@ class Screens(workspace.Workspace):
     def test_compaction_is_advised_only_to_a_job_without_it(self):
         for exchange, is_advised in ('pointwise', True), ('all-to-all', False):
             self.job(exchange)
-            self.output('lint', 'job.yaml')
+            self.output('lint', 'job.yaml', codes=(int(is_advised),))
             self.assertIn('SINK-TWICE', self.errors)
             self.assertEqual('enableCompact' in self.errors, is_advised, self.errors)
 

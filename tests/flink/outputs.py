@@ -21,12 +21,15 @@ profile: flink-1.20
 config-file: [flink.yaml, job.sql]
 job:
   fixed-parallelism: true
+  publish: 10 s
   stages:
     - {name: scan, parallelism: 4, duration: 5 min, source: {connector: filesystem}}
     - {name: write, parallelism: 8, duration: 5 min, inputs: [{from: scan}]}
 cluster: {workers: 2, slots: 2}
 faults: [{at: 80%, kill: jobmanager}]
 """
+COMMITTED = JOB.replace(
+    'cluster:', '    - {name: commit, parallelism: 8, duration: 1 s, inputs: [write]}\ncluster:')
 SOURCE = "CREATE TEMPORARY TABLE s (n INT) WITH ('connector' = 'filesystem');\n"
 INTO = 'INSERT INTO t SELECT * FROM s;'
 OVERWRITE = 'INSERT OVERWRITE t SELECT * FROM s;'
@@ -57,10 +60,13 @@ class OutputCase(Case):
         return {each['rule']: each for each in self.lint(*changes)['advice']
                 if each['rule'] != 'EQUAL-DURATIONS'}
 
-    def strict(self):
-        """The exit codes of `lint --strict` with and without the job."""
-        return tuple(self.user.run('lint', '--strict', *files, codes=(0, 1)).returncode
+    def codes(self, *options):
+        """The exit codes of `lint` with and without the job."""
+        return tuple(self.user.run('lint', *options, *files, codes=(0, 1)).returncode
                      for files in (['job.yaml'], ['--config=flink.yaml', '--overlay=job.sql']))
+
+    def strict(self):
+        return self.codes('--strict')
 
     def advise(self, *arguments):
         done = self.user.run('advise', 'job.yaml', '--no-tune', '--runs=10', *arguments)

@@ -71,24 +71,24 @@ class Features(OutputCase):
     def test_an_iceberg_overwrite_keeps_job_recovery_off(self):
         self.given(catalog('iceberg') + PARTITIONED + OVERWRITE)
         self.assertEqual(self.issues(), {'ICEBERG-OVERWRITE': 'job-recovery'})
-        self.assertEqual((self.strict(), self.advised_recovery()), ((1, 1), 'false'))
+        self.assertEqual((self.codes(), self.advised_recovery()), ((1, 1), 'false'))
         self.given(catalog('iceberg') + FLAT + OVERWRITE)
-        self.assertEqual((self.strict(), self.advised_recovery()), ((0, 0), 'false'))
+        self.assertEqual((self.codes(), self.advised_recovery()), ((0, 0), 'false'))
         self.given(catalog('iceberg') + PARTITIONED + OVERWRITE, OFF)
         self.assertEqual((self.strict(), self.advised_recovery()), ((0, 0), None))
 
     def test_a_mapped_iceberg_table_may_have_partitions(self):
         self.given(table('iceberg') + OVERWRITE)
-        self.assertEqual(self.strict(), (1, 1))
+        self.assertEqual(self.codes(), (1, 1))
 
     def test_sink_v2_needs_iceberg_1_8(self):
         for rule, statement in ('ICEBERG-OVERWRITE', OVERWRITE), ('SINK-TWICE', INTO):
             self.given(catalog('iceberg') + statement)
             self.assertIn('Iceberg 1.8 or later', self.findings()[rule]['remedy'])
             script = assign(V2) + catalog('iceberg') + statement
-            for versions, severity in ((['1.7.2'], 'warning'), (['1.8.0'], None), ([], 'note'),
+            for versions, severity in ((['1.7.2'], 'error'), (['1.8.0'], None), ([], 'note'),
                                        (['1.10.1'], None), (['latest'], 'note'),
-                                       (['1.9.2', '1.7.0', '1.8.1'], 'warning')):
+                                       (['1.9.2', '1.7.0', '1.8.1'], 'error')):
                 jars = [iceberg_jar(each) for each in versions]
                 with self.subTest(rule=rule, jars=jars):
                     self.given(''.join(f"ADD JAR '{each}';" for each in jars) + script)
@@ -109,7 +109,7 @@ class Features(OutputCase):
             for script in lake, assign(V2) + lake, jar + assign(V2) + lake:
                 with self.subTest(version=version, script=script):
                     found = finding(script, version)
-                    self.assertEqual(found['severity'], 'warning')
+                    self.assertEqual(found['severity'], 'error')
                     self.assertIn('upgrade to Flink 1.19', found['remedy'])
         self.assertIsNone(finding(jar + assign(V2) + lake, 'v1_19'))
         self.assertNotIn('Flink 1.19', finding(lake, 'v1_19')['remedy'])
@@ -184,7 +184,7 @@ class Features(OutputCase):
     def test_paimon_compaction_keeps_job_recovery_off(self):
         script = table('paimon', ", 'precommit-compact' = 'true'") + INTO
         self.given(script)
-        self.assertEqual((self.strict(), self.advised_recovery()), ((0, 0), 'false'))
+        self.assertEqual((self.strict(), self.advised_recovery()), ((1, 1), 'false'))
         self.assertEqual(self.lint()['output']['records'], [])
         self.given(script, OFF)
         self.assertEqual((self.strict(), self.advised_recovery()), ((0, 0), None))
@@ -201,7 +201,7 @@ class Features(OutputCase):
                 [plain, {key: 'false'}, ADAPTIVE.replace('1.20', '2.3')]])
         self.given(assign(CHAINING, 'false') + plain, {}, ADAPTIVE)
         self.assertEqual(self.issues(), {'FORWARD-EDGE': 'job-recovery'})
-        self.assertEqual(self.strict(), (1, 0))
+        self.assertEqual((self.codes(), self.strict()), ((1, 0), (1, 1)))
         self.advise('--write')
         self.assertEqual((self.issues(), self.strict()[0]), ({}, 0))
 
@@ -220,7 +220,7 @@ class Features(OutputCase):
             [table('filesystem') + INTO], [rebalanced + insert(hint('sink.parallelism', 1))],
             [rebalanced.replace("'filesystem', 's", "'paimon', 's") + INTO]])
         self.given(rebalanced + INTO, {}, ADAPTIVE)
-        self.assertEqual((self.issues(), self.strict()), ({'SINK-TWICE': 'any-rerun'}, (0, 0)))
+        self.assertEqual((self.issues(), self.strict()), ({'SINK-TWICE': 'any-rerun'}, (1, 1)))
 
     def test_a_kafka_source_that_commits_its_offsets(self):
         commit, start = 'properties.enable.auto.commit', 'scan.startup.mode'
@@ -239,7 +239,7 @@ class Features(OutputCase):
             [script(commits, hint(commit, 'false'))], [script(commits, hint(start, 'timestamp'))],
             [script(commits, connector='upsert-kafka')], [table('kafka', commits) + INTO]])
         self.given(script(commits))
-        self.assertEqual((self.issues(), self.strict()), ({'KAFKA-OFFSETS': 'any-rerun'}, (0, 0)))
+        self.assertEqual((self.issues(), self.codes()), ({'KAFKA-OFFSETS': 'any-rerun'}, (1, 1)))
         self.assertIn('list every partition', self.findings()['KAFKA-OFFSETS']['remedy'])
         self.given(script(commits, hint(start, 'specific-offsets')))
         self.assertEqual((self.severity('KAFKA-OFFSETS'), self.strict()), ('note', (0, 0)))
@@ -256,7 +256,7 @@ class Features(OutputCase):
             [script('timestamp', source_hint=hint('scan.bounded.mode', 'group-offsets'))]], [
             [script('group-offsets', 'false')], [script('latest-offset')], [script('timestamp')]])
         self.given(script('group-offsets'))
-        self.assertEqual((self.issues(), self.strict()), ({'KAFKA-OFFSETS': 'any-rerun'}, (0, 0)))
+        self.assertEqual((self.issues(), self.codes()), ({'KAFKA-OFFSETS': 'any-rerun'}, (1, 1)))
         self.assertIn('source ends at', self.findings()['KAFKA-OFFSETS']['message'])
         self.assertIn('scan.bounded.mode', self.findings()['KAFKA-OFFSETS']['remedy'])
         self.given(script('specific-offsets'))
@@ -271,7 +271,7 @@ class Features(OutputCase):
             [''], ['', {**on, **OFF}], ['', {**on, BLOCK: '0 s'}], ['', {**on, BLOCK: '0'}],
             ['', {**on, old + 'block-slow-node-duration': '0ms'}]])
         self.given('', on)
-        self.assertEqual(self.strict(), (0, 0))
+        self.assertEqual((self.codes(), self.strict()), ((0, 0), (1, 1)))
         self.given('', {**on, **OFF})
         self.assertEqual(self.advised()[BLOCK], '0 s')
         self.advise('--write')

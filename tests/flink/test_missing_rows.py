@@ -69,11 +69,12 @@ class ForwardEdge(Features):
     def test_a_file_sink_in_one_stage_is_an_error_too(self):
         done = self.user.run('lint', 'write.yaml', '--set=config-file=fixed.yaml',
                              '--set=job.stages.write.parallelism=auto',
-                             '--set=job.stages.write.sink=filesystem')
+                             '--set=job.stages.write.inputs.0.exchange=all-to-all',
+                             '--set=job.stages.write.sink=filesystem', codes=(1,))
         self.assertIn('error FORWARD-EDGE', done.stderr)
 
     def test_a_configuration_alone_changes_no_exit_code(self):
-        self.assertEqual(self.user.lint('fixed.yaml')['FORWARD-EDGE']['severity'], 'warning')
+        self.assertEqual(self.user.lint('fixed.yaml')['FORWARD-EDGE']['severity'], 'note')
         self.user.run('lint', '--strict', '--config=fixed.yaml')
         self.user.write('version.yaml', 'flinkVersion: v2_0\n')
         self.assertNotIn('FORWARD-EDGE', self.user.lint('fixed.yaml', 'version.yaml'))
@@ -97,7 +98,8 @@ class Sinks(Features):
 
     def test_an_overwrite_without_such_a_sink_is_not_ignored_silently(self):
         for job, warns in (('forward.yaml', True), ('publish.yaml', False)):
-            done = self.user.run('run', job, '--config=fixed.yaml', '--overlay=overwrite.sql')
+            done = self.user.run('run', job, '--config=fixed.yaml', '--overlay=overwrite.sql',
+                                 codes=(0, 1))
             self.assertEqual('OVERWRITE is not checked' in done.stderr, warns)
 
     def test_a_shorter_snapshot_pause_loses_more(self):
@@ -184,7 +186,7 @@ class PublishedRuns(Case):
         for job in ('copy', 'distinct', 'merge'):
             for config, loses_rows in (('config', True), (f'{job}-advised', False)):
                 done = self.user.run('lint', ROWS / f'{job}.yaml',
-                                     f'--set=config-file={ROWS}/{config}.yaml')
+                                     f'--set=config-file={ROWS}/{config}.yaml', codes=(0, 1))
                 self.assertEqual('error FORWARD-EDGE' in done.stderr, loses_rows)
 
 

@@ -151,7 +151,6 @@ class Options(unittest.TestCase):
                                  (version, value))
 
     def test_lint_and_the_simulator_reject_the_same_values(self):
-        # lint alone reports what earlier releases simulated, such as a unit where Flink takes none.
         keys = [key for key in self.modelled if key in FLINK['2.3']]
         for value in 'banana', '-1', '-2', '0', '7', '1.5', 'a.b', '99999999999':
             for first in range(0, len(keys), 15):

@@ -3,8 +3,8 @@
 import re
 import unittest
 
-from outputs import (APPLICATION, EXACTLY_ONCE, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE, RECOVERY,
-                     ROOT, SOURCE, OutputCase, catalog, table)
+from outputs import (APPLICATION, COMMITTED, EXACTLY_ONCE, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE,
+                     RECOVERY, ROOT, SOURCE, OutputCase, catalog, table)
 
 CREATE = 'CREATE TABLE t (n INT);'
 DROP = f'DROP TABLE IF EXISTS t; {CREATE}{INTO}'
@@ -32,7 +32,7 @@ class RulingOutRecovery(OutputCase):
         for rule in self.marked():
             with self.subTest(rule):
                 self.given(*self.CASES[rule])
-                self.assertEqual(self.strict()[0], 0 if rule == 'PRECOMMIT-COMPACT' else 1)
+                self.assertEqual(self.strict()[0], 1)
                 self.assertEqual(self.advised_recovery(), 'false')
                 self.advise('--write')
                 self.assertEqual(self.strict()[0], 0)
@@ -64,23 +64,23 @@ class RulingOutRecovery(OutputCase):
         self.assertEqual(self.strict(), (1, 1))
         self.assertIn('recovery is off', self.user.run('run', 'job.yaml').stderr)
 
-    def test_only_an_overwrite_of_known_files_fails_strict_lint(self):
+    def test_only_an_overwrite_of_known_files_is_an_error(self):
         for tables, code in ((table('filesystem'), 1), (catalog('hive'), 1), (SOURCE, 0)):
             self.given(tables + OVERWRITE)
             self.assertIn('MAIN-AGAIN', self.findings()['OVERWRITE']['remedy'])
-            self.assertEqual(self.strict(), (code, code))
+            self.assertEqual((self.codes(), self.strict()), ((code, code), (1, 1)))
             self.given(tables + OVERWRITE, OFF)
             self.assertEqual(self.strict(), (0, 0))
 
 
 class Applications(OutputCase):
-    def test_a_deletion_of_the_output_fails_strict_lint(self):
+    def test_a_deletion_of_the_output_is_an_error(self):
         for script in (DROP, 'CREATE OR REPLACE TABLE t AS SELECT * FROM s;',
                        f'TRUNCATE TABLE t; {INTO}', f'ALTER TABLE t DROP PARTITION (n = 1); {INTO}',
                        f'DROP DATABASE d CASCADE; CREATE DATABASE d; USE d; {CREATE}{INTO}'):
             with self.subTest(script):
                 self.given(catalog('paimon') + script, APPLICATION)
-                self.assertEqual(self.strict(), (1, 1))
+                self.assertEqual(self.codes(), (1, 1))
                 self.given(catalog('paimon') + script, APPLICATION | OFF)
                 self.assertEqual(self.findings(), {})
 
@@ -97,7 +97,7 @@ class Applications(OutputCase):
     def test_a_creation_only_warns(self):
         for script in (CREATE + INTO, 'CREATE TABLE t AS SELECT * FROM s;'):
             self.given(catalog('paimon') + script, APPLICATION)
-            self.assertEqual(self.strict(), (0, 0))
+            self.assertEqual((self.codes(), self.strict()), ((0, 0), (1, 1)))
             self.given(catalog('paimon') + script, APPLICATION | OFF)
             self.assertIn('CREATE TABLE IF NOT EXISTS', self.advise())
 
@@ -120,7 +120,7 @@ class Applications(OutputCase):
         fixed = APPLICATION | {'kubernetes.cluster-id': 'daily'}
         self.given(options=fixed)
         self.assertEqual(self.findings()['JOB-ID']['severity'], 'warning')
-        self.assertEqual(self.strict(), (0, 0))
+        self.assertEqual((self.codes(), self.strict()), ((0, 0), (1, 1)))
         for options in (APPLICATION, fixed | OFF):
             self.given(options=options)
             self.assertNotIn('JOB-ID', self.findings())
@@ -137,21 +137,34 @@ class Sinks(OutputCase):
         for script, sink, duplicates in (
                 (table('jdbc') + INTO, 'jdbc', True),
                 (table('jdbc', key=KEY) + INTO, 'jdbc-upsert', False),
+                (table('jdbc', key=KEY) + INTO.replace('*', 'UUID()'), 'jdbc', True),
+                (table('jdbc', key=KEY) + 'CREATE VIEW v AS SELECT uuid() FROM s;' +
+                 INTO.replace(' s;', ' v;'), 'jdbc', True),
+                (table('upsert-kafka', key=KEY) + INTO.replace('*', 'UUID()'), 'kafka', True),
+                (table('kinesis') + INTO, 'kinesis', True),
+                (table('firehose') + INTO, 'firehose', True),
+                (table('elasticsearch-7') + INTO, 'elasticsearch', True),
+                (table('elasticsearch-7', key=KEY) + INTO, 'elasticsearch-upsert', False),
+                (table('opensearch') + INTO, 'opensearch', True),
+                (table('opensearch-2', key=KEY) + INTO, 'opensearch-upsert', False),
                 (table('kafka') + INTO, 'kafka', True),
+                (table('kafka', EXACTLY_ONCE + ", 'sink.semantic' = 'at-least-once'") + INTO,
+                 'kafka', True),
                 (table('kafka', EXACTLY_ONCE) + INTO, 'kafka-exactly-once', True),
                 (table('iceberg', upsert, KEY) + INTO, 'iceberg-upsert', False),
                 (catalog('iceberg') + INTO, 'iceberg-append', True),
                 (catalog('iceberg') + CREATE + OVERWRITE, 'iceberg-overwrite', False),
                 (catalog('paimon') + CREATE + OVERWRITE, 'paimon', False)):
             with self.subTest(sink):
-                self.given(script)
                 # Only a stage with one subtask can be Iceberg's committer.
-                self.assertEqual(self.sinks('job.stages.write.parallelism=1'), [sink])
-                self.assertEqual(self.strict(), (0, 0))
+                self.given(script, job=JOB.replace('parallelism: 8', 'parallelism: 1'))
+                self.assertEqual(self.sinks(), [sink])
+                self.assertEqual(self.codes()[1], int(duplicates))
                 for found in (self.findings(), self.user.lint('flink.yaml', 'job.sql')):
                     self.assertEqual('SINK-TWICE' in found, duplicates)
                     self.assertNotIn('OVERWRITE', found)
-                self.assertNotIn('enableCompact', self.user.run('lint', 'job.yaml').stderr)
+                done = self.user.run('lint', 'job.yaml', codes=(int(duplicates),))
+                self.assertNotIn('enableCompact', done.stderr)
 
     def test_runs_and_stored_sweeps_have_that_sink(self):
         for key, outcome in (('', 'wrong-output'), (KEY, 'finished')):
@@ -177,7 +190,7 @@ class Sinks(OutputCase):
         for options, cluster, warns, is_wrong in (
                 (short, {}, True, True), (EXACTLY_ONCE, {}, True, False),
                 (short, OFF, False, False), ('', {}, False, False)):
-            self.given(table('kafka', options) + INTO, cluster)
+            self.given(table('kafka', options) + INTO, cluster, COMMITTED)
             self.assertEqual('KAFKA-TIMEOUT' in self.findings(), warns)
             self.assertEqual('KAFKA-TIMEOUT' in self.lint()['output']['sentence'], is_wrong)
 
@@ -192,12 +205,12 @@ class Sinks(OutputCase):
         self.assertEqual(self.findings(), {})
         self.given(table('filesystem') + INTO, job=re.sub('.*name: write.*', '', JOB))
         self.assertIn('SINK-TWICE', self.findings())
-        self.assertEqual(self.strict(), (0, 0))
+        self.assertEqual((self.codes(), self.strict()), ((0, 0), (1, 0)))
 
     def test_no_option_of_a_table_is_shown(self):
         secrets = ", 'password' = 'hunter2', 'properties.transaction.timeout.ms' = 'hunter2'"
         for connector in ('kafka', 'hunter2'):
-            self.given(table(connector, EXACTLY_ONCE + secrets) + INTO, OFF)
+            self.given(table(connector, EXACTLY_ONCE + secrets) + INTO, OFF, COMMITTED)
             self.assertNotIn('hunter2', self.advise('--verbose') + str(self.lint()))
 
 

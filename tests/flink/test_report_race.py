@@ -155,12 +155,11 @@ class NextRecovery(Case):
 
 
 class Advice(Case):
-    def test_lint_warns_and_passes(self):
+    def test_lint_warns(self):
         for name in 'config.yaml', 'job.yaml':
-            for options in [], ['--strict']:
-                text = self.text('lint', name, *options, codes=[0])
-                self.assertIn('warning REPORT-RACE', text)
-                self.assertNotIn('add --strict', text)
+            for options, code in ([], 0), (['--strict'], 1):
+                self.assertIn('warning REPORT-RACE',
+                              self.text('lint', name, *options, codes=[code]))
         self.assertRegex(self.text('lint', 'job.yaml', '--assumed'), 'report-race.*one machine')
 
     def test_other_jobs_get_no_warning(self):
@@ -182,11 +181,11 @@ class Advice(Case):
         self.assertIn('REPORT-RACE',
                       self.text('lint', '--config', 'config.yaml', '--overlay', 'submit.sh'))
 
-    def test_an_invalid_pool_size_is_reported_and_not_taken_for_the_fix(self):
+    def test_an_invalid_pool_size_is_refused(self):
         for value in 'one', '0', '1.0':
-            text = self.text('run', 'bugs/report-race', *sets(f'config.{THREADS}={value}'))
-            self.assertIn('so the default is simulated', text)
-            self.assertIn('Cause: REPORT-RACE', text)
+            text = self.text('run', 'bugs/report-race', *sets(f'config.{THREADS}={value}'),
+                             codes=[2])
+            self.assertIn(f'Flink rejects this {THREADS}', text)
 
 
 if __name__ == '__main__':

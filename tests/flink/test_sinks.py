@@ -52,20 +52,27 @@ class Sinks(Case):
         self.expect('SINK-TWICE', OFF, 'config.jobmanager.scheduler=Default')
         self.expect('SINK-TWICE', OFF, 'job.stages.commit.duration=5 min', 'faults.0.at=14 min')
 
-    def test_a_committer_with_the_default_exchange_gets_a_warning(self) -> None:
+    def test_a_committer_reads_pointwise_unless_stated(self) -> None:
         committer = COMMIT | {'sink': 'filesystem'}
-        for changes, warns in (({'inputs': ['write']}, True),
-                               ({'inputs': [{'from': 'write'}]}, True),
-                               ({'inputs': [{'from': 'write', 'exchange': 'all-to-all'}]}, False),
-                               ({}, False)):
-            self.describe(SCAN, WRITE, committer | {'forward': False} | changes)
-            done = self.user.run('run', 'job.yaml', '--config=fixed.yaml', codes=(0, 1))
-            self.assertEqual('hides most duplicate rows' in done.stderr, warns, changes)
+        for inputs, expected in ((['write'], 'SINK-TWICE'), ([{'from': 'write'}], 'SINK-TWICE'),
+                                 ([{'from': 'write', 'exchange': 'all-to-all'}], 'finished')):
+            self.describe(SCAN, WRITE, committer | {'inputs': inputs})
+            self.expect(expected)
+
+    def test_a_sink_on_the_writer_is_refused_with_the_stage_to_add(self) -> None:
+        writer = {'name': 'write', 'parallelism': 4, 'duration': '1 min', 'inputs': ['scan']}
+        self.describe(SCAN, writer | {'sink': 'filesystem'})
+        message = self.user.run('run', 'job.yaml', codes=(2,)).stderr
+        stage = message[message.index('{name'):message.index('}') + 1]
+        stages = f'[{json.dumps(SCAN)}, {json.dumps(writer)}, {stage}]'
+        values = self.user.json('lint', 'job.yaml', f'--set=job.stages={stages}')['values']
+        self.assertIn(('job.stages.commit.inputs.0.exchange', 'pointwise'),
+                      [(each['path'], each['value']) for each in values])
 
     def test_lint_names_the_exception_that_tuning_makes_for_a_zero_pause(self) -> None:
         self.describe(SCAN, WRITE, COMMIT | {'sink': 'filesystem'})
         done = self.user.run('lint', 'job.yaml', '--set=config-file=fixed.yaml',
-                             '--set=min-pause=0s')
+                             '--set=min-pause=0s', codes=(1,))
         self.assertIn('to at least 1 s, unless Recoup chose less', ' '.join(done.stderr.split()))
 
     def test_a_sink_without_transactions_repeats_the_rows_of_each_rerun(self) -> None:

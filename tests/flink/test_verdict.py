@@ -5,8 +5,8 @@ import json
 import re
 import unittest
 
-from outputs import (APPLICATION, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE, ROOT, SOURCE, OutputCase,
-                     catalog, table)
+from outputs import (APPLICATION, COMMITTED, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE, ROOT, SOURCE,
+                     OutputCase, catalog, table)
 
 DEFINE = 'CREATE TABLE IF NOT EXISTS t (n INT);\n'
 PAIMON = catalog('paimon') + DEFINE + INTO
@@ -100,8 +100,8 @@ class Verdict(OutputCase):
         for sink, version, options, cause in (
                 ('filesystem', '2.3', {}, 'job-recovery'), ('filesystem', '2.3', OFF, 'any-rerun'),
                 ('filesystem', '1.20', {}, 'any-rerun'), ('jdbc', '2.3', {}, 'any-rerun')):
-            self.given(options=options)
-            output = self.lint(f'job.stages.write.sink={sink}',
+            self.given(options=options, job=COMMITTED)
+            output = self.lint(f'job.stages.commit.sink={sink}',
                                f'profile=flink-{version}')['output']
             self.assertEqual(output['verdict'], 'can-be-wrong')
             self.assertEqual(output['issues'], [{'rule': 'SINK-TWICE', 'cause': cause}])

@@ -170,7 +170,7 @@ class Configurations(UrlCase):
         server = self.serve()
         self.set_options(server, {'heartbeat.timeout': '******', 's3.access.key': 'hunter2',
                                   'shuffle-service-factory.class': '******'})
-        done = self.recoup('lint', server.url, codes=(0, 1))
+        done = self.recoup('lint', server.url, codes=(4,))
         self.assertIn("Flink masks the value of 'heartbeat.timeout'", done.stderr)
         self.assertNotIn('******', done.stdout)
         self.assertIn('skipped because of unknown values', done.stdout)
@@ -373,6 +373,28 @@ class Errors(UrlCase):
 
 
 class Access(UrlCase):
+    def test_a_token_is_never_sent_unencrypted_to_another_host(self):
+        # This stand-in is the only program on the path, so no request is made.
+        log, stand_in = self.home / 'called', self.home / 'curl'
+        stand_in.write_text(f'#!/bin/sh\n: > {log}\nexit 7\n')
+        stand_in.chmod(0o700)
+        for url, token, is_called in (
+                ('http://flink.invalid:8081', SECRET, False),
+                ('HTTP://flink.invalid', SECRET, False),
+                ('http://localhost.invalid', SECRET, False),
+                ('http://127.0.0.1.invalid', SECRET, False),
+                ('http://192.0.2.1/127.0.0.1', SECRET, False),
+                ('http://[2001:db8::1]:8081', SECRET, False),
+                ('http://flink.invalid:8081', '', True), ('https://flink.invalid', SECRET, True),
+                ('http://LocalHost:8081', SECRET, True), ('http://127.0.0.1:8081', SECRET, True),
+                ('http://[::1]:8081/proxy', SECRET, True)):
+            with self.subTest(url):
+                log.unlink(missing_ok=True)
+                done = self.recoup('lint', url, codes=(7 if is_called else 2,), PATH=self.home,
+                                   RECOUP_TOKEN=token)
+                self.assertEqual(log.exists(), is_called)
+                self.assertEqual('not sent unencrypted' in done.stderr, not is_called)
+
     def test_a_token_reaches_only_the_server(self):
         server = self.serve(authorization='Bearer ' + SECRET)
         url, log, wrapper = server.url + JOB, self.home / 'arguments', self.home / 'curl'

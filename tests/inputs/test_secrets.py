@@ -284,7 +284,7 @@ class Secrets(unittest.TestCase):
 
     def test_paths_and_conditions_that_only_look_joined(self):
         config = self.write('flink max_p=2.yaml', as_yaml(PLAIN, ''))
-        self.call('lint', 'job.yaml', '--config', config)
+        self.call('lint', '--config', config)
         self.write('token=1 max_p=2.yaml', JOB)
         self.write('sweep.yaml', 'version: 1\nname: sweep\nscenario: token=1 max_p=2.yaml\n'
                    'axes: [{name: my_pause, path: min-pause, values: [1 s, 2 s]}]\n'

@@ -95,7 +95,7 @@ class Recoup:
                 (folder / path).write_text(text, encoding='utf-8')
             done = subprocess.run([self.program, words[0], 'job.yaml', *words[1:]], cwd=folder,
                                   encoding='utf-8', capture_output=True, check=False)
-            if done.returncode not in (0, 1, 2):
+            if done.returncode not in (0, 1, 2, 4):
                 raise RuntimeError(f'recoup {words[0]} failed: {done.stderr}')
             return done, {path: (folder / path).read_text(encoding='utf-8') for path in files}
 

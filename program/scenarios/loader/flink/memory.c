@@ -176,7 +176,10 @@ void scenario_memory_bind_heap(struct scenario_loader *loader)
             continue;
         }
         values[i] = read_memory(options[i].key, node);
-        total = total == NULL && !values[i].is_wrong ? node : total;
+        if (values[i].is_wrong) {
+            return; // it has been refused
+        }
+        total = total == NULL ? node : total;
     }
     int64_t heap = scenario_memory_heap(values);
     char problem[SCENARIO_MEMORY_PROBLEM_SIZE];
