@@ -77,9 +77,9 @@ class Answers(Workspace):
     def test_a_bound_is_not_met_by_runs_that_were_cut_off(self):
         self.describe(SHORT, 'cluster: {workers: 1}\nstop-at: 3 min')
         bound = 'expect={allow: [hung], delay: {%s at-most: 1 min}}'
-        self.assertIn('1 not tested', self.recoup('run', 'job.yaml', '--set', bound % ''))
+        self.assertIn('not tested', self.recoup('run', 'job.yaml', '--set', bound % '', codes=(4,)))
         self.assertIn('not tested, because some runs were cut off', self.recoup(
-            'run', 'job.yaml', '--runs', 4, '--set', bound % 'statistic: mean,'))
+            'run', 'job.yaml', '--runs', 4, '--set', bound % 'statistic: mean,', codes=(4,)))
 
     def test_a_rejected_timeout_leaves_the_gain_of_another_setting(self):
         self.describe(SHORT, 'cluster: {workers: 1}')

@@ -83,7 +83,7 @@ class History(workspace.Workspace):
     def test_an_old_baseline_starts_its_history_at_the_next_bless(self):
         self.bless(100, 'First.')
         old = re.sub(r', bad-runs: .*model: \d+', '', self.baseline.read_text())
-        self.baseline.write_text(old.replace('version: 7', 'version: 6'))
+        self.baseline.write_text(old.replace('version: 8', 'version: 6\naccepted-misses: []'))
         self.assertIn('the next bless starts their history',
                       self.recoup('check', 'job.yaml', '--strict'))
         self.bless(110, 'Longer.')
@@ -92,10 +92,17 @@ class History(workspace.Workspace):
 
     def test_single_seeds_are_not_compared_with_a_sample(self):
         self.write('job.yaml', JOB.format(name='job', seconds=50))
-        self.output('bless', 'job.yaml', '--why', 'One seed.')
+        self.output('bless', 'job.yaml', '--seed', 1, '--why', 'One seed.')
         self.bless(100, 'Many.')
         for words in (), ('--format', 'md'):
             self.assertIn('other kind of baseline', self.recoup('check', 'job.yaml', *words))
+
+    def test_no_reason_is_dropped(self):
+        self.bless(100, 'First.')
+        self.baseline.write_text(re.sub('  - {why.*\n', lambda line: line[0] * 1200,
+                                        self.baseline.read_text()))
+        self.bless(110, 'Longer.')
+        self.assertEqual(len(self.checked()['history']), 1201)
 
     def test_an_impossible_mean_is_an_error(self):
         self.bless(100, 'First.')
@@ -107,7 +114,7 @@ class History(workspace.Workspace):
     def test_many_unchanged_scenarios_take_two_lines(self):
         for number in range(100):
             self.write(f'job{number}.yaml', JOB.format(name=f'job{number}', seconds=100))
-        self.output('bless', '.', '--why', 'First.')
+        self.output('bless', '.', '--seed', 1, '--why', 'First.')
         self.assertEqual(len(self.output('check', '.').splitlines()), 2)
 
 

@@ -107,13 +107,13 @@ class Databases(Case):
         self.other_build('sweep', 's.yaml', '--db', 'a.db')
         self.recoup('sweep', 's.yaml', '--db', 'a.db', codes=(2,))
 
-    def test_single_runs_of_two_builds_warn(self):
+    def test_single_runs_of_two_builds_are_refused(self):
         self.other_build('run', 'job.yaml', '--runs', 2, '--db', 'a.db')
         self.assertNotIn('digest', self.errors)
         for more in (('--seed', 77), ('--runs', 4)):
-            self.recoup('run', 'job.yaml', '--db', 'a.db', *more)
-            self.assertIn('different source digests', self.errors)
-        self.assertIn('different source digests', self.recoup('report', 'a.db', '--format', 'md'))
+            self.recoup('run', 'job.yaml', '--db', 'a.db', *more, codes=(2,))
+            self.assertIn('another source digest', self.errors)
+        self.assertEqual(self.sql('a.db', 'SELECT count(*) FROM run'), [(2,)])
 
 
 class Baselines(Case):
@@ -123,7 +123,7 @@ class Baselines(Case):
         self.edit(path, rf'(?<= {metric}: {{values: \[)\d+', lambda old: str(change(int(old[0]))))
 
     def test_a_new_digest_alone_changes_nothing(self):
-        for more in ((), ('--runs', 2)):
+        for more in (('--seed', 1), ('--runs', 2)):
             self.other_build('bless', 'job.yaml', '--why', 'old', *more)
             before = (self.folder / self.PATH).read_text()
             self.assertIn(OTHER, before)
@@ -132,7 +132,7 @@ class Baselines(Case):
             self.assertEqual((self.folder / self.PATH).read_text(), before)
 
     def test_a_new_digest_excuses_nothing(self):
-        self.other_build('bless', 'job.yaml', '--why', 'old')
+        self.other_build('bless', 'job.yaml', '--seed', 1, '--why', 'old')
         self.set_value(self.PATH, 'makespan', lambda old: old + 1)
         self.assertIn('another source digest', self.recoup('check', 'job.yaml', codes=(1,)))
 
@@ -142,20 +142,20 @@ class Baselines(Case):
         return self.recoup('check', 'job.yaml', codes=(code,))
 
     def test_requests_are_gated(self):
-        self.recoup('bless', 'job.yaml', '--why', 'first')
+        self.recoup('bless', 'job.yaml', '--seed', 1, '--why', 'first')
         self.check_more_appends(1)
         self.edit(self.PATH, '(requests.*gate: )true', r'\1false')
         self.recoup('bless', 'job.yaml', '--why', 'keeps the edit')
-        self.assertNotIn('requests rose', self.check_more_appends(0))
+        self.check_more_appends(0)
         self.edit(self.PATH, 'source-digest: .*\n', '')
-        self.assertIn('warning: storage requests rose', self.check_more_appends(0))
-        self.assertIn('gate: true', self.recoup('bless', 'job.yaml', '--why', 'upgrade'))
+        self.check_more_appends(1)  # such a file is older than the gate
+        self.recoup('bless', 'job.yaml', '--why', 'upgrade')
         self.check_more_appends(1)
 
     def test_many_changes_start_with_a_summary(self):
         for i in range(5):
             self.write(f'j{i}.yaml', JOB % f'j{i}')
-        self.recoup('bless', '.', '--why', 'first')
+        self.recoup('bless', '.', '--seed', 1, '--why', 'first')
         for i, factor in enumerate((2, 0.8, 0.5, 0.25, 0.4)):
             self.assertNotIn('Metric', self.recoup('check', '.', codes=(0, 1)))
             self.set_value(f'baselines/j{i}.yaml', 'lost-work', lambda old, f=factor: int(old * f))

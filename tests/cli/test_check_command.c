@@ -114,7 +114,7 @@ static int prepare(void **state)
 static int prepare_blessed(void **state)
 {
     (void)prepare(state);
-    run_drop(RECOUP "bless recoup --why 'The first ones.'", 0);
+    run_drop(RECOUP "bless recoup --seed 1 --why 'The first ones.'", 0);
     return 0;
 }
 
@@ -125,18 +125,13 @@ static void scenarios_are_found_among_other_files(void **state)
     struct support_program p;
 
     (void)state;
-    run(&p, RECOUP "check .", 0);
-    assert_text(p.out, "no baseline  ./recoup/calm.yml\nno baseline  ./recoup/crash.yaml\n"
-                       "0 passed, 0 failed, 2 with no baseline\n");
+    run(&p, RECOUP "check .", 4);
+    assert_says(&p, p.out, "cannot tell  ./recoup/calm.yml\n      the scenario has no baseline\n");
+    assert_says(&p, p.out, "\n0 passed, 0 failed, 2 cannot tell\n");
     assert_text(p.err, "recoup: skipped 1 file that is only used as a base or as the job of a "
-                       "sweep\n"
-                       "recoup: 2 scenarios have no baseline, so only expectations were checked; "
-                       "to record one: recoup bless PATH --runs 200 --why TEXT\n");
+                       "sweep\n");
     support_program_release(&p);
-    run(&p, RECOUP "check recoup -j 1 --strict", 1);
-    assert_says(&p, p.out, "no baseline: recoup/baselines/crash.yaml does not exist");
-    assert_says(&p, p.out, "0 passed, 2 failed");
-    support_program_release(&p);
+    run_drop(RECOUP "check recoup -j 1 --strict", 4);
     run(&p, RECOUP "check recoup/deep", 2);
     assert_says(&p, p.err, "found no scenario");
     support_program_release(&p);
@@ -189,15 +184,14 @@ static void a_fault_that_never_fires_is_told(void **state)
     write_file("recoup/late.yaml", "version: 1\nname: late\nabout: x\nbase: ../site.yaml\n"
                                    "faults:\n  - {name: tardy, at: 1 h, kill: master}\n"
                                    "  - {name: rare, every: 1 d, kill: master}\n");
-    run(&p, "GITHUB_ACTIONS=true " RECOUP "check recoup/late.yaml --junit out.xml", 0);
+    run(&p, "GITHUB_ACTIONS=true " RECOUP "check recoup/late.yaml --junit out.xml", 4);
     assert_says(&p, p.out,
                 "warning: the fault 'tardy' was not injected, because the job ended earlier, ");
     assert_says(&p, p.out, "warning: the fault 'rare' was not injected");
-    assert_says(&p, p.err, "::warning file=recoup/late.yaml,line=1,title=recoup check::warning: ");
+    assert_says(&p, p.err, "::error file=recoup/late.yaml,line=1,title=recoup check::cannot tell");
     support_program_release(&p);
-    assert_junit(
-        "<system-out>warning: the fault 'tardy' was not injected, because the job ended earlier, ");
-    run(&p, RECOUP "bless recoup/late.yaml --why x", 0);
+    assert_junit("warning: the fault &#39;tardy&#39; was not injected");
+    run(&p, RECOUP "bless recoup/late.yaml --seed 1 --why x", 0);
     assert_says(&p, p.out,
                 "      warning: the fault 'tardy' was not injected, because the job ended ");
     support_program_release(&p);
@@ -234,7 +228,7 @@ static void two_of_one_name_are_refused(void **state)
     assert_says(&p, p.err, "are both named crash and would share a baseline");
     support_program_release(&p);
     run_drop(RECOUP "check recoup --name recoup/other.yaml", 2);
-    run_drop(RECOUP "check recoup --name calm", 0); // which they have nothing to do with
+    run_drop(RECOUP "check recoup --name calm", 4); // which they have nothing to do with
     write_file("recoup/other.yaml", "version: 1\nabout: x\nbase: ../site.yaml\n");
     run(&p, RECOUP "lint recoup/other.yaml", 0);
     assert_says(&p, p.err,
@@ -272,21 +266,19 @@ static void every_format_says_the_same(void **state)
                "expect:\n  makespan: {at-most: 1 s}\n");
     run(&p, RECOUP "check recoup --format json --junit out.xml", 1);
     root = json_of(&p);
-    assert_i64(json_integer_value(json_object_get(root, "passed")), 2);
+    assert_i64(json_integer_value(json_object_get(root, "cannot_tell")), 2);
     assert_i64(json_integer_value(json_object_get(root, "failed")), 1);
     assert_i64((int64_t)json_array_size(json_object_get(root, "scenarios")), 3);
     json_decref(root);
     support_program_release(&p);
     junit = content("out.xml");
     assert_non_null(junit);
-    assert_non_null(strstr(junit, "tests=\"3\" failures=\"1\" errors=\"0\" skipped=\"2\""));
+    assert_non_null(strstr(junit, "tests=\"3\" failures=\"1\" errors=\"2\" skipped=\"0\""));
     assert_non_null(strstr(junit, "<failure message=\"makespan is "));
     free(junit);
     run(&p, RECOUP "check recoup --tap", 1);
-    assert_says(&p, p.out,
-                "TAP version 13\n1..3\nok 1 - recoup/calm.yml # SKIP no baseline\n"
-                "ok 2 - recoup/crash.yaml # SKIP no baseline\n"
-                "not ok 3 - recoup/fails.yaml\n# makespan is ");
+    assert_says(&p, p.out, "TAP version 13\n1..3\nnot ok 1 - recoup/calm.yml\n# cannot tell\n");
+    assert_says(&p, p.out, "not ok 3 - recoup/fails.yaml\n# makespan is ");
     support_program_release(&p);
     run(&p, "GITHUB_ACTIONS=true " RECOUP "check recoup", 1);
     assert_says(&p, p.err,
@@ -308,6 +300,11 @@ static void a_baseline_needs_a_reason(void **state)
     support_program_release(&p);
     run_drop(RECOUP "bless recoup --why ' '", 2);
     run_drop(RECOUP "bless recoup --why \"$(printf 'a\\nb')\"", 2);
+    // Half a character, Latin-1, U+0085, U+009B, U+2028 and U+FEFF would make the file invalid.
+    run_drop("for why in 'Gr\\303' 'caf\\351' '\\302\\205' '\\302\\233' '\\342\\200\\250' "
+             "'\\357\\273\\277'; do " RECOUP "bless recoup --why \"a$(printf $why)\"; "
+             "test $? -eq 2 || exit 1; done",
+             0);
     run(&p, RECOUP "bless recoup --dry-run", 0);
     assert_says(&p, p.out, "2 would be accepted, 0 unchanged, 0 rejected");
     support_program_release(&p);
@@ -346,7 +343,7 @@ static void only_what_is_named_is_touched(void **state)
     assert_text(after, before);
     free(after);
     after = content("recoup/baselines/crash.yaml");
-    assert_non_null(strstr(after, "# Ours.\nversion: 7\n"));
+    assert_non_null(strstr(after, "# Ours.\nversion: 8\n"));
     assert_non_null(strstr(after, "better: lower, tolerance: 2.5%, gate: false}"));
     assert_non_null(strstr(after, "The first ones.', "));
     assert_non_null(strstr(after, "Joins take longer.', "));
@@ -523,6 +520,9 @@ static void trails_of_two_machines_are_compared(void **state)
     run(&p, RECOUP "diff cut.trail a.trail", 2);
     assert_says(&p, p.err, "the file is not a complete trail: line ");
     support_program_release(&p);
+    run(&p, "truncate -s 65M cut.trail && " RECOUP "diff cut.trail a.trail", 2);
+    assert_says(&p, p.err, "at most 64 MiB");
+    support_program_release(&p);
     run_drop(RECOUP "diff a.trail", 2);
     run_drop(RECOUP "diff a.trail nowhere", 2);
     run_drop(RECOUP "diff --with /bin/false recoup/crash.yaml", 7);
@@ -617,7 +617,7 @@ static void a_worker_that_dies_fails_one_scenario(void **state)
     assert_says(&p, p.out,
                 "FAIL  recoup/crash.yaml\n      the process was "
                 "killed by signal 6\n");
-    assert_says(&p, p.out, "0 passed, 1 failed, 1 with no baseline\n");
+    assert_says(&p, p.out, "0 passed, 1 failed, 1 cannot tell\n");
     support_program_release(&p);
     run_drop(CRASHING "run recoup/crash.yaml", 70);
     run_drop(CRASHING "run recoup/crash.yaml --runs 3", 70);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""No command calls wrong output expected, and `check` fails when it appears.
+"""Wrong output fails every command until a file accepts it.
 
     test_expectations.py RECOUP
 """
@@ -28,7 +28,18 @@ faults: [{at: 15 s, kill: jobmanager}]
 """
 RIGHT, WRONG = JOB % 'filesystem', JOB % 'input-format'
 FINISHED = 'expect: {outcome: finished}\n'
-ADVICE = 'add `outcome: finished` to `expect`'
+ALLOWED = 'expect: {allow: [wrong-output]}\n'
+ADVICE = 'add `allow: [wrong-output]` to `expect`'
+# The loss of a TaskManager fails this job, or repeats its rows if it has a restart strategy.
+WRITER = """version: 1
+name: job
+profile: flink-1.20
+config: {restart-strategy.type: %s}
+cluster: {workers: 2, slots: 1}
+job: {stages: [{name: send, parallelism: 2, duration: 5 min, sink: kafka}]}
+faults: [{at: 50%%, kill: taskmanager}]
+"""
+COMMENT = '# recoup: allow SINK-TWICE until %s, the consumer drops duplicates\n'
 TURNED = 'turned from right to wrong output'
 
 
@@ -45,7 +56,7 @@ class Expectations(unittest.TestCase):
         done = subprocess.run([RECOUP, command, path, *words], cwd=self.folder, text=True,
                               capture_output=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return ' '.join((done.stdout if code < 2 else done.stderr).split())
+        return ' '.join((done.stderr if code == 2 else done.stdout).split())
 
     def bless(self, *words, code=0):
         return self.recoup('bless', '--why', 'A test.', *words, code=code)
@@ -55,19 +66,54 @@ class Expectations(unittest.TestCase):
         self.assertGreater(n, 0)
         self.baseline.write_text(text)
 
-    def test_wrong_output_passes_with_a_warning(self):
-        self.job.write_text(WRONG)
-        for said in (self.recoup('run'), self.recoup('run', '--runs', '2'), self.recoup('check'),
-                     self.bless(), self.recoup('check', '--strict'), self.bless('--runs', '4'),
-                     self.recoup('check', '--strict', '--junit', 'junit.xml'),
-                     (self.folder / 'junit.xml').read_text()):
+    def test_wrong_output_fails_by_default(self):
+        self.job.write_text(WRONG + COMMENT % '2999-01-01')  # which is about another cause
+        for said in (self.recoup('run', code=1), self.recoup('run', '--runs', '2', code=1),
+                     self.recoup('check', code=1), self.bless(code=1),
+                     self.bless('--seed', '1', code=1)):
             self.assertIn(ADVICE, said)
-            self.assertNotIn('as expected', said)
-        self.assertRegex(self.recoup('check'), r'wrong output in \d+ of 32 runs \(INPUT-TWICE\)')
+        self.assertFalse(self.baseline.exists())
+        self.job.write_text(WRONG + ALLOWED)
+        self.recoup('run', '--runs', '2')
+        self.bless('--runs', '4')
+        self.recoup('check')
+        self.job.write_text(WRONG)
+        self.assertRegex(self.recoup('check', code=1), r'wrong output in \d of 4 .*INPUT-TWICE')
+
+    def test_a_comment_accepts_duplicates_until_it_expires(self):
+        for until, code in ('2999-01-01', 0), ('2020-01-01', 1):
+            self.job.write_text(WRITER % 'fixed-delay' + COMMENT % until)
+            self.recoup('run', code=code)
+            self.recoup('run', '--runs', '2', code=code)
+            self.bless('--runs', '4', code=code)
+            self.recoup('check', code=code)
+
+    def test_rows_that_a_failed_job_leaves_are_wrong_output(self):
+        self.job.write_text(WRITER % 'none' + 'expect: {outcome: failed}\n')
+        self.assertIn('a resubmission repeats', self.recoup('run', code=1))
+        answer = json.loads(self.recoup('run', '--runs', '3', '--format', 'json', code=1))
+        summary = answer['summary']
+        self.assertEqual((answer['verdict'], summary['outcomes']['failed'],
+                          summary['wrong_output']), ('fail', 3, 3))
+        self.assertIn('left rows', self.bless('--runs', '4', code=1))
+        self.job.write_text(self.job.read_text() + COMMENT % '2999-01-01')
+        self.recoup('run', '--runs', '3')
+        self.bless('--runs', '4')
+
+    def test_an_unstated_heap_that_is_too_small_leaves_the_outcome_open(self):
+        job = RIGHT.replace('filesystem', 'filesystem, splits: 4, split-state: 400 mb')
+        self.job.write_text(job.partition('faults')[0] + FINISHED)
+        answer = json.loads(self.recoup('run', '--format', 'json', code=4))
+        self.assertEqual((answer['verdict'], answer['expectations'][0]['ok']),
+                         ('cannot-tell', False))
+        self.recoup('run', '--runs', '2', code=4)
+        self.recoup('check', code=4)
+        self.recoup('run', '--set', 'jobmanager.memory.heap.size=60 gb')
 
     def test_an_outcome_rejects_or_accepts_wrong_output(self):
         self.job.write_text(WRONG + FINISHED)
-        for said in (self.recoup('run', code=1), self.recoup('check', code=1), self.bless(code=1)):
+        for said in (self.recoup('run', code=1), self.recoup('check', code=1),
+                     self.bless('--seed', '1', code=1)):
             self.assertIn('outcome is wrong-output, expected finished', said)
         self.assertIn('2 runs failed the', self.recoup('run', '--runs', '2', code=1))
         (check,) = json.loads(self.recoup('run', '--format', 'json', code=1))['expectations']
@@ -82,20 +128,14 @@ class Expectations(unittest.TestCase):
             '  - {name: source, path: job.stages.0.source.connector,\n'
             '     values: [filesystem, input-format]}\n')
         self.job.write_text(WRONG)
-        self.assertIn('Runs: 2 with wrong output, 2 as expected.',
-                      self.recoup('sweep', '--verbose', path='sweep.yaml'))
-        self.assertIn('Runs: 2 as expected.',
-                      self.recoup('sweep', '--where', 'source == filesystem', '--verbose',
-                                  path='sweep.yaml'))
-        self.job.write_text(WRONG + FINISHED)
-        self.assertIn('Runs: 2 as expected, 2 with unexpected results.',
-                      self.recoup('sweep', '--db', 'b.db', path='sweep.yaml', code=1))
+        self.recoup('sweep', path='sweep.yaml', code=1)
+        self.recoup('sweep', '--where', 'source == filesystem', '--db', 'b.db', path='sweep.yaml')
 
     def test_a_single_seed_that_turns_wrong_fails(self):
         self.job.write_text(RIGHT)
-        self.bless()
+        self.bless('--seed', '1')
         self.edit_baseline('gate: true', 'gate: false')
-        self.job.write_text(WRONG)
+        self.job.write_text(WRONG + ALLOWED)
         for strict in (), ('--strict',):
             self.assertIn('FAIL job.yaml the run ' + TURNED, self.recoup('check', *strict, code=1))
         self.edit_baseline(r'  (tasks-duplicated|splits-missing): .*\n', '')  # as before 0.3.0
@@ -104,10 +144,10 @@ class Expectations(unittest.TestCase):
         self.recoup('check', '--strict')
 
     def test_one_of_many_runs_that_turns_wrong_fails_for_a_new_cause(self):
-        self.job.write_text(WRONG)
+        self.job.write_text(WRONG + ALLOWED)
         self.bless('--runs', '4')
         self.edit_baseline(r'(\d), wrong-output,', r'\1, finished,', count=1)
-        self.assertIn('0 failed, 1 unclear', self.recoup('check'))
+        self.assertIn('too few runs to tell', self.recoup('check', code=4))
         self.edit_baseline(r'causes: \[INPUT-TWICE\]', 'causes: [SINK-TWICE]')
         for strict in (), ('--strict',):
             self.assertIn('regression: 1 of 4 runs ' + TURNED,

@@ -56,16 +56,21 @@ class Guards(workspace.Workspace):
         return done.returncode, summary.read_text()
 
     def assert_check_has_gap(self, reason):
-        for runs in (), ('--runs', 4):
+        for runs in ('--seed', 1), ('--runs', 4):
             self.output('bless', 'job.yaml', '--why', 'First.', *runs)
-            self.assertRegex(self.recoup('check', 'job.yaml'),
-                             f'^not tested.*{reason}.* 0 passed, 0 failed')
-            self.assertRegex(self.recoup('check', 'job.yaml', '--strict', codes=(1,)),
-                             f'not tested, which fails with --strict.*{reason}')
-            code, summary = self.action('--strict', 'job.yaml')
-            self.assertEqual(code, 1)
-            self.assertIn(reason, summary)
-            self.assertIn('#### Not tested', self.action('job.yaml')[1])
+            self.assertRegex(self.recoup('check', 'job.yaml', codes=(4,)),
+                             f'^cannot tell.*{reason}.* 0 passed, 0 failed')
+            code, summary = self.action('job.yaml')
+            self.assertEqual(code, 4)
+            self.assertRegex(summary, f'(?s)#### Cannot tell.*{reason}')
+
+    def assert_run_cannot_tell(self, reason):
+        for runs in (), ('--runs', 2):
+            self.assertRegex(self.recoup('run', 'job.yaml', *runs, codes=(4,)),
+                             f'Cannot tell .*{reason}')
+            answer = self.json('run', 'job.yaml', *runs, codes=(4,))
+            self.assertEqual(answer['verdict'], 'cannot-tell')
+            self.assertIn(reason, ' '.join(answer['doubts']))
 
     def assert_lint_claims_nothing(self):
         self.assertIn('faults and `expect` are not tested', self.recoup('lint', 'job.yaml'))
@@ -76,18 +81,15 @@ class Guards(workspace.Workspace):
         self.output('run', 'job.yaml', '--runs', 2)
         self.output(*SWEEP)
         self.output('lint', '.', '--strict')
-        for runs in (), ('--runs', 4):
+        for runs in ('--seed', 1), ('--runs', 4):
             self.output('bless', 'job.yaml', '--why', 'First.', *runs)
             self.assertEqual(self.action('--strict', 'job.yaml')[0], 0)
 
     def test_a_fault_that_never_occurs(self):
         self.scenario(LATE)
-        for runs in (), ('--runs', 2):
-            self.assertRegex(self.recoup('run', 'job.yaml', *runs, codes=(1,)),
-                             'ot tested, because no fault was injected')
-        bounds = [one for one in self.json('run', 'job.yaml', codes=(1,))['expectations']
-                  if one['metric'] == 'lost-work']
-        self.assertEqual([one['not_tested'] for one in bounds], [True])
+        self.assert_run_cannot_tell("'late' was")
+        checks = self.json('run', 'job.yaml', codes=(4,))['expectations']
+        self.assertEqual([(one['ok'], one['not_tested']) for one in checks], [(False, True)] * 2)
         self.output(*SWEEP, codes=(1,))
         self.assertIn("the fault 'late' was injected in 0 of 4 runs", self.errors)
         self.assert_check_has_gap("'late' was not injected")
@@ -95,13 +97,14 @@ class Guards(workspace.Workspace):
 
     def test_one_of_two_faults_never_occurs(self):
         self.scenario(f'{CRASH}, {LATE}')
+        self.assert_run_cannot_tell("'late' was")
         self.output(*SWEEP, codes=(1,))
         self.assertIn("'late'", self.errors)
         self.assert_check_has_gap("'late' was")
 
     def test_a_fault_that_stays_away_by_chance(self):
         self.scenario(RARE)
-        self.assertIn('Not tested', self.recoup('run', 'job.yaml'))
+        self.assert_run_cannot_tell("'rare' was")
         self.output(*SWEEP, codes=(1,))
         self.assert_check_has_gap("'rare' was")
 
@@ -132,8 +135,7 @@ class Guards(workspace.Workspace):
 
     def test_a_metric_that_the_runs_lack(self):
         self.scenario(CRASH, HEAP, recovers='false')
-        for runs in (), ('--runs', 2):
-            self.assertIn('not tested', self.recoup('run', 'job.yaml', *runs))
+        self.assert_run_cannot_tell('heap-peak')
         self.write('sweep.yaml', SWEEP_FILE)
         self.output('sweep', 'sweep.yaml', '--strict', codes=(1,))
         self.assertIn('a bound is not tested', self.errors)
@@ -142,7 +144,7 @@ class Guards(workspace.Workspace):
 
     def test_a_percentile_of_too_few_runs(self):
         self.scenario(RANDOM, PERCENTILE)
-        self.assertIn('not tested', self.recoup('run', 'job.yaml', '--runs', 2))
+        self.assert_run_cannot_tell('p99')
         self.output(*SWEEP, codes=(1,))
         self.assertIn('a bound is not tested', self.errors)
         self.assert_check_has_gap('p99')

@@ -200,10 +200,10 @@ class Times(Case):
 class Answers(Case):
     def test_run_counts_the_hits_and_asks_for_enough_runs(self):
         self.describe('random', more='expect: {delay: {statistic: mean, at-most: 1 h}}')
-        few = self.json('run', 'job.yaml', '--runs', 40)['summary']
+        few = self.json('run', 'job.yaml', '--runs', 40, codes=(4,))['summary']
         self.assertEqual(few['statistical_bounds'][0]['result'], 'not-tested')
         needed = few['history']['runs_needed']
-        self.assertRegex(self.recoup('run', 'job.yaml', '--runs', 40),
+        self.assertRegex(self.recoup('run', 'job.yaml', '--runs', 40, codes=(4,)),
                          f'the sample is too small: .* {needed} runs are needed')
         many = self.json('run', 'job.yaml', '--runs', needed)
         delays_ns = [run['metrics']['effective_delay_ns'] for run in many['runs']
@@ -250,17 +250,16 @@ class Answers(Case):
             self.assertNotIn('simulated faults', screen.lower())
 
     def test_check_passes_only_with_enough_hits(self):
-        for runs, strict_code in (None, 1), (20, 1), (400, 0):
-            self.output('bless', 'job.yaml', '--why', 'Test.', *(('--runs', runs) if runs else ()))
-            for strict, code in ((), 0), (('--strict',), strict_code):
-                screen = self.recoup('check', 'job.yaml', *strict, codes=(code,))
-                self.assertEqual('the history is not tested' in screen, strict_code == 1)
+        for runs, code in (('--seed', 1), 4), (('--runs', 20), 4), (('--runs', 400), 0):
+            self.output('bless', 'job.yaml', '--why', 'Test.', *runs)
+            screen = self.recoup('check', 'job.yaml', codes=(code,))
+            self.assertEqual('the history is not tested' in screen, code == 4)
         self.configure({**workspace.ADVISED, 'restart-strategy.type': 'none'})
         self.assertIn("Scenario's faults", self.recoup('check', 'job.yaml', codes=(1,)))
 
     def test_check_applies_expect_to_every_start(self):
         self.describe('random', more='expect: {delay: {at-most: 1 min}}')
-        self.output('run', 'job.yaml')
+        self.output('run', 'job.yaml', codes=(4,))
         self.output('bless', 'job.yaml', '--runs', 80, '--why', 'Test.')
         screen = self.output('check', 'job.yaml', codes=(1,))
         command = next(itertools.dropwhile(lambda line: 'reproduce: ' not in line,

@@ -73,16 +73,14 @@ class UntestedBounds(Case):
     HEAP = 'expect: {heap-peak: {at-most: 1 b}}'
 
     def assert_not_tested(self):
-        self.assertIn('0 passed, 0 failed, 1 not tested',
-                      self.recoup('check', 'job.yaml', '--junit', 'j.xml'))
-        self.assertIn('<skipped message="not tested"/>', (self.folder / 'j.xml').read_text())
-        self.assertEqual(self.json('check', 'job.yaml')['not_tested'], 1)
-        self.assertIn('was not tested, which fails with --strict',
-                      self.recoup('check', 'job.yaml', '--strict', codes=(1,)))
+        self.assertIn('0 passed, 0 failed, 1 cannot tell',
+                      self.recoup('check', 'job.yaml', '--junit', 'j.xml', codes=(4,)))
+        self.assertIn('type="exit-code-4"', (self.folder / 'j.xml').read_text())
+        self.assertTrue(self.json('check', 'job.yaml', codes=(4,))['scenarios'][0]['not_tested'])
 
     def test_a_statistic_of_too_few_runs(self):
         self.describe(CRASH, more='expect: {lost-work: {statistic: p95, at-most: 1 s}}')
-        self.recoup('bless', 'job.yaml', '--why', 'First.')
+        self.recoup('bless', 'job.yaml', '--why', 'First.', '--seed', 1)
         self.assert_not_tested()
         self.recoup('bless', 'job.yaml', '--why', 'More.', '--runs', 10)
         self.assert_not_tested()
@@ -91,10 +89,10 @@ class UntestedBounds(Case):
         self.describe(CRASH, more=self.HEAP)
         self.recoup('run', 'job.yaml', codes=(1,))
         self.describe(CRASH, more=self.HEAP + '\nprofile: hardened')
-        self.assertIn('1 of 2 passed, 1 not tested', self.recoup('run', 'job.yaml'))
-        self.assertIn('not tested', self.recoup('run', 'job.yaml', '--runs', 3))
-        self.assertIsNone(self.json('run', 'job.yaml')['expectations'][1]['value'])
-        for runs in ((), ('--runs', 10)):
+        for runs in (), ('--runs', 3):
+            self.assertIn('not tested', self.recoup('run', 'job.yaml', *runs, codes=(4,)))
+        self.assertIsNone(self.json('run', 'job.yaml', codes=(4,))['expectations'][1]['value'])
+        for runs in ('--seed', 1), ('--runs', 10):
             self.recoup('bless', 'job.yaml', '--why', 'First.', *runs)
             self.assert_not_tested()
 

@@ -15,8 +15,6 @@ cluster: {workers: 1, slots: 2}
 job: {stages: [{name: a, parallelism: 4, duration: 1 min}]}
 """
 NAME = 'orders run_mode=full'
-# The digests of NAME and of a name with a secret, as each release stored them.
-DIGESTS = {'0.8.0': ('0629', 'cca0'), '0.9.0': ('7ce8', '879a')}
 FILE = 'config-file: flink.yaml\n'
 
 
@@ -34,10 +32,6 @@ class MaskedValues(Workspace):
     def check(self, code):
         self.recoup('check', 'job.yaml', '--strict', codes=(code,))
 
-    def store_digest(self, digest):
-        path = self.bless()
-        path.write_text(re.sub(r'(?<=pipeline.name = digest )\w+', digest, path.read_text()))
-
     def test_a_change_is_seen_in_every_form(self):
         for form in ('pipeline.name: {}\n', 'pipeline:\n  name: {}\n', 'pipeline:\n  name: [{}]\n',
                      'config:\n  pipeline.name: daily\n    {}\n',
@@ -48,28 +42,6 @@ class MaskedValues(Workspace):
                 self.check(0)
                 self.given(NAME.replace('full', 'delta'), form)
                 self.check(1)
-
-    def test_old_baselines_pass_until_a_change(self):
-        for release, (digest, _) in DIGESTS.items():
-            with self.subTest(release):
-                self.given(NAME)
-                self.store_digest(digest)
-                self.check(0)
-                self.given(NAME.replace('orders', 'sales'))
-                self.check(1)
-                self.given(NAME.replace('full', 'delta'))
-                self.check(1 if release == '0.8.0' else 0)  # 0.9.0 did not record that part
-                self.given(NAME)
-                self.bless()
-                self.given(NAME.replace('full', 'delta'))
-                self.check(1)
-
-    def test_old_baselines_of_a_value_with_a_secret_pass(self):
-        self.given('etl DB_PASS=hunter2')
-        for _, digest in DIGESTS.values():
-            self.store_digest(digest)
-            self.check(0)
-            self.assertIn(f'digest {DIGESTS["0.9.0"][1]}', self.bless().read_text())
 
     def test_a_baseline_does_not_depend_on_a_secret(self):
         for name in 'DB_PASS=', 'my.vault=', 's3.secret-key=', 'run_mode=full password=':

@@ -33,7 +33,7 @@ class Agreement(Workspace):
         metrics = self.json('list', 'metrics')
         self.write('job.yaml', JOB + 'expect:\n  outcome: finished\n' + ''.join(
             f'  {metric["name"]}: {{at-least: {ZERO[metric["unit"]]}}}\n' for metric in metrics))
-        run = self.json('run', 'job.yaml', '--db', 'job.db')
+        run = self.json('run', 'job.yaml', '--db', 'job.db', codes=(4 if absent else 0,))
         bounds = {bound['metric']: bound for bound in run['expectations'] if 'value' in bound}
         self.assertEqual({name for name in bounds if bounds[name].get('not_tested')}, absent)
         self.assertIn('faultless-bytes', bounds)
@@ -79,9 +79,9 @@ class Agreement(Workspace):
     def test_check_knows_the_fault_free_io(self):
         self.configure(ADVISED)
         self.write('job.yaml', JOB + 'expect: {faultless-bytes: {at-least: 1 b}}')
-        for runs in ((), ('--runs', 4)):
+        for runs in (('--seed', 1), ('--runs', 4)):
             self.recoup('bless', 'job.yaml', '--why', 'First.', *runs)
-            self.assertEqual(self.json('check', 'job.yaml')['passed_without_gaps'], 1)
+            self.assertEqual(self.json('check', 'job.yaml')['passed'], 1)
 
 
 class Unmeasured(Workspace):
@@ -91,21 +91,19 @@ class Unmeasured(Workspace):
 
     def test_a_bound_on_each_run(self):
         self.expect('at-most: 1 b')
-        bounds = self.json('run', 'job.yaml', '--runs', 3)['summary']['expectations_not_tested']
-        self.assertEqual([bound['metric'] for bound in bounds], ['partition-report'])
+        doubt, = self.json('run', 'job.yaml', '--runs', 3, codes=(4,))['doubts']
+        self.assertIn('partition-report', doubt)
 
-    def test_a_statistic_fails_only_a_strict_check(self):
-        self.expect('statistic: mean, at-most: 1 b')
-        bound, = self.json('run', 'job.yaml', '--runs', 3)['summary']['statistical_bounds']
-        self.assertEqual((bound['result'], bound['value']), ('not-tested', None))
-        self.recoup('bless', 'job.yaml', '--why', 'First.', '--runs', 4)
-        self.recoup('check', 'job.yaml', '--strict', codes=(1,))
-        counts = self.json('check', 'job.yaml')
-        self.assertEqual((counts['not_tested'], counts['passed_without_gaps']), (1, 0))
-
-    def test_a_statistic_keeps_its_exit_code(self):
-        self.expect('statistic: mean, at-least: 1 b')
-        self.assertIn('no measured value', self.recoup('run', 'job.yaml', '--runs', 3, codes=(1,)))
+    def test_no_value_meets_or_misses_a_bound(self):
+        for limit in 'at-most', 'at-least':
+            self.expect(f'{limit}: 1 b')
+            self.assertFalse(self.json('run', 'job.yaml', codes=(4,))['expectations'][1]['ok'])
+            self.expect(f'statistic: mean, {limit}: 1 b')
+            summary = self.json('run', 'job.yaml', '--runs', 3, codes=(4,))['summary']
+            self.assertEqual([(bound['result'], bound['value'])
+                              for bound in summary['statistical_bounds']], [('not-tested', None)])
+            self.recoup('bless', 'job.yaml', '--why', 'First.', '--runs', 4)
+            self.assertEqual(self.json('check', 'job.yaml', codes=(4,))['cannot_tell'], 1)
 
     def test_a_sweep(self):
         self.expect('statistic: mean, at-most: 1 b')

@@ -131,12 +131,12 @@ class Start(Case):
 
 
 class Causes(Case):
-    def test_a_fault_that_the_failure_replaces_gets_a_warning(self):
+    def test_a_fault_that_the_failure_replaces_is_refused(self):
         for command in ('run',), ('run', '--runs', 2), ('explain',):
             for target, count in ('jobmanager', 1), ('taskmanager', 0):
                 done = self.recoup(*command, 'job.yaml', '--failure', 'crash', '--fault',
-                                   f'{{at: 20 s, kill: {target}}}', codes=(0, 1))
-                self.assertEqual(prose(done.stderr).count('--failure also replaces'), count)
+                                   f'{{at: 20 s, kill: {target}}}', codes=(2,) if count else (0, 1))
+                self.assertEqual(prose(done.stderr).count('--failure would replace'), count)
 
     def test_missing_fencing_is_named(self):
         for fencing, named in ('false', True), ('true', False):

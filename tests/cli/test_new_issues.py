@@ -12,7 +12,7 @@ import pathlib
 import re
 import sys
 
-from workspace import ADVISED, FULL, Workspace, main
+from workspace import ADVISED, DUPLICATES, FULL, Workspace, main
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 
@@ -51,7 +51,7 @@ class Case(Workspace):
 
     def check(self, options, codes):
         self.configure(options)
-        return self.json('check', 'job.yaml', codes=codes)
+        return self.json('check', 'job.yaml', codes=codes)['scenarios'][0]
 
 
 class OneJob(Case):
@@ -83,28 +83,30 @@ class OneJob(Case):
         answer = self.check(LONG | {f'# recoup: allow {RULE} until 2999-01-01, risk': 'ok'}, (0,))
         self.assertGreater(find(answer, 'hung')['after'], 0)
 
-    def test_an_issue_without_bad_runs_only_warns(self):
+    def test_a_warning_without_bad_runs_passes(self):
         self.bless(ADVISED, runs=2)
-        self.assertEqual(find(self.check(LONG, (0,)), 'new_known_issues'), [RULE])
-
-    def test_bad_runs_that_do_not_rise_pass(self):
-        self.bless(LONG)
-        self.edit_baseline(rf"  - '{RULE}.*\n", '')
-        answer = self.check(LONG | {'heartbeat.interval': '9999 ms'}, (0,))
+        answer = self.check(ADVISED | {FLUSH: '1050 ms'}, (0,))
         self.assertEqual(find(answer, 'new_known_issues'), [RULE])
-        self.assertGreater(find(answer, 'hung')['after'], 0)
+
+    def test_an_error_or_damage_fails_although_no_run_shows_it(self):
+        self.bless(ADVISED, runs=2)
+        self.assertEqual(find(self.check(LONG, (1,)), 'failing_known_issues'), [RULE])
+        self.configure(ADVISED)
+        self.write('job.yaml', JOB.replace('{from: scan}]', '{from: scan}], sink: hudi'))
+        self.assertIn('regression: the change brings in ',
+                      self.recoup('check', 'job.yaml', codes=(1,)))
 
     def test_the_baseline_of_another_release_shows_the_change(self):
         self.bless(ADVISED)
         self.date_back()
         self.assertEqual(find(self.check(LONG, (1,)), 'failing_known_issues'), [RULE])
 
-    def test_a_rule_that_is_new_only_in_recoup_passes(self):
+    def test_a_rule_that_is_new_only_in_recoup_asks_for_bless(self):
         self.bless(ADVISED | {FLUSH: '8 s'})
         self.date_back()
         self.edit_baseline(rf"  - '{RULE}.*\n", '')
         self.edit_baseline(', hung,', ', finished,')
-        hung = find(self.check(LONG, (0,)), 'hung')
+        hung = find(self.check(LONG, (4,)), 'hung')
         self.assertGreater(hung['after'], hung['before'])
 
 
@@ -114,9 +116,9 @@ class GeneratedJobs(Case):
         for seed in range(1, JOBS + 1):
             job, _ = generate_case(seed)
             self.write('job.yaml', job.replace('config.yaml', 'flink.yaml'))
-            self.bless(ADVISED)
+            self.bless(ADVISED | DUPLICATES)
             for interval in '10 s', '20 s':
-                answer = self.check(ADVISED | {FLUSH: interval}, (0, 1))
+                answer = self.check(ADVISED | DUPLICATES | {FLUSH: interval}, (0, 1, 4))
                 hangs = any(each['outcomes']['hung']['after'] > each['outcomes']['hung']['before']
                             and each['failed_runs']['after'] > each['failed_runs']['before']
                             for each in find(answer, 'failures').values())

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`check` and `lint --strict` do not pass for what they have not compared.
+"""`check` and `lint` do not pass for what they have not compared.
 
     test_omissions.py RECOUP
 """
@@ -66,21 +66,27 @@ class NoBaseline(Case):
         self.write('ci/a.yaml', JOB % 'a')
         self.bless('ci')
         self.write('ci/b.yaml', JOB % 'b')
-        total = '1 passed, 0 failed, 1 with no baseline\n'
-        self.assertEqual(self.recoup('check', 'ci', github='true'),
-                         'no baseline  ci/b.yaml\n' + total)
-        self.assertRegex(self.errors, '::warning file=ci/b.yaml.*no baseline')
-        self.assertRegex(self.recoup('check', 'ci', '--format', 'md'),
-                         total + '\n#### No baseline: ci/b')
-        self.assertIn('ok 2 - ci/b.yaml # SKIP no baseline', self.recoup('check', 'ci', '--tap'))
-        suite = self.junit('ci')
-        self.assertEqual(suite.get('skipped'), '1')
-        self.assertEqual(suite[1].find('skipped').get('message'), 'no baseline')
-        found = self.json('check', 'ci')
-        self.assertEqual((found['passed'], found['no_baseline']), (2, 1))
+        total = '1 passed, 0 failed, 1 cannot tell\n'
+        self.assertRegex(self.recoup('check', 'ci', github='true', code=4),
+                         '^cannot tell  ci/b.yaml\n.* no baseline\n.* bless ci/b.yaml.*\n' + total)
+        self.assertRegex(self.errors, '::error file=ci/b.yaml.*cannot tell: .*no baseline')
+        self.assertRegex(self.recoup('check', 'ci', '--format', 'md', code=4),
+                         total + '\n#### Cannot tell: ci/b')
+        self.assertIn('not ok 2 - ci/b.yaml\n# cannot tell\n',
+                      self.recoup('check', 'ci', '--tap', code=4))
+        suite = self.junit('ci', code=4)
+        self.assertEqual((suite.get('errors'), suite.get('skipped')), ('1', '0'))
+        self.assertEqual(suite[1].find('error').get('message'), 'the scenario has no baseline')
+        found = self.json('check', 'ci', code=4)
+        self.assertEqual((found['verdict'], found['passed'], found['cannot_tell']),
+                         ('cannot-tell', 1, 1))
         self.assertEqual([(one['status'], one['no_baseline']) for one in found['scenarios']],
-                         [('passed', False), ('passed', True)])
-        self.assertIn('1 passed, 1 failed\n', self.recoup('check', 'ci', '--strict', code=1))
+                         [('passed', False), ('cannot-tell', True)])
+
+    def test_a_written_expectation_can_pass_without_one(self):
+        self.write('a.yaml', JOB % 'a' + 'expect: {outcome: finished}\n')
+        self.assertEqual(self.json('check', 'a.yaml')['verdict'], 'pass')
+        self.recoup('check', 'a.yaml', '--strict', code=4)
 
     def test_an_unmet_expectation_still_fails(self):
         self.write('a.yaml', JOB % 'a' + 'expect: {state: FAILED}\n')
@@ -93,8 +99,8 @@ class NoScenario(Case):
         self.job = self.write('ci/job.yaml', JOB % 'job')
         self.write('ci/other.yaml', JOB % 'other')
 
-    def lost(self, *words):
-        return [one['baseline'] for one in self.json('check', *words)['no_scenario']]
+    def lost(self, *words, code=0):
+        return [one['baseline'] for one in self.json('check', *words, code=code)['no_scenario']]
 
     def test_each_way_to_lose_a_scenario(self):
         self.bless('ci', '--runs', '2')
@@ -105,17 +111,13 @@ class NoScenario(Case):
                              (None, 'restore the scenario')):
             with self.subTest(text):
                 self.job.unlink() if text is None else self.job.write_text(text)
-                said = self.recoup('check', 'ci')
-                self.assertRegex(said, f'(?s)no scenario  ci/baselines/job.yaml\n.*{reason}')
-                self.assertIn('1 baseline with no scenario', said)
-                self.assertIn('FAIL  ci/baselines/job.yaml',
-                              self.recoup('check', 'ci', '--strict', code=1))
+                self.assertRegex(self.recoup('check', 'ci', code=4),
+                                 f'(?s)cannot tell  ci/baselines/job.yaml\n.*{reason}')
                 self.assertEqual(self.lost('ci/other.yaml'), [])
         self.assertEqual(self.lost('ci', '--name', 'oth*'), [])
-        self.assertEqual(self.junit('ci')[1].find('skipped').get('message'), 'no scenario')
-        self.assertEqual(self.junit('ci', '--strict', code=1).get('failures'), '1')
-        self.assertEqual(self.json('check', 'ci', '--strict', code=1)['failed'], 1)
-        self.assertIn('#### No scenario: ci/b', self.recoup('check', 'ci', '--format', 'md'))
+        self.assertIn('lost its scenario', self.junit('ci', code=4)[1].find('error').get('message'))
+        self.assertEqual(self.json('check', 'ci', '--strict', code=4)['cannot_tell'], 1)
+        self.assertIn('#### Cannot tell: ci/b', self.recoup('check', 'ci', '--format=md', code=4))
         (self.folder / 'ci/other.yaml').unlink()
         self.recoup('check', 'ci', code=2)
         self.assertIn('ci/baselines/other.yaml has lost its scenario', self.errors)
@@ -152,9 +154,9 @@ class NoScenario(Case):
         self.assertEqual(self.lost('ci') + self.lost('ci', '--baselines', 'apart', '--name=j*'), [])
         self.job.unlink()
         below.unlink()
-        self.assertEqual([os.path.normpath(path) for path in self.lost('ci')],
+        self.assertEqual([os.path.normpath(path) for path in self.lost('ci', code=4)],
                          ['results/baselines/job.yaml', 'ci/team/baselines/other.yaml'])
-        self.assertEqual(self.lost('ci', '--baselines', 'apart'), ['apart/job.yaml'])
+        self.assertEqual(self.lost('ci', '--baselines', 'apart', code=4), ['apart/job.yaml'])
 
     def test_a_folder_of_baselines_can_serve_several_checks(self):
         theirs = self.write('ci/team/job.yaml', JOB % 'theirs')
@@ -165,9 +167,9 @@ class NoScenario(Case):
         theirs.unlink()
         theirs.parent.rmdir()
         for folder in 'ci', '.', str(self.folder / 'ci'):
-            self.assertRegex(self.recoup('check', folder, *strict, code=1),
-                             '(?s)FAIL  all/theirs.yaml.*ci/team/job.yaml does not exist')
-        self.assertEqual(self.lost('ci', '--baselines', 'all'), ['all/theirs.yaml'])
+            self.assertRegex(self.recoup('check', folder, *strict, code=4),
+                             '(?s)cannot tell  all/theirs.yaml.*ci/team/job.yaml does not exist')
+        self.assertEqual(self.lost('ci', '--baselines', 'all', code=4), ['all/theirs.yaml'])
         self.assertNotIn('delete', self.recoup('check', 'ci/te', *strict))
         self.write('moved\n/job.yaml', JOB % 'theirs')
         self.assertIn('until the baseline records', self.recoup('check', 'moved\n', *strict))
@@ -176,14 +178,14 @@ class NoScenario(Case):
         self.recoup('check', 'ci', *strict)
 
     def test_a_baseline_needs_no_comments(self):
-        for runs in (), ('--runs', '2'):
+        for runs in ('--seed', '1'), ('--runs', '2'):
             self.job.write_text(JOB % 'job')
             self.bless('ci', '--baselines', 'all', *runs)
             baseline = self.folder / 'all/job.yaml'
             baseline.write_text(re.sub('(?m)^#.*\\n', '', baseline.read_text()))
             self.job.unlink()
-            self.assertIn('FAIL  all/job.yaml',
-                          self.recoup('check', 'ci', '--baselines', 'all', '--strict', code=1))
+            self.assertIn('cannot tell  all/job.yaml',
+                          self.recoup('check', 'ci', '--baselines', 'all', code=4))
 
     def test_a_baseline_without_a_path_warns(self):
         strict = ('check', 'ci', '--baselines', 'all', '--strict')
@@ -221,26 +223,37 @@ class NotSimulated(Case):
         return self.json('check', 'job.yaml')['scenarios'][0]['not_simulated']
 
     def test_changes_are_listed_for_both_kinds_of_baseline(self):
-        for runs in ((), ('--runs', '2')):
+        for runs in ('--seed', '1'), ('--runs', '2'):
             self.configure({})
             self.bless('job.yaml', *runs)
             self.assertEqual(self.recoup('check', 'job.yaml', '--strict'), '1 passed, 0 failed\n')
             self.configure({'taskmanager.memory.process.size': '1g', 'my.pin': None,
                             'kubernetes.container.image': 'flink:1.20.2',
                             'env.java.opts.all': '-XX:+UseZGC -Dpin=hunter2',
-                            'execution.batch.speculative.enabled': 'true'})
+                            'rest.async.store-duration': '60'})
             self.assertCountEqual([tuple(one.values()) for one in self.changes()], [
                 ('taskmanager.memory.process.size', 'changed', '8g', '1g'),
                 ('my.pin', 'removed', None, None),
                 ('kubernetes.container.image', 'changed', None, None),
                 ('env.java.opts.all', 'changed', None, None),
-                ('execution.batch.speculative.enabled', 'added', None, 'true')])
+                ('rest.async.store-duration', 'added', None, '60')])
             self.assertIn('warning: changed, but not simulated: taskmanager.memory.process.size: '
                           '1g (was 8g)\n', self.recoup('check', 'job.yaml'))
             self.recoup('check', 'job.yaml', '--strict', code=1)
             self.assertIn('1 accepted', self.bless('job.yaml'))
             self.recoup('check', 'job.yaml', '--strict')
             self.assertIn('1 unchanged', self.bless('job.yaml'))
+
+    def test_an_option_that_affects_recovery_leaves_the_result_open(self):
+        self.bless('job.yaml', '--runs', '2')
+        self.configure({'slot.request.timeout': '5 min'})  # Flink's default
+        self.recoup('check', 'job.yaml')
+        self.configure({'slot.request.timeout': '1 s'})
+        self.assertIn('slot.request.timeout', self.recoup('check', 'job.yaml', code=4))
+        self.bless('job.yaml')
+        self.recoup('check', 'job.yaml')
+        self.configure({})
+        self.recoup('check', 'job.yaml', code=4)
 
     def test_a_baseline_does_not_depend_on_secrets_or_addresses(self):
         self.bless('job.yaml')
@@ -253,13 +266,13 @@ class NotSimulated(Case):
         self.assertEqual(self.baseline.read_text(), before)
 
     def test_a_baseline_without_the_list_says_so(self):
-        self.bless('job.yaml')
+        self.configure({'slot.request.timeout': '1 s'})
+        self.bless('job.yaml', '--seed', '1')
         text = re.sub('(?m)^(scenario-file|not-simulated):.*\\n(  - .*\\n)*', '',
                       self.baseline.read_text())
         text = re.sub(r', bad-runs: .*model: \d+', '', text)
-        self.baseline.write_text(text.replace('version: 7', 'version: 2'))
-        self.assertIn('cannot show changes', self.recoup('check', 'job.yaml', '--strict'))
-        self.assertIsNone(self.changes())
+        self.baseline.write_text(text.replace('version: 8', 'version: 2'))
+        self.assertIsNone(self.json('check', 'job.yaml', code=4)['scenarios'][0]['not_simulated'])
         self.assertIn('1 accepted', self.bless('job.yaml'))
         self.assertEqual(self.changes(), [])
 

@@ -100,10 +100,10 @@ class FailureType(Case):
         self.assertEqual(self.sql('out.db', 'SELECT DISTINCT at_ns FROM failover'), [(1500e9,)])
         self.sweep(*words, '--failure', 'node-loss')
         self.assertIn('faults.0.at is not used', self.errors)
-        self.recoup('run', 'job.yaml', '--set', 'faults.0.at=25min', '--failure', 'crash')
-        self.assertIn('--failure also replaces', self.errors)
-        self.recoup('curve', 'job.yaml', '--set', 'faults.0.at=25min', '--points', 2)
-        self.assertIn('curve also replaces', self.errors)
+        for command in 'run', 'curve':
+            self.recoup(command, 'job.yaml', '--set', 'faults.0.at=25min', '--failure', 'crash',
+                        codes=(2,))
+            self.assertIn('--failure would replace', self.errors)
 
     def test_an_axis_varies_a_named_fault(self):
         self.job(REPEATED)
@@ -151,12 +151,12 @@ class FailureType(Case):
         self.assertEqual([name for name, one in types.items() if one['rating'] == 'worse'],
                          ['scenario'])
 
-    def test_a_baseline_without_the_type_keeps_its_verdict(self):
-        self.job(REPEATED)
+    def test_a_baseline_without_the_type_cannot_tell(self):
+        self.job(REPEATED, expect='{allow: [wrong-output, failed, hung]}')
         self.bless()
         text = self.baseline().read_text()
         self.baseline().write_text(text[:text.index('\n  scenario:\n') + 1])
-        said = self.recoup('check', 'job.yaml', '--strict')
+        said = self.recoup('check', 'job.yaml', codes=(4,))
         self.assertEqual(said.count("lacks the runs with the scenario's own faults"), 1)
         self.assertIn('adds the failure type scenario', self.bless())
 
@@ -212,12 +212,12 @@ class Bounds(Case):
         self.job(CRASH, expect='{lost-work: {statistic: p95, at-most: 1 slot-s}}')
         for words, reason in (((), 'a single run'), (('--runs', 19), 'at least 20 runs'),
                               (('--runs', 20, '--failure', 'crash'), "replaced the scenario's")):
-            self.assertRegex(self.recoup('run', 'job.yaml', *words), f'not tested, [^.]*{reason}')
-        self.assertIn('not tested', self.recoup('check', 'job.yaml'))
+            self.assertRegex(self.recoup('run', 'job.yaml', *words, codes=(4,)),
+                             f'not tested, [^.]*{reason}')
+        self.assertIn('not tested', self.recoup('check', 'job.yaml', codes=(4,)))
         self.assertIn('not tested', self.sweep_file('failure: crash\nreplications: 20\n'))
         self.bless(10)
-        self.assertIn('not tested', self.recoup('check', 'job.yaml'))
-        self.recoup('check', 'job.yaml', '--strict', codes=(1,))
+        self.assertIn('not tested', self.recoup('check', 'job.yaml', codes=(4,)))
 
     def test_an_unfinished_job_has_no_short_duration(self):
         self.configure(ADVISED | {'restart-strategy.type': 'none'})
@@ -278,13 +278,6 @@ class Bounds(Case):
         self.assertIn(f'{count} of 40 runs exceed it', said)
         self.assertIn(f'lost-work: {{statistic: p95, at-most: {limit_s} slot-s}}', said)
 
-    def test_an_accepted_miss_disables_no_other_bound(self):
-        self.job(CRASH, expect='{lost-work: {at-most: 1 slot-s}}')
-        self.bless()
-        self.assertIn('the baseline accepts that', self.recoup('check', 'job.yaml', '--strict'))
-        self.job(CRASH, expect='{lost-work: {at-most: 1 slot-s}, bytes: {at-most: 1 kb}}')
-        self.recoup('check', 'job.yaml', codes=(1,))
-
     def test_a_wrong_statistic_has_its_place(self):
         for bound in ('statistic: median, at-most: 1 h', 'statistic: p100, at-most: 1 h',
                       'statistic: [p95], at-most: 1 h', 'statistic: p95'):
@@ -300,7 +293,7 @@ class Idle(Case):
         self.assertIn(sentence, self.recoup('run', 'job.yaml', '--runs', 6))
         self.assertIn(sentence, self.recoup('advise', 'job.yaml', '--runs', 6, '--no-tune'))
         self.assertIn(sentence, self.bless(6))
-        self.assertIn(sentence, self.recoup('check', 'job.yaml'))
+        self.assertIn(sentence, self.recoup('check', 'job.yaml', codes=(4,)))
         self.assertEqual(self.json('run', 'job.yaml', '--runs', 6)['summary']['faults'], [
             {'name': 'down', 'runs': 6, 'injected': 0, 'without_operation': 0},
             {'name': 'crash', 'runs': 6, 'injected': 6, 'without_operation': None}])

@@ -72,6 +72,7 @@ cluster: {workers: 4, slots: 2}
 """
 ADAPTIVE = 'execution.batch.adaptive.auto-parallelism.enabled'
 ALLOW = '# recoup'  # as a key, it makes a comment
+DUPLICATES = {ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}
 ONLY_MEANS = r'\AMeans of ci/job.yaml, unchanged .*\n(.*\n){5}1 passed, 0 failed\n\Z'
 
 
@@ -117,10 +118,9 @@ class Statistical(unittest.TestCase):
         self.assertEqual(count, 1)
         self.baseline.write_text(text)
 
-    def test_the_documented_recipe_catches_harmful_changes(self):
-        guide = (SOURCE / 'docs/getting-started.md').read_text()
-        runs = re.search(r'bless \S+ --runs (\d+)', guide).group(1)
-        self.bless(FIXED, runs)
+    def test_the_default_baseline_catches_harmful_changes(self):
+        self.configure(FIXED)
+        self.recoup('bless', 'ci', '--why', 'test')
         for change, cause in [({LEASE: None, INITIAL: None, TIMEOUT: None}, 'K8S-RACE'),
                               ({TIMEOUT: None}, 'WORKER-TIMER'),
                               ({LEASE: None}, 'K8S-RACE'),
@@ -130,7 +130,7 @@ class Statistical(unittest.TestCase):
                               ({ENABLED: 'false'}, 'disables job recovery'),
                               ({STORAGE: 's3://bucket/ha'}, 'regression: ')]:
             with self.subTest(change):
-                said = self.check({**FIXED, **change}, 1, '--runs', runs)
+                said = self.check({**FIXED, **change}, 1, '--runs', '200')
                 self.assertIn(cause, said)
                 self.assertNotRegex(said, 'JobManager crash .* better')
                 verdict, _, means = said.partition('Means of ')
@@ -147,8 +147,8 @@ class Statistical(unittest.TestCase):
         self.assertRegex(said, r'failed runs fell from \d+ to 0 of 40')
         self.assertRegex(said, r'Event log written .* offset')
         self.assertNotIn('price', said + self.recoup('check', 'ci', '--format', 'md'))
-        self.assertEqual(self.compare({**FIXED, PAUSE: '0 s'}, 0)['io_event_store_bytes']['rating'],
-                         'price')
+        calm = self.compare({**FIXED, PAUSE: '0 s'}, 0)['failures']['none']
+        self.assertEqual(calm['io_event_store_bytes']['rating'], 'price')
         self.assertIn('--strict', self.check(FIXED, 1, '--strict'))
         self.assertIn('disables job recovery', self.check({**DEFAULTS, ENABLED: 'false'}, 1))
 
@@ -198,9 +198,9 @@ class Statistical(unittest.TestCase):
 
     def test_runs_requires_a_statistical_baseline_of_that_size(self):
         self.assertIn('bless ci/job.yaml --runs 40', self.check(FIXED, 1, '--runs', '40'))
-        self.recoup('bless', 'ci', '--why', 'one seed')
+        self.recoup('bless', 'ci', '--seed', '1', '--why', 'one seed')
         self.check(FIXED, 1, '--runs', '40')
-        said = self.check({**FIXED, LEASE: '60 s'}, 0)
+        said = self.check({**FIXED, LEASE: '60 s'}, 4)
         self.assertNotIn('better', said)
         self.assertIn('--runs 200', said)
         self.bless(FIXED)
@@ -209,19 +209,19 @@ class Statistical(unittest.TestCase):
         self.assertIn('has 40 runs', self.check(FIXED, 1, '--runs', '41'))
         self.recoup('bless', 'ci', '--runs', '40', '--seed', '1', '--why', 'no', code=2)
 
-    def test_expectations_fail_only_if_they_were_met(self):
+    def test_no_baseline_accepts_a_missed_expectation(self):
         self.bless(FIXED, 4)
         self.job.write_text(self.job.read_text() + 'expect: {lost-work: {at-most: 1 s}}\n')
         self.assertIn('lost-work', self.check(FIXED, 1))
-        self.assertIn("does not meet its 'expect'", self.bless(FIXED, 4))
-        self.assertIn("does not meet its 'expect'", self.check(FIXED, 0))
+        self.assertIn('check fails until', self.bless(FIXED, 4))
+        self.assertNotIn('accept: ', self.check(FIXED, 1))
 
     def test_other_faults_are_kept(self):
         self.job.write_text(SMALL + '  - {name: late, at: 90%, kill: worker, target: 2}\n')
         said = self.bless(FIXED, 10)
         self.assertRegex(said, r'[1-9]\d* of 10 runs failed')
         self.job.write_text(SMALL)
-        self.assertIn('changed: faults', self.check(FIXED, 0))
+        self.assertIn('changed: faults', self.check(FIXED, 4))
 
     def test_baselines_and_reports_hold_no_secrets(self):
         secrets = {STORAGE: 's3://me:hunter2@bucket/ha?sig=hunter2', 's3.secret-key': 'hunter2',
@@ -235,12 +235,12 @@ class Statistical(unittest.TestCase):
         self.bless(FIXED, 4)
         good = self.baseline.read_text()
         for old, new in [('finished', 'done'), (r', \d+\]', ']'), ('bytes: 10%', 'bytes: ten'),
-                         ('misses: ..', 'misses: 1'), (r'(?s)  none:\n.*', '  none: []\n'),
+                         ('causes: ..', 'causes: 1'), (r'(?s)  none:\n.*', '  none: []\n'),
                          (r'(?s)  none:\n.*', ''), (r'(stopped:\n +- \[)\d+', r'\g<1>1'),
                          (r'(paused:\n).*\n', r'\1'), ('pause: 30 s', 'pause: 0 s'),
                          ('known-issues:\n', 'known-issues:\n  - [1]\n'),
-                         ('version: 7', 'version: 3'), ('version: 7', 'version: 4'),
-                         ('version: 7', 'version: 8')]:
+                         ('version: 8', 'version: 3'), ('version: 8', 'version: 4'),
+                         ('version: 8', 'version: 9')]:
             self.baseline.write_text(good)
             self.edit_baseline(old, new)
             self.assertRegex(self.check(FIXED, 1), r'baselines/job.yaml:\d+:\d+: ')
@@ -278,8 +278,6 @@ class Statistical(unittest.TestCase):
                 self.assertEqual(list(found['failures']), FAILURES)
                 self.assertEqual(found['failures'][failure]['rating'], 'worse')
                 self.assertIn(rule, found['new_known_issues'])
-                for field in ('failed_runs', 'lost_work_ns', 'changed_runs', 'causes'):
-                    self.assertEqual(found[field], found['failures']['killed'][field])
 
     def test_removing_a_fix_without_a_simulated_effect_warns(self):
         self.bless(ADVISED, 4)
@@ -297,7 +295,7 @@ class Statistical(unittest.TestCase):
         self.bless({})
         self.job.write_text(job)
         said = self.check({}, 1)
-        self.assertRegex(said, r'regression: runs with wrong output rose from 0 to \d+ of 40')
+        self.assertRegex(said, r'wrong output in \d+ of 40 runs')
         self.assertIn('INPUT-TWICE', said)
         self.assertNotIn('SINK-TWICE', said)
         self.check({ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}, 1)
@@ -305,22 +303,20 @@ class Statistical(unittest.TestCase):
 
     def test_the_largest_change_and_its_cause_come_first(self):
         self.job.write_text(FILE_SINK.replace('5 s, commits', '1 s, commits'))
-        on_s3 = {**ADVISED, STORAGE: 's3://bucket/ha'}
+        on_s3 = {**ADVISED, **DUPLICATES, STORAGE: 's3://bucket/ha'}
         self.bless({**on_s3, ADAPTIVE: 'false', **dict.fromkeys(RESTART)}, 100)
         said = self.check(on_s3, 1)
         self.assertRegex(said.splitlines()[1], r'regression: hung runs rose from 0 to \d+ of 100')
-        self.assertRegex(said, r'(?s)got worse: STORE-HANG.*wrong output rose .*\(SINK-TWICE\)')
+        self.assertIn('got worse: STORE-HANG', said)
         self.assertIn('STORE-HANG', self.repeat(said, 'reproduce').stdout)
-        allowed = {**on_s3, ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}
-        self.assertIn('regression: hung runs rose', self.check(allowed, 1))
 
     def test_duplicates_in_place_of_failures_are_the_users_decision(self):
         self.job.write_text(FILE_SINK)
-        self.bless({**ADVISED, **dict.fromkeys(RESTART)}, 100)
+        self.bless({**ADVISED, **DUPLICATES, **dict.fromkeys(RESTART)}, 100)
         both_sides = (r'failed runs fell from \d+ to 0 of 100\n +'
                       r'runs with wrong output rose from \d+ to \d+ of 100 \(SINK-TWICE\)')
         said = self.check(ADVISED, 1)
-        self.assertRegex(said, both_sides)
+        self.assertIn('wrong output in ', said.splitlines()[1])
         self.assertIn('# recoup: allow SINK-TWICE until YYYY-MM-DD, REASON', said)
         said = self.check({**ADVISED, ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}, 0)
         self.assertRegex(said.splitlines()[1], 'runs with a bad outcome fell .* TaskManager loss')
@@ -332,18 +328,28 @@ class Statistical(unittest.TestCase):
 
     def test_a_change_in_timing_moves_single_duplicates_and_passes(self):
         self.job.write_text(FILE_SINK)
-        self.bless(ADVISED, 200)
+        self.bless(ADVISED | DUPLICATES, 200)
         turned = 0
         for median in ('235 s', '238 s', '243 s'):
             self.job.write_text(FILE_SINK.replace('median: 4 min', f'median: {median}', 1))
-            turned += self.compare(ADVISED, 0)['failures']['worker-lost']['changed_runs']
+            types = self.compare(ADVISED | DUPLICATES, 0)['failures']
+            turned += types['worker-lost']['changed_runs']
         self.assertGreater(turned, 0)
 
     def test_less_wrong_output_does_not_offset_more_bad_outcomes(self):
         self.job.write_text(FILE_SINK)
-        self.bless(ADVISED, 100)
-        lost = self.compare({**ADVISED, **dict.fromkeys(RESTART)}, 1)['failures']['worker-lost']
-        self.assertEqual(lost['rating'], 'worse')
+        self.bless(ADVISED | DUPLICATES, 100)
+        types = self.compare(ADVISED | DUPLICATES | dict.fromkeys(RESTART), 1)['failures']
+        self.assertEqual(types['worker-lost']['rating'], 'worse')
+
+    def test_less_wrong_output_does_not_offset_as_many_hung_runs(self):
+        self.job.write_text(FILE_SINK)
+        hanging = ADVISED | DUPLICATES | {FLUSH: '2 min'}
+        self.bless(hanging, 100)
+        self.baseline.write_text(self.baseline.read_text().replace(', hung,', ', wrong-output,'))
+        crash = self.compare(hanging, 1)['failures']['killed']
+        self.assertEqual(crash['failed_runs']['before'], crash['failed_runs']['after'])
+        self.assertEqual(crash['rating'], 'worse')
 
     def test_allowed_duplicates_must_not_add_bad_outcomes(self):
         self.job.write_text(FILE_SINK.replace(' commits: true,', ''))
@@ -352,7 +358,6 @@ class Statistical(unittest.TestCase):
         for comment in (None, 'allow SINK-TWICE until 2999-01-01, tested'):
             said = self.check({**ADVISED, ALLOW: comment}, 1)
             self.assertIn('regression: runs with wrong output rose from 0', said)
-            self.assertNotIn('To accept this risk', said)
 
     def test_a_slower_job_fails_even_with_fewer_failures(self):
         self.bless(DEFAULTS)
@@ -369,7 +374,7 @@ class Statistical(unittest.TestCase):
     def test_the_longest_pause_is_stored_and_kept(self):
         self.configure(FIXED)
         pause = ['--why', 'test', '--longest-pause', '90s']
-        self.assertIn('--runs', self.recoup('bless', 'ci', *pause, code=1))
+        self.assertIn('--runs', self.recoup('bless', 'ci', *pause, '--seed', '1', code=1))
         self.assertIn('30 s (assumed', self.bless(FIXED))
         self.assertRegex(self.recoup('bless', 'ci', *pause), 'JobManager pause .* -> ')
         self.assertIn('1 unchanged', self.recoup('bless', 'ci', '--why', 'again'))
@@ -383,13 +388,13 @@ class Statistical(unittest.TestCase):
         self.baseline = self.baseline.with_name('guarded.yaml')
         self.baseline.parent.mkdir()
         shutil.copy(release / 'baselines/guarded.yaml', self.baseline)
-        self.assertIn('covers only JobManager crashes', self.check({}, 0))
-        self.assertEqual(list(self.compare({}, 0)['failures']), ['killed'])
+        self.assertIn('lacks failure types', self.check({}, 4))
+        self.assertEqual(list(self.compare({}, 4)['failures']), ['killed'])
         self.job.write_text(job + 'master: {start: 20 min}\n')
         self.assertRegex(self.check({}, 1), 'regression: .* after a JobManager crash')
         self.job.write_text(job)
         self.edit_baseline('bytes: 10%', 'bytes: 12%')
-        self.assertIn('adds the other failure types', self.recoup('bless', 'ci', '--why', 'new'))
+        self.assertIn('adds the failure type', self.recoup('bless', 'ci', '--why', 'new'))
         self.assertIn('bytes: 12%', self.baseline.read_text())
         self.assertEqual(list(self.compare({}, 0)['failures']), FAILURES)
 

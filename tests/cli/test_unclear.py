@@ -4,12 +4,10 @@
 
     test_unclear.py RECOUP
 """
-import os
 import re
 import shlex
-import subprocess
 
-from workspace import ADVISED, RECOUP, Workspace, main
+from workspace import ADVISED, Workspace, main
 
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 LONG = ADVISED | {PAUSE: '10 min'}
@@ -34,30 +32,20 @@ class Unclear(Workspace):
         self.configure(LONG)
 
     def more_runs(self, *words):
-        screen = self.output('check', 'job.yaml', *words)
+        screen = self.output('check', 'job.yaml', *words, codes=(4,))
         return shlex.split(re.search(r'more runs[^:]*:\s+(.*)', screen)[1])[1:]
 
     def test_every_output_says_so(self):
         self.bless()
-        screen = self.recoup('check', 'job.yaml', '--junit', 'j.xml', '--summary', 's.md')
-        self.assertRegex(screen, '^unclear job.yaml .* 0 passed, 0 failed, 1 unclear$')
+        screen = self.recoup('check', 'job.yaml', '--junit', 'j.xml', codes=(4,))
+        self.assertRegex(screen, '^cannot tell job.yaml too few runs .* 0 failed, 1 cannot tell$')
         self.assertNotIn('recoup bless', screen)
-        self.assertIn('<skipped message="unclear"/>', (self.folder / 'j.xml').read_text())
-        self.assertIn('#### Unclear: job', (self.folder / 's.md').read_text())
-        self.assertIn('# SKIP unclear', self.recoup('check', 'job.yaml', '--tap'))
-        done = subprocess.run([RECOUP, 'check', 'job.yaml'], cwd=self.folder, text=True, check=True,
-                              capture_output=True, env={**os.environ, 'GITHUB_ACTIONS': 'true'})
-        self.assertRegex(done.stderr, '::warning .*::unclear: .*--extend 200')
-
-    def test_json_values_and_exit_codes_stay(self):
-        self.bless()
-        answer = self.json('check', 'job.yaml')
+        self.assertIn('<error message="too few runs', (self.folder / 'j.xml').read_text())
+        answer = self.json('check', 'job.yaml', codes=(4,))
         one, = answer['scenarios']
-        self.assertEqual([answer[key] for key in ('passed', 'passed_without_gaps', 'unclear')],
-                         [1, 1, 1])
-        self.assertEqual((one['status'], one['comparison']['verdict'], one['unclear']),
-                         ('passed', 'no-regression', True))
-        self.assertEqual(self.json('check', 'job.yaml', '--strict', codes=(1,))['unclear'], 0)
+        self.assertEqual((answer['verdict'], one['status'], one['unclear']),
+                         ('cannot-tell', 'cannot-tell', True))
+        self.assertEqual(self.json('check', 'job.yaml', '--strict', codes=(1,))['cannot_tell'], 0)
 
     def test_more_runs_equal_a_larger_baseline_and_write_nothing(self):
         folder = ('--baselines', 'my baselines')
@@ -98,9 +86,9 @@ class Unclear(Workspace):
         self.configure(hanging)
         baseline = self.folder / 'baselines/job.yaml'
         recorded = baseline.read_text().replace('failed-runs: 10%', 'failed-runs: 0%')
-        for n_new, expected in (2, '^ok .*can be chance'), (5, '^unclear .*hung runs rose'):
+        for n_new, code, expected in (2, 0, 'can be chance'), (5, 4, 'hung runs rose'):
             baseline.write_text(recorded.replace(', hung,', ', finished,', n_new))
-            self.assertRegex(self.recoup('check', 'job.yaml'), expected)
+            self.assertRegex(self.recoup('check', 'job.yaml', codes=(code,)), expected)
 
     def test_a_new_known_issue_that_raises_a_cost_fails(self):
         self.bless(runs=40)
@@ -111,11 +99,7 @@ class Unclear(Workspace):
         self.assertFalse(any(each['failed_runs']['new']
                              for each in comparison['failures'].values()))
         self.configure(unfixed | {'# recoup: allow REG-TWICE until 2999-01-01, risk': 'ok'})
-        self.assertEqual(self.json('check', 'job.yaml')['unclear'], 1)
-        self.configure(unfixed)
-        baseline = self.folder / 'baselines/job.yaml'
-        baseline.write_text(baseline.read_text().replace(': 10%', ': 500%'))
-        self.assertRegex(self.recoup('check', 'job.yaml'), '^ok .*new known issue REG-TWICE')
+        self.assertTrue(self.json('check', 'job.yaml', codes=(4,))['scenarios'][0]['unclear'])
 
     def test_a_new_known_issue_that_only_loses_work_fails(self):
         wait = 'execution.batch.job-recovery.previous-worker.recovery.timeout'

@@ -20,6 +20,8 @@ ADVISED = {'high-availability.type': 'zookeeper', 'high-availability.storageDir'
            'resourcemanager.taskmanager-registration.timeout': '5 min',
            'restart-strategy.type': 'exponential-delay',
            'restart-strategy.exponential-delay.attempts-before-reset-backoff': '30'}
+# Its key makes a comment.
+DUPLICATES = {'# recoup': 'allow SINK-TWICE until 2999-01-01, a test'}
 
 
 class Workspace(unittest.TestCase):

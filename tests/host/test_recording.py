@@ -75,6 +75,8 @@ def main():
         expect(told and told[-1] >= durable(said), 'all that it was told is there')
 
         record(master, job, path, lambda lines: False)
+        expect(replay(recoup, path)[1] == out, 'the next master keeps that recording')
+        path += '.1'
         code, out, err = replay(recoup, path)
         expect(code == 0 and err == '', 'the whole life of the next one replays: ' + err)
         expect('-> RECOVERED' in out and out.count('-> STOPPED') == 1, 'from START to STOPPED')

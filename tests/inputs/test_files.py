@@ -98,7 +98,7 @@ class Files(unittest.TestCase):
         self.user.write('result.json', json.dumps(self.user.json('run', 'good.yaml')))
         self.user.write('compose.yaml', 'version: "3"\nservices: {a: {job: b}}\n')
         self.user.write('template.yaml', '{{- if .Values.job }}\nspec:\n  version: 1\n  job: {}\n')
-        self.assertIn('1 with no baseline', self.user.run('check', '.').stdout)
+        self.assertIn('1 cannot tell', self.user.run('check', '.', codes=(4,)).stdout)
         whole = block_yaml({**FAILING, 'name': 'broken'})
         for text in (json.dumps(FAILING)[:-9], 'about: [\n' + whole, '\t' + whole,
                      whole.replace('version', 'verison'), whole.replace('job:', 'jobs:')):
@@ -143,7 +143,7 @@ class Files(unittest.TestCase):
     def test_json_stays_valid_and_harmless_with_any_file_name(self):
         for name in ('a ::error b.yaml', 'a\x9b\u202e.yaml'):
             self.user.write(name, block_yaml(JOB))
-            out = self.user.run('check', name, '--format', 'json').stdout
+            out = self.user.run('check', name, '--format', 'json', codes=(4,)).stdout
             self.assertEqual(json.loads(out)['scenarios'][0]['path'], name)
             self.assertNotIn(name[1:4], out)
 

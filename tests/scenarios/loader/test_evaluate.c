@@ -266,17 +266,19 @@ static void OutcomesAndKnownIssues(void **state)
         const char *passed; // a '+' for each of the runs above that passes
         const char *text;
     } cases[] = {
-        {"++++++--", ""},
-        {"+++-+---", "expect: {failovers: {at-most: 9}}\n"},
-        {"+++++---", "expect: {failovers: {at-most: 9}, allow: [REG-TWICE]}\n"},
-        {"+---+---", "expect: {state: FINISHED}\n"},
-        {"++--+---", "expect: {state: FINISHED, allow: [LEFT-OVERS]}\n"},
+        {"++++----", ""},
+        {"+++-----", "expect: {failovers: {at-most: 9}}\n"},
+        {"++++----", "expect: {failovers: {at-most: 9}, allow: [REG-TWICE]}\n"},
+        {"+-------", "expect: {state: FINISHED}\n"},
+        {"++------", "expect: {state: FINISHED, allow: [LEFT-OVERS]}\n"},
         {"+-------", "expect: {state: FINISHED, outcome: finished}\n"},
         {"++++----", "expect: {outcome: finished}\n"},
         {"++++----", "expect: {outcome: finished, allow: [known-issues, SINK-TWICE]}\n"},
         {"------+-", "expect: {outcome: failed}\n"},
         {"++++--+-", "expect: {outcome: failed, allow: [FINISHED]}\n"},
         {"-------+", "expect: {outcome: hung}\n"},
+        {"++++-+--", "# recoup: allow SINK-TWICE until 2999-01-01, a test\n"},
+        {"++++----", "# recoup: allow SINK-TWICE until 2999-01-01\n"},
         {"----++--", "expect: {outcome: wrong-output}\n"},
         {"++++++-+", "expect: {allow: [hung, wrong-output]}\n"},
     };
@@ -295,6 +297,7 @@ static void OutcomesAndKnownIssues(void **state)
             r.n_findings = finding.invariant != NULL;
             r.splits_missing = run == MISSING;
             r.tasks_duplicated = run == DUPLICATED;
+            r.diagnosis.root = finding.root;
             r.state = run == FAILED ? MODEL_JOB_FAILED : run == HUNG ? MODEL_JOB_TIMEOUT : r.state;
             passed[run] = passes(&s, &r) ? '+' : '-';
             if (i == 1 && run == LATE_FLUSH) { // it is harmful once it loses work
