@@ -128,8 +128,8 @@ struct changed {
 };
 
 static const struct changed broken[] = {
-    {"version: 7", "version: 8", "b.yaml:2:10: version must be 1 to 7"},
-    {"version: 7", "version: 1", "unknown key 'model'"},
+    {"version: 8", "version: 9", "b.yaml:2:10: version must be 1 to 8"},
+    {"version: 8", "version: 1", "unknown key 'model'"},
     {"\nmodel: ", "\nmodel: 0 #", "expected an integer of at least 1, found '0'"},
     {"baseline:", "basline:", "unknown key 'basline'; did you mean 'baseline'?"},
     {"runs:\n", "runs: []\nrnus:\n", "unknown key 'rnus'; did you mean 'runs'?"},

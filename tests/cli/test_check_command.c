@@ -230,12 +230,12 @@ static void two_of_one_name_are_refused(void **state)
     run_drop(RECOUP "check recoup --name recoup/other.yaml", 2);
     run_drop(RECOUP "check recoup --name calm", 4); // which they have nothing to do with
     write_file("recoup/other.yaml", "version: 1\nabout: x\nbase: ../site.yaml\n");
-    run(&p, RECOUP "lint recoup/other.yaml", 0);
+    run(&p, RECOUP "lint recoup/other.yaml", 1);
     assert_says(&p, p.err,
                 "recoup/other.yaml:3:7: warning: this scenario has no 'name', so results "
                 "and baselines use its base's name 'site'");
     support_program_release(&p);
-    run(&p, RECOUP "lint recoup/crash.yaml", 0);
+    run(&p, RECOUP "lint recoup/crash.yaml", 1);
     assert_has_not(p.err, "has no 'name'");
     support_program_release(&p);
 }
@@ -573,6 +573,7 @@ static void a_hook_lints_any_list_of_files(void **state)
     struct support_program p;
 
     (void)state;
+    run_drop("sed -i 's/^config:/&\\n  taskmanager.registration.timeout: 1 d/' site.yaml", 0);
     run(&p, RECOUP "lint --quiet site.yaml recoup/crash.yaml recoup/deep/manifest.yaml", 0);
     assert_text(p.out, "");
     assert_says(&p, p.err, "not Flink configurations, scenarios or sweeps: 1");

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures how often `check` fails or doubts harmless changes, and finds harmful ones.
+"""Measures how often the default `bless` and `check` pass harmless changes and harmful ones.
 
     test_check_rates.py RECOUP
 
-Every second generated job has a committing sink. A change counts as harmful if 1,000 runs with
-other seeds show a fifth more lost work, or a twentieth of the runs newly ending badly.
+Every second generated job has a committing sink, whose duplicates a comment accepts. A change
+counts as harmful if 1,000 runs with other seeds show a fifth more lost work, or a twentieth of
+the runs newly ending badly.
 `scripts/test --full` makes the published measurement.
 """
 import collections
@@ -13,18 +14,18 @@ import copy
 import json
 import random
 
-from workspace import ADVISED, FULL, Workspace, main
+from workspace import ADVISED, DUPLICATES, FULL, Workspace, main
 
-JOBS, HARMLESS_CHANGES = (24, 10) if FULL else (2, 4)
-FIRST_SEED = 100  # the jobs below it were used to find faults in `check`
-RUNS, TRUTH_RUNS, TRUTH_SEED = 200, 1000, 987
+JOBS, HARMLESS_CHANGES = (28, 8) if FULL else (2, 4)
+FIRST_SEED = 8300  # the jobs below it were used to find faults in `check`
+TRUTH_RUNS, TRUTH_SEED = 1000, 987
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 FLUSH = 'job-event.store.write-buffer.flush-interval'
 WAIT = 'execution.batch.job-recovery.previous-worker.recovery.timeout'
 SESSION = 'high-availability.zookeeper.client.session-timeout'
 TIMERS_MS = {'heartbeat.interval': 10000, 'heartbeat.timeout': 50000, FLUSH: 1000, WAIT: 30000,
              PAUSE: 30000}
-OPTIONS = ADVISED | {PAUSE: '30 s'}
+OPTIONS = ADVISED | DUPLICATES | {PAUSE: '30 s'}
 
 
 def generate_job(generator, has_sink):
@@ -75,7 +76,7 @@ class Rates(Workspace):
         self.configure(OPTIONS | options)
 
     def check(self):
-        return self.json('check', 'job.yaml', codes=(0, 1))['scenarios'][0]
+        return self.json('check', 'job.yaml', codes=(0, 1, 4))['scenarios'][0]
 
     def truth(self, failure):
         summary = self.json('run', 'job.yaml', '--failure', failure, '--runs', TRUTH_RUNS, '--seed',
@@ -85,26 +86,25 @@ class Rates(Workspace):
 
     def measure(self, generator, job, counts):
         self.put(job, {})
-        self.recoup('bless', 'job.yaml', '--runs', RUNS, '--why', 'A test.')
+        self.recoup('bless', 'job.yaml', '--why', 'A test.')
         changes = suspect_changes(generator)
         before = {failure: self.truth(failure) for failure in {failure for _, failure in changes}}
         for _ in range(HARMLESS_CHANGES):
             self.put(*harmless_change(generator, job))
             checked = self.check()
-            counts['harmless'] += checked['comparison']['changed_runs'] > 0
-            counts['unclear'] += checked['unclear']
-            if checked['status'] == 'failed':
-                counts['false alarms'] += 1
+            counts['harmless'] += 1
+            counts['harmless', checked['status']] += 1
+            if checked['status'] != 'passed':
                 print(checked['details'])
         for options, failure in changes:
             self.put(job, options)
             (lost, bad), (old_lost, old_bad) = self.truth(failure), before[failure]
             if lost >= 1.2 * old_lost or bad - old_bad >= 0.05:
+                status = self.check()['status']
                 counts['harmful'] += 1
-                if self.check()['status'] == 'failed':
-                    counts['found'] += 1
-                else:
-                    print(f'missed: {options} {lost / old_lost - 1:+.0%} {bad - old_bad:+.1%}')
+                counts['harmful', status] += 1
+                if status != 'failed':
+                    print(f'{status}: {options} {lost / old_lost - 1:+.0%} {bad - old_bad:+.1%}')
 
     def test_the_rates_meet_their_targets(self):
         counts = [collections.Counter(), collections.Counter()]
@@ -115,10 +115,9 @@ class Rates(Workspace):
         print('without a sink:', dict(counts[0]), 'with a sink:', dict(counts[1]))
         total = counts[0] + counts[1]
         self.assertGreaterEqual(total['harmless'], 200 if FULL else 6)
-        self.assertGreaterEqual(total['harmful'], 40 if FULL else 2)
-        self.assertLessEqual(total['false alarms'], 0.02 * total['harmless'])
-        self.assertLess(total['unclear'], 0.05 * total['harmless'])
-        self.assertGreaterEqual(total['found'], 0.95 * total['harmful'])
+        self.assertGreaterEqual(total['harmful'], 75 if FULL else 2)
+        self.assertGreaterEqual(total['harmless', 'passed'], 0.98 * total['harmless'])
+        self.assertEqual(total['harmful', 'passed'], 0)
 
 
 if __name__ == '__main__':

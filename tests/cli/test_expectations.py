@@ -100,8 +100,23 @@ class Expectations(unittest.TestCase):
         self.recoup('run', '--runs', '3')
         self.bless('--runs', '4')
 
+    def test_a_hint_for_a_job_with_a_sink_refers_to_advise(self):
+        self.job.write_text(WRITER % 'none')
+        for said in (self.recoup('run', code=1), self.recoup('run', '--format', 'json', code=1),
+                     self.recoup('run', '--runs', '2', '--verbose', code=1),
+                     self.recoup('explain')):
+            self.assertNotIn('exponential-delay', said)
+        self.assertIn('recoup advise', self.recoup('explain'))
+        self.job.write_text(WRITER.replace(', sink: kafka', '') % 'none')
+        self.assertIn('exponential-delay', self.recoup('run', code=1))
+
+    def test_a_sink_that_is_not_simulated_leaves_the_outcome_open(self):
+        self.job.write_text(WRITER.replace('kafka', 'hudi') % 'fixed-delay' + FINISHED)
+        for words in ('run',), ('run', '--runs', '2'), ('check',):
+            self.assertRegex(self.recoup(*words, code=4), 'outcome: not tested, .*hudi')
+
     def test_an_unstated_heap_that_is_too_small_leaves_the_outcome_open(self):
-        job = RIGHT.replace('filesystem', 'filesystem, splits: 4, split-state: 400 mb')
+        job = RIGHT.replace('filesystem', 'filesystem, splits: 40, split-state: 40 mb')
         self.job.write_text(job.partition('faults')[0] + FINISHED)
         answer = json.loads(self.recoup('run', '--format', 'json', code=4))
         self.assertEqual((answer['verdict'], answer['expectations'][0]['ok']),

@@ -80,7 +80,7 @@ class Guards(workspace.Workspace):
         self.assertRegex(self.recoup('run', 'job.yaml'), r'Checks (\d) of \1 passed')
         self.output('run', 'job.yaml', '--runs', 2)
         self.output(*SWEEP)
-        self.output('lint', '.', '--strict')
+        self.output('lint', '.')
         for runs in ('--seed', 1), ('--runs', 4):
             self.output('bless', 'job.yaml', '--why', 'First.', *runs)
             self.assertEqual(self.action('--strict', 'job.yaml')[0], 0)
@@ -126,12 +126,11 @@ class Guards(workspace.Workspace):
         self.output(*SWEEP, codes=(2,))
         for path in 'job.yaml', 'empty':
             self.output('check', path, '--strict', codes=(1, 2))
-            self.output('lint', path, '--strict', codes=(1, 2))
+            self.output('lint', path, codes=(2, 4))
             code, summary = self.action('--strict', path)
             self.assertNotEqual(code, 0)
             self.assertRegex(summary, 'no result|0 passed, 1 failed')
         self.output('lint', '--strict', '--config', 'job.yaml', codes=(2,))
-        self.output('lint', 'empty')
 
     def test_a_metric_that_the_runs_lack(self):
         self.scenario(CRASH, HEAP, recovers='false')

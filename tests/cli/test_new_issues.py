@@ -91,10 +91,17 @@ class OneJob(Case):
     def test_an_error_or_damage_fails_although_no_run_shows_it(self):
         self.bless(ADVISED, runs=2)
         self.assertEqual(find(self.check(LONG, (1,)), 'failing_known_issues'), [RULE])
-        self.configure(ADVISED)
+        answer = self.check(ADVISED | {'execution.batch.speculative.enabled': 'true'}, (1,))
+        self.assertEqual(find(answer, 'failing_known_issues'), ['SPECULATION-HANG'])
+        self.write('job.yaml', JOB.replace('connector: filesystem', 'connector: hbase'))
+        self.assertIn('INPUT-TWICE', find(self.check(ADVISED, (1,)), 'failing_known_issues'))
+
+    def test_new_damage_that_is_not_simulated_needs_a_bless(self):
+        self.bless(ADVISED, runs=2)
         self.write('job.yaml', JOB.replace('{from: scan}]', '{from: scan}], sink: hudi'))
-        self.assertIn('regression: the change brings in ',
-                      self.recoup('check', 'job.yaml', codes=(1,)))
+        self.assertIn('hudi', self.check(ADVISED, (4,))['details'])
+        self.bless(ADVISED, runs=2)
+        self.check(ADVISED, (0,))
 
     def test_the_baseline_of_another_release_shows_the_change(self):
         self.bless(ADVISED)

@@ -480,6 +480,7 @@ static const struct hazard *print_fixes_of(const struct campaign_timeline *t,
         }
         first = first != NULL ? first : rule;
         hazard_remedy(&t->context, rule, &finding);
+        hazard_defer_to_advice(&t->context, &finding);
         hazard_print_remedy(&finding, &text);
         results_page_paragraph(page, rule->name, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, &text);
     }

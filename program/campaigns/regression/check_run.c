@@ -543,7 +543,7 @@ static enum util_verdict judge_doubts(const struct campaign_check *check,
     } else if (has_unmodelled_change) {
         put_first(report, "no run shows the effect of an option that affects recovery");
     } else if (report->needs_update) {
-        put_first(report, "the baseline is out of date");
+        put_first(report, "the baseline does not cover all that can go wrong");
     } else {
         return UTIL_PASS;
     }

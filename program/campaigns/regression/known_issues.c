@@ -40,15 +40,23 @@ static void add_report(struct campaign_known_issues *issues, const struct hazard
     }
 }
 
+// An error, damage to the output, or a failure that no run can show.
+static bool is_severe(const struct hazard_finding *finding)
+{
+    const struct hazard *hazard = finding->hazard;
+
+    return hazard_finding_is_open(finding) &&
+           (finding->severity == HAZARD_ERROR || finding->damage != HAZARD_DAMAGE_NONE ||
+            (hazard->impact == HAZARD_FAILED_JOB && !hazard_is_simulated(hazard)));
+}
+
 // Only the findings of lint count, because a plan also has the issues that its fixes bring in.
 static void mark_severe(struct campaign_known_issues *issues, const struct hazard_report *lint)
 {
     for (uint32_t i = 0; i < lint->n_findings; i++) {
         const struct hazard_finding *finding = &lint->findings[i];
-        bool is_severe = hazard_finding_is_open(finding) && (finding->severity == HAZARD_ERROR ||
-                                                             finding->damage != HAZARD_DAMAGE_NONE);
 
-        for (uint32_t k = 0; is_severe && k < issues->count; k++) {
+        for (uint32_t k = 0; is_severe(finding) && k < issues->count; k++) {
             issues->list[k].is_severe |= issues->list[k].hazard == finding->hazard;
         }
     }
@@ -67,6 +75,11 @@ void campaign_known_issues_collect(struct campaign_known_issues *issues,
     add_report(issues, &lint);
     add_report(issues, &plan);
     mark_severe(issues, &lint);
+    if (scenario->unsimulated_damage != NULL) {
+        UTIL_ARRAY_RESERVE(issues->list, issues->capacity, issues->count + 1);
+        issues->list[issues->count++] =
+            (struct campaign_known_issue){.id = CAMPAIGN_UNSIMULATED_DAMAGE};
+    }
     hazard_report_release(&lint);
     hazard_report_release(&plan);
 }

@@ -9,12 +9,13 @@
 #include "scenarios/loader/baseline.h"
 
 #define CAMPAIGN_KNOWN_ISSUE_SIZE 160u
+#define CAMPAIGN_UNSIMULATED_DAMAGE "damage that is not simulated" // an entry without a rule
 
 // A rule that applies, or one option that its fix asks for. Options are listed separately, because
 // a rule can apply both before and after a part of its fix is removed.
 struct campaign_known_issue {
     const struct hazard *hazard;
-    bool is_severe;                     // the rule is an error, or damages the output
+    bool is_severe;                     // it needs no runs to fail a check
     char id[CAMPAIGN_KNOWN_ISSUE_SIZE]; // "RULE" or "RULE key"; never a value
 };
 

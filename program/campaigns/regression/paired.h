@@ -103,7 +103,7 @@ bool campaign_paired_brings_in(const struct campaign_paired *paired, const struc
 bool campaign_paired_fails_by(const struct campaign_paired *paired, const struct hazard *hazard);
 
 // Appends a line for each severe rule that the baseline lacks, although no change is known to have
-// brought it in. Returns whether there is one.
+// brought it in, and for new damage that is not simulated. Returns whether there is any.
 bool campaign_paired_tell_unknown_issues(const struct campaign_paired *paired,
                                          struct results_text *text);
 

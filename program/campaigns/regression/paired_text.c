@@ -178,6 +178,7 @@ static void put_new_issues(const struct campaign_paired *paired, struct results_
 
         if (campaign_paired_fails_by(paired, hazard)) {
             hazard_remedy(&context, hazard, &finding);
+            hazard_defer_to_advice(&context, &finding);
             results_text_format(text, "new known issue %s: %s\n  ", hazard->name, hazard->title);
             hazard_print_remedy(&finding, text);
             results_text_char(text, '\n');
@@ -298,6 +299,7 @@ static bool is_unknown_issue(const struct campaign_paired *paired, const struct 
 bool campaign_paired_tell_unknown_issues(const struct campaign_paired *paired,
                                          struct results_text *text)
 {
+    const char *damage = paired->sample->scenario->unsimulated_damage;
     const size_t size = text->size;
 
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
@@ -305,6 +307,10 @@ bool campaign_paired_tell_unknown_issues(const struct campaign_paired *paired,
             results_text_format(text, "the baseline of an earlier release lacks %s: %s\n",
                                 hazard_at(i)->name, hazard_at(i)->title);
         }
+    }
+    if (damage != NULL &&
+        !scenario_baseline_lists(&paired->baseline->known_issues, CAMPAIGN_UNSIMULATED_DAMAGE)) {
+        results_text_format(text, "new since the baseline: %s\n", damage);
     }
     return text->size > size;
 }

@@ -184,6 +184,7 @@ void results_root_remedy(const struct hazard_context *context, enum model_root_c
         return;
     }
     hazard_remedy(context, rule, &finding);
+    hazard_defer_to_advice(context, &finding);
     hazard_print_remedy(&finding, text);
 }
 

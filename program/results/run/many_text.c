@@ -155,7 +155,7 @@ static void metrics(struct results_page *page, const struct results_many_summary
     results_page_line(page);
     util_table_finish(&table, 2, page->text);
     planning_range(page, &s->overall.costs[RESULTS_COST_MAKESPAN]);
-    if (s->overall.outcomes.bad > 0) {
+    if (s->overall.outcomes.bad > s->overall.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
         results_page_wrap(page, "", 2, RESULTS_DIM,
                           page->style.verbose
                               ? RESULTS_EFFECTIVE_DELAY_NOTE " Outage and duration omit such runs."
