@@ -113,6 +113,12 @@ class Guards(workspace.Workspace):
                       'outcome: finished')
         self.assert_check_has_gap("'late' was")
 
+    def test_a_cluster_that_cannot_start(self):
+        self.scenario(CRASH)
+        self.configure(workspace.ADVISED | {'high-availability.zookeeper.quorum': None})
+        self.assert_run_cannot_tell('ZK-QUORUM')
+        self.assert_check_has_gap('ZK-QUORUM')
+
     def test_a_scenario_without_expect_still_runs(self):
         self.scenario(LATE)
         self.write('job.yaml', (self.folder / 'job.yaml').read_text().rpartition('expect')[0])

@@ -14,6 +14,7 @@ RECOUP = os.path.abspath(sys.argv[1])
 FULL = os.environ.get('RECOUP_FULL_SAMPLES') == '1'
 # A cluster without open known issues, so that a sweep has no fixes to add.
 ADVISED = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
+           'high-availability.zookeeper.quorum': 'zk:2181',
            'execution.batch.job-recovery.enabled': 'true', 'env.java.opts.jobmanager': '-Xrs',
            'cluster.registration.initial-timeout': '10 s',
            'taskmanager.registration.timeout': '1 d',

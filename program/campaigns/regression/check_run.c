@@ -109,7 +109,7 @@ void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
 {
     struct results_text line = {0};
 
-    if (results_doubt_outcome(&item->scenario, result->jobmanager.heap_needed_bytes, &line)) {
+    if (results_doubt_scenario(&item->scenario, result->jobmanager.heap_needed_bytes, &line)) {
         note_untested(item, &line, warnings);
     }
     results_text_release(&line);
@@ -539,7 +539,7 @@ static enum util_verdict judge_doubts(const struct campaign_check *check,
         put_first(report, "the scenario has no baseline");
         tell_bless(check, item, "record one: ", 0);
     } else if (report->has_untested_bound) {
-        put_first(report, "a fault or an expectation was not tested");
+        put_first(report, "the runs do not test all that the scenario states");
     } else if (has_unmodelled_change) {
         put_first(report, "no run shows the effect of an option that affects recovery");
     } else if (report->needs_update) {

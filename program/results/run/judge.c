@@ -4,13 +4,15 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "flink/hazards/catalogue.h"
 #include "models/heap.h"
 #include "util/units.h"
 
 #define OUTCOME_UNTESTED "outcome: not tested, because "
 
-bool results_doubt_outcome(const struct scenario *scenario, uint64_t heap_bytes,
-                           struct results_text *lines)
+// Returns whether the runs cannot show the `outcome` that `expect` states.
+static bool doubt_outcome(const struct scenario *scenario, uint64_t heap_bytes,
+                          struct results_text *lines)
 {
     const struct model_config *config = &scenario->config;
     char size[RESULTS_UNITS_SIZE];
@@ -30,6 +32,40 @@ bool results_doubt_outcome(const struct scenario *scenario, uint64_t heap_bytes,
         return true;
     }
     return false;
+}
+
+// The simulation passes over errors that keep the cluster itself from starting.
+static void doubt_start(const struct scenario *scenario, struct results_text *lines)
+{
+    struct hazard_report report;
+
+    if (scenario->cluster == NULL || scenario->missing != NULL ||
+        scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
+        return;
+    }
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+
+    hazard_lint(&context, &report);
+    for (uint32_t i = 0; i < report.n_findings; i++) {
+        const struct hazard_finding *finding = &report.findings[i];
+
+        if (finding->hazard->prevents_start && hazard_finding_is_open(finding)) {
+            results_text_format(lines, "no job starts until %s is fixed; see recoup help %s\n",
+                                finding->hazard->name, finding->hazard->name);
+            break;
+        }
+    }
+    hazard_report_release(&report);
+}
+
+bool results_doubt_scenario(const struct scenario *scenario, uint64_t heap_bytes,
+                            struct results_text *lines)
+{
+    const size_t size = lines->size;
+
+    doubt_start(scenario, lines);
+    (void)doubt_outcome(scenario, heap_bytes, lines);
+    return lines->size > size;
 }
 
 static void add_bound(const struct results_bound *bound, struct results_text *doubts)
@@ -68,7 +104,7 @@ bool results_run_passes(const struct results_run *run, const struct scenario_out
     struct results_text line = {0};
     bool is_in_doubt =
         strcmp(outcome->metric, "outcome") == 0 &&
-        results_doubt_outcome(run->scenario, run->result->jobmanager.heap_needed_bytes, &line);
+        doubt_outcome(run->scenario, run->result->jobmanager.heap_needed_bytes, &line);
 
     results_text_release(&line);
     return outcome->ok && scenario_outcome_is_tested(outcome) && !is_in_doubt &&
@@ -88,7 +124,7 @@ enum util_verdict results_run_judge(const struct results_run *run, struct result
     if (run->result->limited) {
         results_text_add(&lines, "the run stopped at its event limit\n");
     }
-    (void)results_doubt_outcome(scenario, run->result->jobmanager.heap_needed_bytes, &lines);
+    (void)results_doubt_scenario(scenario, run->result->jobmanager.heap_needed_bytes, &lines);
     for (uint32_t i = 0; i < run->verdict->n_outcomes; i++) {
         const struct scenario_outcome *outcome = &run->verdict->outcomes[i];
 
@@ -143,7 +179,7 @@ enum util_verdict results_many_judge(const struct results_many *many,
     if (scenario->expects) {
         doubt_faults(many, summary, &lines);
     }
-    (void)results_doubt_outcome(scenario, heap->n > 0 ? (uint64_t)heap->max : 0, &lines);
+    (void)results_doubt_scenario(scenario, heap->n > 0 ? (uint64_t)heap->max : 0, &lines);
     for (uint32_t i = 0; i < scenario->n_expectations; i++) {
         if (results_many_leaves_untested(summary, &scenario->expectations[i], &bound)) {
             add_bound(&bound, &lines);

@@ -8,10 +8,10 @@
 #include "results/run/many.h"
 #include "util/verdict.h"
 
-// Appends a line if the runs cannot show the `outcome` that `expect` states, and returns whether it
-// did. `heap_bytes` is the most that a run needed.
-bool results_doubt_outcome(const struct scenario *scenario, uint64_t heap_bytes,
-                           struct results_text *lines);
+// Appends a line if the cluster would not start, and one if no run can show the `outcome` that
+// `expect` states. Returns whether it did. `heap_bytes` is the most that a run needed.
+bool results_doubt_scenario(const struct scenario *scenario, uint64_t heap_bytes,
+                            struct results_text *lines);
 // Whether a run has passed one of its expectations, which takes more than not missing it.
 bool results_run_passes(const struct results_run *run, const struct scenario_outcome *outcome);
 

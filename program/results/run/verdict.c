@@ -175,23 +175,6 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     results_describe_limits(run->scenario, text);
 }
 
-// The simulation passes over errors that keep the cluster itself from starting.
-static void describe_start(const struct scenario *scenario, struct results_text *text)
-{
-    const struct hazard_context context = hazard_context_of_scenario(scenario);
-    struct hazard_report report;
-    hazard_lint(&context, &report);
-    for (uint32_t i = 0; i < report.n_findings; i++) {
-        const struct hazard_finding *finding = &report.findings[i];
-        if (finding->hazard->prevents_start && hazard_finding_is_open(finding)) {
-            results_text_format(text, " This assumes that %s is fixed, or no job starts.",
-                                finding->hazard->name);
-            break;
-        }
-    }
-    hazard_report_release(&report);
-}
-
 void results_describe_failure(const struct scenario *scenario, struct results_text *text)
 {
     if (scenario->n_replaced_faults > 0) {
@@ -206,9 +189,6 @@ void results_describe_limits(const struct scenario *scenario, struct results_tex
     results_describe_failure(scenario, text);
     if (scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
         return;
-    }
-    if (scenario->cluster != NULL && scenario->missing == NULL) {
-        describe_start(scenario, text);
     }
     if (scenario->no_recovery != NULL) {
         results_text_format(text, " Flink cannot recover finished work: %s.",
