@@ -2,15 +2,15 @@
 #
 # A composite action for GitHub: `uses: OWNER/recoup@VERSION`. See docs/ci.md.
 name: recoup check
-description: Runs Recoup scenarios against their baselines and reports the results in the job summary and as JUnit.
+description: Runs Recoup scenarios against their baselines and reports the results in the job summary and as JUnit. The step fails unless every scenario passes.
 inputs:
   paths:
     description: Scenarios, or folders with scenarios, separated by blanks.
     required: true
   runs:
     description: >-
-      Requires statistical baselines (`recoup bless PATH --runs 200`) and repeats this many of their
-      runs. If empty, each scenario is checked against the baseline that it has.
+      Repeats only this many runs of each baseline, which must be statistical. If empty, all runs
+      are repeated.
     default: ''
   config:
     description: A Flink configuration to use instead of the scenarios' own.

@@ -224,7 +224,7 @@ static int flink_verify(struct store_command *c)
 }
 
 // The log that Flink writes tells neither who reads which output nor on which worker it is.
-static void warn_of_unheeded(const struct cli_arguments *arguments)
+static bool options_fit_flink(const struct cli_arguments *arguments)
 {
     static const struct {
         const char *option, *heeded, *instead;
@@ -239,10 +239,12 @@ static void warn_of_unheeded(const struct cli_arguments *arguments)
         const char *heeded = unheeded[i].heeded;
 
         if (value != NULL && (heeded == NULL || strcmp(value, heeded) != 0)) {
-            cli_complain("warning: --%s is ignored for a log that Flink wrote: %s",
-                         unheeded[i].option, unheeded[i].instead);
+            cli_complain("--%s does not apply to a log that Flink wrote: %s", unheeded[i].option,
+                         unheeded[i].instead);
+            return false;
         }
     }
+    return true;
 }
 
 static int flink_recover(struct store_command *c)
@@ -257,9 +259,11 @@ static int flink_recover(struct store_command *c)
     struct cli_screen screen;
     int code = CLI_DONE;
 
+    if (!options_fit_flink(c->arguments)) {
+        return CLI_USAGE;
+    }
     memset(&scenario, 0, sizeof scenario);
     cli_screen_open(&screen, c->arguments);
-    warn_of_unheeded(c->arguments);
     if (path != NULL) {
         code = load(c, path, &scenario);
     }

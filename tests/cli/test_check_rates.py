@@ -17,7 +17,7 @@ import random
 from workspace import ADVISED, DUPLICATES, FULL, Workspace, main
 
 JOBS, HARMLESS_CHANGES = (28, 8) if FULL else (2, 4)
-FIRST_SEED = 8300  # the jobs below it were used to find faults in `check`
+FIRST_SEED = 9400  # the jobs below it were used to find faults in `check`
 TRUTH_RUNS, TRUTH_SEED = 1000, 987
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 FLUSH = 'job-event.store.write-buffer.flush-interval'

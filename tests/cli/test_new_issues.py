@@ -88,6 +88,14 @@ class OneJob(Case):
         answer = self.check(ADVISED | {FLUSH: '1050 ms'}, (0,))
         self.assertEqual(find(answer, 'new_known_issues'), [RULE])
 
+    def test_a_warning_may_end_one_run_in_a_hundred_badly(self):
+        slower = ADVISED | {FLUSH: '1900 ms'}
+        self.bless(ADVISED, runs=200)
+        answer = self.check(slower, (0,))
+        self.assertEqual(find(answer, 'new_known_issues'), [RULE])
+        self.assertIn(max(each['failed_runs']['after'] - each['failed_runs']['before']
+                          for each in find(answer, 'failures').values()), (1, 2))
+
     def test_an_error_or_damage_fails_although_no_run_shows_it(self):
         self.bless(ADVISED, runs=2)
         self.assertEqual(find(self.check(LONG, (1,)), 'failing_known_issues'), [RULE])
@@ -111,7 +119,7 @@ class OneJob(Case):
     def test_a_rule_that_is_new_only_in_recoup_asks_for_bless(self):
         self.bless(ADVISED | {FLUSH: '8 s'})
         self.date_back()
-        self.edit_baseline(rf"  - '{RULE}.*\n", '')
+        self.edit_baseline(f"  - '{RULE}", "  - 'OTHER")
         self.edit_baseline(', hung,', ', finished,')
         hung = find(self.check(LONG, (4,)), 'hung')
         self.assertGreater(hung['after'], hung['before'])

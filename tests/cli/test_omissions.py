@@ -22,6 +22,7 @@ cluster: {workers: 1, slots: 2}
 job: {stages: [{name: a, parallelism: 4, duration: 1 min}]}
 """
 OPTIONS = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
+           'high-availability.zookeeper.quorum': 'zk:2181',
            'taskmanager.memory.process.size': '8g', 'kubernetes.container.image': 'flink:1.20.1',
            'env.java.opts.all': '-XX:+UseG1GC -Dpin=hunter2', 'rest.port': '8081',
            's3.secret-key': 'hunter2', 'containerized.master.env.PIN': '471147',

@@ -109,8 +109,8 @@ static void a_log_of_flink(void **state)
     assert_text(p.err, "");
     support_program_release(&p);
     CALL(&p, "store", "recover", folder, "--workers", "none", "--profile", "flink-1.20");
-    assert_i64(p.code, 0);
-    assert_text(p.err, "recoup: warning: --workers is ignored for a log that Flink wrote: all "
+    assert_i64(p.code, 2);
+    assert_text(p.err, "recoup: --workers does not apply to a log that Flink wrote: all "
                        "partitions are assumed to be available\n");
     support_program_release(&p);
     CALL(&p, "store", "recover", folder, "--scenario", SCENARIO);

@@ -151,7 +151,7 @@ static void add_expectation(const struct fuzz_verdict *verdict, struct results_t
             separator = ", ";
         }
     }
-    results_text_add(body, "]}\n");
+    results_text_add(body, verdict->has_wrong_output ? "], allow: [wrong-output]}\n" : "]}\n");
 }
 
 static void write_body(struct shrinker *s, struct results_text *body)

@@ -92,6 +92,7 @@ static void read_result(const struct model_result *result, struct fuzz_verdict *
     verdict->is_limited = result->limited;
     verdict->state = result->state;
     verdict->outcome = model_result_outcome(result);
+    verdict->has_wrong_output = model_has_wrong_output(result);
     verdict->cause = result->diagnosis.root;
     verdict->duration_ns = result->makespan_ns;
     verdict->events = result->events;

@@ -31,6 +31,7 @@ struct fuzz_verdict {
     bool lacks_audit; // engine.audit was off or had no effect; false after a crash
     enum model_job_state state;
     enum model_outcome outcome;
+    bool has_wrong_output;
     enum model_root_cause cause; // of a bad outcome
     int64_t duration_ns;
     uint64_t events;

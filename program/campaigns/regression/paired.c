@@ -370,7 +370,8 @@ static void rate_turned(struct campaign_paired_type *type)
     }
 }
 
-// The cause of these runs is known and new, so they need no significance either.
+// The cause of these runs is known and new, so they need no significance either. A mere warning may
+// cost one run in a hundred, which is what a timer that moves by a few percent does.
 static void rate_new_issues(const struct campaign_paired *paired, struct campaign_paired_type *type)
 {
     enum model_root_cause roots[MODEL_ROOT_COUNT];
@@ -383,7 +384,11 @@ static void rate_new_issues(const struct campaign_paired *paired, struct campaig
             type->after[i].outcome != MODEL_OUTCOME_FINISHED;
     }
     for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
-        if (type->new_issues.runs[root] > 0 && !is_due_to_change(paired, hazard_of_root(root))) {
+        const struct hazard *hazard = hazard_of_root(root);
+        const uint32_t runs = type->new_issues.runs[root];
+
+        if (runs > 0 && (!is_due_to_change(paired, hazard) ||
+                         (100 * runs <= paired->n_pairs && !brings_in_severe(paired, hazard)))) {
             type->new_issues.runs[root] = 0;
         }
     }

@@ -133,8 +133,8 @@ static bool call(struct campaign_side *side, const char **words)
                             WTERMSIG(status));
     } else if (WEXITSTATUS(status) == 127) {
         results_text_format(&side->message, "%s: there is no such program", side->program);
-    } else if (WEXITSTATUS(status) != 0 && WEXITSTATUS(status) != 1 && WEXITSTATUS(status) != 3) {
-        // A broken expectation or a finding is a result, too.
+    } else if (WEXITSTATUS(status) == 2 || WEXITSTATUS(status) > 4) {
+        // A missed or untested expectation, or a finding, is a result too.
         results_text_format(&side->message,
                             "%s: exited with code %d (it must support 'run --trail')",
                             side->program, WEXITSTATUS(status));

@@ -63,7 +63,6 @@ static void put_run(struct results_json *json, const struct results_record *reco
                                   record->facts.values[c].value);
     }
     put_effective_delay(json, "effective_delay_ns", record);
-    put_effective_delay(json, "job_effective_delay_ns", record);
     results_json_end_object(json);
     results_many_put_lost(json, record);
     results_json_end_object(json);
