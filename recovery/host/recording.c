@@ -5,7 +5,7 @@
 #define _XOPEN_SOURCE 700
 #include <errno.h>
 #include <fcntl.h>
-#include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -41,6 +41,22 @@ static int write_bytes(void *context, const void *bytes, size_t size)
     return 0;
 }
 
+// Writes ".N" with its terminating zero.
+static void put_suffix(char *to, unsigned suffix)
+{
+    size_t size = 1;
+
+    RECOUP_ASSERT(suffix >= 1 && suffix <= RECORDING_SUFFIX_MAX);
+    for (unsigned rest = suffix; rest > 0; rest /= 10) {
+        size++;
+    }
+    to[0] = '.';
+    to[size] = '\0';
+    for (; suffix > 0; suffix /= 10) {
+        to[--size] = (char)('0' + suffix % 10);
+    }
+}
+
 // Returns a descriptor, or -1 with errno. A restarted master must neither destroy the recording of
 // the crash nor be kept from starting by it.
 static int open_unused(const char *path)
@@ -56,11 +72,14 @@ static int open_unused(const char *path)
     if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || status.st_size == 0) {
         return open(path, flags | O_CREAT, 0600); // a device, for example, has nothing to lose
     }
+    size_t size = strlen(path);
+    if (size > RECOUP_HOST_PATH_MAX) {
+        errno = ENAMETOOLONG;
+        return -1;
+    }
+    memcpy(name, path, size);
     for (unsigned suffix = 1; suffix <= RECORDING_SUFFIX_MAX; suffix++) {
-        if ((size_t)snprintf(name, sizeof name, "%s.%u", path, suffix) >= sizeof name) {
-            errno = ENAMETOOLONG;
-            return -1;
-        }
+        put_suffix(name + size, suffix);
         fd = open(name, flags | O_CREAT | O_EXCL, 0600);
         if (fd != -1 || errno != EEXIST) {
             break;

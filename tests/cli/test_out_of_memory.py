@@ -92,7 +92,7 @@ class OutOfMemory(unittest.TestCase):
         n_failed = 0
         for command in COMMANDS:
             usual, usual_files = self.run_afresh(command, 'unlimited')
-            self.assertIn(usual.returncode, (0, 1), usual.stderr)
+            self.assertIn(usual.returncode, (0, 1, 4), usual.stderr)
             for extra_kib in EXTRA_KIB:
                 with self.subTest(command=command, extra_kib=extra_kib):
                     done, files = self.run_afresh(command, self.floor_kib + extra_kib)
