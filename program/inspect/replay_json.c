@@ -282,8 +282,8 @@ void results_store_replay_json_step(const struct recoup_job *job, const struct r
     results_json_put_i64(&json, "at_ns", step->now_ns);
     results_json_put_string(&json, "event", results_store_event_name(step->event->type));
     put_error(&json, "refused", step->code);
-    results_json_put_string(&json, "why",
-                            step->code != 0 && job != NULL ? recoup_refusal(job, step->event) : NULL);
+    bool has_reason = step->code != 0 && job != NULL;
+    results_json_put_string(&json, "why", has_reason ? recoup_refusal(job, step->event) : NULL);
     results_json_put_bool(&json, "checked", step->checked);
     if (job != NULL) {
         results_store_put_u64(&json, "sequence", step->update->event);

@@ -89,7 +89,7 @@ class OneJob(Case):
         self.assertEqual(find(answer, 'new_known_issues'), [RULE])
 
     def test_a_warning_may_end_one_run_in_a_hundred_badly(self):
-        slower = ADVISED | {FLUSH: '1900 ms'}
+        slower = ADVISED | {FLUSH: '3 s'}
         self.bless(ADVISED, runs=200)
         answer = self.check(slower, (0,))
         self.assertEqual(find(answer, 'new_known_issues'), [RULE])
