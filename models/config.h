@@ -270,6 +270,19 @@ static inline bool model_has_metadata_server(const struct model_storage_client *
     return client->metadata[MODEL_STORAGE_CREATE] != MODEL_METADATA_NONE;
 }
 
+// The position of a value in "flush|sync|close", and the value at a position.
+static inline uint32_t model_durable_at_index(enum recoup_durable_at durable_at)
+{
+    return durable_at == RECOUP_DURABLE_AT_SYNC ? 1 : durable_at == RECOUP_DURABLE_AT_CLOSE ? 2 : 0;
+}
+
+static inline enum recoup_durable_at model_durable_at(int64_t index)
+{
+    return index == 1   ? RECOUP_DURABLE_AT_SYNC
+           : index == 2 ? RECOUP_DURABLE_AT_CLOSE
+                        : RECOUP_DURABLE_AT_FLUSH;
+}
+
 struct model_storage {
     enum model_storage_kind kind; // semantics of namespace and crash
     enum recoup_durable_at durable_at;

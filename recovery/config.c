@@ -44,8 +44,9 @@ static const char *wrong_options(const struct recoup_options *options)
 static const char *wrong_storage(const struct recoup_storage *storage)
 {
     RECOUP_ASSERT(storage != NULL);
-    if (storage->durable_at > RECOUP_DURABLE_AT_CLOSE) {
-        return "storage.durable_at is not a value of enum recoup_durable_at";
+    if (storage->durable_at < RECOUP_DURABLE_AT_SYNC ||
+        storage->durable_at > RECOUP_DURABLE_AT_FLUSH) {
+        return "storage.durable_at is unset, or not a value of enum recoup_durable_at";
     }
     return storage->durable_at == RECOUP_DURABLE_AT_SYNC && !storage->can_sync
                ? "storage.durable_at is RECOUP_DURABLE_AT_SYNC, but can_sync is false"

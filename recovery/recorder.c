@@ -320,7 +320,9 @@ static void put_config(struct recoup_recorder *recorder, const struct recoup_con
     RECOUP_ASSERT(recorder->used == 0);
     put_graph(recorder, config->graph);
     put_options(recorder, config->options);
-    put(recorder, (uint64_t)storage->durable_at);
+    // A recording has 0 for flush.
+    put(recorder,
+        storage->durable_at == RECOUP_DURABLE_AT_FLUSH ? 0 : (uint64_t)storage->durable_at);
     put(recorder, (storage->can_sync ? 1u : 0u) | (storage->create_exclusive ? 2u : 0u) |
                       (storage->list_consistent ? 4u : 0u));
     put(recorder, config->limits.waiting_bytes);

@@ -265,7 +265,8 @@ static int create_job(struct recoup_replayer *replayer, struct entry *entry)
         get_options(entry, &options);
         durable_at = get(entry);
         flags = get(entry);
-        config.storage.durable_at = (enum recoup_durable_at)(durable_at & 3);
+        config.storage.durable_at =
+            durable_at == 0 ? RECOUP_DURABLE_AT_FLUSH : (enum recoup_durable_at)(durable_at & 3);
         config.storage.can_sync = (flags & 1) != 0;
         config.storage.create_exclusive = (flags & 2) != 0;
         config.storage.list_consistent = (flags & 4) != 0;

@@ -38,8 +38,7 @@ static enum model_storage_keep keep_of(const struct model_storage *config)
     };
 
     SIM_ASSERT(config->kind < MODEL_STORAGE_KINDS);
-    SIM_ASSERT((int)config->durable_at >= 0 && (int)config->durable_at < 3);
-    return at[config->kind][config->durable_at];
+    return at[config->kind][model_durable_at_index(config->durable_at)];
 }
 
 int storage_init(struct model_world *w)

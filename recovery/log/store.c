@@ -50,10 +50,11 @@ void recoup__store_move(struct recoup__store *store, enum recoup__store_state to
 
 static bool config_ok(const struct recoup__store_config *config)
 {
-    return config->memory != NULL && config->options != NULL
-           && config->options->flush_interval_ns > 0 && config->options->write_buffer_bytes > 0
-           && config->storage.durable_at <= RECOUP_DURABLE_AT_CLOSE
-           && (config->storage.durable_at != RECOUP_DURABLE_AT_SYNC || config->storage.can_sync);
+    return config->memory != NULL && config->options != NULL &&
+           config->options->flush_interval_ns > 0 && config->options->write_buffer_bytes > 0 &&
+           config->storage.durable_at >= RECOUP_DURABLE_AT_SYNC &&
+           config->storage.durable_at <= RECOUP_DURABLE_AT_FLUSH &&
+           (config->storage.durable_at != RECOUP_DURABLE_AT_SYNC || config->storage.can_sync);
 }
 
 int recoup__store_create(const struct recoup__store_config *config, struct recoup__store **out)

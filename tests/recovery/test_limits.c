@@ -29,6 +29,7 @@ static void set_up(struct setup *s)
     s->options.recovery_enabled = true;
     s->config = (struct recoup_config){
         .graph = &s->graph, .options = &s->options, .allocator = plain_memory()};
+    s->config.storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
 }
 
 static void assert_judged(const struct recoup_config *config, const char *reason)
@@ -73,8 +74,10 @@ static void limits_of_options(void **state)
     ASSERT_LIMIT(s, config.limits.accept_ns, 0, -1, "accept_ns");
     ASSERT_LIMIT(s, config.allocator.allocate, plain_allocate, NULL, "allocator");
     ASSERT_LIMIT(s, config.allocator.release, plain_release, NULL, "allocator");
-    ASSERT_LIMIT(s, config.storage.durable_at, RECOUP_DURABLE_AT_CLOSE, 3, "not a value");
-    ASSERT_LIMIT(s, config.storage.durable_at, 0, RECOUP_DURABLE_AT_SYNC, "can_sync");
+    ASSERT_LIMIT(s, config.storage.durable_at, RECOUP_DURABLE_AT_FLUSH, 4, "not a value");
+    ASSERT_LIMIT(s, config.storage.durable_at, RECOUP_DURABLE_AT_CLOSE, 0, "unset");
+    ASSERT_LIMIT(s, config.storage.durable_at, RECOUP_DURABLE_AT_FLUSH, RECOUP_DURABLE_AT_SYNC,
+                 "can_sync");
     assert_judged(NULL, "configuration is NULL");
     assert_int_equal(recoup_create(&s.config, NULL), RECOUP_EINVAL);
 }

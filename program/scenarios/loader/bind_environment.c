@@ -290,7 +290,7 @@ static void bind_durable_at(struct scenario_loader *loader,
 {
     const struct scenario_node *node = scenario_node_find(map, "durable-at");
     const struct scenario_option *row = storage_row("durable-at");
-    int64_t value = (int64_t)profile->storage.durable_at;
+    int64_t value = model_durable_at_index(profile->storage.durable_at);
     const char *canonical = scenario_choice_text(loader, row->choices, value);
     if (node == NULL) {
         struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
@@ -299,7 +299,7 @@ static void bind_durable_at(struct scenario_loader *loader,
         scenario_record(loader, "storage.durable-at", canonical,
                         scenario_node_default(loader, canonical, SCENARIO_DEFAULT, note));
     } else if (scenario_bind_scalar(loader, row, node, &value, &canonical)) {
-        loader->draft.config.storage.durable_at = (enum recoup_durable_at)value;
+        loader->draft.config.storage.durable_at = model_durable_at(value);
         scenario_record(loader, "storage.durable-at", canonical, node);
     }
 }

@@ -256,7 +256,7 @@ static void kill_leaves_what_the_profile_keeps(void **state)
     for (size_t i = 0; i < 3 * sizeof(cases) / sizeof(cases[0]); i++) {
         int64_t kept = cases[i / 3].kept[i % 3];
 
-        fs_prepare(&fs, cases[i / 3].kind, (enum recoup_durable_at)(i % 3));
+        fs_prepare(&fs, cases[i / 3].kind, model_durable_at((int64_t)(i % 3)));
         fs_open(&fs);
         created(&fs, "events.0");
         assert_int_equal(do_append(&fs, "events.0", 60, 1), 0);

@@ -127,7 +127,7 @@ static void every_cause_counts_once(void **state)
 static void broken_coordinator_does_not_affect_other_stages(void **state)
 {
     (void)state;
-    for (int durable_at = 0; durable_at <= RECOUP_DURABLE_AT_CLOSE; durable_at++) {
+    for (int durable_at = 1; durable_at <= RECOUP_DURABLE_AT_FLUSH; durable_at++) {
         for (int defect = DEFECT_FAILS; defect <= DEFECT_SILENT; defect++) {
             struct world *w = create_wide();
             unsigned pauses = 2 * WIDE / PAUSE_S + 2;

@@ -353,7 +353,7 @@ static void draw_options(struct world *w)
     options->worker_detection_ns = PICK(w, 0, 1000, 50000) * MILLISECOND;
     options->flush_interval_ns = PICK(w, 1, 100, 1000) * MILLISECOND;
     options->write_buffer_bytes = (uint64_t)PICK(w, 1, 8, 50, 64, 200, 1000, 8000);
-    w->storage.durable_at = (enum recoup_durable_at)draw(w, 3);
+    w->storage.durable_at = (enum recoup_durable_at)((draw(w, 3) + 2) % 3 + 1); // flush first
     w->storage.can_sync = chance(w, 70) || w->storage.durable_at == RECOUP_DURABLE_AT_SYNC;
     w->storage.create_exclusive = chance(w, 80);
     w->storage.list_consistent = chance(w, 80);

@@ -103,7 +103,7 @@ static void lag_does_not_grow(void **state)
     static const uint64_t buffers_bytes[] = {1, 64, 300, 1 << 20};
 
     (void)state;
-    for (int durable_at = 0; durable_at <= RECOUP_DURABLE_AT_CLOSE; durable_at++) {
+    for (int durable_at = 1; durable_at <= RECOUP_DURABLE_AT_FLUSH; durable_at++) {
         for (size_t i = 0; i < sizeof buffers_bytes / sizeof *buffers_bytes; i++) {
             struct load load = create_load(durable_at, 0);
 

@@ -31,7 +31,8 @@ static const char *bandwidth_text(struct scenario_loader *loader,
 static const char *durable_text(struct scenario_loader *loader,
                                 const struct scenario_storage_profile *profile)
 {
-    return scenario_choice_text(loader, "flush|sync|close", profile->storage.durable_at);
+    return scenario_choice_text(loader, "flush|sync|close",
+                                model_durable_at_index(profile->storage.durable_at));
 }
 
 // --- storage -------------------------------------------------------------------------------------
