@@ -686,7 +686,6 @@ int main(int argc, char **argv)
     setvbuf(stdout, NULL, _IOLBF, 0);
     prepare(&m, argv[1]);
     recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
-    options.snapshot_min_pause_ns = 0;    // the snapshot is small, so every finish gets one
     options.flush_interval_ns = 20000000; // 20 ms: what a kill may cost
     // The only worker reports at once, so a missing partition will not appear later.
     options.worker_recovery_timeout_ns = 500000000;

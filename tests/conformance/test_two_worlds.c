@@ -505,6 +505,7 @@ static void set_up(struct model_test *t, const struct case_of *c)
     world_of(t, 4, 2);
     t->config.profile = c->profile;
     recoup_options_init(&t->config.options, c->profile);
+    t->config.options.snapshot_min_pause_ns = INT64_C(180000000000);
     t->config.options.recovery_enabled = true;
     t->config.storage.kind = c->kind;
     t->config.storage.durable_at = c->durable_at;

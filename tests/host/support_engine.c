@@ -252,6 +252,7 @@ void engine_init(struct engine *engine, enum recoup_profile profile)
     engine->graph = (struct recoup_graph){.n_stages = 1, .stages = &engine->stage};
     memset(engine->graph.digest, 7, sizeof engine->graph.digest);
     recoup_options_init(&engine->options, profile);
+    engine->options.snapshot_min_pause_ns = INT64_C(180000000000);
     engine->options.recovery_enabled = true;
     engine->options.flush_interval_ns = 5 * MILLISECOND;
     engine->config = (struct recoup_host_config){.loop = &engine->loop,

@@ -803,6 +803,7 @@ static void ARecoveryThatIsNotConcludedLeavesNoMarks(void **state)
     (void)state;
     world_of(&t, 1, 1);
     recoup_options_init(&t.config.options, RECOUP_PROFILE_HARDENED);
+    t.config.options.snapshot_min_pause_ns = INT64_C(180000000000);
     t.config.options.recovery_enabled = true;
     t.config.worker_policy.retention_by_job = true;
     t.config.cluster.reconnect = constant(3 * SECOND);
@@ -864,6 +865,7 @@ static void AFailedRecoveryLeavesPartitionsUnlessWorkersAreAsked(void **state)
         struct model_test t;
         world_of(&t, 1, 1);
         recoup_options_init(&t.config.options, RECOUP_PROFILE_HARDENED);
+        t.config.options.snapshot_min_pause_ns = INT64_C(180000000000);
         t.config.options.recovery_enabled = true;
         t.config.options.policy[RECOUP_POLICY_LATE_WORKER] = asks;
         t.config.worker_policy.retention_by_job = true;
@@ -916,6 +918,7 @@ static void waves_with_state(struct model_test *t, uint32_t waves)
 {
     world_of(t, 2, 2);
     recoup_options_init(&t->config.options, RECOUP_PROFILE_HARDENED);
+    t->config.options.snapshot_min_pause_ns = INT64_C(180000000000);
     t->config.options.recovery_enabled = true;
     t->config.worker_policy.retention_by_job = true;
     t->config.worker_policy.retention_timer_keyed = true;

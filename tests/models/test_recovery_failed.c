@@ -21,6 +21,7 @@ static void two_stages(struct model_test *t)
     world_of(t, 2, 2);
     t->config.profile = RECOUP_PROFILE_HARDENED;
     recoup_options_init(&t->config.options, RECOUP_PROFILE_HARDENED);
+    t->config.options.snapshot_min_pause_ns = INT64_C(180000000000);
     t->config.options.recovery_enabled = true;
     t->config.options.worker_recovery_timeout_ns = 3 * SECOND;
     t->config.options.policy[RECOUP_POLICY_WAIT] = 0;

@@ -415,6 +415,7 @@ struct host *host_create(enum recoup_profile profile)
 
     assert_non_null(host);
     recoup_options_init(&host->options, profile);
+    host->options.snapshot_min_pause_ns = INT64_C(180000000000);
     host->options.write_buffer_bytes = 4096;
     host->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
     host->storage.can_sync = true;

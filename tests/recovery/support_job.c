@@ -135,6 +135,7 @@ void master_init(struct master *master, struct disk *disk, const struct recoup_g
     master->disk = disk;
     master->graph = *graph;
     recoup_options_init(&master->options, profile);
+    master->options.snapshot_min_pause_ns = INT64_C(180000000000);
     master->options.recovery_enabled = true;
     master->storage = (struct recoup_storage){.durable_at = RECOUP_DURABLE_AT_FLUSH,
                                               .can_sync = true,

@@ -101,6 +101,7 @@ static void known_rows(void **state)
     }
     recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
     assert_true(options.recovery_enabled);
+    assert_int_equal(options.snapshot_min_pause_ns, 0);
     for (unsigned i = 0; i < RECOUP_POLICY_COUNT; i++) {
         assert_i64(options.policy[i], info(i)->hardened);
     }

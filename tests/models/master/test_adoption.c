@@ -13,6 +13,7 @@ static void late_world(struct model_test *t, bool adopt)
 
     world_of(t, 2, 1);
     recoup_options_init(&t->config.options, RECOUP_PROFILE_HARDENED);
+    t->config.options.snapshot_min_pause_ns = INT64_C(180000000000);
     t->config.options.recovery_enabled = true;
     t->config.options.policy[RECOUP_POLICY_WAIT] = 0;
     t->config.options.policy[RECOUP_POLICY_LATE_REPORT] = adopt ? 1 : 0;

@@ -93,6 +93,7 @@ static void timer_covers_finishes_except_in_flink(void **state)
 
         recoup_options_init(&w->master.options,
                             is_flink ? RECOUP_PROFILE_FLINK_1_20 : RECOUP_PROFILE_HARDENED);
+        w->master.options.snapshot_min_pause_ns = INT64_C(180000000000);
         w->master.options.recovery_enabled = true;
         world_start(w);
         world_finish(w, 0, 5);
