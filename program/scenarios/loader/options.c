@@ -80,7 +80,7 @@ static const struct scenario_option rows[] = {
      "the job.",
      NULL},
     {SCENARIO_SECTION_ROOT, "expect", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "The expected result. By default, the job must finish, even if with wrong output. With only "
+     "The expected result. By default, the job must finish with the right output. With only "
      "bounds, a harmful known issue also fails the run. With `state` or `findings`, any does.",
      NULL},
     {SCENARIO_SECTION_ROOT, "stop-at", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
@@ -716,7 +716,7 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_EXPECT, "allow", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Results that may also occur: outcomes, final states, and the invariant violations of a rule "
-     "such as REG-TWICE, or of all `known-issues`.",
+     "such as REG-TWICE, or of all `known-issues`. Only `wrong-output` accepts wrong output.",
      NULL},
 
     {SCENARIO_SECTION_BOUND, "at-least", SCENARIO_SPECIAL, "a value of the metric", 0, 0, NULL, 0,
