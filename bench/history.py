@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The CPU time of a run that starts in a failure history, by the history's rows. Prints JSON.
+"""The CPU time of runs and sweeps in a failure history, by the history's rows. Prints JSON.
 
     history.py --recoup BINARY [--rounds 5] [--quick]
 
 Both histories pause four TaskManagers together, on average every 30 minutes. The difference between
 many runs and one removes the time of loading. The target: a run against 1,000,000 rows costs at
-most twice a run against 1,000.
+most twice a run against 1,000, and the default sweep at most one load more.
 """
 import argparse
 import json
@@ -35,7 +35,10 @@ def write_history(path: pathlib.Path, rows: int) -> None:
 def measure(recoup: str, folder: pathlib.Path, runs: int) -> dict[str, float]:
     loading_s, total_s = (measure_cpu_s(folder, recoup, 'run', 'job.yaml', '--runs', str(count))
                           for count in (1, runs + 1))
-    return {'loading_s': loading_s, 'run_ms': 1000 * (total_s - loading_s) / runs}
+    (folder / 'job.db').unlink(missing_ok=True)
+    sweep_s = measure_cpu_s(folder, recoup, 'sweep', 'job.yaml', '--db', 'job.db')
+    return {'loading_s': loading_s, 'run_ms': 1000 * (total_s - loading_s) / runs,
+            'sweep_s': sweep_s}
 
 
 def main() -> None:

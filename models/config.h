@@ -408,6 +408,7 @@ struct model_fault {
     bool stays_on_node;    // if that node has fewer, no other worker makes up the number
     bool is_recorded;      // AT_TIMES: the times are those of the history, and not of the job
     uint64_t lists_digest; // with is_recorded: model_digest_lists
+    int64_t longest_ns;    // with is_recorded: of its outages; 0 if it is no outage
 };
 
 struct model_history { // see faults/history.h
@@ -417,6 +418,13 @@ struct model_history { // see faults/history.h
     int64_t first_ns, last_ns;
     int64_t gap_ns; // the mean between two different times, in whole seconds
 };
+
+// Whether `length` is the time for which the fault lasts.
+static inline bool model_fault_lasts_for_length(const struct model_fault *fault)
+{
+    return fault->kind == MODEL_FAULT_FREEZE || fault->kind == MODEL_FAULT_RESTART ||
+           (fault->process == MODEL_PROCESS_STORAGE && fault->trigger != MODEL_TRIGGER_ON);
+}
 
 // Whether the fault waits for something that happens in the run, instead of for a time.
 static inline bool model_fault_follows_event(const struct model_fault *fault)

@@ -29,6 +29,7 @@ struct model_fault_state {
     uint64_t draws;      // n of the next draw of its law (random target)
     uint64_t rows;       // values of its list that have been scheduled (AT_TIMES, each worker)
     int64_t shift_ns;    // from the times of that list to those of the job
+    int64_t rest_ns;     // of the scheduled row, if that began before the job; otherwise 0
     uint64_t targets;    // n of the next draw of a random target
     uint64_t handle;     // pending FAULT event of an `every` fault on a single target
     uint64_t *handles;   // per worker, of an `every` fault on each; else NULL

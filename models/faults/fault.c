@@ -143,22 +143,40 @@ static int arm_at(struct model_world *w, uint32_t fault)
     return w->error;
 }
 
+// What is left at the job's start of a row that began `before_ns` earlier.
+static int64_t find_rest_ns(struct model_world *w, uint32_t fault, uint64_t row, int64_t before_ns)
+{
+    const struct model_fault *f = fault_of(w, fault);
+    const int64_t lasts_ns =
+        f->length.kind == SIM_LAW_CONSTANT || !model_fault_lasts_for_length(f)
+            ? f->lasts_ns
+            : world_sample(w, &f->length, MODEL_STREAM_FAULT_TARGET, (UINT64_C(2) << 32) + fault,
+                           row, row);
+
+    return lasts_ns > before_ns ? lasts_ns - before_ns : 0;
+}
+
 // Only the next time of a list is scheduled, because a list can have millions.
 static void arm_listed(struct model_world *w, uint32_t fault)
 {
     const struct model_fault *f = fault_of(w, fault);
     struct model_fault_state *s = state_of(w, fault);
+    int64_t at_ns;
 
     SIM_ASSERT(f->trigger == MODEL_TRIGGER_AT_TIMES && f->law.kind == SIM_LAW_TRACE);
-    if (s->rows == f->law.count && f->is_recorded && w->config->history.is_random) {
-        s->rows = 0;
-        s->shift_ns += model_history_period_ns(&w->config->history);
-    }
-    if (s->rows < f->law.count && !w->ended) {
-        const int64_t at_ns = f->law.points[s->rows++].value + s->shift_ns;
-
-        schedule(w, at_ns < SIM_LAW_MAX ? at_ns : SIM_LAW_MAX, fault, 0, NULL);
-    }
+    do {
+        if (s->rows == f->law.count && f->is_recorded && w->config->history.is_random) {
+            s->rows = 0;
+            s->shift_ns += model_history_period_ns(&w->config->history);
+        }
+        if (s->rows == f->law.count || w->ended) {
+            return;
+        }
+        at_ns = f->law.points[s->rows].value + s->shift_ns;
+        s->rest_ns = at_ns < 0 ? find_rest_ns(w, fault, s->rows, -at_ns) : 0;
+        s->rows++;
+    } while (at_ns < 0 && s->rest_ns == 0);
+    schedule(w, at_ns < 0 ? 0 : at_ns < SIM_LAW_MAX ? at_ns : SIM_LAW_MAX, fault, 0, NULL);
 }
 
 static void arm_first_listed(struct model_world *w, uint32_t fault)
@@ -167,9 +185,14 @@ static void arm_first_listed(struct model_world *w, uint32_t fault)
     struct model_fault_state *s = state_of(w, fault);
 
     if (f->is_recorded) {
-        const int64_t start_ns = model_history_start_ns(w->config);
+        const struct model_history *history = &w->config->history;
+        int64_t start_ns = model_history_start_ns(w->config);
 
-        s->rows = model_history_find_row(f, start_ns);
+        // An outage that is under way began at most this long ago, perhaps in the previous period.
+        if (history->is_random && start_ns - f->longest_ns < history->first_ns) {
+            start_ns += f->longest_ns > 0 ? model_history_period_ns(history) : 0;
+        }
+        s->rows = model_history_find_row(f, start_ns - f->longest_ns);
         s->shift_ns = -start_ns;
     }
     arm_listed(w, fault);
@@ -323,6 +346,9 @@ static int64_t length_ns(struct model_world *w, uint32_t fault, int64_t constant
     // A listed time and its length are one record, also after a skipped time.
     const uint64_t row = f->trigger == MODEL_TRIGGER_AT_TIMES ? s->rows - 1 : n;
 
+    if (s->rest_ns > 0) {
+        return s->rest_ns;
+    }
     return f->length.kind == SIM_LAW_CONSTANT
                ? constant_ns
                : world_sample(w, &f->length, MODEL_STREAM_FAULT_TARGET, (UINT64_C(1) << 32) + fault,
@@ -481,7 +507,8 @@ static void affect_master(struct model_world *w, uint32_t fault)
         master_freeze(w, length_ns(w, fault, f->lasts_ns));
         return;
     case MODEL_FAULT_UNREACHABLE:
-        election_unreachable(w, f->lasts_ns);
+        election_unreachable(w, state_of(w, fault)->rest_ns > 0 ? state_of(w, fault)->rest_ns
+                                                                : f->lasts_ns);
         return;
     case MODEL_FAULT_RESTART:
         election_restarts(w, length_ns(w, fault, f->lasts_ns));

@@ -83,16 +83,55 @@ int64_t model_history_start_ns(const struct model_config *config)
     return start_ns >= 0 ? start_ns : start_ns + period_ns;
 }
 
+// A row whose length is drawn counts as a moment.
+static int64_t row_end_ns(const struct model_fault *fault, uint32_t row)
+{
+    const bool has_own_length = model_fault_lasts_for_length(fault);
+
+    if (has_own_length && fault->length.kind != SIM_LAW_CONSTANT) {
+        return fault->law.points[row].value +
+               (fault->length.kind == SIM_LAW_TRACE ? fault->length.points[row].value : 0);
+    }
+    return fault->law.points[row].value + fault->lasts_ns;
+}
+
+// When the last of the failures that begin from `from_ns` to `to_ns` ends; -1 if there is none.
+static int64_t find_end_ns(const struct model_config *config, int64_t from_ns, int64_t to_ns)
+{
+    int64_t end_ns = -1;
+
+    for (const struct model_fault *f = config->faults; f < config->faults + config->n_faults; f++) {
+        for (uint32_t row = f->is_recorded ? model_history_find_row(f, from_ns) : UINT32_MAX;
+             row < f->law.count && f->law.points[row].value <= to_ns; row++) {
+            end_ns = row_end_ns(f, row) > end_ns ? row_end_ns(f, row) : end_ns;
+        }
+    }
+    return end_ns;
+}
+
+int64_t model_history_end_ns(const struct model_config *config)
+{
+    return find_end_ns(config, 0, INT64_MAX);
+}
+
+// A start leads to a failure if it is less than the duration before it, or before its end.
 int64_t model_history_exposure_ns(const struct model_config *config, int64_t duration_ns)
 {
     const struct model_history *history = &config->history;
-    int64_t previous_ns = history->first_ns - history->gap_ns;
+    const int64_t period_ns = model_history_period_ns(history);
+    int64_t counted_ns = model_history_end_ns(config) - period_ns; // the starts up to here
     int64_t exposure_ns = 0;
 
     SIM_ASSERT(history->is_random && duration_ns >= 0);
     for (int64_t ns = history->first_ns; ns != INT64_MAX; ns = find_next_ns(config, ns + 1)) {
-        exposure_ns += ns - previous_ns < duration_ns ? ns - previous_ns : duration_ns;
-        previous_ns = ns;
+        const int64_t from_ns = ns - duration_ns > counted_ns ? ns - duration_ns : counted_ns;
+        const int64_t end_ns = find_end_ns(config, ns, ns);
+
+        if (end_ns > from_ns) {
+            exposure_ns += end_ns - from_ns;
+            counted_ns = end_ns;
+        }
     }
+    SIM_ASSERT(exposure_ns <= period_ns);
     return exposure_ns;
 }

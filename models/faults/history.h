@@ -16,7 +16,10 @@ void model_history_measure(struct model_config *config);
 int64_t model_history_period_ns(const struct model_history *history);
 // Where in the history the run with the config's seed starts.
 int64_t model_history_start_ns(const struct model_config *config);
-// The part of the period in which the start of a job of this duration leads to a failure.
+// When its last failure is over.
+int64_t model_history_end_ns(const struct model_config *config);
+// The part of the period in which the start of a job of this duration leads to a failure, or falls
+// into an outage.
 int64_t model_history_exposure_ns(const struct model_config *config, int64_t duration_ns);
 // The first row of a recorded fault that is not before a time, or the number of its rows.
 uint32_t model_history_find_row(const struct model_fault *fault, int64_t time_ns);

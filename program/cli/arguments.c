@@ -242,6 +242,7 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
         results_text_format(errors, "too many arguments; the limit is %u\n", CLI_ARGUMENTS_MAX);
         return false;
     }
+    arguments->held.memo = util_memo_create();
     arguments->words = util_calloc((size_t)argc + 1, sizeof(*arguments->words));
     arguments->given = util_calloc((size_t)argc + 1, sizeof(*arguments->given));
     arguments->shipped = util_calloc((size_t)argc + 1, sizeof(*arguments->shipped));

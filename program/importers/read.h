@@ -30,7 +30,7 @@ void import_complain_job(struct results_text *errors, const char *path,
 // Whether the file begins like an archive, a REST response of Flink or a table, even if it is
 // damaged.
 bool import_begins_as_record(const char *path);
-// The kind of table whose header begins `head`; IMPORT_OTHER if there is none.
+// The kind of table whose header is in `head`; IMPORT_OTHER if there is none.
 enum import_kind import_table_kind(const char *head);
 // If `head` has no such kind but begins a table, reports what its header lacks and returns true.
 // `errors` may be NULL.

@@ -11,69 +11,43 @@
 #include "importers/read.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
-#include "util/input/csv.h"
 #include "util/input/limits.h"
-
-#define COLUMNS_MAX 8u // that are read
-#define CELL_SIZE 1024u
+#include "util/input/table.h"
 
 struct table {
     const char *path;
     struct util_input input;
-    const char *const *columns; // that are read
-    uint32_t n_columns;
-    uint32_t places[COLUMNS_MAX];       // of each in a row; UINT32_MAX: the table has none
-    char cells[COLUMNS_MAX][CELL_SIZE]; // of the row last read; "" where there is none
-    size_t starts[COLUMNS_MAX];         // bytes before each of them in its row
-    uint32_t n_cells;                   // of the first row
-    struct results_text row;
-    uint64_t line; // on which the row begins
-    char separator;
+    struct util_input_table rows;
     struct results_text *errors;
 };
 
+static const char *cell_of(const struct table *t, uint32_t column)
+{
+    return t->rows.cells[column].text;
+}
+
 static bool complain(const struct table *t, uint32_t column, const char *what)
 {
-    struct import_place place = {t->path, t->line, t->starts[column] + 1};
+    struct import_place place = {t->path, t->rows.line, t->rows.cells[column].offset + 1};
 
-    import_complain(t->errors, &place, "%s %s", t->columns[column], what);
+    import_complain(t->errors, &place, "%s %s", t->rows.names[column], what);
     return false;
 }
 
-// The separator with which a header has this column; '\0' if there is none.
-static char find_separator(const char *header, const char *column)
-{
-    char cell[CELL_SIZE];
-    bool is_truncated;
+// --- recognition ---------------------------------------------------------------------------------
 
-    for (const char *separator = UTIL_CSV_SEPARATORS; *separator != '\0'; separator++) {
-        struct util_csv_row row = {
-            .text = header, .size = strcspn(header, "\r\n"), .separator = *separator};
-
-        while (util_csv_next(&row, cell, sizeof cell, &is_truncated)) {
-            if (util_csv_same_name(cell, column)) {
-                return *separator;
-            }
-        }
-    }
-    return '\0';
-}
-
-// The size of what precedes a header: empty rows, and Excel's "sep=;".
-static size_t preamble_size(const char *text)
-{
-    size_t size = strncmp(text, "sep=", 4) == 0 ? 4 : 0;
-
-    return size + strspn(text + size, " \r\n" UTIL_CSV_SEPARATORS);
-}
+static const char *const known_columns[] = {"stage", "index", "launch_ms", "finish_ms", "parents"};
+#define KNOWN_COLUMNS (uint32_t)(sizeof(known_columns) / sizeof(known_columns[0]))
 
 enum import_kind import_table_kind(const char *head)
 {
-    head += preamble_size(head);
-    return find_separator(head, "stage") == '\0'       ? IMPORT_OTHER
-           : find_separator(head, "launch_ms") != '\0' ? IMPORT_TASKS_TABLE
-           : find_separator(head, "parents") != '\0'   ? IMPORT_STAGES_TABLE
-                                                       : IMPORT_OTHER;
+    static const char *const names[] = {"stage", "launch_ms", "parents"};
+    struct util_input_table table = {.names = names, .n_names = 3};
+
+    return util_table_read_header(&table, head, strlen(head)) == 0 ? IMPORT_OTHER
+           : table.columns[1] != UTIL_NO_COLUMN                    ? IMPORT_TASKS_TABLE
+           : table.columns[2] != UTIL_NO_COLUMN                    ? IMPORT_STAGES_TABLE
+                                                                   : IMPORT_OTHER;
 }
 
 static const char *next_line(const char *text)
@@ -85,13 +59,12 @@ static const char *next_line(const char *text)
 // The cells of the first line, with the separator that gives the most.
 static uint32_t count_cells(const char *text)
 {
-    char cell[CELL_SIZE];
+    char cell[UTIL_CELL_SIZE];
     bool is_truncated;
     uint32_t most = 0;
 
     for (const char *separator = UTIL_CSV_SEPARATORS; *separator != '\0'; separator++) {
-        struct util_csv_row row = {
-            .text = text, .size = strcspn(text, "\r\n"), .separator = *separator};
+        struct util_csv_row row = {.text = text, .size = strlen(text), .separator = *separator};
         uint32_t n = 0;
 
         while (util_csv_next(&row, cell, sizeof cell, &is_truncated)) {
@@ -111,139 +84,120 @@ static bool starts_with_rows(const char *text)
            strcspn(text, ":=#{[") >= strcspn(text, "\n");
 }
 
+// Reports a header that has some of the known columns, of which the one at `first` is the first.
+static bool complain_of_header(const char *path, const char *head, uint32_t first,
+                               struct results_text *errors)
+{
+    struct util_input_table table = {.names = known_columns + first,
+                                     .n_names = KNOWN_COLUMNS - first};
+    const bool is_found = util_table_read_header(&table, head, strlen(head)) != 0;
+    const bool has_parents = table.columns[table.n_names - 1] != UTIL_NO_COLUMN;
+    const char *missing = first > 0 ? known_columns[0] : NULL;
+    uint32_t found = 0;
+
+    for (uint32_t i = 0; is_found && i + 1 < table.n_names; i++) {
+        found += table.columns[i] != UTIL_NO_COLUMN ? 1 : 0;
+        missing = missing == NULL && table.columns[i] == UTIL_NO_COLUMN ? table.names[i] : missing;
+    }
+    if (table.row.text == NULL || table.row.text[0] == '#' ||
+        (is_found && (table.n_columns < 2 || (found < 2 && !has_parents)))) {
+        return false;
+    }
+    const struct import_place place = {path, table.line, 1};
+
+    if (!is_found) {
+        import_complain(errors, &place, "the table %s", table.problem);
+    } else if (missing != NULL) {
+        import_complain(errors, &place,
+                        "the table has no column '%s'; add it, or correct its name in the header",
+                        missing);
+    }
+    return true;
+}
+
 bool import_table_complain(const char *path, const char *head, struct results_text *errors)
 {
-    static const char *const needed[] = {"stage", "index", "launch_ms", "finish_ms"};
-    struct import_place place = {path, 1, 1};
-    uint64_t first_row = 0;
-
-    for (const char *at = head; *at != '\0'; at = next_line(at), place.line++) {
-        bool has_parents = find_separator(at, "parents") != '\0';
-        const char *missing = NULL;
-        uint32_t found = has_parents ? 2 : 0;
-
-        for (size_t i = 0; i < (has_parents ? 1 : sizeof needed / sizeof needed[0]); i++) {
-            bool has = find_separator(at, needed[i]) != '\0';
-
-            found += has ? 1 : 0;
-            missing = missing == NULL && !has ? needed[i] : missing;
-        }
-        if (found >= 2 && count_cells(at) >= 2 && at[0] != '#') {
-            if (missing != NULL) {
-                import_complain(errors, &place,
-                                "the table has no column '%s'; add it, or correct "
-                                "its name in the header",
-                                missing);
-            } else {
-                import_complain(errors, &place,
-                                "the header must be the first row; delete the rows above it");
-            }
+    for (uint32_t first = 0; first < KNOWN_COLUMNS; first++) {
+        if (complain_of_header(path, head, first, errors)) {
             return true;
         }
-        first_row =
-            first_row == 0 && place.line <= 2 && starts_with_rows(at) ? place.line : first_row;
     }
-    if (first_row > 0) {
-        import_complain(errors, &(struct import_place){path, first_row, 1},
+    const uint64_t line = starts_with_rows(head) ? 1 : starts_with_rows(next_line(head)) ? 2 : 0;
+
+    if (line > 0) {
+        import_complain(errors, &(struct import_place){path, line, 1},
                         "this table has no header with the columns stage, index, launch_ms and "
                         "finish_ms; `recoup import --help` lists the supported formats");
     }
-    return first_row > 0;
+    return line > 0;
 }
 
-// Reads the lines of one row. Returns false at the end, or after a message with `*good` false.
-static bool read_text(struct table *t, bool *good)
-{
-    bool in_quotes = false;
-    char *line;
-    size_t size;
+// --- rows ----------------------------------------------------------------------------------------
 
-    results_text_clear(&t->row);
-    t->line = t->input.line + 1;
-    while (t->row.size <= LIMIT_MIB(LIMIT_LINE_MIB) && util_input_line(&t->input, &line, &size)) {
-        results_text_bytes(&t->row, line, size > 0 && line[size - 1] == '\r' ? size - 1 : size);
-        in_quotes = util_csv_ends_in_quotes(line, size, in_quotes);
-        if (!in_quotes || !*good) {
-            return *good;
-        }
-        results_text_char(&t->row, '\n');
-    }
-    if (t->input.problem != NULL) {
+// Opens the table and reads its header, which must have the `needed` columns.
+static bool open_table(struct table *t, const uint32_t *needed, size_t n_needed)
+{
+    size_t size = 0;
+    const char *head = util_input_open(&t->input, t->path)
+                           ? util_input_peek(&t->input, UTIL_TABLE_HEAD_BYTES, &size)
+                           : "";
+    const size_t used = util_table_read_header(&t->rows, head, size);
+    const struct import_place place = {t->path, t->rows.line, 1};
+
+    if (used == 0 && t->input.problem != NULL) {
         import_complain_input(t->errors, t->path, &t->input);
-    } else if (in_quotes || t->input.torn) {
-        import_complain(t->errors, &(struct import_place){t->path, t->line, 1}, "%s",
-                        in_quotes ? "a quote in this row is not closed"
-                                  : "the compressed data ends early");
+    } else if (used == 0) {
+        import_complain(t->errors, &place, "the table %s", t->rows.problem);
     }
-    *good = t->input.problem == NULL && !in_quotes && !t->input.torn;
-    return false;
-}
-
-static struct util_csv_row cells_of(struct table *t)
-{
-    return (struct util_csv_row){
-        .text = results_text_string(&t->row), .size = t->row.size, .separator = t->separator};
-}
-
-static bool read_head(struct table *t)
-{
-    char cell[CELL_SIZE];
-    bool is_truncated;
-    bool good = true;
-
-    memset(t->places, 0xff, sizeof t->places);
-    do {
-        if (!read_text(t, &good)) {
-            if (good) {
-                import_complain(t->errors, &(struct import_place){t->path, 0, 0},
-                                "the table is empty");
-            }
+    for (size_t i = 0; used > 0 && i < n_needed; i++) {
+        if (t->rows.columns[needed[i]] == UTIL_NO_COLUMN) {
+            import_complain(t->errors, &place, "the table has no column '%s'",
+                            t->rows.names[needed[i]]);
             return false;
         }
-    } while (preamble_size(results_text_string(&t->row)) == t->row.size);
-    t->separator = find_separator(results_text_string(&t->row), "stage");
-    for (struct util_csv_row row = cells_of(t);
-         util_csv_next(&row, cell, sizeof cell, &is_truncated); t->n_cells++) {
-        for (uint32_t c = 0; c < t->n_columns; c++) {
-            t->places[c] = util_csv_same_name(cell, t->columns[c]) ? t->n_cells : t->places[c];
-        }
     }
-    return true;
+    util_input_skip(&t->input, used);
+    return used > 0;
 }
 
 // Skips empty rows. Returns false at the end, or after a message with `*good` false.
 static bool read_row(struct table *t, bool *good)
 {
-    char cell[CELL_SIZE];
-    bool is_truncated;
-    bool is_empty = true;
-    uint32_t n = 0;
+    enum util_row row = UTIL_ROW_EMPTY;
+    const char *problem = NULL;
 
-    while (is_empty && read_text(t, good)) {
-        struct util_csv_row row = cells_of(t);
+    for (size_t wanted = 1; row != UTIL_ROW_READ && problem == NULL;) {
+        size_t size;
+        size_t used = 0;
+        const char *text = util_input_peek(&t->input, wanted, &size);
 
-        for (n = 0; util_csv_next(&row, cell, sizeof cell, &is_truncated); n++) {
-            is_empty = is_empty && cell[0] == '\0';
-            for (uint32_t c = 0; c < t->n_columns; c++) {
-                if (t->places[c] == n) {
-                    memcpy(t->cells[c], cell, strlen(cell) + 1);
-                    t->starts[c] = row.from;
-                    *good = *good && (!is_truncated || complain(t, c, "is over 1,023 bytes long"));
-                }
-            }
+        if (size < wanted && t->input.problem != NULL) {
+            import_complain_input(t->errors, t->path, &t->input);
+            return *good = false;
         }
+        if (size == 0 && !t->input.torn) {
+            return false;
+        }
+        row = util_table_read_row(&t->rows, text, size, size < wanted, &used);
+        problem = size < wanted && t->input.torn ? "the compressed data ends early"
+                  : row == UTIL_ROW_WRONG        ? t->rows.problem
+                  : row == UTIL_ROW_PARTIAL && size > LIMIT_MIB(LIMIT_LINE_MIB)
+                      ? "a row is longer than " LIMIT_TEXT(LIMIT_LINE_MIB) " MiB"
+                      : NULL;
+        wanted = row == UTIL_ROW_PARTIAL ? 2 * size : 1;
+        util_input_skip(&t->input, used);
     }
-    if (!is_empty && n != t->n_cells) {
-        import_complain(t->errors, &(struct import_place){t->path, t->line, 1},
-                        "this row has %u cells, but the header has %u", n, t->n_cells);
-        *good = false;
+    if (problem != NULL) {
+        const struct import_place place = {t->path, t->rows.line, t->rows.problem_offset + 1};
+
+        import_complain(t->errors, &place, "%s", problem);
     }
-    return *good && !is_empty;
+    return *good = problem == NULL;
 }
 
 static bool is_filled(const struct table *t, uint32_t column)
 {
-    return t->cells[column][0] != '\0' ||
+    return cell_of(t, column)[0] != '\0' ||
            complain(t, column, "is empty; fill it in or delete the row");
 }
 
@@ -252,17 +206,17 @@ static bool is_filled(const struct table *t, uint32_t column)
 static bool number(const struct table *t, uint32_t column, int64_t least, int64_t most,
                    int64_t *value)
 {
-    bool is_negative = t->cells[column][0] == '-';
-    const char *cell = t->cells[column] + (is_negative ? 1 : 0);
-    char digits[CELL_SIZE];
+    bool is_negative = cell_of(t, column)[0] == '-';
+    const char *cell = cell_of(t, column) + (is_negative ? 1 : 0);
+    char digits[UTIL_CELL_SIZE];
     char what[128];
     char *end;
 
     *value = 0;
-    if (t->cells[column][0] == '\0') {
+    if (cell_of(t, column)[0] == '\0') {
         return true;
     }
-    if (util_csv_is_ambiguous(cell, t->separator, '\0')) {
+    if (util_csv_is_ambiguous(cell, t->rows.separator, '\0')) {
         return complain(t, column, "is ambiguous; save it without thousands separators");
     }
     memcpy(digits, cell, strlen(cell) + 1);
@@ -310,7 +264,7 @@ enum task_column { STAGE, INDEX, ATTEMPT, EXECUTOR, LAUNCH, FINISH, WRITTEN, INP
 
 static bool read_task(struct import_job *job, const struct table *t)
 {
-    struct import_task task = {.worker = import_job_worker(job, t->cells[EXECUTOR])};
+    struct import_task task = {.worker = import_job_worker(job, cell_of(t, EXECUTOR))};
     int64_t index = 0;
     int64_t attempt = 0;
     int64_t launch_ms = 0;
@@ -326,11 +280,11 @@ static bool read_task(struct import_job *job, const struct table *t)
         !number(t, INPUT, 0, INT64_MAX, &input)) {
         return false;
     }
-    task.stage = import_job_stage(job, t->cells[STAGE]);
+    task.stage = import_job_stage(job, cell_of(t, STAGE));
     if (task.stage == UINT32_MAX) {
         return false;
     }
-    name_stage(job, task.stage, t->cells[STAGE]);
+    name_stage(job, task.stage, cell_of(t, STAGE));
     task.index = (uint32_t)index;
     task.repeated = attempt > 0;
     task.start_ns = launch_ms * 1000000;
@@ -340,37 +294,20 @@ static bool read_task(struct import_job *job, const struct table *t)
     return !job->failed;
 }
 
-static bool has_columns(const struct table *t, const uint32_t *needed, size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (t->places[needed[i]] == UINT32_MAX) {
-            import_complain(t->errors, &(struct import_place){t->path, 1, 1},
-                            "the table has no column '%s'", t->columns[needed[i]]);
-            return false;
-        }
-    }
-    return true;
-}
-
 static bool read_tasks(struct import_job *job, const char *path, struct results_text *errors)
 {
     static const char *const columns[TASK_COLUMNS] = {
         "stage",     "index",     "attempt",             "executor",
         "launch_ms", "finish_ms", "shuffle_write_bytes", "input_bytes"};
     static const uint32_t needed[] = {STAGE, INDEX, LAUNCH, FINISH};
-    struct table t = {.path = path, .columns = columns, .n_columns = TASK_COLUMNS,
-                      .errors = errors};
-    bool good = util_input_open(&t.input, path);
+    struct table t = {
+        .path = path, .rows = {.names = columns, .n_names = TASK_COLUMNS}, .errors = errors};
+    bool good = open_table(&t, needed, sizeof needed / sizeof needed[0]);
 
-    if (!good) {
-        import_complain_input(errors, path, &t.input);
-    }
-    good = good && read_head(&t) && has_columns(&t, needed, 4);
     while (good && read_row(&t, &good)) {
         good = read_task(job, &t);
     }
-    job->splits_known = t.places[INPUT] != UINT32_MAX;
-    results_text_release(&t.row);
+    job->splits_known = t.rows.columns[INPUT] != UTIL_NO_COLUMN;
     util_input_close(&t.input);
     return good;
 }
@@ -379,8 +316,8 @@ enum stage_column { ID, TASKS, PARENTS, SUBMIT, COMPLETE, STAGE_COLUMNS };
 
 static bool read_parents(struct import_job *job, const struct table *t, uint32_t stage)
 {
-    const char *at = t->cells[PARENTS] + strspn(t->cells[PARENTS], " ");
-    uint32_t only = *at == '\0' ? UINT32_MAX : import_job_find_stage(job, t->cells[PARENTS]);
+    const char *at = cell_of(t, PARENTS) + strspn(cell_of(t, PARENTS), " ");
+    uint32_t only = *at == '\0' ? UINT32_MAX : import_job_find_stage(job, cell_of(t, PARENTS));
     bool good = true;
 
     if (only != UINT32_MAX && only != stage) { // whose name may have blanks
@@ -407,7 +344,7 @@ static bool read_parents(struct import_job *job, const struct table *t, uint32_t
 
 static bool read_stage(struct import_job *job, const struct table *t)
 {
-    uint32_t stage = import_job_find_stage(job, t->cells[ID]);
+    uint32_t stage = import_job_find_stage(job, cell_of(t, ID));
     int64_t tasks = 0;
     int64_t submit_ms = 0;
     int64_t complete_ms = 0;
@@ -425,7 +362,7 @@ static bool read_stage(struct import_job *job, const struct table *t)
         return false;
     }
     job->stages[stage].parallelism = (uint32_t)tasks;
-    if (t->cells[SUBMIT][0] != '\0' && t->cells[COMPLETE][0] != '\0') {
+    if (cell_of(t, SUBMIT)[0] != '\0' && cell_of(t, COMPLETE)[0] != '\0') {
         job->stages[stage].start_ns = submit_ms * 1000000;
         job->stages[stage].end_ns = complete_ms * 1000000;
     }
@@ -437,21 +374,16 @@ static bool read_stages(struct import_job *job, const char *path, struct results
     static const char *const columns[STAGE_COLUMNS] = {"stage", "tasks", "parents", "submit_ms",
                                                        "complete_ms"};
     static const uint32_t needed[] = {ID, PARENTS};
-    struct table t = {.path = path, .columns = columns, .n_columns = STAGE_COLUMNS,
-                      .errors = errors};
-    bool good = util_input_open(&t.input, path);
+    struct table t = {
+        .path = path, .rows = {.names = columns, .n_names = STAGE_COLUMNS}, .errors = errors};
+    bool good = open_table(&t, needed, sizeof needed / sizeof needed[0]);
 
-    if (!good) {
-        import_complain_input(errors, path, &t.input);
-    }
     for (uint32_t i = 0; i < job->n_stages; i++) {
         job->stages[i].is_unlisted = true;
     }
-    good = good && read_head(&t) && has_columns(&t, needed, 2);
     while (good && read_row(&t, &good)) {
         good = read_stage(job, &t);
     }
-    results_text_release(&t.row);
     util_input_close(&t.input);
     return good;
 }

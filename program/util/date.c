@@ -75,28 +75,45 @@ static bool read_clock(const char **at, struct util_date *date)
     const int64_t minute = read_number(at, 2, 59);
     const bool has_seconds = skip(at, ":") || strspn(*at, DIGITS) > 0;
     const int64_t second = has_seconds ? read_number(at, 2, 60) : 0;
-    date->seconds += (hour * 60 + minute) * 60 + second;
-    return hour >= 0 && minute >= 0 && second >= 0 &&
-           (!has_seconds || !skip(at, ".,") || read_fraction(at, &date->nanos));
+    if (hour < 0 || minute < 0 || second < 0 ||
+        (has_seconds && skip(at, ".,") && !read_fraction(at, &date->nanos))) {
+        return false;
+    }
+    const bool is_am = strncmp(*at, " AM", 3) == 0;
+    const bool is_pm = strncmp(*at, " PM", 3) == 0;
+    *at += is_am || is_pm ? 3 : 0;
+    date->has_clock = true;
+    date->seconds += ((is_am ? hour % 12 : is_pm ? hour % 12 + 12 : hour) * 60 + minute) * 60;
+    date->seconds += second;
+    return !(is_am || is_pm) || (hour >= 1 && hour <= 12);
 }
 
-// `at` is the rest of the text. Go and kubectl write "+0000 UTC".
+// The name of the zone after its offset: " CET" as Go writes it, or "[Europe/Berlin]" (RFC 9557).
+static bool is_zone_name(const char *at)
+{
+    if (*at == '[') {
+        return at[strlen(at) - 1] == ']';
+    }
+    return *at == '\0' ||
+           (*at == ' ' && at[1 + strspn(at + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ+-" DIGITS)] == '\0');
+}
+
+// `at` is the rest of the text.
 static bool read_zone(const char *at, struct util_date *date)
 {
     (void)skip(&at, " ");
     date->has_zone = *at != '\0';
     const int sign = *at == '-' ? -1 : 1;
     if (!skip(&at, "+-")) {
-        return *at == '\0' || strcmp(at, "Z") == 0 || strcmp(at, "z") == 0 ||
-               strcmp(at, "UTC") == 0 || strcmp(at, "GMT") == 0;
+        return *at == '\0' || strcmp(at, "UTC") == 0 || strcmp(at, "GMT") == 0 ||
+               (skip(&at, "Zz") && *at != ' ' && is_zone_name(at));
     }
     const int64_t hours = read_number(&at, 2, 23);
     const bool has_minutes = skip(&at, ":") || strspn(at, DIGITS) > 0;
     const int64_t minutes = has_minutes ? read_number(&at, 2, 59) : 0;
     date->offset_s = (int32_t)(sign * (hours * 60 + minutes) * 60);
     date->seconds -= date->offset_s;
-    return hours >= 0 && minutes >= 0 &&
-           (*at == '\0' || (date->offset_s == 0 && strcmp(at, " UTC") == 0));
+    return hours >= 0 && minutes >= 0 && is_zone_name(at);
 }
 
 bool util_date_read(const char *text, struct util_date *date)

@@ -138,7 +138,7 @@ class Files(Case):
     def test_a_file_without_a_header_is_named_as_such(self):
         rows = '240000,remove,node4\n600000,remove,node2\n'
         for text, column, code, message in (
-                (rows, 240000, 0, 'its row is not used; the first row of'),
+                (rows, 240000, 2, 'its row would be lost; the first row of'),
                 ('0,remove\n' + rows, 1, 2, 'its first row must name the columns'),
                 ('[\n  {"node": "a", "time_s": 240}\n]\n', 'time_s', 2, 'is not CSV'),
                 ('', 'time_s', 2, 'is empty'), ('\n\n', 'time_s', 2, 'is empty')):

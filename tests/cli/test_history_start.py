@@ -165,7 +165,7 @@ class Times(Case):
                 (['2027-01-01 24:00'], 'not a valid'), (['2027-01-01 10:00 CET'], 'not a valid'),
                 (['1970-01-01'], 'from 1995 to 2042'), (['9999-12-31'], 'from 1995 to 2042'),
                 (['Jan 3 10:00'], 'is not a time'), (['5', '7000'], 'has no unit'),
-                (['0 s', date(0)], 'all its times as dates'), (['1 h', '3 h', '2 h'], 'sort the'),
+                (['0 s', date(0)], 'all its times as dates'),
                 (['1 h', '64 min'], 'the job takes at least'), (['1 h'], 'the job takes at least')):
             with self.subTest(rows):
                 self.history(rows)

@@ -682,7 +682,7 @@ static void lint_prints_every_value(void **state)
 
     (void)state;
     support_program_call(&p, CALL("lint", TINY, "--set", "cluster.workers=7", "--verbose"));
-    assert_code(&p, 0);
+    assert_code(&p, 1);
     assert_has(p.out, "cluster.workers");
     assert_has(p.out, "command line (--set");
     for (const char *line = p.out; *line != '\0'; line += strcspn(line, "\n") + 1) {
@@ -690,7 +690,7 @@ static void lint_prints_every_value(void **state)
     }
     support_program_release(&p);
     support_program_call(&p, CALL("lint", TINY, "--given"));
-    assert_code(&p, 0);
+    assert_code(&p, 1);
     assert_has(p.out, "given (");
     assert_null(strstr(p.out, "default"));
     support_program_release(&p);
@@ -698,13 +698,13 @@ static void lint_prints_every_value(void **state)
     assert_code(&p, 2);
     support_program_release(&p);
     support_program_call(&p, CALL("lint", TINY, "--assumed", "--format", "json"));
-    assert_code(&p, 0);
+    assert_code(&p, 1);
     assert_null(strstr(p.out, "\"assumed\":false"));
     assert_null(strstr(p.out, "\"assumed\": false"));
     assert_has(p.out, "\"assumed\"");
     support_program_release(&p);
     support_program_call(&p, CALL("lint", TINY, "--format", "json"));
-    assert_code(&p, 0);
+    assert_code(&p, 1);
     json = json_loads(p.out, JSON_REJECT_DUPLICATES, NULL);
     assert_non_null(json);
     values = json_object_get(json, "values");

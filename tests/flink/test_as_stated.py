@@ -57,7 +57,8 @@ class Scripts(Case):
         self.assertEqual(result['job']['cause']['name'], 'OVERWRITE')
 
     def test_several_last_stages_must_name_their_sinks(self):
-        script = table('kafka') + INTO + PAIMON.replace(' t ', ' u ') + INTO.replace(' t ', ' u ')
+        script = (table('kafka') + PAIMON.replace(' t ', ' u ') +
+                  f'EXECUTE STATEMENT SET BEGIN {INTO} {INTO.replace(" t ", " u ")} END;')
         self.given(script)
         self.assertEqual(self.user.json('run', 'job.yaml')['job']['outcome'], 'wrong-output')
         self.given(script, job=COMMITTED.replace('inputs: [write]', 'inputs: [scan]'))

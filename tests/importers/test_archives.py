@@ -103,14 +103,29 @@ class Archives(Case):
             self.assertCountEqual(as_json('run', *words)['not_modelled'], options)
             self.assertIn("speculative.enabled' affects recovery", recoup('run', *words).stderr)
 
+    def test_a_table_as_people_save_it_gives_the_clean_job(self):
+        path = self.new_folder() / 'job.csv'
+        header, row = 'stage,index,launch_ms,finish_ms,note\n', 'a,{},0,9000,{}\n'
+
+        def fingerprint(title, *notes):
+            path.write_text(title + header + ''.join(map(row.format, range(4), notes)))
+            return as_json('run', path)['fingerprint']
+
+        expected = fingerprint('', '', '', '', '')
+        for title in 'Tasks of Monday\n', 'Tasks,,,\n\n', 'Stage,all\n':
+            self.assertEqual(fingerprint(title, '', '', '', ''), expected, title)
+        self.assertEqual(fingerprint('', '5" disk', 'ok', '3" disk', ''), expected)
+        # The rows cross the chunks in which a file is read.
+        self.assertEqual(fingerprint('', *['"' + 'a ""line""\n' * 50_000 + '"'] * 4), expected)
+
     def test_what_a_table_lacks_is_named(self):
         path = self.new_folder() / 'job.csv'
         header, rows = 'stage,index,launch_ms,finish_ms\n', 'a,0,0,9\na,1,0,9\n'
         for text, message in (
                 (header + 'read,0,0,15\n,1,0,17\n', ':3:1: stage is empty'),
                 ('index;stage;launch_ms;finish_ms\n0;a;0;9\n1; ;0;9\n', ':3:3: stage is empty'),
-                ('Tasks of Monday\n' + header + rows, ':2:1: the header must be the first row'),
-                ('Tasks,,,\n\n' + header + rows, ':3:1: the header must be the first row'),
+                (header + 'a,0,0,"9\n' + rows, ":2:7: this cell's quote is not closed"),
+                ('stage,' + header + rows, ":1:1: the table has more than one column 'stage'"),
                 (header.replace('stage', 'vertex') + rows, ":1:1: the table has no column 'stage'"),
                 ('stage,index,start,end\n' + rows, ":1:1: the table has no column 'launch_ms'"),
                 ('id,parents\na,\n', ":1:1: the table has no column 'stage'"),

@@ -59,6 +59,7 @@ ROOMS = {
     'scenarios/loader': {'scenarios/config'},
     'scenarios/loader/faults': {'scenarios/loader'},
     'scenarios/loader/flink': {'scenarios/loader', 'scenarios/config'},
+    'scenarios/loader/traces': {'scenarios/loader'},
     'scenarios/loader/sweep': {'scenarios/loader'},
     'scenarios/loader/print': {'scenarios/config', 'scenarios/loader', 'scenarios/loader/sweep'},
     'importers/rest': {'importers'},

@@ -26,6 +26,22 @@ uint32_t results_runs_for_share(double share)
     return MODEL_STRATA * (uint32_t)fmin(ceil(hits / share / MODEL_STRATA), BLOCKS_MAX);
 }
 
+struct results_history_odds results_history_odds(const struct model_config *config,
+                                                 int64_t duration_ns)
+{
+    const double period_ns = (double)model_history_period_ns(&config->history);
+    // Even the shortest job meets the failures at its own start.
+    const double share = (double)model_history_exposure_ns(config, duration_ns + 1) / period_ns;
+    struct results_history_odds odds = {.share = share, .runs = results_runs_for_share(share)};
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+        if (fault->is_recorded) {
+            odds.failures_per_run += fault->law.count * (double)duration_ns / period_ns;
+        }
+    }
+    return odds;
+}
+
 uint32_t results_hits_runs_needed(struct results_hits hits)
 {
     SIM_ASSERT(hits.runs > 0);
@@ -70,6 +86,21 @@ static void describe_repetition(const struct model_history *history, struct resu
                         results_duration(gap, history->gap_ns));
 }
 
+// A list may be that of a whole fleet, of which the job's own nodes would have a small part.
+static void describe_targets(const struct model_config *config, struct results_text *text)
+{
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+        if (fault->is_recorded && fault->process == MODEL_PROCESS_WORKER) {
+            results_text_format(text,
+                                " Every listed TaskManager failure hits one of the job's %" PRIu32
+                                ", whichever node it names.",
+                                config->cluster.workers);
+            return;
+        }
+    }
+}
+
 void results_describe_start(const struct model_config *config, int64_t duration_ns,
                             struct results_text *text)
 {
@@ -81,6 +112,7 @@ void results_describe_start(const struct model_config *config, int64_t duration_
     results_text_add(text, "The job starts at ");
     add_time(start_ns, text);
     results_text_add(text, " in the history.");
+    describe_targets(config, text);
     if (duration_ns <= history->last_ns - start_ns) {
         return;
     }
@@ -106,4 +138,5 @@ void results_describe_starts(const struct model_config *config, int64_t duration
         text, "The runs start anywhere in the history. It lasts from %s to %s, and ",
         scenario_time_text(history->first_ns).text, scenario_time_text(history->last_ns).text);
     describe_repetition(history, text);
+    describe_targets(config, text);
 }

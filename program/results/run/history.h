@@ -20,7 +20,18 @@ struct results_hits {
 bool results_hits_are_few(struct results_hits hits);
 // The runs that very probably have enough hits if this share (more than 0) meets a failure.
 uint32_t results_runs_for_share(double share);
-// The same for the share that some runs had. Without any hit, it is a lower bound.
+
+// What the lists of a history say about a job that starts anywhere in it. No seed changes that.
+struct results_history_odds {
+    double share;            // of the starts that meet a failure or an outage
+    double failures_per_run; // the mean number of listed failures during the fault-free job
+    uint32_t runs;           // results_runs_for_share of that share
+};
+// The config must have `history-start: random`, and `duration_ns` is the fault-free duration.
+struct results_history_odds results_history_odds(const struct model_config *config,
+                                                 int64_t duration_ns);
+
+// results_runs_for_share for the share that some runs had. Without a hit, it is a lower bound.
 uint32_t results_hits_runs_needed(struct results_hits hits);
 // Appends "26 of 400 runs (6.5%) met a failure of the history".
 void results_hits_describe(struct results_hits hits, struct results_text *text);

@@ -64,9 +64,11 @@ bool scenario_law_value(struct scenario_loader *loader, const struct scenario_no
                        scenario_node_kind_text(node));
         return false;
     }
+    struct scenario_dates dates = {0};
     const enum scenario_date date =
-        scenario_read_date(loader, node->text, node->place, unit, value);
+        scenario_read_date(loader, node->text, node->place, unit, &dates, value);
     if (date != SCENARIO_NO_DATE) {
+        scenario_note_zones(loader, &dates, node->place);
         return date == SCENARIO_DATE;
     }
     enum scenario_units status = type == SCENARIO_DURATION

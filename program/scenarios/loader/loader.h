@@ -85,6 +85,13 @@ enum scenario_law_unit {
     SCENARIO_LAW_TIME // of a failure history; see times.h
 };
 
+enum scenario_day_order { SCENARIO_ANY_ORDER, SCENARIO_DAY_FIRST, SCENARIO_MONTH_FIRST };
+
+struct scenario_dates { // how the dates of one list are written; starts zeroed
+    enum scenario_day_order order; // of those that end with the year
+    bool has_date, has_clock, has_offset, lacks_zone; // true if any of those read so far does
+};
+
 struct scenario_trace_column {  // a column of a CSV file, read once
     const char *file;
     const char *column;
@@ -93,6 +100,7 @@ struct scenario_trace_column {  // a column of a CSV file, read once
     const struct sim_law_point *points;
     uint32_t count;
     uint64_t digest;
+    struct scenario_dates dates;
     const struct scenario_place *decrease; // see struct scenario_law
     struct scenario_trace_column *next;
 };
@@ -397,7 +405,7 @@ struct scenario_law {
     struct sim_law law;
     enum scenario_law_unit unit;
     const char *text;        // canonical
-    // The first value of a list that is less than its predecessor, or NULL.
+    // The first value of a list that is less than its predecessor, or NULL. Not set in a history.
     const struct scenario_place *decrease;
 };
 // Types `node` as a law of `unit`. With SCENARIO_LAW_SHARE either a share or a duration may stand
@@ -430,7 +438,16 @@ enum scenario_date { SCENARIO_NO_DATE, SCENARIO_DATE, SCENARIO_BAD_DATE };
 // `unit` is SCENARIO_LAW_TIME.
 enum scenario_date scenario_read_date(struct scenario_loader *loader, const char *text,
                                       struct scenario_place place, enum scenario_law_unit unit,
-                                      int64_t *time_ns);
+                                      struct scenario_dates *dates, int64_t *time_ns);
+// Whether a text begins like a date in any order.
+bool scenario_looks_like_date(const char *text);
+// Whether it is a date and an hour without separators, such as 2027013114.
+bool scenario_looks_like_hour(const char *text);
+// The order of day and month, if a date that ends with its year allows only one.
+enum scenario_day_order scenario_day_order_of(const char *text);
+// Notes the zones of the dates at `place`, which scenario_check_history compares.
+void scenario_note_zones(struct scenario_loader *loader, const struct scenario_dates *dates,
+                         struct scenario_place place);
 // Reads a number without a unit if it is a Unix time in s, ms, us or ns.
 bool scenario_read_unix_time(const char *number, int64_t *time_ns);
 // FNV-1a over the values of a trace, so that a changed value changes the scenario's identity.
@@ -515,8 +532,8 @@ bool scenario_fault_targets_each(const struct scenario_node *fault);
 void scenario_bind_history_start(struct scenario_loader *loader);
 // Makes the fault at `map`, whose `at` lists `times`, a part of the history.
 void scenario_bind_recorded_times(struct scenario_loader *loader, const struct scenario_node *map,
-                                  const struct scenario_law *times, struct model_fault *fault);
-// Puts the oldest time and length of such a fault first. The fault must have no errors.
+                                  struct model_fault *fault);
+// Sorts the times of such a fault, each with its length. The fault must have no errors.
 void scenario_order_recorded_rows(struct scenario_loader *loader, const struct scenario_node *map,
                                   struct model_fault *fault);
 // Measures the history, and checks it against its start and the job. There must be no errors.

@@ -5,7 +5,7 @@
 
 static const struct old_key {
     enum scenario_tree_kind kind;
-    const char *section; // the top-level map that has the key; NULL: it is at the top level
+    const char *section; // the top-level map, or list of maps, with the key; NULL: the top level
     const char *key;
     const char *successor; // in the same map; NULL: the key has no effect
 } old_keys[] = {
@@ -52,8 +52,15 @@ void scenario_upgrade_keys(struct scenario_loader *loader, struct scenario_node 
     for (const struct old_key *old = old_keys; old < old_keys + N_OLD_KEYS; old++) {
         struct scenario_node *map =
             old->section != NULL ? scenario_node_find(root, old->section) : root;
-        if (old->kind == kind && map != NULL && map->kind == SCENARIO_NODE_MAP) {
+        if (old->kind != kind || map == NULL) {
+            continue;
+        }
+        if (map->kind == SCENARIO_NODE_MAP) {
             upgrade(loader, map, old);
+        }
+        for (struct scenario_node *item = map->kind == SCENARIO_NODE_LIST ? map->first : NULL;
+             item != NULL; item = item->next) {
+            upgrade(loader, item, old);
         }
     }
 }

@@ -10,6 +10,8 @@
 
 #define DATE_MIN_NS (NS_PER_HOUR * 24 * 9131) // 1995-01-01; no history is as long as that
 #define DIGITS "0123456789"
+#define MONTHS 12
+#define ISO_SIZE 96u
 
 _Static_assert(sizeof(struct scenario_time_text) >= SCENARIO_UNITS_TEXT &&
                    sizeof(struct scenario_time_text) >= UTIL_DATE_TEXT,
@@ -33,7 +35,7 @@ struct scenario_time_text scenario_time_text(int64_t time_ns)
 
 // Whether a text begins like 2026-01-31, 1/31/2026, 31.01.26 or 20260131T. Thousands, as in
 // 1.000.000, have three digits.
-static bool looks_like_date(const char *text)
+bool scenario_looks_like_date(const char *text)
 {
     const size_t first = strspn(text, DIGITS);
     const char separator = text[first];
@@ -44,18 +46,65 @@ static bool looks_like_date(const char *text)
     return (second == 1 || second == 2) && text[first + 1 + second] == separator;
 }
 
+// Reads the two numbers before the year of a date such as 25.11.2026. Returns the year with the
+// rest of the text, or NULL if the date has another form.
+static const char *read_day_and_month(const char *text, int numbers[2])
+{
+    for (int i = 0; i < 2; i++) {
+        const size_t size = strspn(text, DIGITS);
+        if (size < 1 || size > 2 || text[size] == '\0') {
+            return NULL;
+        }
+        numbers[i] = size == 1 ? text[0] - '0' : 10 * (text[0] - '0') + (text[1] - '0');
+        text += size + 1;
+    }
+    return strspn(text, DIGITS) == 4 ? text : NULL;
+}
+
+enum scenario_day_order scenario_day_order_of(const char *text)
+{
+    int numbers[2];
+    if (!scenario_looks_like_date(text) || read_day_and_month(text, numbers) == NULL ||
+        (numbers[0] > MONTHS) == (numbers[1] > MONTHS)) {
+        return SCENARIO_ANY_ORDER;
+    }
+    return numbers[0] > MONTHS ? SCENARIO_DAY_FIRST : SCENARIO_MONTH_FIRST;
+}
+
+// Returns a date that ends with its year in the order of ISO 8601; NULL after an error.
+static const char *put_year_first(struct scenario_loader *loader, const char *text,
+                                  struct scenario_place place, enum scenario_day_order order,
+                                  char iso[ISO_SIZE])
+{
+    int numbers[2];
+    const char *year = read_day_and_month(text, numbers);
+    order = order != SCENARIO_ANY_ORDER ? order : scenario_day_order_of(text);
+    if (year == NULL || (order == SCENARIO_ANY_ORDER && numbers[0] != numbers[1])) {
+        scenario_error(loader, place,
+                       "'%s' is ambiguous, because %s can come first; write year-month-day, as in "
+                       "2027-01-31 14:05",
+                       scenario_quote(loader, text),
+                       year == NULL ? "the day, the month or the year"
+                                    : "either the day or the month");
+        return NULL;
+    }
+    const int month = order == SCENARIO_DAY_FIRST ? 1 : 0;
+    (void)snprintf(iso, ISO_SIZE, "%.4s-%02d-%02d%.60s", year, numbers[month], numbers[1 - month],
+                   year + (year[4] == ',' ? 5 : 4));
+    return iso;
+}
+
 static bool read_date(struct scenario_loader *loader, const char *text, struct scenario_place place,
-                      int64_t *time_ns)
+                      struct scenario_dates *dates, int64_t *time_ns)
 {
     struct util_date date;
-    if (strspn(text, DIGITS) <= 2) {
-        scenario_error(loader, place,
-                       "'%s' is ambiguous, because either the day or the month can come first; "
-                       "write year-month-day, as in 2027-01-31 14:05",
-                       scenario_quote(loader, text));
+    char buffer[ISO_SIZE];
+    const char *iso =
+        strspn(text, DIGITS) > 2 ? text : put_year_first(loader, text, place, dates->order, buffer);
+    if (iso == NULL) {
         return false;
     }
-    if (!util_date_read(text, &date)) {
+    if (!util_date_read(iso, &date)) {
         scenario_error(loader, place,
                        "'%s' is not a valid date; write it as 2027-01-31 14:05:00, with an "
                        "optional Z or offset such as +01:00",
@@ -67,19 +116,19 @@ static bool read_date(struct scenario_loader *loader, const char *text, struct s
                        scenario_quote(loader, text));
         return false;
     }
-    loader->has_offset_date = loader->has_offset_date || date.offset_s != 0;
-    if (!date.has_zone && loader->zoneless_date.file == NULL) {
-        loader->zoneless_date = place;
-    }
+    dates->has_offset = dates->has_offset || date.offset_s != 0;
+    dates->lacks_zone = dates->lacks_zone || !date.has_zone;
+    dates->has_date = true;
+    dates->has_clock = dates->has_clock || date.has_clock;
     *time_ns = date.seconds * NS_PER_S + date.nanos;
     return true;
 }
 
 enum scenario_date scenario_read_date(struct scenario_loader *loader, const char *text,
                                       struct scenario_place place, enum scenario_law_unit unit,
-                                      int64_t *time_ns)
+                                      struct scenario_dates *dates, int64_t *time_ns)
 {
-    if (!looks_like_date(text)) {
+    if (!scenario_looks_like_date(text)) {
         return SCENARIO_NO_DATE;
     }
     if (unit != SCENARIO_LAW_TIME) {
@@ -90,7 +139,25 @@ enum scenario_date scenario_read_date(struct scenario_loader *loader, const char
                        unit == SCENARIO_LAW_BYTES ? "size" : "duration");
         return SCENARIO_BAD_DATE;
     }
-    return read_date(loader, text, place, time_ns) ? SCENARIO_DATE : SCENARIO_BAD_DATE;
+    return read_date(loader, text, place, dates, time_ns) ? SCENARIO_DATE : SCENARIO_BAD_DATE;
+}
+
+void scenario_note_zones(struct scenario_loader *loader, const struct scenario_dates *dates,
+                         struct scenario_place place)
+{
+    loader->has_offset_date = loader->has_offset_date || dates->has_offset;
+    if (dates->lacks_zone && loader->zoneless_date.file == NULL) {
+        loader->zoneless_date = place;
+    }
+}
+
+bool scenario_looks_like_hour(const char *text)
+{
+    struct util_date date;
+    char iso[ISO_SIZE];
+    (void)snprintf(iso, sizeof(iso), "%.8sT%.2s00", text, strlen(text) == 10 ? text + 8 : "");
+    return strspn(text, DIGITS) == 10 && util_date_read(iso, &date) &&
+           date.seconds >= DATE_MIN_NS / NS_PER_S && date.seconds < SIM_LAW_MAX / NS_PER_S;
 }
 
 // The units are a factor of 1,000 apart, so at most one of them gives a date within the range.

@@ -5,10 +5,10 @@
 #include <stdint.h>
 #include <string.h>
 
-// The bytes of a blank at `text`: the usual one, a tab, or a no-break space; 0 for none.
+// The bytes of a blank at `text`: a space, a tab, a return or a no-break space; 0 for none.
 static size_t blank_size(const char *text, size_t size)
 {
-    if (size >= 1 && (text[0] == ' ' || text[0] == '\t')) {
+    if (size >= 1 && (text[0] == ' ' || text[0] == '\t' || text[0] == '\r')) {
         return 1;
     }
     if (size >= 2 && memcmp(text, "\xc2\xa0", 2) == 0) {
@@ -35,42 +35,49 @@ static void trim(char *text)
     text[size - from] = '\0';
 }
 
-bool util_csv_ends_in_quotes(const char *line, size_t size, bool starts_in_quotes)
+// Copies the inside of the quotes that open at `row->at`, and moves behind the closing one.
+static size_t read_quoted(struct util_csv_row *row, char *cell, size_t capacity)
 {
-    bool quoted = starts_in_quotes;
-    for (size_t i = 0; i < size; i++) {
-        quoted = quoted != (line[i] == '"');
+    size_t size = 0;
+    bool has_lines = false;
+    for (row->at++; row->at < row->size; row->at++) {
+        const char c = row->text[row->at];
+        if (c == '"' && (++row->at == row->size || row->text[row->at] != '"')) {
+            // If text follows, a stray quote has most likely taken the rows up to another one.
+            const int next = row->at < row->size ? row->text[row->at] : '\n';
+            row->open_quote = has_lines && next != row->separator && next != '\n' && next != '\r';
+            return size;
+        }
+        has_lines = has_lines || c == '\n';
+        cell[size < capacity ? size : capacity - 1] = c;
+        size++;
     }
-    return quoted;
+    row->open_quote = true;
+    return size;
 }
 
 bool util_csv_next(struct util_csv_row *row, char *cell, size_t capacity, bool *is_truncated)
 {
-    bool quoted = false;
     size_t size = 0;
     if (row->end) {
         return false;
     }
     row->from = row->at;
-    *is_truncated = false;
-    for (; row->at < row->size; row->at++) {
-        char c = row->text[row->at];
-        if (c == '"' && quoted && row->at + 1 < row->size && row->text[row->at + 1] == '"') {
-            row->at++;
-        } else if (c == '"') {
-            quoted = !quoted;
-            continue;
-        } else if (c == row->separator && c != '\0' && !quoted) {
-            break;
-        }
-        *is_truncated = *is_truncated || size + 1 >= capacity;
-        cell[size] = c;
-        size += size + 1 < capacity ? 1 : 0;
+    while (row->at < row->size && row->text[row->at] == ' ') {
+        row->at++;
     }
-    cell[size] = '\0';
+    if (row->at < row->size && row->text[row->at] == '"') {
+        size = read_quoted(row, cell, capacity);
+    }
+    for (; row->at < row->size && row->text[row->at] != '\n' &&
+           (row->text[row->at] != row->separator || row->separator == '\0');
+         row->at++, size++) {
+        cell[size < capacity ? size : capacity - 1] = row->text[row->at];
+    }
+    *is_truncated = size >= capacity;
+    cell[*is_truncated ? capacity - 1 : size] = '\0';
     trim(cell);
-    row->open_quote = quoted;
-    row->end = row->at >= row->size;
+    row->end = row->at == row->size || row->text[row->at] == '\n' || row->open_quote;
     row->at++;
     return true;
 }

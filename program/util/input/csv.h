@@ -11,19 +11,18 @@
 
 // A cursor over the cells of one row. The caller sets the first three members and zeroes the rest.
 struct util_csv_row {
-    const char *text; // without the line end; may contain line ends inside quotes
+    const char *text; // the row ends at its first line feed outside quotes
     size_t size;
     char separator; // '\0' if the row is one cell
-    size_t at;
+    size_t at;       // after the last cell: behind the line feed, or size + 1 without one
     size_t from;     // the offset of the last cell read
     bool open_quote; // that cell has a quote that does not end
     bool end;
 };
 
-// Whether a line ends inside quotes, so that its row continues on the next line.
-bool util_csv_ends_in_quotes(const char *line, size_t size, bool starts_in_quotes);
-// Copies the next cell without its quotes (RFC 4180) and surrounding blanks. Sets `*is_truncated`
-// if it needs more than `capacity` bytes. Returns false after the last cell.
+// Copies the next cell without its quotes and surrounding blanks. As in RFC 4180, a quote opens
+// only at the start of a cell. Sets `*is_truncated` if the cell needs more than `capacity`
+// bytes. Returns false after the last cell.
 bool util_csv_next(struct util_csv_row *row, char *cell, size_t capacity, bool *is_truncated);
 // Whether two column names differ only in case and punctuation, as "Run (ms)" and "run_ms" do.
 bool util_csv_same_name(const char *a, const char *b);

@@ -39,6 +39,11 @@ const struct util_held_input *util_held_find(const struct util_held *held, const
     return NULL;
 }
 
+struct util_memo *util_held_memo(const struct util_held *held)
+{
+    return held != NULL ? held->memo : NULL;
+}
+
 void util_held_release(struct util_held *held)
 {
     for (uint32_t i = 0; i < held->n; i++) {
@@ -46,5 +51,6 @@ void util_held_release(struct util_held *held)
         results_text_release(&held->inputs[i].text);
     }
     free(held->inputs);
+    util_memo_free(held->memo);
     *held = (struct util_held){0};
 }

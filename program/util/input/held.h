@@ -5,6 +5,7 @@
 #ifndef RECOUP_UTIL_INPUT_HELD_H
 #define RECOUP_UTIL_INPUT_HELD_H
 
+#include "util/input/memo.h"
 #include "util/text.h"
 
 struct util_held_input {
@@ -16,6 +17,7 @@ struct util_held_input {
 struct util_held {
     struct util_held_input *inputs;
     uint32_t n, capacity;
+    struct util_memo *memo; // or NULL; scenarios that were loaded with it point into it
 };
 
 // Whether a name starts with http:// or https://.
@@ -26,7 +28,9 @@ const struct util_held_input *util_held_add(struct util_held *held, const char *
                                             struct results_text *text, bool is_imported);
 // Returns the input with this name, or NULL. `held` may be NULL.
 const struct util_held_input *util_held_find(const struct util_held *held, const char *name);
-// Frees all inputs. Accepts a zeroed list.
+// Returns the memo, or NULL. `held` may be NULL.
+struct util_memo *util_held_memo(const struct util_held *held);
+// Frees all inputs and the memo. Accepts a zeroed list.
 void util_held_release(struct util_held *held);
 
 #endif

@@ -156,6 +156,11 @@ const char *util_input_peek(struct util_input *input, size_t size, size_t *found
     return *found > 0 ? input->text + input->at : "";
 }
 
+void util_input_skip(struct util_input *input, size_t size)
+{
+    input->at += size;
+}
+
 size_t util_input_read(struct util_input *input, char *into, size_t size)
 {
     size_t found;

@@ -62,6 +62,8 @@ bool util_input_line(struct util_input *input, char **line, size_t *size);
 // Returns at least `size` bytes, or all that remain, without consuming them. They are not
 // zero-terminated.
 const char *util_input_peek(struct util_input *input, size_t size, size_t *found);
+// Consumes `size` of the bytes that util_input_peek has returned.
+void util_input_skip(struct util_input *input, size_t size);
 
 struct util_input_status {
     enum util_input_error error;

@@ -98,7 +98,7 @@ static void bind_at(const struct fault_binding *b, const struct scenario_node *n
         record(b, "at", law.text, node);
         scenario_keep_fault_list(b->loader, node, &law.law);
         if (is_recorded(b)) {
-            scenario_bind_recorded_times(b->loader, b->map, &law, b->fault);
+            scenario_bind_recorded_times(b->loader, b->map, b->fault);
         } else if (scenario_check_fault_times(b->loader, b->map, &law)) {
             b->fault->trigger = MODEL_TRIGGER_AT_TIMES;
         }
@@ -562,8 +562,7 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     bind_length(&b);
     bind_given(&b, "heals-after");
     bind_given(&b, "factor");
-    if (b.fault->kind == MODEL_FAULT_FREEZE || b.fault->kind == MODEL_FAULT_RESTART ||
-        (b.fault->process == MODEL_PROCESS_STORAGE && b.fault->trigger != MODEL_TRIGGER_ON)) {
+    if (model_fault_lasts_for_length(b.fault)) {
         b.fault->lasts_ns = b.fault->unaware_ns;
     }
     bind_count(&b);

@@ -10,6 +10,7 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/times.h"
 #include "sim/time_units.h"
+#include "util/sort.h"
 #include "util/units.h"
 
 #define KEY "history-start"
@@ -43,28 +44,8 @@ void scenario_bind_history_start(struct scenario_loader *loader)
 
 // --- one fault -----------------------------------------------------------------------------------
 
-static bool is_newest_first(const struct sim_law *times)
-{
-    uint32_t i = 1;
-    while (i < times->count && times->points[i].value <= times->points[i - 1].value) {
-        i++;
-    }
-    return i == times->count && times->points[0].value > times->points[i - 1].value;
-}
-
-// Other keys can use the same column, so the rows are copied.
-static void reverse(struct scenario_loader *loader, struct sim_law *list)
-{
-    struct sim_law_point *points =
-        scenario_allocate_array(&loader->memory, list->count, sizeof(*points));
-    for (uint32_t i = 0; i < list->count; i++) {
-        points[i] = list->points[list->count - 1 - i];
-    }
-    list->points = points;
-}
-
 void scenario_bind_recorded_times(struct scenario_loader *loader, const struct scenario_node *map,
-                                  const struct scenario_law *times, struct model_fault *fault)
+                                  struct model_fault *fault)
 {
     fault->trigger = MODEL_TRIGGER_AT_TIMES;
     fault->is_recorded = true;
@@ -72,11 +53,90 @@ void scenario_bind_recorded_times(struct scenario_loader *loader, const struct s
         scenario_error(loader, scenario_node_find(map, "target")->place,
                        "'target: each' gives each TaskManager one time, which " KEY
                        " cannot shift; remove 'target'");
-    } else if (times->decrease != NULL && !is_newest_first(&times->law)) {
-        scenario_error(loader, *times->decrease,
-                       "this time is earlier than the one before it; sort the rows by their time, "
-                       "with the oldest or the newest first");
     }
+}
+
+struct row {
+    int64_t time_ns, length_ns;
+};
+
+// Of two failures at one time, the longer comes first, because a paused target skips the second.
+static bool is_earlier(const void *left, const void *right, const void *context)
+{
+    const struct row *a = left;
+    const struct row *b = right;
+    (void)context;
+    return a->time_ns != b->time_ns ? a->time_ns < b->time_ns : a->length_ns > b->length_ns;
+}
+
+struct sorted_rows {
+    const struct sim_law_point *times, *lengths; // the second may be NULL
+    int64_t longest_ns;                          // of the lengths
+    uint64_t digest;
+};
+
+// Other keys can use the same columns, so the rows are copied.
+static struct sorted_rows sort_rows(struct scenario_loader *loader, struct model_fault fault)
+{
+    const uint32_t n = fault.law.count;
+    const bool has_lengths = fault.length.kind == SIM_LAW_TRACE;
+    struct row *rows = scenario_allocate_array(&loader->memory, n, sizeof(*rows));
+    struct sim_law_point *times = scenario_allocate_array(&loader->memory, n, sizeof(*times));
+    struct sim_law_point *lengths =
+        has_lengths ? scenario_allocate_array(&loader->memory, n, sizeof(*lengths)) : NULL;
+    int64_t longest_ns = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        rows[i] = (struct row){fault.law.points[i].value,
+                               has_lengths ? fault.length.points[i].value : 0};
+        longest_ns = rows[i].length_ns > longest_ns ? rows[i].length_ns : longest_ns;
+    }
+    util_sort(rows, n, sizeof(*rows), is_earlier, NULL);
+    for (uint32_t i = 0; i < n; i++) {
+        times[i].value = rows[i].time_ns;
+        if (has_lengths) {
+            lengths[i].value = rows[i].length_ns;
+        }
+    }
+    fault.law.points = times;
+    fault.length.points = has_lengths ? lengths : fault.length.points;
+    return (struct sorted_rows){times, lengths, longest_ns, model_digest_lists(&fault)};
+}
+
+// The key of a fault's rows in the command's memo; NULL unless they come from files.
+static const char *key_of_rows(struct scenario_loader *loader, const struct scenario_node *map,
+                               const struct model_fault *fault)
+{
+    const struct scenario_trace_column *times =
+        scenario_trace_of(loader, scenario_node_find(map, "at"));
+    const struct scenario_trace_column *lengths =
+        scenario_trace_of(loader, scenario_node_find(map, "for"));
+    // The digest of the rows also covers the points of a distribution of lengths.
+    const bool has_points = fault->length.points != NULL || fault->length.parts != NULL;
+    if (util_held_memo(loader->held) == NULL || times == NULL || (has_points && lengths == NULL)) {
+        return NULL;
+    }
+    return scenario_print(&loader->memory, "rows %" PRIu32 " %" PRIx64 " %" PRIx64, times->count,
+                          times->digest, lengths != NULL ? lengths->digest : 0);
+}
+
+static struct sorted_rows find_sorted_rows(struct scenario_loader *loader,
+                                           const struct scenario_node *map,
+                                           const struct model_fault *fault)
+{
+    struct util_memo *memo = util_held_memo(loader->held);
+    const char *key = key_of_rows(loader, map, fault);
+    const struct sorted_rows *kept = key != NULL ? util_memo_find(memo, key) : NULL;
+    const size_t size = fault->law.count * sizeof(*fault->law.points);
+    if (kept != NULL) {
+        return *kept;
+    }
+    struct sorted_rows rows = sort_rows(loader, *fault);
+    if (key != NULL) {
+        rows.times = util_memo_copy(memo, rows.times, size);
+        rows.lengths = rows.lengths != NULL ? util_memo_copy(memo, rows.lengths, size) : NULL;
+        util_memo_add(memo, key, &rows, sizeof(rows));
+    }
+    return rows;
 }
 
 void scenario_order_recorded_rows(struct scenario_loader *loader, const struct scenario_node *map,
@@ -90,13 +150,12 @@ void scenario_order_recorded_rows(struct scenario_loader *loader, const struct s
                        fault->length.count, fault->law.count);
         return;
     }
-    if (is_newest_first(&fault->law)) {
-        reverse(loader, &fault->law);
-        if (has_lengths) {
-            reverse(loader, &fault->length);
-        }
-    }
-    fault->lists_digest = model_digest_lists(fault);
+    const struct sorted_rows rows = find_sorted_rows(loader, map, fault);
+    fault->law.points = rows.times;
+    fault->length.points = has_lengths ? rows.lengths : fault->length.points;
+    fault->lists_digest = rows.digest;
+    fault->longest_ns = model_fault_lasts_for_length(fault) && has_lengths ? rows.longest_ns
+                                                                           : fault->lasts_ns;
 }
 
 // --- the whole history ---------------------------------------------------------------------------
@@ -146,11 +205,13 @@ static void check_length(struct scenario_loader *loader, struct scenario_place p
 }
 
 // A wrong year would give a run without any failure. Durations can have any distance from 0.
-static bool is_outside(const struct model_history *history)
+static bool is_outside(const struct model_config *config)
 {
+    const struct model_history *history = &config->history;
     const int64_t span_ns = history->last_ns - history->first_ns;
     const int64_t lead_ns = span_ns > LEAD_MIN_NS ? span_ns : LEAD_MIN_NS;
-    return history->start_ns > history->last_ns ||
+    return (history->start_ns > history->last_ns &&
+            history->start_ns >= model_history_end_ns(config)) ||
            (scenario_time_is_date(history->first_ns) &&
             history->first_ns - history->start_ns > lead_ns);
 }
@@ -193,11 +254,36 @@ static void check_span(struct scenario_loader *loader, struct scenario_place pla
     } else if (history->is_random) {
         check_length(loader, place);
         warn_of_separate_lists(loader, place);
-    } else if (is_outside(history)) {
+    } else if (is_outside(&loader->draft.config)) {
         scenario_error(loader, place,
                        "%s is outside the history, which spans from %s to %s; write a time within "
                        "it, or 'random'",
                        time_text(loader, history->start_ns), first, last);
+    }
+}
+
+// Takes the measures from the command's memo if it has seen the same lists.
+static void measure(struct scenario_loader *loader)
+{
+    struct model_config *config = &loader->draft.config;
+    struct util_memo *memo = util_held_memo(loader->held);
+    struct scenario_buffer key = {0};
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        if (config->faults[i].is_recorded) {
+            scenario_buffer_print(&loader->memory, &key, "list %" PRIx64 " ",
+                                  config->faults[i].lists_digest);
+        }
+    }
+    const struct model_history *kept = util_memo_find(memo, key.text);
+    if (kept != NULL) {
+        config->history.first_ns = kept->first_ns;
+        config->history.last_ns = kept->last_ns;
+        config->history.gap_ns = kept->gap_ns;
+        return;
+    }
+    model_history_measure(config);
+    if (memo != NULL) {
+        util_memo_add(memo, key.text, &config->history, sizeof(config->history));
     }
 }
 
@@ -242,11 +328,11 @@ void scenario_check_history(struct scenario_loader *loader)
         config->history = (struct model_history){0};
         return;
     }
-    model_history_measure(config);
+    measure(loader);
     check_span(loader, node->place);
     if (loader->has_offset_date && loader->zoneless_date.file != NULL) {
         scenario_warning(loader, loader->zoneless_date,
-                         "this date has no zone and is read as UTC, but others have an offset; add "
-                         "its zone");
+                         "a date here has no zone and is read as UTC, but others have an offset; "
+                         "add its zone");
     }
 }

@@ -49,8 +49,8 @@ bool scenario_check_fault_times(struct scenario_loader *loader, const struct sce
     if (times->decrease != NULL) {
         scenario_error(loader, *times->decrease,
                        "this time is earlier than the one before it; sort the times of 'at', use "
-                       "'every' if they are intervals, or set history-start if the newest is "
-                       "first");
+                       "'every' if they are intervals, or set history-start if they are a "
+                       "history");
     }
     return true;
 }

@@ -29,7 +29,8 @@ static bool is_decided_by_client(const struct config *config, const char *key)
 enum config_role scenario_flink_reader(const struct config *config, const char *key)
 {
     static const char *const prefixes[] = {"taskmanager.", "cluster.registration.",
-                                           "heartbeat.timeout", SCENARIO_FRAME_KEY, "akka.framesize"};
+                                           "heartbeat.timeout", SCENARIO_FRAME_KEY,
+                                           "akka.framesize"};
     for (size_t i = 0; i < sizeof(prefixes) / sizeof(prefixes[0]); i++) {
         if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0 &&
             config_has_role(config, CONFIG_WORKERS)) {
