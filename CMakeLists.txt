@@ -80,7 +80,7 @@ if(NOT RECOUP_LIBRARY_ONLY)
         results_statistics results_database results_survey results_figures campaigns)
     # These only decide and print. The functions that they call do the work.
     recoup_reduce_optimization(-O0
-        scenarios_print results_recommend results_report results_play results_web results_what_if
+        scenarios_print results_recommend results_report results_play results_web
         advisor recoup_cli)
 endif()
 if(RECOUP_TESTS)

@@ -131,7 +131,6 @@ build() {
         say "building build/$name failed; the whole log is build/$name.log"
         return 1
     fi
-    sed -n 's/^-- \(uPlot is not .*\)/\1/p' "$log" >&2
 }
 
 # build_program: builds build/release/recoup, the program for users.

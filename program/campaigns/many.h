@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Some scenarios, each with the same seeds, by several processes: `recoup run --runs`, `--what-if`
+// Some scenarios, each with the same seeds, by several processes: `recoup run --runs`, the advice
 // and `recoup curve` are made of it. What comes out does not depend on how many processes there
 // are or which of them is the first to end.
 #ifndef RECOUP_CAMPAIGNS_MANY_H
@@ -36,7 +36,7 @@ struct campaign_many_case {
     // a seed of its own. Its texts are still those of the lender.
     struct model_fault *faults;
     bool has_own_faults; // a trial of an experiment that has those of its scenario
-    bool is_usual_run; // a trial of an experiment that has no failure
+    bool is_usual_run;   // a trial of an experiment that has no failure
 };
 
 struct campaign_many {
@@ -55,9 +55,9 @@ struct campaign_many {
     // Of the runs of other campaigns; may be NULL. Usual runs then have no fingerprints.
     struct campaign_cache *cache;
     struct campaign_counter *simulations; // may be NULL
-    struct campaign_many_run *runs; // case * n_seeds + seed
-    uint64_t ended;                 // runs that have ended, well or not
-    char message[256];              // after OUTSIDE: what to do
+    struct campaign_many_run *runs;       // case * n_seeds + seed
+    uint64_t ended;                       // runs that have ended, well or not
+    char message[256];                    // after OUTSIDE: what to do
 };
 
 enum campaign_many_result {

@@ -21,27 +21,23 @@
 static const struct cli_option advise_options[] = {
     {"config", "FILE", CLI_TEXT, false, "Flink configuration file, or the URL of a JobManager"},
     CLI_OVERLAY_OPTION,
-    {"job", "FILE", CLI_TEXT, false, "the same as JOB"},
     {"jobs", "DIR", CLI_TEXT, false, "rank all jobs in this folder, or on the server at this URL"},
     CLI_LONGEST_PAUSE_OPTION,
     CLI_DEADLINE_OPTION,
     {"rate", "TYPE=RATE", CLI_TEXT, true,
      "failures per process and month, such as taskmanager-loss=0.5"},
-    {"crashes", "RATE", CLI_TEXT, false, "the same as --rate crash=RATE"},
     {"period", "TIME", CLI_TEXT, false,
      "time in which each job runs once (1 day; --jobs: as recorded)"},
     {"slot-price", "PRICE", CLI_TEXT, false, "price of a slot-hour, such as '0.05 usd/h'"},
     {"db", "FILE", CLI_TEXT, false, "with --jobs: SQLite file for the results (DIR.db)"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "runs per failure type for the figures (40; for several jobs, 20)"},
-    {"seed", "N", CLI_SEED, false, "random seed for the figures, 0 to 2^63 - 1"},
-    {"choice-seed", "N", CLI_SEED, false, "random seed for the choice of the options (1)"},
+     "at least N runs for each row and failure type (40; with a sink, 200)"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "number of processes (one per processor)"},
     {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
-    {"accept", "SINK-TWICE", CLI_CHOICE("SINK-TWICE"), false,
-     "also advise the fixes that can duplicate rows"},
+    CLI_ACCEPT_OPTION,
     {"write", NULL, CLI_FLAG, false, "make the changes in the configuration file"},
     {"drill", NULL, CLI_FLAG, false, "print the steps to test a crash on a staging cluster"},
     {"show", "TOPIC", CLI_CHOICE("drain"), false,
@@ -57,7 +53,6 @@ struct advise_command {
     struct cli_advisor advisor;
     struct advice advice;
     struct advice_write write;
-    struct results_text command;
 };
 
 // Prints the advice or, without one, the remedy for node drains. `write` may be NULL.
@@ -82,8 +77,7 @@ static int print(const struct cli_arguments *arguments, const struct advice *adv
 // Options that mean nothing without the one that they belong to.
 static int check_options(const struct cli_arguments *arguments, const char *job)
 {
-    static const char *const simulated[] = {"longest-pause", "deadline", "rate", "crashes",
-                                            "accept"};
+    static const char *const simulated[] = {"longest-pause", "deadline", "rate", "accept"};
     bool fleet = cli_arguments_value(arguments, "jobs") != NULL;
     bool simulates = (fleet || job != NULL) && cli_arguments_value(arguments, "drill") == NULL;
 
@@ -120,13 +114,6 @@ static int check_write(const struct cli_arguments *arguments)
 
 static int check_job(const struct cli_arguments *arguments, const char *job)
 {
-    const char *option = cli_arguments_value(arguments, "job");
-    const char *word = arguments->n_words > 0 ? arguments->words[0] : NULL;
-
-    if (option != NULL && word != NULL) {
-        cli_complain("both --job and %s name a job; specify only one", word);
-        return CLI_USAGE;
-    }
     if (job == NULL && cli_arguments_value(arguments, "config") == NULL) {
         cli_complain("specify a job, a configuration or both: recoup advise JOB --config FILE");
         return CLI_USAGE;
@@ -194,9 +181,6 @@ static int advise_all(struct advise_command *c)
     if (cli_arguments_value(c->advisor.shared.arguments, "drill") != NULL) {
         return cli_drill(&c->advisor, &c->advisor.shared.overrides.job.file, &input);
     }
-    cli_command_advise(&c->command, &(struct cli_program){.name = "recoup"},
-                       c->advisor.shared.arguments);
-    input.command = results_text_string(&c->command);
     return fleet ? cli_fleet(&c->advisor.shared, &input) : advise_one(c, &input);
 }
 
@@ -217,7 +201,6 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
         code = advise_all(c);
     }
     advice_write_release(&c->write);
-    results_text_release(&c->command);
     advice_release(&c->advice);
     cli_many_release(&c->advisor.shared);
     free(c);
@@ -228,23 +211,24 @@ const struct cli_command cli_advise = {
     .name = "advise",
     .usage = "[JOB] [--config FILE] [OPTION]...",
     .summary = "Recommend configuration changes for a job",
-    .about = "Simulates six types of failure and the scenario's own faults with the current "
-             "configuration and with the fixes for its known issues, tunes job recovery and the "
-             "timeouts, and prints the options to "
-             "paste. JOB is a scenario, a recorded job, or the URL of a finished job on a history "
-             "server or JobManager: http://HOST:PORT/jobs/ID, or its address in the web UI. FILE "
-             "can be any format that `recoup lint --config` reads. Use FILE#NAME to select one of "
-             "several clusters, and - for standard input. Without FILE, the scenario's own "
-             "configuration is used. Without a job, "
-             "nothing is simulated.\n\n" CLI_URLS_HELP "\n\n"
-             "--write edits config.yaml, flink-conf.yaml, a FlinkDeployment, a ConfigMap or Helm "
-             "values, and leaves the rest of the file as it is.\n\n"
-             "With a rate, it also estimates the cost per month. The types "
-             "are " SCENARIO_FAILURE_WORDS ". The rate of taskmanager-loss applies to each "
-             "TaskManager, and that of taskmanager-node-loss to each of their nodes.\n\n"
-             "With --jobs, it recommends one set of options for all jobs in a folder or all "
-             "finished batch jobs on a server, ranks them, and does not tune. Repeat the command "
-             "to resume after an interruption.\n\n",
+    .about =
+        "Simulates seven types of failure and the scenario's own faults with the current "
+        "configuration, and with several sets of fixes and tuned settings. It prints the options "
+        "of the best set. JOB is a scenario, a recorded job, or the URL of a finished job on a "
+        "history "
+        "server or JobManager: http://HOST:PORT/jobs/ID, or its address in the web UI. FILE "
+        "can be any format that `recoup lint --config` reads. Use FILE#NAME to select one of "
+        "several clusters, and - for standard input. Without FILE, the scenario's own "
+        "configuration is used. Without a job, "
+        "nothing is simulated.\n\n" CLI_URLS_HELP "\n\n"
+        "--write edits config.yaml, flink-conf.yaml, a FlinkDeployment, a ConfigMap or Helm "
+        "values, and leaves the rest of the file as it is.\n\n"
+        "With a rate, it also estimates the cost per month. The types "
+        "are " SCENARIO_FAILURE_WORDS ". The rate of taskmanager-loss applies to each "
+        "TaskManager, and that of taskmanager-node-loss to each of their nodes.\n\n"
+        "With --jobs, it recommends one set of options for all jobs in a folder or all "
+        "finished batch jobs on a server, ranks them, and does not tune. Repeat the command "
+        "to resume after an interruption.\n\n",
     .options = advise_options,
     .n_options = sizeof(advise_options) / sizeof(advise_options[0]),
     .words_min = 0,

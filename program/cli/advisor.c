@@ -64,12 +64,12 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .today = cli_today(advisor->today),
         .seeds = advisor->shared.runs,
         .has_given_seeds = cli_arguments_value(advisor->shared.arguments, "runs") != NULL,
-        .choice_seed = cli_arguments_number(advisor->shared.arguments, "choice-seed", 1),
         .failure = advisor->shared.overrides.failure,
         .chooses_failure = cli_arguments_value(advisor->shared.arguments, "failure") == NULL,
-        .tests_expectations = cli_arguments_value(advisor->shared.arguments, "strict") != NULL,
         .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
         .tunes = tunes,
+        .wants_details = cli_arguments_value(advisor->shared.arguments, "verbose") != NULL ||
+                         cli_arguments_is(advisor->shared.arguments, "format", "json"),
         .accepts_duplicates = cli_arguments_value(advisor->shared.arguments, "accept") != NULL,
         .stored = advisor->trials != NULL ? &advisor->trials->stored : NULL,
         .version = RECOUP_VERSION,
@@ -127,10 +127,9 @@ static bool read_typed_rate(struct advise_rates *rates, const char *text)
 
 int cli_advisor_rates(const struct cli_arguments *arguments, struct advise_rates *rates)
 {
-    const char *crashes = cli_arguments_value(arguments, "crashes");
     const char *period = cli_arguments_value(arguments, "period");
     const char *price = cli_arguments_value(arguments, "slot-price");
-    bool ok = crashes == NULL || read_rate(rates, "crashes", SCENARIO_FAILURE_KILLED, crashes);
+    bool ok = true;
     for (uint32_t i = 0; ok && i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
         ok = strcmp(arguments->command->options[given->option].name, "rate") != 0 ||

@@ -11,10 +11,16 @@
 
 #define CLI_ADVISOR_RUNS 40u // the default for one job
 
+#define CLI_ACCEPT_OPTION                                                                          \
+    {                                                                                              \
+        "accept", "SINK-TWICE", CLI_CHOICE("SINK-TWICE"), false,                                   \
+            "do not count duplicate rows against any option"                                       \
+    }
+
 struct cli_advisor {
     struct cli_many shared;
     struct cli_trials *trials; // borrowed; NULL unless the command keeps them
-    int code; // of the last campaign
+    int code;                  // of the last campaign
     char today[CLI_DATE_SIZE];
 };
 

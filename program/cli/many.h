@@ -23,12 +23,12 @@ struct cli_many {
     uint32_t workers;
     uint32_t runs;
     bool terminal;
-    bool line_open; // of the progress, on the terminal
-    bool drained;   // a signal came before all runs were made; some were
-    bool waiting;   // it was said that what runs is waited for
-    uint64_t made;  // runs, by all calls of cli_many_execute
+    bool line_open;                       // of the progress, on the terminal
+    bool drained;                         // a signal came before all runs were made; some were
+    bool waiting;                         // it was said that what runs is waited for
+    uint64_t made;                        // runs, by all calls of cli_many_execute
     struct campaign_counter *simulations; // borrowed; may be NULL
-    const char *counted; // "runs"
+    const char *counted;                  // "runs"
     int64_t said_ns;
 };
 
@@ -54,8 +54,7 @@ int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint
 // The worst code of a case's runs, after a message where a run has no result.
 int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expectations);
 
-// `recoup run` with --runs, or with --what-if.
+// `recoup run` with --runs.
 int cli_run_many(const struct cli_program *program, const struct cli_arguments *arguments);
-int cli_run_what_if(const struct cli_program *program, const struct cli_arguments *arguments);
 
 #endif

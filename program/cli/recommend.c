@@ -21,8 +21,6 @@ static const struct cli_option recommend_options[] = {
      "choose one setting for all values of these conditions"},
     {"where", "EXPR", CLI_TEXT, false, "consider only the points that match: 'size == 240'"},
     {"sweep", "NAME", CLI_TEXT, false, "sweep to use if the database contains several"},
-    {"profile", "NAME", CLI_CHOICE(SCENARIO_PROFILES), false,
-     "consider only the points with this profile"},
     {"verbose", NULL, CLI_FLAG, false, "also show reasons, statistics and assumptions"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
@@ -36,7 +34,7 @@ static bool parse(const struct cli_arguments *arguments, struct recommend_questi
     bool ok = true;
 
     if (minimize == NULL) {
-        cli_complain("--at-most and --profile need an objective, such as --minimize lost-work");
+        cli_complain("--at-most needs an objective, such as --minimize lost-work");
         return false;
     }
     if (!recommend_parse_goal(minimize, &question->goal, message)) {
@@ -117,27 +115,25 @@ static int print_study(const struct cli_arguments *arguments, struct recommendat
 {
     const struct survey *survey = r->survey;
     struct study study;
-    struct tradeoff_changes changes = {0};
     struct cli_screen screen;
-    char today[CLI_DATE_SIZE];
-    int error = study_read(&study, survey);
+    int error = study_decide(&study, survey, NULL);
 
-    error = error == 0 ? study_changes_init(&changes, &study, NULL, cli_today(today)) : error;
     cli_warn_if_stale(survey);
     cli_screen_open(&screen, arguments);
     if (error != 0) {
         results_database_fail(&r->opened.database, error);
         cli_complain("%s", results_text_string(&r->opened.database.message));
     } else if (screen.is_json) {
-        study_json(&study, &changes, &screen.text);
+        study_json(&study, &screen.text);
     } else {
-        study_print(&study, &changes, &screen.page);
-        results_page_line(&screen.page);
-        study_print_closing(&study, &changes, &screen.page);
+        struct document document = {0};
+
+        study_document(&study, &document);
+        study_print(&study, &document, &screen.page);
+        document_release(&document);
     }
     int code = error == 0 ? cli_screen_print(&screen) : CLI_OUTSIDE;
     code = error == 0 && study_is_incomplete(&study) ? cli_worse(code, CLI_INCOMPLETE) : code;
-    tradeoff_changes_release(&changes);
     study_release(&study);
     return code;
 }
@@ -162,19 +158,16 @@ static int recommend_execute(const struct cli_program *program,
                              const struct cli_arguments *arguments)
 {
     struct recommend_question question;
-    char today[CLI_DATE_SIZE];
     struct results_text message;
     int code = CLI_USAGE;
 
     (void)program;
     memset(&question, 0, sizeof(question));
     results_text_init(&message);
-    question.today = cli_today(today);
     question.sweep = cli_arguments_value(arguments, "sweep");
     question.where = cli_arguments_value(arguments, "where");
     question.across = cli_arguments_value(arguments, "across");
-    question.profile = cli_arguments_value(arguments, "profile");
-    if (cli_arguments_value(arguments, "minimize") == NULL && question.profile == NULL &&
+    if (cli_arguments_value(arguments, "minimize") == NULL &&
         cli_arguments_value(arguments, "at-most") == NULL) {
         code = answer_without_objective(arguments, &question);
     } else if (parse(arguments, &question, &message)) {
@@ -189,16 +182,14 @@ const struct cli_command cli_recommend = {
     .usage = "DB [--across AXIS] [--minimize GOAL [--at-most BOUND]...]",
     .summary = "Select the best configuration from sweep results",
     .about =
-        "Without --minimize, it prints the sweep's tables again, and the options that balance lost "
-        "work and I/O. Settings are compared within each condition, such as a job size. --across "
-        "averages over a condition instead, and requires the bounds in each of its values.\n\n"
-        "With --minimize, it selects the point with the lowest objective among those in which "
-        "every "
-        "run finishes and every bound holds, but keeps a current value unless another is clearly "
-        "better. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h + bytes * 0.02 usd/gb'. "
-        "faultless-bytes, faultless-requests and faultless-price are the I/O without a failure. "
-        "The "
-        "exit code is 1 if no point qualifies. The database is only read.\n\n",
+        "Without --minimize, it prints the sweep's answer and tables again. Settings are compared "
+        "within each condition, such as a job size. --across averages over a condition instead, "
+        "and requires the bounds in each of its values.\n\n"
+        "--minimize replaces the cost by which the sweep chooses. Among the safest points in which "
+        "every bound holds, it takes one within 10% of the lowest cost, and prefers the current "
+        "values. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h + bytes * 0.02 usd/gb'. "
+        "bytes, requests and price are the I/O without a failure. The exit code is 1 if no point "
+        "qualifies. The database is only read.\n\n",
     .options = recommend_options,
     .n_options = sizeof(recommend_options) / sizeof(recommend_options[0]),
     .words_min = 1,

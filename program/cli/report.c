@@ -42,7 +42,6 @@ struct report_command {
     struct results_text path; // of the report; "-": standard output
     struct survey survey;
     struct overview overview;
-    char today[CLI_DATE_SIZE];
     struct results_text report;
 };
 
@@ -90,20 +89,23 @@ static bool is_picture(const char *extension)
     return scenario_choice_index("png|jpg|jpeg|gif|pdf", extension, true) >= 0;
 }
 
-static void warn_of_extension(const char *path, const char *format)
+// Refuses a file name that promises another format.
+static bool check_extension(const char *path, const char *format)
 {
     const char *extension = extension_of(path);
 
-    if (strcasecmp(extension, format) == 0) {
-        return;
+    if (is_picture(extension)) {
+        cli_complain("%s: report cannot write %s; for a picture, use --figure and a .svg file",
+                     path, extension);
+        return false;
     }
-    if (scenario_choice_index(FORMAT_CHOICES, extension, true) >= 0) {
-        cli_complain("%s: warning: the format is %s, but the file name ends in .%s", path, format,
+    if (strcasecmp(extension, format) != 0 &&
+        scenario_choice_index(FORMAT_CHOICES, extension, true) >= 0) {
+        cli_complain("%s: the format is %s, but the file name ends in .%s", path, format,
                      extension);
-    } else if (is_picture(extension)) {
-        cli_complain("%s: warning: the format is %s, because report cannot write %s", path, format,
-                     extension);
+        return false;
     }
+    return true;
 }
 
 // --format decides, then --figure, then the extension of -o.
@@ -152,6 +154,9 @@ static int check(struct report_command *c)
     }
     const char *path = results_text_string(&c->path);
 
+    if (!check_extension(path, c->format)) {
+        return CLI_USAGE;
+    }
     return strcmp(path, "-") == 0 || cli_output_allowed(path, output_kind(c->format),
                                                         "-o: ", " (-o FILE sets the name)")
                ? CLI_DONE
@@ -267,8 +272,7 @@ static int make(struct report_command *c)
         code = overview_json(&c->survey, &c->report);
     } else {
         // A report is given away: it tells of no folder of whoever made it.
-        code = overview_init(&c->overview, &c->survey, util_base_name(c->program->name),
-                             cli_today(c->today));
+        code = overview_init(&c->overview, &c->survey, util_base_name(c->program->name));
     }
     if (code != 0) {
         results_database_fail(&c->survey.database, code);
@@ -299,14 +303,13 @@ static int deliver(struct report_command *c)
     if (cli_output_replace(path, "report", &c->report) != CLI_DONE) {
         return CLI_OUTSIDE;
     }
-    warn_of_extension(path, c->format);
     // Data has only the runs of the sweep itself.
     const bool is_data = strcmp(c->format, "csv") == 0 || strcmp(c->format, "json") == 0;
     const uint64_t all = survey_count_runs(&c->survey).runs;
     const uint64_t runs = is_data ? c->survey.n_runs : all;
     const char *hint = strcmp(c->format, "html") == 0 ? " Open it in a browser."
-                       : runs < all ? " For the runs of a timeout, add --sweep."
-                                    : "";
+                       : runs < all                   ? " For the runs of a timeout, add --sweep."
+                                                      : "";
 
     (void)fprintf(stderr, "Wrote %s: %llu runs.%s\n", path, (unsigned long long)runs, hint);
     return cli_signals_exit(&signals);

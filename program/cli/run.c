@@ -25,8 +25,6 @@ static const struct cli_option run_options[] = {
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "make N runs with different seeds and show the distribution"},
     CLI_DEADLINE_OPTION,
-    {"what-if", NULL, CLI_FLAG, false, "change one setting at a time and compare the results"},
-    {"no-tune", NULL, CLI_FLAG, false, "with --what-if: as in recoup advise, which is faster"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "number of processes (one per processor)"},
     {"verbose", NULL, CLI_FLAG, false, "show the details that do not fit on one screen"},
@@ -188,14 +186,14 @@ static int run_all(struct run_command *c)
 }
 
 // Options that are about one run have no meaning for many, and the other way round.
-static int check_kind(const struct cli_arguments *arguments, const char *kind)
+static int check_kind(const struct cli_arguments *arguments, bool is_many)
 {
     static const char *const single[] = {"trace", "trail", "trail-at", "tie-seed", "store-out"};
 
-    for (size_t i = 0; kind != NULL && i < sizeof(single) / sizeof(single[0]); i++) {
+    for (size_t i = 0; is_many && i < sizeof(single) / sizeof(single[0]); i++) {
         if (cli_arguments_value(arguments, single[i]) != NULL) {
-            cli_complain("--%s applies to a single run and cannot be combined with --%s", single[i],
-                         kind);
+            cli_complain("--%s applies to a single run and cannot be combined with --runs",
+                         single[i]);
             return CLI_USAGE;
         }
     }
@@ -204,24 +202,12 @@ static int check_kind(const struct cli_arguments *arguments, const char *kind)
         cli_complain("--trail-at requires --trail FILE");
         return CLI_USAGE;
     }
-    if (cli_arguments_value(arguments, "deadline") != NULL &&
-        (kind == NULL || strcmp(kind, "runs") != 0)) {
-        cli_complain("--deadline requires --runs N, without --what-if");
+    if (cli_arguments_value(arguments, "deadline") != NULL && !is_many) {
+        cli_complain("--deadline requires --runs N");
         return CLI_USAGE;
     }
-    if (cli_arguments_value(arguments, "no-tune") != NULL &&
-        cli_arguments_value(arguments, "what-if") == NULL) {
-        cli_complain("--no-tune requires --what-if");
-        return CLI_USAGE;
-    }
-    if (kind == NULL && cli_arguments_value(arguments, "j") != NULL) {
-        cli_complain("-j requires --runs N or --what-if");
-        return CLI_USAGE;
-    }
-    if (kind != NULL && strcmp(kind, "what-if") == 0 &&
-        cli_arguments_value(arguments, "db") != NULL) {
-        cli_complain("--db cannot be combined with --what-if; to store several settings, use "
-                     "recoup sweep");
+    if (!is_many && cli_arguments_value(arguments, "j") != NULL) {
+        cli_complain("-j requires --runs N ");
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -253,16 +239,13 @@ static int run_one(const struct cli_program *program, const struct cli_arguments
 
 static int run_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
-    bool what_if = cli_arguments_value(arguments, "what-if") != NULL;
     bool many = cli_arguments_value(arguments, "runs") != NULL;
-    int code = check_kind(arguments, what_if ? "what-if" : many ? "runs" : NULL);
+    int code = check_kind(arguments, many);
 
     if (code != CLI_DONE) {
         return code;
     }
-    return what_if ? cli_run_what_if(program, arguments)
-           : many  ? cli_run_many(program, arguments)
-                   : run_one(program, arguments);
+    return many ? cli_run_many(program, arguments) : run_one(program, arguments);
 }
 
 const struct cli_command cli_run = {
@@ -279,9 +262,7 @@ const struct cli_command cli_run = {
         "--failure replaces the scenario's JobManager faults with one failure at a random time. "
         "Its other faults stay. With --runs, the times are spread evenly over the job, and the "
         "seeds are those of `recoup advise`.\n\n"
-        "With --runs N, the worst run determines the exit code. --what-if makes 20 runs (or --runs "
-        "N) of the scenario, of the changes that `recoup advise` recommends, and of each single "
-        "change.\n\n",
+        "With --runs N, the worst run determines the exit code.\n\n",
     .options = run_options,
     .n_options = sizeof(run_options) / sizeof(run_options[0]),
     .words_min = 1,
@@ -292,8 +273,6 @@ const struct cli_command cli_run = {
     .job = CLI_SIMULATES_JOB,
     .examples = "recoup run my-job.yaml  # simulate one crash\n"
                 "recoup run my-job.yaml --runs 20  # show the distribution over 20 seeds\n"
-                "recoup run worker-timer.yaml --verbose  # a job that fails (exit code 1)\n"
-                "recoup run worker-timer.yaml --what-if --runs 5  # find a fix for it (exit code "
-                "1)\n",
+                "recoup run worker-timer.yaml --verbose  # a job that fails (exit code 1)\n",
     .execute = run_execute,
 };

@@ -10,12 +10,12 @@
 
 #include "advisor/advise/sweep_file.h"
 #include "advisor/advise/sweep_steps.h"
+#include "advisor/advise/verdict.h"
 #include "campaigns/pool/pool.h"
 #include "cli/inputs/sweep.h"
 #include "cli/output.h"
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
-#include "results/recommend/expectations.h"
 #include "results/recommend/text/text.h"
 #include "util/names.h"
 #include "util/shell.h"
@@ -32,8 +32,9 @@ static const struct cli_option sweep_options[] = {
      "run a sweep file with the fixes of recoup advise"},
     CLI_FAILURE_OPTION,
     CLI_LONGEST_PAUSE_OPTION,
+    CLI_ACCEPT_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "runs per row (40); twice as many with --vary or tune"},
+     "runs per row (40; for a job with a sink, 200)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
@@ -45,8 +46,7 @@ static const struct cli_option sweep_options[] = {
     {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
      "retry runs that ended in STATE"},
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
-    {"strict", NULL, CLI_FLAG, false, "exit with 1 unless the recommended row meets `expect`"},
-    {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
+    {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if the sweep does not pass"},
     {"verbose", NULL, CLI_FLAG, false,
      "also show all tables, reasons, assumptions and counts of runs"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
@@ -65,10 +65,9 @@ struct sweep_command {
     struct results_text default_database;
     struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
-    struct results_text screen, closing;
-    bool misses_bound;                    // some point
-    enum expectations_state expectations; // of the answer
-    struct results_text gap;              // why they are untested
+    struct results_text screen;
+    enum util_verdict verdict;
+    struct results_text reason; // unless it passes
 };
 
 // --- what was asked for --------------------------------------------------------------------------
@@ -115,29 +114,23 @@ static int parse_options(struct sweep_command *c)
     if (cli_output_files(c->arguments, &file, 1) != CLI_DONE) {
         return CLI_USAGE;
     }
-    if (cli_arguments_value(c->arguments, "strict") != NULL &&
-        cli_arguments_value(c->arguments, "exit-zero") != NULL) {
-        cli_complain("--strict and --exit-zero cannot be combined; choose one");
-        return CLI_USAGE;
-    }
     if (retry != NULL) {
         c->sweeper.options.retry = results_plan_state_find(retry);
     }
     return shard != NULL ? parse_shard(c, shard) : CLI_DONE;
 }
 
-// A condition that fits nothing is a mistake, but scripts that split a sweep by conditions rely on
-// 0 where a part is empty.
-static void warn_of_no_point(const struct sweep_command *c)
+static int check_selection(const struct sweep_command *c)
 {
     for (uint32_t i = 0; i < c->sweep.n_points; i++) {
         if (scenario_where_holds(&c->where, &c->sweep.points[i])) {
-            return;
+            return CLI_DONE;
         }
     }
-    cli_complain("warning: nothing runs, because --where matches none of the %" PRIu32 " points; "
-                 "to list them, use --dry-run without --where",
+    cli_complain("--where matches none of the %" PRIu32 " points; to list them, use --dry-run "
+                 "without --where",
                  c->sweep.n_points);
+    return CLI_USAGE;
 }
 
 static int load_where(struct sweep_command *c)
@@ -151,11 +144,7 @@ static int load_where(struct sweep_command *c)
     error = scenario_or_exit(scenario_where_parse(&c->where, &c->sweep, "--where", text));
     cli_complain_input(c->where.errors, c->where.n_errors, NULL);
     c->sweeper.options.where = &c->where;
-    if (error != SCENARIO_OK) {
-        return CLI_USAGE;
-    }
-    warn_of_no_point(c);
-    return CLI_DONE;
+    return error == SCENARIO_OK ? check_selection(c) : CLI_USAGE;
 }
 
 // --- the commands --------------------------------------------------------------------------------
@@ -189,18 +178,15 @@ static int look(struct sweep_command *c)
     return cli_output_page(&c->screen);
 }
 
-// The code of the runs, the worst first. A tuning sweep tries bad values on purpose, and may
-// replace the faults that the scenario's expectations were written for.
+// The code of the runs, the worst first.
 static int judge(const struct sweep_command *c)
 {
     const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
-    bool is_unmet =
-        (outcome->states[RESULTS_PLAN_FINDING] > 0 || c->misses_bound) && !c->sweep.adds_current;
     int code = outcome->states[RESULTS_PLAN_DIFFERS] > 0 ? CLI_NOT_DETERMINISTIC : CLI_DONE;
 
     if (cli_arguments_value(c->arguments, "exit-zero") == NULL) {
         code = cli_worse(code, outcome->bugs > 0 ? CLI_BUG : CLI_DONE);
-        code = cli_worse(code, is_unmet ? CLI_FAILED : CLI_DONE);
+        code = cli_worse(code, util_verdict_exit_code(c->verdict));
     }
     code = cli_worse(code, outcome->states[RESULTS_PLAN_CRASHED] > 0 ? CLI_OUTSIDE : CLI_DONE);
     code = cli_worse(code, outcome->states[RESULTS_PLAN_TIMEOUT] > 0 ? CLI_INCOMPLETE : CLI_DONE);
@@ -208,91 +194,65 @@ static int judge(const struct sweep_command *c)
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
-// A guard must not pass what it has not checked. The screen reports a miss.
-static int judge_strictly(struct sweep_command *c)
+static void add_closing(const struct sweep_command *c, struct document *document)
 {
-    if (cli_arguments_value(c->arguments, "strict") == NULL ||
-        c->expectations == EXPECTATIONS_MET) {
-        return CLI_DONE;
-    }
-    if (c->expectations == EXPECTATIONS_UNTESTED || c->closing.size == 0) {
-        cli_complain("--strict fails, because %s",
-                     c->gap.size > 0 ? results_text_string(&c->gap) : "the sweep lacks runs");
-    } else if (c->expectations == EXPECTATIONS_NOT_STATED) {
-        cli_complain("--strict fails, because the scenario has no `expect`; add one, as in "
-                     "expect: {lost-work: {at-most: 2 h}}");
-    }
-    return CLI_FAILED;
-}
+    struct results_text text = {0};
 
-static int conclude(struct sweep_command *c, struct survey *survey, struct study *study)
-{
-    struct results_text command = {0};
-
-    // The command stays in the database, which may be read on another machine.
-    cli_command_resume(&command, &(struct cli_program){.name = "recoup"}, c->arguments, false);
-    struct advice_sweep steps = {.sweep = &c->sweep,
-                                 .advice = advice_of_sweep(&c->advised, &c->sweep),
-                                 .input = cli_advisor_input(&c->advisor),
-                                 .command = results_text_string(&command)};
-    cli_trials_attach(&c->trials, &survey->database);
-    int code = advice_conclude_sweep(&steps, survey, study);
-    cli_trials_detach(&c->trials);
-    c->advised.advice.job.status = steps.status;
-    results_text_release(&command);
-    return code != 0 ? code : survey->database.code;
+    results_text_add(&text, "recoup report ");
+    results_shell_file(&text, c->sweeper.options.database);
+    results_text_add(&text, cli_arguments_value(c->arguments, "verbose") != NULL
+                                ? " draws charts."
+                                : " draws charts. --verbose has all rows and reasons.");
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Next", &text);
+    if (c->verdict != UTIL_PASS) {
+        results_text_format(&text, "%s: %s.", c->verdict == UTIL_FAIL ? "Fail" : "Cannot tell",
+                            c->reason.data);
+    }
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
 }
 
 static int describe_results(void *context, struct survey *survey, struct study *study)
 {
     struct sweep_command *c = context;
-    const struct advise_job *job = c->sweeper.job;
+    const struct campaign_sweep_options *options = &c->sweeper.options;
+    struct advice *advice = &c->advised.advice;
+    struct document document = {0};
     struct results_style style;
     struct results_page page;
-    struct tradeoff_changes changes = {0};
-    int code = conclude(c, survey, study);
 
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        c->misses_bound = c->misses_bound || survey_misses_bound(&survey->points[i]);
+    cli_trials_attach(&c->trials, &survey->database);
+    // A shard has made its part, and the sweep on the merged database gives the verdict.
+    const int code = options->shards > 1 ? 0 : advice_conclude_sweep(advice, survey, study);
+
+    if (code == 0 && options->shards == 1) {
+        c->verdict = advice_judge_sweep(advice, study, &c->reason);
     }
-    results_text_clear(&c->gap);
-    c->expectations = expectations_judge(study, !c->sweep.selects_no_failure, &c->gap);
-    cli_style(&style, c->arguments);
-    results_page_init(&page, &c->screen, &style);
-    code = code == 0 ? study_changes_init(&changes, study, job != NULL ? &job->context : NULL,
-                                          cli_today(c->advisor.today))
-                     : code;
-    if (code == 0 && changes.has_files) {
-        code = outline_store(survey, changes.context.scenario);
-    }
+    cli_trials_detach(&c->trials);
     if (code == 0) {
-        study_print(study, &changes, &page);
-        if (c->advised.advice.ruled_out[0] != '\0') {
-            results_page_line(&page);
-            results_page_wrap(&page, "", 0, RESULTS_PLAIN, c->advised.advice.ruled_out);
-        }
-        results_page_init(&page, &c->closing, &style);
-        study_print_closing(study, &changes, &page);
+        cli_style(&style, c->arguments);
+        results_page_init(&page, &c->screen, &style);
+        study_document(study, &document);
+        add_closing(c, &document);
+        study_print(study, &document, &page);
     }
-    tradeoff_changes_release(&changes);
-    return code;
+    document_release(&document);
+    return code != 0 ? code : survey->database.code;
 }
 
-static void describe_next_steps(struct sweep_command *c, int code)
+static void describe_states(struct sweep_command *c)
 {
-    const char *database = c->sweeper.options.database;
+    const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
     // The log of a shard must show how much of its work was new.
     const bool is_verbose =
         cli_arguments_value(c->arguments, "verbose") != NULL || c->sweeper.options.shards > 1;
 
-    // The counts explain an exit code, and a bug in Recoup is never left out.
-    if (code != CLI_DONE || c->sweeper.outcome.bugs > 0 || c->closing.size == 0 || is_verbose) {
-        campaign_sweep_print_states(&c->sweeper.outcome, is_verbose, &c->screen);
+    // The counts explain runs without a result, and a bug in Recoup is never left out.
+    if (is_verbose || c->screen.size == 0 || outcome->bugs > 0 || outcome->drained ||
+        outcome->states[RESULTS_PLAN_CRASHED] + outcome->states[RESULTS_PLAN_TIMEOUT] +
+                outcome->states[RESULTS_PLAN_DIFFERS] >
+            0) {
+        campaign_sweep_print_states(outcome, is_verbose, &c->screen);
     }
-    results_text_add(&c->screen, "\nFor charts, run: recoup report ");
-    results_shell_file(&c->screen, database);
-    results_text_char(&c->screen, '\n');
-    results_text_add(&c->screen, results_text_string(&c->closing));
 }
 
 // "job.db" for "jobs/job.yaml", then "job-2.db" and so on.
@@ -322,8 +282,8 @@ static const char *find_new_database(void *context)
 {
     struct sweep_command *c = context;
     const char *given = c->sweeper.options.database;
-    const char *name = c->sweep.name != NULL ? c->sweep.name
-                                             : advice_sweep_name(&c->advised.advice.job);
+    const char *name =
+        c->sweep.name != NULL ? c->sweep.name : advice_sweep_name(&c->advised.advice.job);
 
     if (given != NULL) {
         return results_trials_fit_into(given, name) ? given : NULL;
@@ -411,9 +371,8 @@ static int run(struct sweep_command *c)
         cli_complain("simulated %" PRIu64 " runs in all, including fault-free runs and tests",
                      campaign_counter_read(c->advisor.shared.simulations));
     }
-    describe_next_steps(c, code);
+    describe_states(c);
     code = cli_worse(code, cli_output_page(&c->screen));
-    code = cli_worse(code, judge_strictly(c));
     if (outcome->drained) {
         cli_complain("interrupted after %" PRIu64 " runs, with %s%" PRIu64 " left; run the same "
                      "command again to resume",
@@ -423,17 +382,6 @@ static int run(struct sweep_command *c)
                                                                               : code;
     }
     return code;
-}
-
-// Scripts rely on the number of runs that earlier releases made, so it is explained, not changed.
-static void explain_doubled_runs(const struct sweep_command *c)
-{
-    const struct scenario_replications *r = &c->sweep.replications;
-
-    if (cli_arguments_value(c->arguments, "runs") != NULL && r->at_least == 2 * r->tuning) {
-        cli_complain("each row gets %" PRIu32 " runs, because --vary and tune double --runs",
-                     r->at_least);
-    }
 }
 
 static int sweep_all(struct sweep_command *c)
@@ -453,7 +401,6 @@ static int sweep_all(struct sweep_command *c)
     if (code != CLI_DONE) {
         return code;
     }
-    explain_doubled_runs(c);
     return cli_arguments_value(c->arguments, "dry-run") != NULL ? look(c) : run(c);
 }
 
@@ -490,8 +437,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     results_text_release(&c.kept);
     results_text_release(&c.resume_command);
     results_text_release(&c.screen);
-    results_text_release(&c.closing);
-    results_text_release(&c.gap);
+    results_text_release(&c.reason);
     advice_sweep_job_release(&c.advised);
     cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);
@@ -509,8 +455,10 @@ const struct cli_command cli_sweep = {
         "JobManager faults if they repeat or are several, if --set or --vary changes one, or if it "
         "has a statistical bound. Recoup fixes known issues and varies the snapshot pause, flush "
         "interval, buffer size and timeouts. It prints the effect of each, and the options "
-        "to paste. Tuned values must first pass a test for harm under the other failure types, "
-        "including a JobManager pause of --longest-pause.\n\n"
+        "to paste, which it chooses as `recoup advise` does.\n\n"
+        "The exit code is 1 if what the sweep recommends misses the scenario's expectations, or "
+        "has "
+        "wrong output that no file accepts. It is 4 if the runs cannot tell.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
         "--set, --fixes, --runs, --seed, --failure and --longest-pause override its keys. --vary "
         "and --print-sweep apply only to a JOB.\n\n"

@@ -24,34 +24,23 @@ add_library(results_web STATIC)
 target_link_libraries(results_web PUBLIC flink_hazards PRIVATE recoup_flags)
 results_room(figures survey run web)
 results_room(recommend survey database statistics run)
-recoup_glob(parts recommend/choice/*.c recommend/choice/earlier/*.c recommend/objective/*.c
+recoup_glob(parts recommend/choice/*.c  recommend/objective/*.c
     recommend/stored/*.c)
 target_sources(results_recommend PRIVATE ${parts})
 target_link_libraries(results_recommend PUBLIC importers)
 results_room(report figures survey recommend database run web)
 results_room(play web run)
-results_room(what_if statistics run)
 add_library(results INTERFACE)
-target_link_libraries(results INTERFACE results_report results_recommend results_play results_what_if)
+target_link_libraries(results INTERFACE results_report results_recommend results_play )
 foreach(room statistics database survey figures report recommend)
     target_link_libraries(results_${room} PRIVATE recoup_sqlite recoup_gsl)
 endforeach()
 
 # What the report page carries, as C (results/web/web.h).
-include(RecoupUplot)
-recoup_uplot(${CMAKE_CURRENT_SOURCE_DIR}/web uplot)
 set(web ${CMAKE_CURRENT_SOURCE_DIR}/web)
 set(entries results_web_figure_css=${web}/figure.css results_web_page_css=${web}/page.css
     results_web_page_js=${web}/page.js)
 set(inputs ${web}/figure.css ${web}/page.css ${web}/page.js)
-if(uplot)
-    list(APPEND entries results_web_uplot_js=${uplot}/dist/uPlot.iife.min.js
-        results_web_uplot_css=${uplot}/dist/uPlot.min.css
-        results_web_uplot_licence=${uplot}/LICENSE)
-    list(APPEND inputs ${uplot}/dist/uPlot.iife.min.js)
-else()
-    list(APPEND entries results_web_uplot_js= results_web_uplot_css= results_web_uplot_licence=)
-endif()
 set(embed ${PROJECT_SOURCE_DIR}/cmake/RecoupEmbed.cmake)
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/web-entries.txt CONTENT "${entries}\n")
 add_custom_command(

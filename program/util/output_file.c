@@ -28,7 +28,7 @@ static const struct signature *signature_of(enum results_output kind)
                                  "<meta name=\"generator\" content=\"recoup "},
         [RESULTS_OUTPUT_PLAY] = {"an interactive simulation", "<!doctype html>",
                                  "<meta name=\"generator\" content=\"recoup play\""},
-        [RESULTS_OUTPUT_MARKDOWN] = {"a Markdown table", "### ", "\n| # | point | runs |"},
+        [RESULTS_OUTPUT_MARKDOWN] = {"a Markdown table", "### ", " runs, simulated with Recoup "},
         [RESULTS_OUTPUT_CHECK_SUMMARY] = {"a summary of a check", "### recoup check: ", NULL},
         [RESULTS_OUTPUT_SVG] = {"a figure", "<svg ", "svg.figure {"},
         [RESULTS_OUTPUT_CSV] = {"a CSV file", "point_number,", NULL},

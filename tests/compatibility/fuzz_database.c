@@ -176,7 +176,7 @@ static void read_report(const char *path, const char *sweep)
     results_text_init(&text);
     if (survey_read(&survey, path, sweep) == SURVEY_OK) {
         struct overview overview;
-        bool has_answer = overview_init(&overview, &survey, "recoup", "2026-01-01") == 0;
+        bool has_answer = overview_init(&overview, &survey, "recoup") == 0;
 
         if (has_answer) {
             overview_html(&overview, &text);

@@ -46,16 +46,15 @@ static void init_scenario(struct support_run *s)
 
 static void init_values(struct support_run *s)
 {
-    s->values[0] = (struct scenario_value){
-        "cluster.deploy", "250 ms", SCENARIO_PRESET, "preset kubernetes", "Flink's REST samples",
-        .assumed = true};
-    s->values[1] = (struct scenario_value){
-        "cluster.restart", "60 s", SCENARIO_PRESET, "preset kubernetes", "an assumption",
-        .assumed = true};
+    s->values[0] = (struct scenario_value){"cluster.deploy",       "250 ms",
+                                           SCENARIO_PRESET,        "preset kubernetes",
+                                           "Flink's REST samples", .assumed = true};
+    s->values[1] = (struct scenario_value){"cluster.restart",   "60 s",          SCENARIO_PRESET,
+                                           "preset kubernetes", "an assumption", .assumed = true};
     s->values[2] = (struct scenario_value){"cluster.workers", "25", SCENARIO_GIVEN,
                                            .origin_detail = "q72.yaml:9"};
-    s->values[3] = (struct scenario_value){"ha.detect", "5 s", SCENARIO_OVERRIDE,
-                                           .origin_detail = "--set"};
+    s->values[3] =
+        (struct scenario_value){"ha.detect", "5 s", SCENARIO_OVERRIDE, .origin_detail = "--set"};
     s->scenario.values = s->values;
     s->scenario.n_values = 4;
 }
@@ -179,7 +178,8 @@ void support_find(struct support_run *s, const char *invariant, const char *haza
 
     f->invariant = invariant;
     f->hazard = hazard;
-    f->root = hazard_root_of_number(hazard);
+    f->root = hazard != NULL && strcmp(hazard, "H19") == 0 ? model_root_cause_named("TWICE")
+                                                           : MODEL_ROOT_UNKNOWN;
     f->at_ns = at_ns;
     f->event = 1234;
     copy_text(f->message, sizeof(f->message), message);

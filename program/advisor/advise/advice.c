@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/advice.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 #include "advisor/advise/experiments/sequence.h"
+#include "scenarios/loader/metrics.h"
 #include "util/array.h"
 
 #define ASSUMED_PERIOD_NS NS_PER_DAY
@@ -15,72 +17,59 @@ struct hazard_context advice_context_with_plan(const struct advice *advice)
     return context;
 }
 
-const struct advice_withheld *advice_find_withheld(const struct advice *advice,
-                                                   const struct hazard *hazard)
-{
-    for (uint32_t i = 0; i < advice->n_withheld; i++) {
-        if (advice->withheld[i].finding.hazard == hazard) {
-            return &advice->withheld[i];
-        }
-    }
-    return NULL;
-}
-
-// A fix that needs a held one has no record of its own, and neither has one that was not tested.
-bool advice_holds(const struct advice *advice, const struct hazard *hazard)
-{
-    const struct advice_withheld *withheld = advice_find_withheld(advice, hazard);
-    if (withheld != NULL) {
-        return withheld->is_held;
-    }
-    const bool is_untested = (hazard_job_has(&advice->job.context.job, JOB_UNSTATED_EXCHANGE) ||
-                              advice_lacks_output_test(advice)) &&
-                             hazard->benefit != NULL && !hazard->is_manual && !hazard->loses_rows;
-    return (is_untested || hazard_report_find(&advice->accepted_plan, hazard) != NULL) &&
-           hazard_report_find(&advice->plan, hazard) == NULL;
-}
-
 bool advice_lacks_output_test(const struct advice *advice)
 {
     return advice->job.input.path == NULL && hazard_forbids_duplicates(&advice->job.context);
 }
 
-void advice_withhold(struct advice *advice, const struct advice_withheld *withheld)
+struct hazard_context advice_context_with_all_fixes(const struct advice *advice)
 {
-    UTIL_ARRAY_RESERVE(advice->withheld, advice->withheld_capacity, advice->n_withheld + 1);
-    advice->withheld[advice->n_withheld++] = *withheld;
+    struct hazard_context context = advice->job.context;
+
+    context.applied = &advice->proposed;
+    return context;
 }
 
-void advice_explain_withheld(const struct advice_withheld *withheld, struct results_text *text)
+bool advice_accepts_duplicates(const struct advice *advice)
 {
-    static const char *const clauses[] = {[ADVISE_HARM_WRONG_OUTPUT] = "it leads to wrong output",
-                                          [ADVISE_HARM_SECOND_COMMIT] = "it can duplicate rows",
-                                          [ADVISE_HARM_FAILURES] = "more runs then fail or hang",
-                                          [ADVISE_HARM_DELAY] = "it adds delay or lost work",
-                                          [ADVISE_HARM_ANY_BAD_RUN] = "more runs then end badly"};
-    if (withheld->harm != ADVISE_HARM_SLOWER) {
-        results_text_format(text, "%s %s", clauses[withheld->harm],
-                            scenario_failure_occasion(withheld->failure).text);
-    } else if (isinf(withheld->slowdown)) {
-        results_text_add(text, "runs without a failure then reach the time limit");
-    } else if (withheld->slowdown < 1) {
-        results_text_format(text, "it makes every run %.0f%% slower", 100 * withheld->slowdown);
-    } else {
-        results_text_format(text, "every run then takes %.1f times as long",
-                            1 + withheld->slowdown);
-    }
+    return advice->job.input.accepts_duplicates ||
+           scenario_accepts_duplicates(&advice->job.scenario);
 }
 
-uint32_t advice_count_options(const struct advice *advice)
+enum choice_step advice_find_omission(const struct advice *advice, const struct hazard *hazard,
+                                      enum scenario_failure_type *failure)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
-        const struct hazard_fix *fix = &advice->plan.findings[i].fix;
-        for (uint32_t k = 0; k < fix->n_options; k++) {
-            n += hazard_plan_sets_again(&advice->plan, &fix->options[k]) ? 0 : 1;
+    *failure = SCENARIO_FAILURE_NONE;
+    for (uint32_t i = 0; i < advice->choice.n_left_out; i++) {
+        if (advice->choice.left_out[i] == hazard) {
+            return CHOICE_SLOWS_JOB;
         }
     }
-    return n;
+    if (hazard_report_find(&advice->proposed, hazard) == NULL ||
+        hazard_report_find(&advice->plan, hazard) != NULL) {
+        return CHOICE_NOT_COMPARED;
+    }
+    const struct advice_row *row = &advice->rows[ADVICE_ALL_FIXES];
+
+    *failure = choice_rules_out(row->step) ? row->failure : SCENARIO_FAILURE_NONE;
+    return advice_lacks_output_test(advice) ? CHOICE_ADDS_WRONG_OUTPUT : row->step;
+}
+
+enum scenario_failure_type advice_find_added_wrong_output(const struct advice *advice)
+{
+    enum scenario_failure_type worst = SCENARIO_FAILURE_COUNT;
+    double largest = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].cells[type];
+        const struct choice_cell *after = &advice->rows[advice->chosen].cells[type];
+        const double added =
+            choice_share(after, after->wrong) - choice_share(before, before->wrong);
+
+        worst = added > largest ? type : worst;
+        largest = fmax(largest, added);
+    }
+    return worst;
 }
 
 // --- the effects ---------------------------------------------------------------------------------
@@ -98,46 +87,22 @@ static bool is_worse(const struct results_summary *a, const struct results_summa
                                                 b->costs[RESULTS_COST_EFFECTIVE_DELAY].mean) > 0;
 }
 
-bool advice_is_worse_type(const struct advice *advice, bool is_recommended,
-                          enum scenario_failure_type type, enum scenario_failure_type other)
-{
-    const struct advice_effect *a = &advice->effects[type];
-    const struct advice_effect *b = &advice->effects[other];
-    return is_recommended ? is_worse(&a->recommended, &b->recommended)
-                          : is_worse(&a->current, &b->current);
-}
-
 bool advice_has_type(const struct advice *advice, enum scenario_failure_type type)
 {
-    unsigned types = advise_usual_types(&advice->job) | advice->job.input.rates.types;
-    return type != SCENARIO_FAILURE_NONE && (types & ADVISE_ONLY(type)) != 0;
+    return type != SCENARIO_FAILURE_NONE && advice->runs[type] > 0;
 }
 
-enum scenario_failure_type advice_worst_type(const struct advice *advice, bool is_recommended)
+enum scenario_failure_type advice_worst_type(const struct advice *advice)
 {
     enum scenario_failure_type worst = SCENARIO_FAILURE_KILLED;
+
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         if (advice_has_type(advice, type) &&
-            advice_is_worse_type(advice, is_recommended, type, worst)) {
+            is_worse(&advice->effects[type].recommended, &advice->effects[worst].recommended)) {
             worst = type;
         }
     }
     return worst;
-}
-
-enum scenario_failure_type advice_most_frequent_type(const struct advice *advice,
-                                                     bool is_recommended)
-{
-    enum scenario_failure_type frequent = advice_worst_type(advice, is_recommended);
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const struct advice_effect *a = &advice->effects[type];
-        const struct advice_effect *b = &advice->effects[frequent];
-        if (is_recommended ? a->recommended.outcomes.bad > b->recommended.outcomes.bad
-                           : a->current.outcomes.bad > b->current.outcomes.bad) {
-            frequent = type;
-        }
-    }
-    return frequent;
 }
 
 // --- a month -------------------------------------------------------------------------------------
@@ -172,7 +137,7 @@ struct advise_monthly advice_estimate_month(struct advice *advice,
     return month;
 }
 
-double advice_weigh_delay(const struct advice *advice, enum scenario_failure_type type,
+static double weigh_delay(const struct advice *advice, enum scenario_failure_type type,
                           double delay_ns)
 {
     const struct advise_monthly *month = &advice->month_recommended;
@@ -186,7 +151,7 @@ enum scenario_failure_type advice_costliest_type(const struct advice *advice)
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct results_summary *summary = &advice->effects[type].recommended;
         double delay_ns =
-            advice_weigh_delay(advice, type, summary->costs[RESULTS_COST_EFFECTIVE_DELAY].mean);
+            weigh_delay(advice, type, summary->costs[RESULTS_COST_EFFECTIVE_DELAY].mean);
         if (scenario_failure_info(type)->action != NULL && delay_ns > largest_ns) {
             costliest = type;
             largest_ns = delay_ns;
@@ -207,13 +172,14 @@ void advice_release(struct advice *advice)
 {
     hazard_report_release(&advice->findings);
     hazard_report_release(&advice->plan);
-    hazard_report_release(&advice->accepted_plan);
-    sink_choice_release(&advice->duplicates.choice);
+    hazard_report_release(&advice->proposed);
+    hazard_overrides_release(&advice->tuning);
+    for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
+        hazard_report_release(&advice->rows[id].plan);
+    }
     hazard_report_release(&advice->changes);
     hazard_report_release(&advice->risks);
     results_fault_counts_release(&advice->faults);
-    free(advice->withheld);
-    advice->withheld = NULL;
     advise_job_release(&advice->job);
 }
 

@@ -3,7 +3,7 @@
 // Changes that depend on the user's circumstances. Each is offered only with its simulated effect.
 #include <stdio.h>
 
-#include "advisor/advise/timeouts.h"
+#include "advisor/advise/advice.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "sim/assert.h"
@@ -26,7 +26,8 @@ static bool simulate(struct advice *advice, struct advice_alternative *alternati
     alternative->change = advise_compare(job, before.of[type], after.of[type]);
     alternative->usual =
         advise_compare(job, before.of[SCENARIO_FAILURE_NONE], after.of[SCENARIO_FAILURE_NONE]);
-    return !advise_does_harm(job, ADVISE_HARM_ANY_BAD_RUN, before.of[type], after.of[type]);
+    return alternative->change.bad.after <= alternative->change.bad.before &&
+           alternative->change.wrong.after <= alternative->change.wrong.before;
 }
 
 static void add(struct advice *advice, const struct advice_alternative *alternative)
@@ -44,7 +45,6 @@ static void try_alternative(struct advice *advice, struct advice_alternative *al
 {
     const struct results_comparison *change = &alternative->change;
     bool is_as_safe = simulate(advice, alternative, set);
-    alternative->set = set;
     const struct hazard_context context = advice_context_with_plan(advice);
     const struct results_spread *heap = &alternative->summary.costs[RESULTS_COST_HEAP];
     bool fits = heap->n == 0 || (uint64_t)heap->max <= hazard_heap_limit_bytes(&context);
@@ -53,35 +53,16 @@ static void try_alternative(struct advice *advice, struct advice_alternative *al
         hazard_cost(&alternative->fix, "Every run takes %.0f%% longer.", 100 * slowdown);
     }
     if (is_as_safe && fits &&
-        (alternative->instead_of != NULL || advise_is_worthwhile(change) ||
+        (alternative->instead_of != NULL ||
+         results_prefer(change, RESULTS_COST_EFFECTIVE_DELAY) == RESULTS_CLEARLY_BETTER ||
+         results_prefer(change, RESULTS_COST_LOST_WORK) == RESULTS_CLEARLY_BETTER ||
          change->bad.after < change->bad.before)) {
         add(advice, alternative);
     }
 }
 
-// Shows a withheld fix with the failure type that it is meant for. Job recovery is more than one
-// option, so it appears among the risks only.
-static void offer_withheld(struct advice *advice, const struct advice_withheld *withheld)
-{
-    const struct hazard *hazard = withheld->finding.hazard;
-    struct advice_alternative alternative = {
-        .fix = withheld->finding.fix, .is_withheld = true, .failure = hazard->failure};
-    struct results_text reason = {0};
-    if (hazard == hazard_find("RECOVERY-OFF") || advice_holds(advice, hazard)) {
-        return;
-    }
-    advice_explain_withheld(withheld, &reason);
-    (void)snprintf(alternative.title, sizeof(alternative.title), "Apply the fix for %s",
-                   hazard->name);
-    (void)snprintf(alternative.fix.cost, sizeof(alternative.fix.cost),
-                   "It is not among the changes, because %s.", results_text_string(&reason));
-    results_text_release(&reason);
-    (void)simulate(advice, &alternative, NULL);
-    add(advice, &alternative);
-}
-
 // HDFS keeps the subtasks of a running stage only up to the last snapshot, so the pause matters.
-void advice_try_hdfs(struct advice *advice)
+static void try_hdfs(struct advice *advice)
 {
     const struct hazard *store_hang = hazard_find("STORE-HANG");
     const struct hazard_context context = advice_context_with_plan(advice);
@@ -104,19 +85,6 @@ void advice_try_hdfs(struct advice *advice)
                        hazard_duration(pause_ns).text);
     }
     try_alternative(advice, &alternative, NULL);
-}
-
-void advice_describe_hdfs(const struct advice_alternative *hdfs, const char *lost,
-                          const char *lost_before, struct results_text *text)
-{
-    results_text_add(text, "With the event log on HDFS");
-    for (uint32_t i = 0; i < hdfs->fix.n_options; i++) {
-        if (hazard_option_is(&hdfs->fix.options[i], KEY_MIN_PAUSE)) {
-            results_text_format(text, " and min-pause %s", hdfs->fix.options[i].value);
-            break;
-        }
-    }
-    results_text_format(text, ", a crash loses %s instead of %s", lost, lost_before);
 }
 
 // Without the fix for K8S-RACE, the lease may be too short for the plan's renew-deadline.
@@ -143,10 +111,8 @@ static void try_heartbeat(struct advice *advice)
         advice->job.input.failure.pause_ns > 0) {
         return;
     }
-    struct advice_alternative alternative = {.title = "Shorten the heartbeat",
-                                             .instead_of = race->hazard,
-                                             .fix = race->alternative,
-                                             .is_preferred = race->prefers_alternative};
+    struct advice_alternative alternative = {
+        .title = "Shorten the heartbeat", .instead_of = race->hazard, .fix = race->alternative};
     keep_renew_deadline(advice, &alternative.fix);
     try_alternative(advice, &alternative, NULL);
 }
@@ -162,39 +128,6 @@ static void try_standby(struct advice *advice)
                                              .failure = SCENARIO_FAILURE_NODE_LOST};
     hazard_cost(&alternative.fix, "A second JobManager runs all the time.");
     try_alternative(advice, &alternative, "master.standby=true");
-}
-
-static void try_frequent_snapshots(struct advice *advice)
-{
-    const struct hazard_finding *sink =
-        hazard_report_find(&advice->risks, hazard_find("SINK-TWICE"));
-    if (sink != NULL && sink->fix.n_options > 0) {
-        struct advice_alternative alternative = {.title = "Make duplicate rows rarer",
-                                                 .fix = sink->fix};
-        try_alternative(advice, &alternative, NULL);
-    }
-}
-
-// ZooKeeper's servers limit the session, so a longer one does not always keep the leadership.
-static void try_tolerating_pause(struct advice *advice)
-{
-    const struct hazard_context context = advice_context_with_plan(advice);
-    struct hazard_finding finding = {.hazard = hazard_find("TIMEOUTS")};
-    struct hazard_check check = {.context = &context, .finding = &finding};
-    const struct hazard *broken_connection = hazard_find("ZOOKEEPER-BREAK");
-    if (advice_pause_suspends_zookeeper(advice) && hazard_value(&check, KEY_TOLERATE).number == 0) {
-        if (advice_holds(advice, broken_connection)) {
-            return; // the option awaits the user's decision, and is shown there with its risk
-        }
-        hazard_remedy(&context, broken_connection, &finding);
-    }
-    hazard_raise_ask_timeout(&check, scenario_failure_pause_ns(&advice->job.input.failure));
-    struct advice_alternative alternative = {.title = "Let the job wait for a paused JobManager",
-                                             .failure = SCENARIO_FAILURE_PAUSED,
-                                             .fix = finding.fix};
-    if (finding.fix.n_options > 0) {
-        try_alternative(advice, &alternative, NULL);
-    }
 }
 
 static void try_shorter_stall(struct advice *advice)
@@ -223,43 +156,8 @@ static void try_shorter_stall(struct advice *advice)
 
 void advice_find_alternatives(struct advice *advice)
 {
-    try_frequent_snapshots(advice);
     try_heartbeat(advice);
-    advice_try_hdfs(advice);
+    try_hdfs(advice);
     try_standby(advice);
-    try_tolerating_pause(advice);
     try_shorter_stall(advice);
-    for (uint32_t i = 0; i < advice->n_withheld; i++) {
-        offer_withheld(advice, &advice->withheld[i]);
-    }
-}
-
-const struct advice_alternative *advice_best_alternative(const struct advice *advice)
-{
-    const double gain_min_percent = 20; // of the delay
-    const struct advice_alternative *best = NULL;
-    double best_ns = 0;
-    uint32_t best_prevented = 0;
-    for (uint32_t i = 0; i < advice->n_alternatives; i++) {
-        const struct advice_alternative *one = &advice->alternatives[i];
-        const struct results_shift *bad = &one->change.bad;
-        const struct results_difference *delay = &one->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
-        if (one->is_preferred || one->is_withheld ||
-            results_prefer(&one->change, RESULTS_COST_EFFECTIVE_DELAY) != RESULTS_CLEARLY_BETTER) {
-            continue;
-        }
-        const bool is_safer =
-            claim_of_outcomes(&one->change).state == CLAIM_BETTER && bad->after < bad->before;
-        const bool is_faster =
-            claim_of_cost(delay).state == CLAIM_BETTER && -delay->percent.value > gain_min_percent;
-        const uint32_t prevented = is_safer ? bad->before - bad->after : 0;
-        const double saved_ns = advice_weigh_delay(advice, one->failure, -delay->mean);
-        if ((is_safer || is_faster) &&
-            results_rank(prevented, saved_ns, best_prevented, best_ns) > 0) {
-            best = one;
-            best_ns = saved_ns;
-            best_prevented = prevented;
-        }
-    }
-    return best;
 }

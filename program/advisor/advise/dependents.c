@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/choice.h"
 #include "flink/hazards/check.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
@@ -27,88 +26,70 @@ static const char *const coupled_keys[] = {KEY_LEASE,
                                            KEY_SESSION_TIMEOUT};
 #define COUPLED_KEYS (sizeof(coupled_keys) / sizeof(coupled_keys[0]))
 
-// --- the axes of the input -----------------------------------------------------------------------
+// --- the axes of the sweep -----------------------------------------------------------------------
 
-struct durations {
-    int64_t *ns;
-    uint32_t count, capacity;
-};
-
-// The Flink option of an axis such as "min-pause=10s,1min", or NULL.
-static const char *key_of(const char *axis)
+static bool is_path_of(const char *path, const char *key)
 {
-    char *path = util_format("%.*s", (int)strcspn(axis, "="), axis);
-    const char *key = scenario_flink_key_of_path(path);
-    free(path);
-    return key;
+    const char *own = scenario_flink_key_of_path(path);
+
+    return own != NULL && strcmp(own, key) == 0;
 }
 
-static const char *values_of(const char *axis)
+// Returns the first axis that sets an option, by itself or by its key `with`; or NULL.
+static const struct scenario_axis *find_axis(const struct scenario_sweep *sweep, const char *key)
 {
-    return strchr(axis, '=') + 1;
-}
+    for (const struct scenario_axis *axis = sweep->axes; axis < sweep->axes + sweep->n_axes;
+         axis++) {
+        bool sets_key = is_path_of(axis->path, key);
 
-// Returns the first axis that varies an option, or NULL.
-static const char *find_axis(const struct advise_input *input, const char *key)
-{
-    for (uint32_t i = 0; i < input->n_vary; i++) {
-        const char *varied = key_of(input->vary[i]);
-        if (varied != NULL && strcmp(varied, key) == 0) {
-            return input->vary[i];
+        for (uint32_t i = 0; i < axis->n_with; i++) {
+            sets_key |= is_path_of(axis->with_paths[i], key);
+        }
+        if (sets_key) {
+            return axis;
         }
     }
     return NULL;
 }
 
-static void add_duration(struct durations *list, int64_t ns)
+static bool lists_durations(const struct scenario_axis *axis)
 {
-    UTIL_ARRAY_RESERVE(list->ns, list->capacity, list->count + 1);
-    list->ns[list->count++] = ns;
+    bool is_listed = axis->is_plain && !axis->is_condition && axis->kind == SCENARIO_AXIS_NS;
+
+    for (uint32_t v = 0; is_listed && v < axis->n_values; v++) {
+        is_listed = axis->values[v].number > 0;
+    }
+    return is_listed;
 }
 
-// Reads values such as "20s, {label: long, value: 2 min}". Returns false unless all of them are
-// positive durations. The loader of the sweep reports an invalid one.
-static bool read_durations(const char *values, struct durations *list)
+bool advice_has_unlisted_timeout(const struct scenario_sweep *sweep)
 {
-    bool is_valid = true;
-    for (const char *at = values; is_valid && *at != '\0'; at += strspn(at, ",{} ")) {
-        at += strspn(at, "{ ");
-        const char *end = at + strcspn(at, ",}");
-        const char *start = util_starts_with(at, "value:") ? at + strlen("value:") : at;
-        start += strspn(start, " '\"");
-        char *text = util_format("%.*s", (int)strcspn(start, ",}'\""), start);
-        int64_t ns = 0;
-        if (!util_starts_with(at, "label:")) {
-            is_valid = scenario_units_flink_duration(text, &ns) == SCENARIO_UNITS_OK && ns > 0;
-            add_duration(list, ns);
+    for (size_t i = 0; sweep != NULL && i < COUPLED_KEYS; i++) {
+        const struct scenario_axis *axis = find_axis(sweep, coupled_keys[i]);
+
+        if (axis != NULL && !lists_durations(axis)) {
+            return true;
         }
-        free(text);
-        at = end;
     }
-    return is_valid && list->count > 0;
+    return false;
 }
 
-bool advice_has_unlisted_timeout(const struct advise_input *input)
+static bool moves_other_timeouts(const struct advice *advice, const struct scenario_sweep *sweep,
+                                 const char *key)
 {
-    bool has_unlisted = false;
-    for (size_t i = 0; i < COUPLED_KEYS; i++) {
-        const char *axis = find_axis(input, coupled_keys[i]);
-        struct durations list = {0};
-        has_unlisted = has_unlisted || (axis != NULL && !read_durations(values_of(axis), &list));
-        free(list.ns);
-    }
-    return has_unlisted;
-}
-
-static bool moves_other_timeouts(const struct advise_job *job, const char *key)
-{
+    const struct hazard_context planned = advice_context_with_all_fixes(advice);
+    const char *delay = hazard_restart_delay_key(&(struct hazard_check){.context = &planned});
     size_t i = 0;
-    while (i < COUPLED_KEYS && find_axis(&job->input, coupled_keys[i]) == NULL) {
+
+    while (i < COUPLED_KEYS && find_axis(sweep, coupled_keys[i]) == NULL) {
         i++;
     }
+    if (strcmp(key, KEY_INITIAL_BACKOFF) == 0) {
+        return delay != NULL && strcmp(delay, key) == 0;
+    }
     return i < COUPLED_KEYS && strcmp(coupled_keys[i], key) == 0 &&
-           !advice_has_unlisted_timeout(&job->input) &&
-           !advice_timeouts_have_template(&job->context);
+           !advice_has_unlisted_timeout(sweep) &&
+           !advice_timeouts_have_template(&advice->job.context);
 }
 
 // --- the plan of each value ----------------------------------------------------------------------
@@ -131,14 +112,13 @@ static void add_option(const struct advice *advice, struct hazard_report *plan, 
     hazard_report_add(plan, &finding);
 }
 
-static void build_timeout_plan(struct advice *advice, const char *key, int64_t ns,
+static void build_timeout_plan(const struct advice *advice, const char *key, int64_t ns,
                                struct hazard_report *plan)
 {
-    const struct hazard_context planned = advice_context_with_plan(advice);
+    const struct hazard_context planned = advice_context_with_all_fixes(advice);
     const bool is_backoff = strcmp(key, KEY_INITIAL_BACKOFF) == 0;
     struct advice_choice choice = advice->choice;
-    if (!is_backoff && ns != value_with(advice, &advice->plan, key).number) {
-        choice = advice_choice_with(choice, hazard_find("TIMEOUTS"));
+    if (!is_backoff && ns != value_with(advice, &advice->proposed, key).number) {
         choice.timeouts = advice_tolerances_for_value(&planned, choice.timeouts, key, ns);
     }
     advice_build_plan(advice, &choice, plan);
@@ -154,7 +134,8 @@ static void build_timeout_plan(struct advice *advice, const char *key, int64_t n
 // --- the options that move -----------------------------------------------------------------------
 
 struct rows {
-    struct advice *advice;
+    const struct advice *advice;
+    const struct scenario_sweep *sweep;
     const char *key; // of the axis
     struct hazard_report *plans;
     uint32_t n_plans;
@@ -169,7 +150,7 @@ static bool is_same(struct scenario_flink_value a, struct scenario_flink_value b
 static bool can_move(const struct rows *rows, const char *key)
 {
     const struct advice *advice = rows->advice;
-    const struct scenario_flink_value planned = value_with(advice, &advice->plan, key);
+    const struct scenario_flink_value planned = value_with(advice, &advice->proposed, key);
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     bool differs = false;
     for (uint32_t i = 0; i < rows->n_plans; i++) {
@@ -177,7 +158,7 @@ static bool can_move(const struct rows *rows, const char *key)
     }
     return differs && row->implied_default == NULL && row->option.type != SCENARIO_SPECIAL &&
            planned.text[0] != '\0' && strcmp(key, rows->key) != 0 &&
-           find_axis(&advice->job.input, key) == NULL;
+           find_axis(rows->sweep, key) == NULL;
 }
 
 static void write_moving_options(const struct rows *rows, struct results_text *text)
@@ -185,7 +166,7 @@ static void write_moving_options(const struct rows *rows, struct results_text *t
     const char *heading = "    with-fixes:\n";
     for (uint32_t k = 0; k < scenario_flink_keys_count(); k++) {
         const char *key = scenario_flink_keys_at(k)->option.key;
-        bool is_set = hazard_plan_option(&rows->advice->plan, key) != NULL;
+        bool is_set = hazard_plan_option(&rows->advice->proposed, key) != NULL;
         for (uint32_t i = 0; i < rows->n_plans; i++) {
             is_set = is_set || hazard_plan_option(&rows->plans[i], key) != NULL;
         }
@@ -210,101 +191,58 @@ static void release_rows(struct rows *rows)
     free(rows->plans);
 }
 
-// The sweep cannot add the scenario's own value to such an axis.
-static void add_own_value(struct durations *list, int64_t ns)
+// The sweep cannot add the scenario's own value to such an axis. Returns whether it is new.
+static bool add_value(struct rows *rows, int64_t *values, int64_t ns)
 {
-    uint32_t i = 0;
-    while (i < list->count && list->ns[i] != ns) {
-        i++;
+    for (uint32_t i = 0; i < rows->n_plans; i++) {
+        if (values[i] == ns) {
+            return false;
+        }
     }
-    if (i == list->count) {
-        add_duration(list, ns);
-    }
+    values[rows->n_plans] = ns;
+    build_timeout_plan(rows->advice, rows->key, ns, &rows->plans[rows->n_plans++]);
+    return true;
 }
 
-bool advice_write_dependents(struct advice *advice, uint32_t index, const char *key,
-                             struct results_text *text)
+void advice_write_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
+                             const struct scenario_axis *axis, struct results_text *text)
 {
-    const char *values = values_of(advice->job.input.vary[index]);
-    const int64_t current_ns = value_with(advice, NULL, key).number;
-    struct durations list = {0};
-    if ((strcmp(key, KEY_INITIAL_BACKOFF) != 0 && !moves_other_timeouts(&advice->job, key)) ||
-        current_ns <= 0 || !read_durations(values, &list)) {
-        free(list.ns);
-        return false;
+    const char *key = scenario_flink_key_of_path(axis->path);
+
+    if (key == NULL || !lists_durations(axis) || !moves_other_timeouts(advice, sweep, key) ||
+        value_with(advice, NULL, key).number <= 0) {
+        return;
     }
-    const uint32_t n_given = list.count;
+    const int64_t own_ns[] = {value_with(advice, &advice->proposed, key).number,
+                              value_with(advice, NULL, key).number};
+    const size_t room = (size_t)axis->n_values + 2;
+    int64_t *values = util_calloc(room, sizeof(*values));
+    struct rows rows = {advice, sweep, key, util_calloc(room, sizeof(*rows.plans)), 0};
+    struct results_text listed = {0};
     struct results_text moving = {0};
-    add_own_value(&list, value_with(advice, &advice->plan, key).number);
-    add_own_value(&list, current_ns);
-    struct rows rows = {advice, key, util_calloc(list.count, sizeof(*rows.plans)), list.count};
-    for (uint32_t i = 0; i < list.count; i++) {
-        build_timeout_plan(advice, key, list.ns[i], &rows.plans[i]);
+
+    for (uint32_t v = 0; v < axis->n_values; v++) {
+        values[v] = axis->values[v].number;
+        build_timeout_plan(advice, key, values[v], &rows.plans[rows.n_plans++]);
+        results_text_add(&listed, v > 0 ? ", {label: " : "{label: ");
+        util_yaml_scalar(&listed, axis->values[v].label);
+        results_text_format(&listed, ", value: %s}", axis->values[v].text);
+    }
+    for (size_t i = 0; i < sizeof(own_ns) / sizeof(own_ns[0]); i++) {
+        char own[SCENARIO_UNITS_TEXT];
+
+        if (add_value(&rows, values, own_ns[i])) {
+            scenario_units_duration_text(own_ns[i], own);
+            results_text_format(&listed, ", %s", own);
+        }
     }
     write_moving_options(&rows, &moving);
-    const bool has_dependents = moving.size > 0;
-    if (has_dependents) {
-        results_text_add(text, "    values: [");
-        scenario_list_redact(text, values);
-        for (uint32_t i = n_given; i < list.count; i++) {
-            char own[SCENARIO_UNITS_TEXT];
-            scenario_units_duration_text(list.ns[i], own);
-            results_text_format(text, ", %s", own);
-        }
-        results_text_format(text, "]\n%s", results_text_string(&moving));
+    if (moving.size > 0) {
+        results_text_format(text, "  - path: config.%s\n    values: [%s]\n%s", key,
+                            results_text_string(&listed), results_text_string(&moving));
     }
+    results_text_release(&listed);
     results_text_release(&moving);
     release_rows(&rows);
-    free(list.ns);
-    return has_dependents;
-}
-
-// --- job recovery --------------------------------------------------------------------------------
-
-bool advice_needs_recovery_axis(const struct advice *advice)
-{
-    static const char *const keys[] = {KEY_MIN_PAUSE, KEY_FLUSH_INTERVAL, KEY_BUFFER_SIZE};
-    const struct advise_input *input = &advice->job.input;
-    bool is_varied = false;
-    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-        const char *axis = find_axis(input, keys[i]);
-        is_varied = is_varied || (axis != NULL && values_of(axis)[0] != '\0');
-    }
-    // Without high availability, no JobManager would recover the job.
-    const struct hazard_context planned = advice_context_with_plan(advice);
-    return is_varied && hazard_ha(&(struct hazard_check){.context = &planned}) != MODEL_HA_NONE &&
-           find_axis(input, KEY_RECOVERY) == NULL &&
-           !advise_job_varies(&advice->job, SCENARIO_SWEEP_CONFIG_AXIS) &&
-           value_with(advice, &advice->plan, KEY_RECOVERY).number == 0;
-}
-
-// The plan, then job recovery, then the fixes that only job recovery needs.
-static void build_recovery_plan(struct advice *advice, struct hazard_report *plan)
-{
-    const struct hazard_context planned = advice_context_with_plan(advice);
-    const struct hazard **skipped = util_calloc((size_t)hazard_count() + 1, sizeof(void *));
-    struct hazard_finding enabling = {.hazard = hazard_find("RECOVERY-OFF")};
-    for (uint32_t i = 0, n = 0; i < hazard_count(); i++) {
-        if (hazard_at(i)->rules_out_recovery || hazard_applies(&planned, hazard_at(i))) {
-            skipped[n++] = hazard_at(i);
-        }
-    }
-    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
-        hazard_report_add(plan, &advice->plan.findings[i]);
-    }
-    hazard_fix_set(&planned, &enabling.fix, HAZARD_CLUSTER, KEY_RECOVERY, "true");
-    hazard_report_add(plan, &enabling);
-    hazard_plan_extend(&advice->job.context, skipped, plan);
-    free((void *)skipped);
-}
-
-void advice_write_recovery_axis(struct advice *advice, struct results_text *text)
-{
-    struct rows rows = {advice, KEY_RECOVERY, util_calloc(2, sizeof(*rows.plans)), 2};
-    build_recovery_plan(advice, &rows.plans[0]);
-    advice_build_plan(advice, &advice->choice, &rows.plans[1]);
-    results_text_add(text, "  - path: config." KEY_RECOVERY "\n    values: [true, false]\n");
-    write_moving_options(&rows, text);
-    release_rows(&rows);
-    advice->has_recovery_axis = true;
+    free(values);
 }

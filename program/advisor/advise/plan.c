@@ -1,302 +1,236 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How the options of the advice are chosen: propose, veto, tune.
-//
-// PROPOSE. The catalogue (flink/hazards/) derives fixes from the job, the configuration and the
-// rates, until no rule asks for another one. A rule needs no run that shows its problem, because a
-// few dozen runs miss rare failures. Four inputs are measured instead of estimated: the heap and
-// the duration of the run without a failure, the restarts that the scenario's own faults use, and
-// which timeouts a pause of the stated length exceeds (timeouts.h).
-//
-// VETO. A catalogue entry names the harm that its fix can do. Each is tested where it would be:
-//
-//   Harm           Failures                       The fix is withheld if
-//   slower         none                           every run takes over 5% longer
-//   delay          crashes at any time            it adds 5% to the delay, or gains nothing
-//   early hang     aimed at the first 2 s         0.3% more of all such failures end badly
-//   wrong output   the entry's type, before any   0.3% more of them give wrong output
-//                  commit
-//   failures       the entry's type, at any time  5% more of them fail or hang
-//
-// The first commit is measured in the runs without a failure (experiments/window.h). An aimed run
-// counts with the share of the job that its window takes. A test adds blocks of 40
-// paired runs until its confidence interval excludes the limit, so "not seen" does not count as
-// safe. After 320 runs the mean decides.
-//
-// Job recovery that is already enabled is tested too, and disabled if it adds wrong output or is
-// clearly worse (recovery.c). If the snapshot pause hides its gain, one with which it helps joins
-// the fixes before either test. Tuning then chooses the value.
-//
-// If a sink can write rows twice, the remaining fixes must not add wrong output (withhold.c). That
-// is a trade and not a defect, so these fixes are "held", and the user sees both sides
-// (duplicates.c).
-//
-// TUNE. The default sweep then chooses the snapshot pause, the flush interval and the buffer size
-// for the remaining fixes (tuning.c, results/recommend/choice/tradeoff.h).
-//
-// All three stages have their own seeds and number of runs, so --seed and --runs change only the
-// reported figures. Other such seeds (--choice-seed) can change a fix only for a job that is close
-// to one of the limits above.
-#include "advisor/advise/plan.h"
+// Proposes the fixes. The catalogue (flink/hazards/) derives them from the job, the configuration
+// and the rates, until no rule asks for another one. A rule needs no run that shows its problem,
+// because a few dozen runs miss rare failures. Only the heap, the restart limit and the duration of
+// the run without a failure are measured.
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
-#include "advisor/advise/recovery.h"
-#include "advisor/advise/timeouts.h"
-#include "advisor/advise/withhold.h"
+#include "advisor/advise/advice.h"
+#include "advisor/advise/dependents.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
+#include "flink/hazards/keys.h"
+#include "util/allocate.h"
 
 #define NONE SCENARIO_FAILURE_NONE
-#define NO_TYPE SCENARIO_FAILURE_COUNT
+#define RESTART_TEST_RUNS 320u
 
-struct chooser {
-    struct advice *advice;
-    struct advice_choice choice;
-    // What a fix must not make worse. Anything is better than a job that Flink rejects, so such a
-    // job is measured with only that error fixed.
-    struct advise_variant current;
-    struct hazard_finding rejection;
-};
+// --- the plan of a choice ------------------------------------------------------------------------
 
-static const struct advise_trial *try_usual(struct chooser *c, const struct advice_choice *choice)
+// Anything is better than a job that Flink rejects, or one that loses rows.
+static bool is_required(const struct advice *advice, const struct hazard *hazard)
 {
-    return advice_try(c->advice, choice, ADVISE_ONLY(NONE)).of[NONE];
+    return hazard->loses_rows || hazard->prevents_start ||
+           hazard == hazard_of_root(advice->job.scenario.config.rejection);
 }
 
-static double slowdown_of(struct chooser *c, const struct advice_choice *choice)
+static bool skips(const struct advice *advice, const struct advice_choice *choice,
+                  const struct hazard *hazard)
 {
-    struct advise_job *job = &c->advice->job;
-    const struct advise_trial *before =
-        advise_simulate(job, &c->current, ADVISE_ONLY(NONE)).of[NONE];
-    return advise_slowdown(job, before, try_usual(c, choice));
+    for (uint32_t i = 0; i < choice->n_left_out; i++) {
+        if (choice->left_out[i] == hazard) {
+            return true;
+        }
+    }
+    return (choice->lacks_recovery && hazard->enables_recovery) ||
+           (hazard_level(hazard) > choice->level && !is_required(advice, hazard));
 }
 
-// --- propose -------------------------------------------------------------------------------------
+// It comes first, because it makes the fixes of a recovery unnecessary.
+static void disable_recovery(const struct hazard_context *context, struct hazard_report *plan)
+{
+    struct hazard_finding removal = {.hazard = hazard_find("TUNING"), .severity = HAZARD_NOTE};
+    struct hazard_check check = {.context = context, .finding = &removal};
+
+    if (hazard_recovers(&check)) {
+        hazard_disable_recovery(&check);
+        hazard_cost(&removal.fix, "This job is safer, or loses less work, if it starts over.");
+        hazard_report_add(plan, &removal);
+    }
+}
+
+static void add_fixes(const struct advice *advice, const struct hazard_context *context,
+                      const struct advice_choice *choice, struct hazard_report *plan)
+{
+    const struct hazard **skipped = util_calloc((size_t)hazard_count() + 1, sizeof(void *));
+    const struct hazard *restart = hazard_find("NO-RESTART");
+
+    for (uint32_t i = 0, n = 0; i < hazard_count(); i++) {
+        if (skips(advice, choice, hazard_at(i))) {
+            skipped[n++] = hazard_at(i);
+        }
+    }
+    if (choice->lacks_recovery) {
+        disable_recovery(context, plan);
+    }
+    if (!skips(advice, choice, restart) && hazard_restart_limit_is_low(context)) {
+        struct hazard_finding finding;
+
+        hazard_remedy(context, restart, &finding);
+        if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0) {
+            hazard_report_add(plan, &finding);
+        }
+    }
+    hazard_plan_extend(context, skipped, plan);
+    free((void *)skipped);
+}
+
+// The timeouts come first, because other fixes follow from them. They are then moved to the end.
+void advice_build_plan(const struct advice *advice, const struct advice_choice *choice,
+                       struct hazard_report *plan)
+{
+    struct hazard_context context = advice->job.context;
+    struct hazard_finding timeouts;
+
+    context.job.needs_parallelism = choice->raises_parallelism;
+    hazard_report_release(plan);
+    add_fixes(advice, &context, choice, plan);
+    advice_timeouts_fix(&context, plan, &choice->timeouts, &timeouts);
+    if (timeouts.fix.n_options == 0 || skips(advice, choice, timeouts.hazard)) {
+        return;
+    }
+    hazard_report_release(plan);
+    hazard_report_add(plan, &timeouts);
+    add_fixes(advice, &context, choice, plan);
+    advice_timeouts_complete(&context, plan, &timeouts);
+    memmove(plan->findings, plan->findings + 1, (plan->n_findings - 1) * sizeof(*plan->findings));
+    plan->findings[plan->n_findings - 1] = timeouts;
+}
+
+// --- what is measured ----------------------------------------------------------------------------
+
+static const struct advise_trial *try_usual(struct advice *advice,
+                                            const struct advice_choice *choice, uint32_t runs)
+{
+    struct hazard_report plan = {0};
+
+    advice_build_plan(advice, choice, &plan);
+    const struct advise_variant variant = {.plan = &plan, .runs = runs};
+    const struct advise_trial *trial =
+        advise_simulate(&advice->job, &variant, ADVISE_ONLY(NONE)).of[NONE];
+
+    hazard_report_release(&plan);
+    return trial;
+}
+
+static double slowdown_of(struct advice *advice, const struct advice_choice *choice)
+{
+    const uint32_t runs = advise_few_runs(&advice->job);
+    const struct advise_trial *before = try_usual(advice, &(struct advice_choice){0}, runs);
+
+    return advise_slowdown(&advice->job, before, try_usual(advice, choice, runs));
+}
 
 // The catalogue only estimates the heap, and knows nothing of snapshots that wait for the storage.
 // What the runs need corrects the estimate, until the plan fits or no longer changes.
-static void fit_heap(struct chooser *c)
+static void fit_heap(struct advice *advice)
 {
-    struct advise_job *job = &c->advice->job;
-    struct hazard_report plan = {0};
-    struct hazard_context context = job->context;
-    context.applied = &plan;
+    struct advise_job *job = &advice->job;
+
     for (uint32_t round = 0; round < HAZARD_PAUSES; round++) {
-        struct results_spread heap =
-            advise_summarize(job, try_usual(c, &c->choice)).costs[RESULTS_COST_HEAP];
-        advice_build_plan(c->advice, &c->choice, &plan);
-        int64_t pause_ns = hazard_lookup(&context, CONFIG_MASTER, KEY_MIN_PAUSE).number;
+        const struct results_spread heap =
+            advise_summarize(job, try_usual(advice, &advice->choice, advise_few_runs(job)))
+                .costs[RESULTS_COST_HEAP];
+
+        advice_build_plan(advice, &advice->choice, &advice->proposed);
+        const struct hazard_context context = advice_context_with_all_fixes(advice);
+        const int64_t pause_ns = hazard_lookup(&context, CONFIG_MASTER, KEY_MIN_PAUSE).number;
+
         if (heap.n == 0 || (uint64_t)heap.max <= hazard_heap_limit_bytes(&context) ||
             (uint64_t)heap.max <= hazard_job_heap_bytes(&job->context.job, pause_ns)) {
             break;
         }
         hazard_job_observe_heap(&job->context.job, pause_ns, (uint64_t)heap.max);
     }
-    hazard_report_release(&plan);
-}
-
-static bool exhausts_restarts(struct chooser *c)
-{
-    struct advise_job *job = &c->advice->job;
-    struct hazard_report plan = {0};
-    bool is_exhausted = false;
-    advice_build_plan(c->advice, &c->choice, &plan);
-    for (uint32_t block = 0; !is_exhausted && block < ADVISE_BLOCKS_MAX; block++) {
-        const struct advise_trials trials = advise_simulate_block(
-            job, (struct advise_variant){.plan = &plan}, block, ADVISE_ONLY(NONE));
-        is_exhausted =
-            advise_summarize(job, trials.of[NONE]).outcomes.causes.runs[MODEL_ROOT_NO_RESTART] > 0;
-    }
-    hazard_report_release(&plan);
-    return is_exhausted;
 }
 
 // Every trial keeps the scenario's faults of TaskManagers, and these can use up the restart limit.
-static void fit_restart_limit(struct chooser *c)
+static void fit_restart_limit(struct advice *advice)
 {
     static const int64_t limits[] = {HAZARD_RESTART_LIMITS};
-    struct advise_job *job = &c->advice->job;
-    if (scenario_count_kept_faults(&job->scenario) == 0) {
-        return;
-    }
-    for (size_t i = 0; i < sizeof(limits) / sizeof(limits[0]) && exhausts_restarts(c); i++) {
+    struct advise_job *job = &advice->job;
+
+    for (size_t i = 0;
+         scenario_count_kept_faults(&job->scenario) > 0 && i < sizeof(limits) / sizeof(limits[0]);
+         i++) {
+        const struct advise_trial *trial = try_usual(advice, &advice->choice, RESTART_TEST_RUNS);
+
+        if (advise_summarize(job, trial).outcomes.causes.runs[MODEL_ROOT_NO_RESTART] == 0) {
+            break;
+        }
         job->context.job.needed_restarts = limits[i];
     }
 }
 
-static void propose(struct chooser *c)
+static struct advice_choice leave_out(struct advice_choice choice, const struct hazard *hazard)
 {
-    struct advise_job *job = &c->advice->job;
-    const struct advise_exposure hour =
-        advise_exposure_of(&job->input.rates, NS_PER_HOUR, job->context.job.workers);
-    job->context.job.losses_per_hour =
-        hour.total - hour.of[SCENARIO_FAILURE_KILLED] - hour.of[SCENARIO_FAILURE_STOPPED];
-    fit_restart_limit(c);
-    fit_heap(c);
-    c->choice.raises_parallelism = slowdown_of(c, &c->choice) > RESULTS_SLOWDOWN_MAX;
-    advice_choose_timeouts(c->advice, &c->choice);
+    if (choice.n_left_out < ADVICE_LEFT_OUT_MAX) {
+        choice.left_out[choice.n_left_out++] = hazard;
+    }
+    return choice;
 }
 
-// --- veto ----------------------------------------------------------------------------------------
-
-// Fills in the harm that the finding of `veto` does. Its `failure` is NO_TYPE if there is none.
-static void test_fix(struct chooser *c, enum hazard_harm harm, struct advice_withheld *veto)
+// Job recovery is not enabled without the fix of an error that it brings in.
+static struct advice_choice leave_out_fix(const struct advice *advice,
+                                          const struct hazard_finding *finding)
 {
-    const struct hazard *hazard = veto->finding.hazard;
-    // Missing rows are no alternative to a fix, but leaving job recovery disabled is. If it is
-    // already enabled, both choices are the same, and the fix stays.
-    const struct advice_choice without =
-        advice_choice_without(c->choice, hazard->loses_rows ? hazard_find("RECOVERY-OFF") : hazard);
-    struct advise_test test = {.harm = ADVISE_HARM_FAILURES, .types = ADVISE_ONLY(hazard->failure)};
-    if (harm == HAZARD_HARM_SLOWER) {
-        veto->harm = ADVISE_HARM_SLOWER;
-        veto->slowdown = slowdown_of(c, &c->choice);
-        bool is_cause = veto->slowdown > RESULTS_SLOWDOWN_MAX &&
-                        slowdown_of(c, &without) < fmax(RESULTS_SLOWDOWN_MAX, veto->slowdown / 2);
-        veto->failure = is_cause ? NONE : NO_TYPE;
-        return;
-    }
-    if (harm == HAZARD_HARM_DELAY) {
-        test.harm = ADVISE_HARM_DELAY;
-        test.needs_gain = true;
-    } else if (harm == HAZARD_HARM_EARLY_HANG) {
-        test.window = advise_start_window(&c->advice->job.context.job);
-    } else {
-        test.types = ADVISE_ONLY(hazard->harmed_failure);
-    }
-    if (harm == HAZARD_HARM_WRONG_OUTPUT) {
-        test.harm = ADVISE_HARM_WRONG_OUTPUT;
-        test.window = advise_work_window(&c->advice->job, try_usual(c, &c->choice));
-    }
-    veto->harm = test.harm;
-    veto->failure = advice_test(c->advice, &without, &c->choice, test);
-}
-
-static void veto_fixes(struct chooser *c, enum hazard_harm harm)
-{
-    struct advice *advice = c->advice;
     const struct hazard *recovery = hazard_find("RECOVERY-OFF");
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        const struct hazard *hazard = hazard_at(i);
-        struct advice_withheld veto = {0};
-        if ((hazard->harms & harm) == 0 ||
-            !advice_find_fix(advice, &c->choice, hazard, &veto.finding)) {
-            continue;
-        }
-        test_fix(c, harm, &veto);
-        if (veto.failure == NO_TYPE || advice->job.status != ADVISE_OK) {
-            continue;
-        }
-        advice_withhold(advice, &veto);
-        // Job recovery is not enabled without the fix of an error that it brings in.
-        const struct advice_choice disabled = advice_choice_without(c->choice, recovery);
-        bool needs_recovery = veto.finding.severity == HAZARD_ERROR &&
-                              !advice_find_fix(advice, &disabled, hazard, &veto.finding);
-        c->choice = advice_choice_without(needs_recovery ? disabled : c->choice, hazard);
+    const struct advice_choice disabled = leave_out(advice->choice, recovery);
+    struct hazard_report plan = {0};
+
+    advice_build_plan(advice, &disabled, &plan);
+    const bool comes_with_recovery = hazard_report_find(&plan, finding->hazard) == NULL;
+    const bool is_needed = finding->severity == HAZARD_ERROR || finding->hazard->loses_rows;
+
+    hazard_report_release(&plan);
+    if (comes_with_recovery && is_needed) {
+        return leave_out(disabled, finding->hazard);
     }
+    return is_required(advice, finding->hazard) ? advice->choice
+                                                : leave_out(advice->choice, finding->hazard);
 }
 
-// Without a sink that can duplicate rows, wrong output takes two JobManager failures in one run. A
-// history adds those to the failure of each type.
-static bool needs_output_test(const struct advise_job *job)
+// The later fixes of a plan follow from the earlier ones, so they are tried first.
+static void leave_out_slow_fixes(struct advice *advice)
 {
-    const struct model_config *config = &job->scenario.config;
-    bool has_recorded_failover = false;
-    for (uint32_t i = 0; i < config->n_faults; i++) {
-        has_recorded_failover |=
-            config->faults[i].is_recorded && config->faults[i].process == MODEL_PROCESS_MASTER;
-    }
-    return hazard_can_duplicate(&job->context.job) ? hazard_forbids_duplicates(&job->context)
-                                                   : has_recorded_failover;
-}
+    double slowdown = slowdown_of(advice, &advice->choice);
+    struct hazard_report plan = {0};
 
-// These are the steps whose result depends on whether the user accepts duplicate rows.
-static void veto(struct chooser *c)
-{
-    advice_choose_snapshot_pause(c->advice, &c->choice);
-    for (unsigned harm = HAZARD_HARM_DELAY; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
-        veto_fixes(c, (enum hazard_harm)harm);
-    }
-    const enum advice_recovery_removal reason = advice_review_recovery(c->advice, &c->choice);
-    if (reason != ADVICE_KEEPS_RECOVERY) {
-        c->choice = advice_choice_without_recovery(c->choice, reason);
-    }
-    if (needs_output_test(&c->advice->job)) {
-        advice_keep_harmless_fixes(c->advice, &c->choice);
-    }
-}
+    advice_build_plan(advice, &advice->choice, &plan);
+    for (uint32_t i = plan.n_findings; slowdown > RESULTS_SLOWDOWN_MAX && i-- > 0;) {
+        const struct advice_choice without = leave_out_fix(advice, &plan.findings[i]);
+        const double left = slowdown_of(advice, &without);
 
-static bool awaits_decision(const struct advice *advice, const struct advice_choice *choice)
-{
-    bool awaits = choice->disables_recovery == ADVICE_RECOVERY_DUPLICATES_ROWS;
-    for (uint32_t i = 0; i < advice->n_withheld; i++) {
-        awaits = awaits || advice->withheld[i].is_held;
-    }
-    return awaits;
-}
-
-// `proposed` is the chooser before its veto. Most of the trials have been made by then.
-static void find_accepted_plan(struct chooser *proposed)
-{
-    struct advice *advice = proposed->advice;
-    const uint32_t n_withheld = advice->n_withheld;
-    advice->job.context.accepts_duplicates = true;
-    veto(proposed);
-    advice_build_plan(advice, &proposed->choice, &advice->accepted_plan);
-    advice->has_accepted_plan = advice->job.status == ADVISE_OK;
-    advice->job.context.accepts_duplicates = false;
-    advice->n_withheld = n_withheld;
-}
-
-static void choose(struct chooser *c)
-{
-    // No run can show what a fix does to the rows of such a job.
-    if (hazard_job_has(&c->advice->job.context.job, JOB_UNSTATED_EXCHANGE)) {
-        advice_keep_required_fixes(c->advice, &c->choice);
-        return;
-    }
-    propose(c);
-    veto_fixes(c, HAZARD_HARM_SLOWER);
-    struct chooser proposed = *c;
-    veto(c);
-    if (awaits_decision(c->advice, &c->choice)) {
-        find_accepted_plan(&proposed);
-    }
-}
-
-// --- the whole -----------------------------------------------------------------------------------
-
-// Whether a drain gives wrong output with -Xrs depends on the snapshot pause. An object store keeps
-// only the snapshots of finished stages, whatever the pause.
-static void note_limit_of_veto(const struct hazard_context *context, struct hazard_report *plan)
-{
-    for (uint32_t i = 0; i < plan->n_findings; i++) {
-        if (plan->findings[i].hazard == hazard_find("STOP") &&
-            !hazard_is_object_store(&(struct hazard_check){.context = context})) {
-            hazard_cost(&plan->findings[i].fix, HAZARD_STOP_LIMIT);
+        if (left < fmax(RESULTS_SLOWDOWN_MAX, slowdown / 2)) {
+            advice->choice = without;
+            slowdown = left;
         }
     }
+    hazard_report_release(&plan);
 }
 
-void advice_choose_plan(struct advice *advice)
+void advice_propose(struct advice *advice, const struct scenario_sweep *sweep)
 {
     struct advise_job *job = &advice->job;
-    const struct hazard *rejection = hazard_of_root(job->scenario.config.rejection);
-    struct chooser c = {.advice = advice};
-    if (rejection != NULL) {
-        hazard_remedy(&job->context, rejection, &c.rejection);
-        c.current.extra = &c.rejection.fix;
+    const struct advise_exposure hour =
+        advise_exposure_of(&job->input.rates, NS_PER_HOUR, job->context.job.workers);
+
+    hazard_lint(&job->context, &advice->findings);
+    advice->choice.level = HAZARD_LEVEL_SHUTDOWN;
+    if (job->input.path != NULL) {
+        job->context.job.losses_per_hour =
+            hour.total - hour.of[SCENARIO_FAILURE_KILLED] - hour.of[SCENARIO_FAILURE_STOPPED];
+        if (!advice_has_unlisted_timeout(sweep)) {
+            advice->choice.timeouts = advice_fit_tolerances(job);
+        }
+        fit_restart_limit(advice);
+        fit_heap(advice);
+        advice->choice.raises_parallelism =
+            slowdown_of(advice, &advice->choice) > RESULTS_SLOWDOWN_MAX;
+        leave_out_slow_fixes(advice);
     }
-    // Together, the types share their fault-free runs. An interruption then leaves a result, too.
-    if (!job->input.needs_only_plan) {
-        (void)advise_simulate(job, &(struct advise_variant){0}, advise_usual_types(job));
-    }
-    job->is_choosing = true;
-    choose(&c);
-    job->is_choosing = false;
-    // Options that were not tested for harm must not be printed.
-    if (job->status == ADVISE_OK) {
-        advice->choice = c.choice;
-        advice_build_plan(advice, &c.choice, &advice->plan);
-        note_limit_of_veto(&job->context, &advice->plan);
-    }
+    advice_build_plan(advice, &advice->choice, &advice->proposed);
 }

@@ -8,31 +8,23 @@
 #include "advisor/advise/advice.h"
 #include "flink/hazards/check.h"
 
-// Replaces the message of a finding whose fix is not recommended by the reason.
-static void explain_omission(struct advice *advice, struct hazard_finding *finding)
+// Adds to the message of a finding why its fix is not recommended.
+static void explain_omission(const struct advice *advice, struct hazard_finding *finding)
 {
-    const struct advice_withheld *withheld = advice_find_withheld(advice, finding->hazard);
-    struct results_text text = {0};
-    if (withheld != NULL && withheld->harm == ADVISE_HARM_DELAY &&
-        finding->hazard == hazard_find("RECOVERY-OFF")) {
-        results_text_add(&text, "Job recovery stays disabled, because it was not clearly better in "
-                                "the simulation.");
-    } else if (withheld != NULL) {
-        results_text_format(&text, "%s Its fix is not among the changes, because ",
-                            finding->message);
-        advice_explain_withheld(withheld, &text);
-        results_text_char(&text, '.');
-    } else if (finding->hazard == hazard_find("RECOVERY-OFF") && finding->fix.n_options > 0 &&
-               advice->n_withheld > 0 && advice->withheld[0].harm == ADVISE_HARM_SLOWER) {
-        results_text_format(&text,
-                            "Job recovery stays disabled, because it would need the fix for %s.",
-                            advice->withheld[0].finding.hazard->name);
+    enum scenario_failure_type failure;
+    const enum choice_step step = advice_find_omission(advice, finding->hazard, &failure);
+    const size_t size = strlen(finding->message);
+
+    if (step == CHOICE_SLOWS_JOB) {
+        (void)snprintf(finding->message + size, sizeof(finding->message) - size,
+                       " Its fix is left out, because %s.",
+                       finding->hazard->enables_recovery
+                           ? "job recovery would need a fix that slows every run"
+                           : choice_step_reason(step));
+    } else if (step != CHOICE_NOT_COMPARED) {
+        (void)snprintf(finding->message + size, sizeof(finding->message) - size,
+                       " The chosen options do better without its fix.");
     }
-    if (text.size > 0) {
-        (void)snprintf(finding->message, sizeof(finding->message), "%s",
-                       results_text_string(&text));
-    }
-    results_text_release(&text);
 }
 
 static void add_findings(struct advice *advice, const struct hazard_context *context)
@@ -83,20 +75,6 @@ static void add_residual_risks(struct advice *advice, const struct hazard_contex
     }
 }
 
-// The failure is simulated only if it has a rate, so the table can read as if nothing stalls.
-static void add_silent_host(struct advice *advice)
-{
-    const struct advise_job *job = &advice->job;
-    struct hazard_finding finding = {.hazard = hazard_find("SILENT-HOST"), .severity = HAZARD_NOTE};
-    if (job->input.path != NULL && model_workers_hold_partitions(&job->scenario.config) &&
-        !advice_has_type(advice, SCENARIO_FAILURE_WORKER_NODE_LOST)) {
-        (void)snprintf(finding.message, sizeof(finding.message),
-                       "The results leave out a TaskManager's node that vanishes, which can stall "
-                       "the job. --rate taskmanager-node-loss=RATE includes it.");
-        hazard_report_add(&advice->risks, &finding);
-    }
-}
-
 // The command of the row with compaction simulates a job that the user does not have yet.
 static void add_assumed_compaction(struct advice *advice)
 {
@@ -116,9 +94,36 @@ static void add_assumed_compaction(struct advice *advice)
     }
 }
 
+// Whoever reads the configuration later must learn of this cost too. No comment omits a check.
+static void note_added_wrong_output(struct advice *advice)
+{
+    const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
+    struct hazard_finding *noted = NULL;
+
+    for (struct hazard_finding *f = advice->plan.findings;
+         type != SCENARIO_FAILURE_COUNT && f < advice->plan.findings + advice->plan.n_findings;
+         f++) {
+        if (hazard_plan_keeps(&advice->plan, &f->fix) &&
+            (noted == NULL || f->hazard == hazard_find("NO-RESTART"))) {
+            noted = f;
+        }
+    }
+    if (noted != NULL) {
+        const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].cells[type];
+        const struct choice_cell *after = &advice->rows[advice->chosen].cells[type];
+
+        hazard_cost(&noted->fix,
+                    HAZARD_CHECK_LEAD "the job may have wrong output in %" PRIu32 " instead of "
+                                      "%" PRIu32 " of %" PRIu32 " runs %s.",
+                    after->wrong, before->wrong, after->runs, scenario_failure_occasion(type).text);
+    }
+}
+
 void advice_review_plan(struct advice *advice)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
+
+    note_added_wrong_output(advice);
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_report_add(&advice->changes, &advice->plan.findings[i]);
     }
@@ -127,8 +132,7 @@ void advice_review_plan(struct advice *advice)
     const struct hazard_finding acceptance = {.hazard = hazard_find("SINK-TWICE")};
     struct hazard_context undecided = context;
     undecided.accepts_duplicates = false;
-    if (context.accepts_duplicates && hazard_forbids_duplicates(&undecided) &&
-        !hazard_job_has(&context.job, JOB_UNSTATED_EXCHANGE)) {
+    if (context.accepts_duplicates && hazard_forbids_duplicates(&undecided)) {
         hazard_report_add(&advice->changes, &acceptance);
     }
     add_findings(advice, &context);
@@ -141,7 +145,6 @@ void advice_review_plan(struct advice *advice)
         hazard_report_add(&advice->risks, &stop);
     }
     add_residual_risks(advice, &context);
-    add_silent_host(advice);
 }
 
 // --- what the runs show --------------------------------------------------------------------------
@@ -170,9 +173,7 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
     }
     (void)snprintf(finding.message, sizeof(finding.message), "%s", results_text_string(&text));
     results_text_release(&text);
-    if (advice_find_withheld(advice, hazard) != NULL) {
-        explain_omission(advice, &finding);
-    }
+    explain_omission(advice, &finding);
     if (is_listed) {
         advice->risks.findings[index] = finding;
     } else {

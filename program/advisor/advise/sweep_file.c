@@ -24,7 +24,6 @@
 
 #define PAUSES_MAX 9u // besides 0 s and the current value
 #define AXIS_VALUES_MAX (PAUSES_MAX + 2)
-#define HISTORY_RUNS_MAX 1000u // of a row, unless the user asks for more
 #define FLUSH_INTERVAL_MAX_NS (24 * NS_PER_HOUR)
 #define BUFFER_BYTES_MAX (1 << 30) // Flink allocates the buffer as one array
 // This profile handles every byte of its snapshots, which takes about a second for so many.
@@ -98,83 +97,14 @@ static void write_settings(struct advise_job *job, struct results_text *text)
     hazard_overrides_release(&settings);
 }
 
-static bool is_simulated(const struct hazard_overrides *fixes, const char *key)
-{
-    key = scenario_flink_name(key);
-    for (uint32_t i = 0; i < fixes->n_sets; i++) {
-        const char *set = fixes->sets[i];
-        if (path_length(set) == strlen("config.") + strlen(key) &&
-            strncmp(set + strlen("config."), key, strlen(key)) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// Writes an option once, for all the places that it has in the user's files.
-static void write_option(const struct hazard_report *plan, const struct hazard_fix *fix,
-                         uint32_t index, const struct hazard_overrides *fixes,
-                         struct results_text *text)
-{
-    static const char *const names[] = {SCENARIO_READER_NAMES};
-    const struct hazard_option *option = &fix->options[index];
-    unsigned readers = 0;
-    for (uint32_t k = 0; k < fix->n_options; k++) {
-        const struct hazard_option *same = &fix->options[k];
-        if (strcmp(same->key, option->key) == 0 && k < index) {
-            return;
-        }
-        if (strcmp(same->key, option->key) == 0 && !hazard_plan_sets_again(plan, same)) {
-            readers |= same->is_for_job ? SCENARIO_FOR_JOB : same->processes;
-        }
-    }
-    if (readers == 0) {
-        return;
-    }
-    results_text_format(text, "      - {key: %s, for:", option->key);
-    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if ((readers >> i & 1) != 0) {
-            results_text_format(text, " %s", names[i]);
-        }
-    }
-    if (!is_simulated(fixes, option->key)) {
-        results_text_add(text, ", value: ");
-        // The user's other JVM options must not be stored.
-        util_yaml_scalar(text, scenario_flink_has_xrs(option->value) ? "-Xrs" : option->value);
-    }
-    results_text_add(text, "}\n");
-}
-
-static void write_member(const char *lead, const char *value, struct results_text *text)
-{
-    if (value != NULL && value[0] != '\0') {
-        results_text_add(text, lead);
-        util_yaml_scalar(text, value);
-        results_text_char(text, '\n');
-    }
-}
-
 static void write_plan(const struct advice *advice, struct results_text *text)
 {
     struct hazard_overrides fixes = {0};
-    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
-        hazard_overrides_add_fix(&fixes, &advice->job.context, &advice->plan.findings[i].fix);
+
+    for (uint32_t i = 0; i < advice->proposed.n_findings; i++) {
+        hazard_overrides_add_fix(&fixes, &advice->job.context, &advice->proposed.findings[i].fix);
     }
     write_map("fixes", &fixes, text);
-    for (uint32_t i = 0, written = 0; i < advice->plan.n_findings; i++) {
-        const struct hazard_finding *finding = &advice->plan.findings[i];
-        if (!hazard_plan_keeps(&advice->plan, &finding->fix)) {
-            continue;
-        }
-        results_text_add(text, written++ == 0 ? "reasons:\n" : "");
-        write_member("  - rule: ", finding->hazard->name, text);
-        write_member("    cost: ", finding->fix.cost, text);
-        write_member("    warning: ", finding->warning, text);
-        results_text_add(text, "    options:\n");
-        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
-            write_option(&advice->plan, &finding->fix, k, &fixes, text);
-        }
-    }
     hazard_overrides_release(&fixes);
 }
 
@@ -187,7 +117,7 @@ struct axis_values {
 
 static int64_t planned_value(const struct advice *advice, const char *key)
 {
-    const struct hazard_context context = advice_context_with_plan(advice);
+    const struct hazard_context context = advice_context_with_all_fixes(advice);
     return hazard_value(&(struct hazard_check){.context = &context}, key).number;
 }
 
@@ -243,7 +173,7 @@ static double typical_subtask_ns(const struct model_config *config)
 // Whether a pause is too short for the size of the job's snapshots. If so, the advice says why.
 static bool rule_out(struct advice *advice, int64_t pause_ns)
 {
-    const struct hazard_context context = advice_context_with_plan(advice);
+    const struct hazard_context context = advice_context_with_all_fixes(advice);
     const struct model_config *config = &advice->job.scenario.config;
     char need[HAZARD_VALUE_SIZE];
     char size[RESULTS_UNITS_SIZE];
@@ -308,13 +238,13 @@ static void write_pauses(struct advice *advice, struct results_text *text)
 
 // Long intervals save requests and can hang the job. The table shows both, although `lint` rejects
 // such values and they are never chosen.
-static void write_flush_intervals(const struct advice *advice, struct results_text *text)
+static void write_flush_intervals(const struct advice *advice, bool has_table,
+                                  struct results_text *text)
 {
     static const int64_t intervals_ns[] = {100 * NS_PER_MS, NS_PER_S, 10 * NS_PER_S, NS_PER_MIN};
     int64_t current_ns = current_value(advice, KEY_FLUSH_INTERVAL);
     struct axis_values values = {0};
     // Nobody sees the tables of `advise`, so it spares those rows.
-    bool has_table = !advice->job.is_choosing;
     uint32_t n_above = has_table ? 0 : 2;
     for (size_t i = 0; i < sizeof(intervals_ns) / sizeof(intervals_ns[0]) &&
                        (has_table || intervals_ns[i] <= NS_PER_S);
@@ -363,13 +293,13 @@ static void write_buffer_sizes(const struct advice *advice, struct results_text 
 
 // The sweep chooses the last axis first. The pause comes last, because a buffer that holds the
 // snapshots can save the same work without the bytes of a shorter pause.
-static void write_default_axes(struct advice *advice, struct results_text *text)
+static void write_default_axes(struct advice *advice, bool has_tables, struct results_text *text)
 {
     struct axis_values timeouts = {0};
     write_pauses(advice, text);
-    write_flush_intervals(advice, text);
+    write_flush_intervals(advice, has_tables, text);
     write_buffer_sizes(advice, text);
-    // It has been tuned with the other timeouts. The axis keeps its column in the results.
+    // It follows the longest pause, like the other timeouts. The axis gives it a column in SQL.
     add_value(&timeouts, planned_value(advice, KEY_WORKER_WAIT), false);
     write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, &timeouts, text);
 }
@@ -384,7 +314,7 @@ static void write_given_axis(struct advice *advice, uint32_t index, struct resul
     const char *key = scenario_flink_key_of_path(results_text_string(&path));
     results_text_add(text, "  - ");
     if (name != NULL) {
-        const struct hazard_context context = advice_context_with_plan(advice);
+        const struct hazard_context context = advice_context_with_all_fixes(advice);
         const char *delay = hazard_restart_delay_key(&(struct hazard_check){.context = &context});
         // The option of another restart strategy would have no effect.
         bool is_delay =
@@ -396,11 +326,9 @@ static void write_given_axis(struct advice *advice, uint32_t index, struct resul
         util_yaml_scalar(text, results_text_string(&path));
     }
     results_text_char(text, '\n');
-    if (key == NULL || !advice_write_dependents(advice, index, key, text)) {
-        results_text_add(text, "    values: [");
-        scenario_list_redact(text, vary + length + 1);
-        results_text_add(text, "]\n");
-    }
+    results_text_add(text, "    values: [");
+    scenario_list_redact(text, vary + length + 1);
+    results_text_add(text, "]\n");
     results_text_release(&path);
 }
 
@@ -409,43 +337,32 @@ const char *advice_sweep_name(const struct advise_job *job)
     return job->scenario.name[0] != '\0' ? job->scenario.name : "job";
 }
 
-// Most starts in a history meet no failure, so tuning for one takes more runs. Beyond a limit, the
-// user has to ask for them. The choice of `advise` is never shortened.
-static uint32_t count_replications(const struct advise_job *job, uint32_t usual)
+static uint32_t count_replications(const struct advise_job *job)
 {
-    const struct model_config *config = &job->scenario.config;
-    if (!config->history.is_random || job->input.failure.type != SCENARIO_FAILURE_SCENARIO ||
-        (job->input.has_given_seeds && !job->is_choosing)) {
-        return usual;
+    const uint32_t usual =
+        hazard_can_duplicate(&job->context.job) ? advise_many_runs(job) : advise_few_runs(job);
+
+    // A sweep has the runs that its user asks for.
+    if (job->input.has_given_seeds && job->input.sweep == NULL) {
+        return job->input.seeds;
     }
-    const int64_t exposure_ns =
-        model_history_exposure_ns(config, job->context.job.min_duration_ns + 1);
-    const uint32_t runs = results_runs_for_share((double)exposure_ns /
-                                                 (double)model_history_period_ns(&config->history));
-    // A row of --vary gets twice the replications.
-    const uint32_t needed = runs > HISTORY_RUNS_MAX ? usual
-                            : job->input.n_vary > 0 ? runs / 2
-                                                    : runs;
-    const uint32_t least = job->input.seeds > usual ? job->input.seeds : usual;
-    return needed > least ? needed : least;
+    return job->input.failure.type == SCENARIO_FAILURE_SCENARIO
+               ? advise_runs_for_history(job, usual)
+               : usual;
 }
 
 void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
                         struct results_text *text)
 {
     struct advise_job *job = &advice->job;
-    const struct advise_sample sample = advise_variant_sample(job, &(struct advise_variant){0});
     uint32_t n_vary = job->input.n_vary;
     struct results_text axes = {0};
     struct results_text about = {0};
     for (uint32_t i = 0; i < n_vary; i++) {
         write_given_axis(advice, i, &axes);
     }
-    if (advice_needs_recovery_axis(advice)) {
-        advice_write_recovery_axis(advice, &axes);
-    }
     if (n_vary == 0) {
-        write_default_axes(advice, &axes);
+        write_default_axes(advice, has_timeouts, &axes);
     }
     results_text_format(&about, "Which settings balance lost work and I/O after %s?%s%s",
                         scenario_failure_info(job->input.failure.type)->phrase,
@@ -458,11 +375,14 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     results_text_char(text, '\n');
     write_settings(job, text);
     results_text_add(text, n_vary > 0 ? "tune: true\n" : "tune: true\none-at-a-time: true\n");
-    write_plan(advice, text);
+    // The fixes are for the job's own configuration, and would hide how varied ones differ.
+    if (!advise_job_varies(job, SCENARIO_SWEEP_CONFIG_AXIS)) {
+        results_text_add(text, "fixes: advised\n");
+    }
     results_text_format(
         text, "%s%sreplications: %" PRIu32 "\nrandom-numbers: stratified\nseed: %" PRIu64 "\n",
-        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes),
-        count_replications(job, sample.runs), sample.seed);
+        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes), count_replications(job),
+        job->scenario.config.seed);
     if (has_timeouts && n_vary == 0) {
         advice_write_timeout_sweeps(advice, text);
     }
@@ -478,37 +398,37 @@ void advice_write_bare_job(struct advise_job *job, struct results_text *text)
     write_settings(job, text);
 }
 
-void advice_write_fixes(struct advice *advice, struct results_text *text)
+void advice_write_fixes(struct advice *advice, const struct scenario_sweep *varied,
+                        struct results_text *text)
 {
-    const struct advise_input *input = &advice->job.input;
     struct results_text axes = {0};
-    for (uint32_t i = 0; i < input->n_vary; i++) {
-        const size_t start = axes.size;
-        char *path = util_format("%.*s", (int)path_length(input->vary[i]), input->vary[i]);
-        const char *key = scenario_flink_key_of_path(path);
-        if (key != NULL) {
-            results_text_format(&axes, "  - path: config.%s\n", key);
-            axes.size = advice_write_dependents(advice, i, key, &axes) ? axes.size : start;
-        }
-        free(path);
-    }
-    if (advice_needs_recovery_axis(advice)) {
-        advice_write_recovery_axis(advice, &axes);
+
+    for (uint32_t a = 0; varied != NULL && a < varied->n_axes; a++) {
+        advice_write_dependents(advice, varied, &varied->axes[a], &axes);
     }
     results_text_add(text, "version: 1\n");
     write_map("set", &advice->job.base, text);
     write_plan(advice, text);
     if (axes.size > 0) {
-        results_text_add(text, "axes:\n");
-        results_text_bytes(text, axes.data, axes.size);
+        results_text_format(text, "axes:\n%s", results_text_string(&axes));
     }
     results_text_release(&axes);
 }
 
-void advice_write_fixed_job(struct advice *advice, struct results_text *text)
+int advice_load_sweep(struct advice *advice, const struct results_text *text,
+                      const struct scenario_sweep *varied, scenario_importer *importer,
+                      struct scenario_sweep *sweep)
 {
-    results_text_add(text, "version: 1\nname: fixes\ntune: true\n");
-    write_member("scenario: ", advice->job.input.path, text);
-    write_settings(&advice->job, text);
-    write_plan(advice, text);
+    struct results_text plan = {0};
+
+    if (!advise_job_varies(&advice->job, SCENARIO_SWEEP_CONFIG_AXIS)) {
+        advice_write_fixes(advice, varied, &plan);
+    }
+    const int status = scenario_or_exit(
+        scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, text, plan.size > 0 ? plan.data : NULL,
+                              importer, advice->job.input.overrides->held));
+
+    sweep->accepts_duplicates = advice_accepts_duplicates(advice);
+    results_text_release(&plan);
+    return status;
 }

@@ -3,8 +3,12 @@
 
 #include <string.h>
 
+#include "advisor/advise/experiments/job.h"
 #include "flink/hazards/check.h"
 #include "util/names.h"
+
+// A process that stalls for longer is better replaced.
+#define TOLERATED_PAUSE_MAX_NS (10 * NS_PER_MIN)
 
 int64_t advice_timeout_round_up(int64_t ns)
 {
@@ -44,7 +48,8 @@ static void set(struct setting *s, unsigned processes, const char *key, int64_t 
     hazard_fix_set(s->context, s->fix, processes, key, hazard_duration(ns).text);
 }
 
-bool advice_timeout_is_too_long(int64_t ns, int64_t target_ns)
+// Less than a quarter is not worth a change.
+static bool is_too_long(int64_t ns, int64_t target_ns)
 {
     return ns > target_ns + target_ns / 4;
 }
@@ -74,7 +79,7 @@ static int64_t adjust(struct setting *s, unsigned processes, const char *key, in
         ns = raised_ns;
         s->is_raised = true;
         set(s, processes, key, ns);
-    } else if (s->choice->lowered_to_ns > 0 && advice_timeout_is_too_long(ns, lowered_ns)) {
+    } else if (s->choice->lowered_to_ns > 0 && is_too_long(ns, lowered_ns)) {
         ns = lowered_ns;
         s->is_lowered = true;
         set(s, processes, key, ns);
@@ -88,8 +93,8 @@ static int64_t adjust_heartbeat(struct setting *s)
     int64_t interval_ns = current_ns(s, KEY_HEARTBEAT_INTERVAL);
     int64_t shorter_ns = tolerance_ns / 3 / NS_PER_S * NS_PER_S;
     if (shorter_ns > 0 && shorter_ns < interval_ns && !is_given(s, KEY_HEARTBEAT_INTERVAL) &&
-        advice_timeout_is_too_long(written_ns(s, KEY_HEARTBEAT_TIMEOUT),
-                                   advice_timeout_round_up(tolerance_ns + shorter_ns))) {
+        is_too_long(written_ns(s, KEY_HEARTBEAT_TIMEOUT),
+                    advice_timeout_round_up(tolerance_ns + shorter_ns))) {
         interval_ns = shorter_ns;
         set(s, HAZARD_CLUSTER, KEY_HEARTBEAT_INTERVAL, interval_ns);
     }
@@ -105,7 +110,7 @@ static void adjust_lease(struct setting *s, int64_t heartbeat_ns)
         lease_ns = larger(lease_ns, heartbeat_ns + retry_ns + HAZARD_LEASE_MARGIN_NS);
     }
     if (s->choice->lowered_to_ns > 0 && !is_given(s, KEY_LEASE) &&
-        advice_timeout_is_too_long(current_ns(s, KEY_LEASE), lease_ns)) {
+        is_too_long(current_ns(s, KEY_LEASE), lease_ns)) {
         s->is_lowered = true;
         set(s, HAZARD_JOBMANAGER, KEY_LEASE, lease_ns);
     }
@@ -165,9 +170,53 @@ struct advice_tolerances advice_tolerances_for_value(const struct hazard_context
     } else if (needed != MODEL_HA_ZOOKEEPER) { // no other timeout has to fit into a session
         chosen.raised_for_ns =
             chosen.raised_for_ns < tolerated_ns ? chosen.raised_for_ns : tolerated_ns;
+        chosen.heartbeat_for_ns = 0;
         chosen.lowered_to_ns = tolerated_ns;
     }
     return chosen;
+}
+
+static int64_t find_longest_pause_ns(const struct model_config *config,
+                                     enum model_fault_process process)
+{
+    int64_t longest_ns = 0;
+
+    for (const struct model_fault *f = config->faults; f < config->faults + config->n_faults; f++) {
+        if (f->kind == MODEL_FAULT_FREEZE && f->process == process &&
+            f->lasts_ns <= TOLERATED_PAUSE_MAX_NS) {
+            longest_ns = larger(longest_ns, f->lasts_ns);
+        }
+    }
+    return longest_ns;
+}
+
+struct advice_tolerances advice_fit_tolerances(const struct advise_job *job)
+{
+    const struct model_config *config = &job->scenario.config;
+    const int64_t pause_ns = larger(scenario_failure_pause_ns(&job->input.failure),
+                                    find_longest_pause_ns(config, MODEL_PROCESS_MASTER));
+    const int64_t worker_ns = find_longest_pause_ns(config, MODEL_PROCESS_WORKER);
+    const int64_t tolerance_ns = hazard_pause_tolerance_ns(pause_ns);
+    struct advice_tolerances fit = {.raised_for_ns = advice_timeout_round_up(tolerance_ns),
+                                    .heartbeat_for_ns =
+                                        worker_ns > 0 ? hazard_pause_tolerance_ns(worker_ns) : 0,
+                                    .split_wait_ns = pause_ns};
+
+    if (hazard_is_suppressed(&job->context, hazard_find("TIMEOUTS"))) {
+        return (struct advice_tolerances){0};
+    }
+    if (job->input.failure.pause_ns > 0) {
+        const int64_t report_ns = ADVICE_TIMEOUT_STEP_NS + job->context.job.reconnect_ns;
+        const int64_t wait_ns =
+            advice_timeout_round_up(larger(3 * report_ns, tolerance_ns + report_ns));
+        struct hazard_check check = {.context = &job->context};
+
+        fit.lowered_to_ns =
+            larger(ADVICE_TOLERANCE_MIN_NS, larger(fit.raised_for_ns, fit.heartbeat_for_ns));
+        fit.worker_wait_ns =
+            is_too_long(hazard_value(&check, KEY_WORKER_WAIT).number, wait_ns) ? wait_ns : 0;
+    }
+    return fit;
 }
 
 static void describe_cost(const struct setting *s)
@@ -186,13 +235,6 @@ static void describe_cost(const struct setting *s)
     }
 }
 
-// A faster failover is not worth a hang after a longer pause than the user expects.
-const struct hazard *advice_rule_against_short_session(const struct hazard_context *context)
-{
-    const struct hazard *rule = hazard_find("LEADER-LATCH");
-    return hazard_applies(context, rule) ? rule : NULL;
-}
-
 void advice_timeouts_fix(const struct hazard_context *context, const struct hazard_report *fixes,
                          const struct advice_tolerances *choice, struct hazard_finding *finding)
 {
@@ -202,14 +244,21 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
     *finding = (struct hazard_finding){.hazard = rule, .severity = rule->severity};
     fixed.applied = fixes;
     if (!advice_timeouts_have_template(context)) {
-        int64_t heartbeat_ns = adjust_heartbeat(&s);
+        struct advice_tolerances heartbeat = *choice;
+
+        heartbeat.raised_for_ns = larger(choice->raised_for_ns, choice->heartbeat_for_ns);
+        s.choice = &heartbeat;
+        const int64_t heartbeat_ns = adjust_heartbeat(&s);
+
+        s.choice = choice;
         if (hazard_ha(&s.fixed) == MODEL_HA_KUBERNETES) {
             adjust_lease(&s, heartbeat_ns);
         } else if (hazard_ha(&s.fixed) == MODEL_HA_ZOOKEEPER) {
             // The client pings after a third of the session timeout and suspends its connection
             // after two thirds, so a pause that begins just before a ping has only one third.
             struct advice_tolerances session = *choice;
-            if (advice_rule_against_short_session(&fixed) != NULL) {
+            // A faster failover is not worth a hang after a longer pause than the user expects.
+            if (hazard_applies(&fixed, hazard_find("LEADER-LATCH"))) {
                 session.lowered_to_ns = 0;
             }
             s.choice = &session;

@@ -8,16 +8,24 @@
 #include "advisor/advise/experiments/job.h"
 
 #define ADVICE_TIMEOUT_STEP_NS (5 * NS_PER_S)
+#define ADVICE_TOLERANCE_MIN_NS (15 * NS_PER_S) // for the shortest heartbeat that lint accepts
 
 struct advice_tolerances {
     // The pause that raised, and lowered, timeouts must tolerate. 0: none is raised, or lowered.
     int64_t raised_for_ns, lowered_to_ns;
+    int64_t
+        heartbeat_for_ns;   // a longer one of TaskManagers, which only the heartbeat must tolerate
     int64_t split_wait_ns;  // the pause that a split request must outlast; 0: its timeout stays
     int64_t worker_wait_ns; // 0: the recovery timeout stays
     const char *given_key;  // a timeout whose value the user gives; or NULL
     int64_t given_ns;
 };
 
+struct advise_job;
+
+// The tolerances for the longest pause: the stated or assumed one, or one among the job's faults.
+// Timeouts are lowered only if it is stated.
+struct advice_tolerances advice_fit_tolerances(const struct advise_job *job);
 // Writes the options for these tolerances, given the other `fixes`. There may be none.
 void advice_timeouts_fix(const struct hazard_context *context, const struct hazard_report *fixes,
                          const struct advice_tolerances *choice, struct hazard_finding *finding);
@@ -25,8 +33,6 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
 void advice_timeouts_complete(const struct hazard_context *context,
                               const struct hazard_report *plan, struct hazard_finding *finding);
 
-// The rule for which the ZooKeeper session is never shortened, or NULL.
-const struct hazard *advice_rule_against_short_session(const struct hazard_context *context);
 // Whether a template sets one of the timeouts that depend on each other.
 bool advice_timeouts_have_template(const struct hazard_context *context);
 // The tolerances with which one of them has this value. `planned` has the options of `chosen`.
@@ -35,7 +41,5 @@ struct advice_tolerances advice_tolerances_for_value(const struct hazard_context
                                                      const char *key, int64_t ns);
 // Rounds a timeout up to a whole step.
 int64_t advice_timeout_round_up(int64_t ns);
-// Whether a timeout exceeds its target by over a quarter. Less is not worth a change.
-bool advice_timeout_is_too_long(int64_t ns, int64_t target_ns);
 
 #endif

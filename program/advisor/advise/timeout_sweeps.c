@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables of the timeouts. Their rows are the plan, the current values, and the candidates of
-// timeouts.c with its reasons.
+// The tables of the timeouts. Each has the proposed value, the current one, a shorter and a longer
+// one. They show what a timeout gains and risks, and choose nothing.
 #include "advisor/advise/timeout_sweeps.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "advisor/advise/choice.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/timeouts.h"
 #include "util/json.h"
 #include "util/sort.h"
 
-#define ROWS_MAX (ADVICE_CANDIDATES_MAX + 2)
+#define ROWS_MAX 4u
+#define SHORT_SESSION_NS (15 * NS_PER_S)
+#define SHORT_WORKER_WAIT_NS NS_PER_S
+#define LONG_WORKER_WAIT_NS (2 * NS_PER_MIN)
 
 // Those up to RENEW_DEADLINE depend on each other.
 enum timeout {
@@ -31,7 +33,6 @@ enum timeout {
 
 struct row {
     int64_t ns[TIMEOUTS];
-    char reason[HAZARD_VALUE_SIZE];
 };
 
 struct table {
@@ -71,55 +72,36 @@ static struct row row_with(const struct table *t, int64_t ns)
     return row;
 }
 
-// A candidate is shown with the rest of the final plan, so that the rows differ only in it.
-static struct row row_of(const struct table *t, const struct advice_candidate *candidate)
+// The timeouts that depend on each other move together, for a pause of another length.
+static struct row row_tolerating(const struct table *t, struct advice_tolerances tolerances)
 {
     struct advice_choice choice = t->advice->choice;
     struct hazard_report plan = {0};
-    struct row row = t->planned;
-    if (candidate->key == NULL && t->timeout <= SESSION) {
-        choice.timeouts = candidate->tolerances;
-        choice.timeouts.worker_wait_ns = t->advice->choice.timeouts.worker_wait_ns;
-        advice_build_plan(t->advice, &choice, &plan);
-        row = read_row(t, &plan);
-        hazard_report_release(&plan);
-    } else if (candidate->key != NULL && strcmp(candidate->key, t->keys[t->timeout]) == 0) {
-        row = row_with(t, candidate->value_ns);
-    }
-    memcpy(row.reason, candidate->reason, sizeof(row.reason));
+
+    tolerances.split_wait_ns = choice.timeouts.split_wait_ns;
+    tolerances.worker_wait_ns = choice.timeouts.worker_wait_ns;
+    choice.timeouts = tolerances;
+    advice_build_plan(t->advice, &choice, &plan);
+    const struct row row = read_row(t, &plan);
+
+    hazard_report_release(&plan);
     return row;
 }
 
 // A current timeout is shown with the current values that depend on it, even if they have a race.
 static struct row current_row(const struct table *t)
 {
-    const struct hazard_report *plan = &t->advice->plan;
-    const struct hazard_option *option = hazard_plan_option(plan, t->keys[t->timeout]);
     struct row row = row_with(t, t->current.ns[t->timeout]);
     if (t->timeout <= RENEW_DEADLINE) {
         memcpy(row.ns, t->current.ns, (RENEW_DEADLINE + 1) * sizeof(row.ns[0]));
     }
-    for (const struct hazard_finding *f = plan->findings; f < plan->findings + plan->n_findings;
-         f++) {
-        for (uint32_t k = 0; k < f->fix.n_options; k++) {
-            if (&f->fix.options[k] == option) {
-                (void)snprintf(row.reason, sizeof(row.reason), "%s (%s)", f->hazard->title,
-                               f->hazard->name);
-            }
-        }
-    }
     return row;
 }
 
-// A row that was not tried is added only if it is the first on its side of the plan's value.
-static void add_row(struct table *t, struct row row, bool is_needed)
+static void add_row(struct table *t, struct row row)
 {
-    int64_t ns = row.ns[t->timeout];
-    int64_t planned_ns = t->planned.ns[t->timeout];
     for (uint32_t i = 0; i < t->n_rows; i++) {
-        int64_t other_ns = t->rows[i].ns[t->timeout];
-        if (other_ns == ns || (!is_needed && other_ns != planned_ns &&
-                               (other_ns < planned_ns) == (ns < planned_ns))) {
+        if (t->rows[i].ns[t->timeout] == row.ns[t->timeout]) {
             return;
         }
     }
@@ -132,20 +114,24 @@ static bool is_shorter(const void *a, const void *b, const void *context)
     return ((const struct row *)a)->ns[t->timeout] < ((const struct row *)b)->ns[t->timeout];
 }
 
-static void list_rows(struct table *t)
+static void list_rows(struct table *t, struct hazard_check *planned)
 {
-    const struct advice *advice = t->advice;
+    const int64_t long_ns = t->advice->choice.timeouts.raised_for_ns / 2 * 5;
+
     t->n_rows = 0;
-    add_row(t, t->planned, true);
-    add_row(t, current_row(t), true);
-    // Of two trials of one setting, the later one has decided.
-    for (uint32_t i = advice->n_candidates; i-- > 0;) {
-        if (advice->candidates[i].is_tried) {
-            add_row(t, row_of(t, &advice->candidates[i]), true);
-        }
-    }
-    for (uint32_t i = 0; i < advice->n_candidates; i++) {
-        add_row(t, row_of(t, &advice->candidates[i]), false);
+    add_row(t, t->planned);
+    add_row(t, current_row(t));
+    if (t->timeout == RESTART_DELAY) {
+        add_row(t, row_with(t, hazard_loss_noticed_ns(planned)));
+    } else if (t->timeout == WORKER_WAIT) {
+        add_row(t, row_with(t, SHORT_WORKER_WAIT_NS));
+        add_row(t, row_with(t, LONG_WORKER_WAIT_NS));
+    } else if (t->timeout == SESSION) {
+        add_row(t, row_with(t, SHORT_SESSION_NS));
+    } else {
+        add_row(t, row_tolerating(
+                       t, (struct advice_tolerances){.lowered_to_ns = ADVICE_TOLERANCE_MIN_NS}));
+        add_row(t, row_tolerating(t, (struct advice_tolerances){.raised_for_ns = long_ns}));
     }
     util_sort(t->rows, t->n_rows, sizeof(t->rows[0]), is_shorter, t);
 }
@@ -208,12 +194,6 @@ static void write_table(const struct table *t, const char *name, struct results_
         scenario_failure_faults(&job->scenario, &failure, text);
         results_text_add(text, "}\n");
     }
-    results_text_add(text, "    reasons:\n");
-    for (uint32_t i = 0; i < t->n_rows; i++) {
-        results_text_add(text, "      - ");
-        util_yaml_scalar(text, t->rows[i].reason);
-        results_text_char(text, '\n');
-    }
 }
 
 static bool can_vary(const struct table *t, struct hazard_check *planned)
@@ -241,7 +221,7 @@ void advice_write_timeout_sweeps(struct advice *advice, struct results_text *tex
                                                 [SESSION] = "session-timeout",
                                                 [WORKER_WAIT] = "recovery-timeout",
                                                 [RESTART_DELAY] = "restart-delay"};
-    const struct hazard_context fixed = advice_context_with_plan(advice);
+    const struct hazard_context fixed = advice_context_with_all_fixes(advice);
     struct hazard_check planned = {.context = &fixed};
     struct table t = {.advice = advice,
                       .keys = {KEY_HEARTBEAT_TIMEOUT, KEY_HEARTBEAT_INTERVAL, KEY_LEASE,
@@ -250,10 +230,10 @@ void advice_write_timeout_sweeps(struct advice *advice, struct results_text *tex
                                KEY_MAX_BACKOFF}};
     const char *heading = "sensitivity:\n";
     t.current = read_row(&t, NULL);
-    t.planned = read_row(&t, &advice->plan);
+    t.planned = read_row(&t, &advice->proposed);
     for (t.timeout = 0; t.timeout < TIMEOUTS; t.timeout++) {
         if (names[t.timeout] != NULL && can_vary(&t, &planned)) {
-            list_rows(&t);
+            list_rows(&t, &planned);
             results_text_add(text, heading);
             write_table(&t, names[t.timeout], text);
             heading = "";

@@ -1,134 +1,147 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "advisor/advise/tuning.h"
-
+//
+// The tuned settings: the best point of a sweep whose points have all proposed fixes.
 #include <sqlite3.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "advisor/advise/experiments/change.h"
-#include "advisor/advise/guard.h"
+#include "advisor/advise/advice.h"
 #include "advisor/advise/sweep_file.h"
-#include "advisor/advise/sweep_steps.h"
 #include "flink/hazards/check.h"
+#include "flink/hazards/print.h"
 #include "importers/import.h"
-#include "results/recommend/choice/study.h"
 #include "results/recommend/text/text.h"
 
-static void note_good_pauses(struct advice *advice, const struct tradeoff *tradeoff)
+// Returns false if the path is no option that can be pasted.
+static bool add_option(struct advice *advice, const char *path, const char *stored)
 {
-    if (tradeoff->verdict != TRADEOFF_KEEP) {
-        return; // the comment on the changed option has the range
+    const char *key = tradeoff_option_of(path, stored);
+    char value[HAZARD_VALUE_SIZE];
+
+    if (key != NULL) {
+        tradeoff_option_value(key, stored, value);
+        hazard_overrides_add(&advice->tuning, "%s", key);
+        hazard_overrides_add(&advice->tuning, "%s", value);
     }
-    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
-        const char *key = tradeoff->survey->axes[a].key;
-        struct results_text range = {0};
-        if (key != NULL && strcmp(key, KEY_MIN_PAUSE) == 0 &&
-            tradeoff_describe_range(tradeoff, a, &range) > 1) {
-            (void)snprintf(advice->good_pauses, sizeof(advice->good_pauses), "%s",
-                           results_text_string(&range));
-        }
-        results_text_release(&range);
-    }
+    return key != NULL;
 }
 
-static void note_best_guess(struct advice *advice, const struct tradeoff *tradeoff)
+static bool add_setting(struct advice *advice, const struct survey_axis *axis,
+                        const struct survey_setting *setting, const struct survey_setting *before)
 {
+    bool is_option = add_option(advice, axis->path, setting->text);
+
+    for (uint32_t i = 0; is_option && i < setting->n_with; i++) {
+        if (before == NULL || i >= before->n_with ||
+            strcmp(before->with[i].text, setting->with[i].text) != 0) {
+            is_option = add_option(advice, setting->with[i].path, setting->with[i].text);
+        }
+    }
+    return is_option;
+}
+
+void advice_take_tuning(struct advice *advice, const struct study *study)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct survey *survey = t->survey;
     struct results_text text = {0};
-    tradeoff_describe_moment(tradeoff, &text);
-    tradeoff_describe_guesses(tradeoff, &text);
-    (void)snprintf(advice->best_guess, sizeof(advice->best_guess), "%s",
+
+    advice->is_tuned = t->best != SURVEY_NONE && t->gap != TRADEOFF_ONE_MOMENT;
+    if (!advice->is_tuned) {
+        return;
+    }
+    const struct survey_point *best = &survey->points[t->best];
+    const struct survey_point *fixed =
+        survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed] : NULL;
+
+    for (uint32_t a = 0; advice->is_tuned && a < survey->n_axes; a++) {
+        if (!tradeoff_is_given(&survey->axes[a]) && best->values[a] != SURVEY_NONE &&
+            (fixed != NULL ? fixed->values[a] != best->values[a] : !best->settings[a].is_current)) {
+            advice->is_tuned = add_setting(advice, &survey->axes[a], &best->settings[a],
+                                           fixed != NULL ? &fixed->settings[a] : NULL);
+        }
+    }
+    if (!advice->is_tuned) {
+        hazard_overrides_release(&advice->tuning);
+        (void)snprintf(advice->untuned, sizeof(advice->untuned),
+                       "The options omit the best row's values, because some are not Flink's.");
+    }
+    tradeoff_describe_values(survey, best, fixed, " to ", &text);
+    (void)snprintf(advice->tuned_values, sizeof(advice->tuned_values), "%s",
                    results_text_string(&text));
     results_text_release(&text);
 }
 
-static void note_few_hits(struct advice *advice, const struct tradeoff *tradeoff)
+static void remove_option(struct hazard_report *plan, const char *key)
 {
+    uint32_t n_findings = 0;
+
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        struct hazard_fix *fix = &plan->findings[i].fix;
+        const uint32_t n_before = fix->n_options;
+
+        fix->n_options = 0;
+        for (uint32_t k = 0; k < n_before; k++) {
+            if (!hazard_option_is(&fix->options[k], key)) {
+                fix->options[fix->n_options++] = fix->options[k];
+            }
+        }
+        if (fix->n_options > 0 || n_before == 0) {
+            plan->findings[n_findings++] = plan->findings[i];
+        }
+    }
+    plan->n_findings = n_findings;
+}
+
+// A tuned value replaces that of a fix. If the files already have it, neither is left.
+void advice_add_tuning(const struct advice *advice, struct hazard_report *plan)
+{
+    struct hazard_finding finding = {.hazard = hazard_find("TUNING"), .severity = HAZARD_NOTE};
+
+    for (uint32_t i = 0; i < advice->tuning.n_sets; i += 2) {
+        const char *key = advice->tuning.sets[i];
+
+        remove_option(plan, key);
+        hazard_fix_set(&advice->job.context, &finding.fix, hazard_processes_of(key), key,
+                       advice->tuning.sets[i + 1]);
+    }
+    hazard_cost(&finding.fix, "The best balance of failures, lost work and I/O in a sweep.");
+    if (finding.fix.n_options > 0) {
+        hazard_report_add(plan, &finding);
+    }
+}
+
+// --- the default sweep, in memory ----------------------------------------------------------------
+
+static int take(void *context, struct survey *survey, struct study *study)
+{
+    struct advice *advice = context;
     struct results_text text = {0};
-    tradeoff_describe_few_hits(tradeoff, &text);
-    (void)snprintf(advice->best_guess, sizeof(advice->best_guess),
-                   "The event log is not tuned, because %s.", results_text_string(&text));
+
+    (void)survey;
+    advice_take_tuning(advice, study);
+    if (!advice->is_tuned) {
+        study_describe_untuned(study, &text);
+        (void)snprintf(advice->untuned, sizeof(advice->untuned), "%s", results_text_string(&text));
+    }
     results_text_release(&text);
-}
-
-// The advice names the first setting that did harm, which was the best one under the swept failure.
-static void note_withheld(struct advice *advice, const struct survey *survey,
-                          const struct hazard_report *first_choice)
-{
-    const struct survey_test *test = survey_find_test(survey, NULL, SURVEY_TEST_HARMFUL);
-    const struct hazard_finding *finding = hazard_report_find(first_choice, hazard_find("TUNING"));
-    if (test != NULL && finding != NULL) {
-        const unsigned failing = advise_types_with_outcomes(test->effects, CLAIM_WORSE);
-        const unsigned harmed = failing != 0 ? failing : advise_harmed_types(test->effects);
-        const enum scenario_failure_type type = (enum scenario_failure_type)__builtin_ctz(harmed);
-        const enum advise_harm harm = test->effects[type].added_wrong_share > 0
-                                          ? ADVISE_HARM_WRONG_OUTPUT
-                                      : failing != 0 ? ADVISE_HARM_FAILURES
-                                                     : ADVISE_HARM_DELAY;
-        advice_withhold(
-            advice, &(struct advice_withheld){.finding = *finding, .harm = harm, .failure = type});
-    }
-}
-
-static int add_choice(const struct advice *advice, const struct study *study,
-                      struct hazard_report *plan)
-{
-    return study_has_options(study)
-               ? tradeoff_add_options(&study->tradeoffs[study->shown], TRADEOFF_ALL_AXES,
-                                      &advice->job.context, plan)
-               : SQLITE_OK;
-}
-
-// Adds the choice of the sweep to the plan, once it has passed the test for harm.
-static int adopt(void *context, struct survey *survey, struct study *study)
-{
-    const struct advice_sweep *steps = context;
-    struct advice *advice = steps->advice;
-    struct hazard_report first_choice = {0};
-    int code = advice_store_issues(steps, advice, survey, study);
-    code = code == SQLITE_OK ? add_choice(advice, study, &first_choice) : code;
-    code = code == SQLITE_OK ? advice_guard_choice(advice, survey, study) : code;
-    if (code == SQLITE_OK && advice->job.status == ADVISE_OK && study_has_options(study)) {
-        const struct tradeoff *tradeoff = &study->tradeoffs[study->shown];
-        const bool has_choice =
-            tradeoff_is_conclusive(tradeoff) && tradeoff->recommendation.blocker == NULL;
-        advice->is_tuned = has_choice && !tradeoff_is_for_one_moment(tradeoff);
-        if (has_choice) {
-            note_good_pauses(advice, tradeoff);
-            note_best_guess(advice, tradeoff);
-        }
-        if (tradeoff->verdict == TRADEOFF_FEW_HITS) {
-            note_few_hits(advice, tradeoff);
-        }
-        note_withheld(advice, survey, &first_choice);
-        code = add_choice(advice, study, &advice->plan);
-    }
-    hazard_report_release(&first_choice);
-    return code;
+    return SQLITE_OK;
 }
 
 void advice_tune(struct advice *advice)
 {
     struct advise_job *job = &advice->job;
-    const struct hazard_context context = advice_context_with_plan(advice);
+    const struct hazard_context context = advice_context_with_all_fixes(advice);
     struct scenario_sweep sweep = {0};
     struct results_text text = {0};
+
     if (!job->input.tunes || job->input.sweep == NULL || job->status != ADVISE_OK ||
-        hazard_job_has(&context.job, JOB_UNSTATED_EXCHANGE) ||
         !hazard_recovers(&(struct hazard_check){.context = &context})) {
         return;
     }
-    job->is_choosing = true;
     advice_write_sweep(advice, job->input.path, false, &text);
-    if (job->status == ADVISE_OK) {
-        (void)scenario_or_exit(scenario_sweep_import(
-            &sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario, job->input.overrides->held));
-        struct advice_sweep steps = {.sweep = &sweep, .advice = advice, .input = job->input};
-        enum advise_status status =
-            job->input.sweep(job->input.execute_context, job, &sweep, adopt, &steps);
-        // The test for harm can have failed in the meantime.
-        job->status = status > job->status ? status : job->status;
-    }
-    job->is_choosing = false;
+    (void)advice_load_sweep(advice, &text, NULL, results_import_scenario, &sweep);
+    job->status = job->input.sweep(job->input.execute_context, job, &sweep, take, advice);
     scenario_sweep_release(&sweep);
     results_text_release(&text);
 }

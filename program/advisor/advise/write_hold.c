@@ -104,26 +104,14 @@ static bool adds_error(const struct advice *advice, const struct hazard_report *
     return adds;
 }
 
-static bool adds_bad_runs(struct advise_job *job, const struct hazard_report *written)
-{
-    const struct advise_test test = {.candidate = {.plan = written},
-                                     .harm = ADVISE_HARM_FAILURES,
-                                     .types = advise_usual_types(job) &
-                                              ~ADVISE_ONLY(SCENARIO_FAILURE_NONE)};
-    job->is_choosing = true;
-    bool adds = advise_test_harm(job, &test) != SCENARIO_FAILURE_COUNT;
-    job->is_choosing = false;
-    return adds;
-}
-
 static bool is_safe_alone(struct advice *advice)
 {
     struct hazard_report written = {0};
-    // Without steps, the file gets the plan, which has passed the tests for harm.
+    // Without steps, the file gets the plan, which the table has measured.
     bool needs_runs = copy_changes(advice, NULL, true, &written) && written.n_findings > 0 &&
                       advice->job.input.path != NULL;
     bool is_safe =
-        !adds_error(advice, &written) && !(needs_runs && adds_bad_runs(&advice->job, &written));
+        !adds_error(advice, &written) && !(needs_runs && !advice_is_harmless(advice, &written));
     hazard_report_release(&written);
     return is_safe;
 }

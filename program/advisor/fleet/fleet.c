@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/duplicates.h"
-#include "advisor/advise/plan.h"
 #include "advisor/advise/experiments/sequence.h"
 #include "advisor/fleet/parts.h"
 #include "util/allocate.h"
@@ -57,15 +55,12 @@ static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulatio
 // Returns false and leaves no plan if the choice could not be completed.
 static bool choose_plan(struct advice *advice)
 {
-    advice_choose_plan(advice);
-    advice_measure(advice);
-    advice_weigh_duplicates(advice, &advice->plan, advice->job.input.command);
-    if (advice->job.status != ADVISE_OK) {
-        hazard_report_release(&advice->plan);
-        return false;
+    advice_propose(advice, NULL);
+    advice_decide(advice);
+    if (advice->job.status == ADVISE_OK) {
+        advice_review_plan(advice);
     }
-    advice_review_plan(advice);
-    return true;
+    return advice->job.status == ADVISE_OK;
 }
 
 // --- its effect on each job ----------------------------------------------------------------------
@@ -246,9 +241,9 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
         fleet->refused = true;
         return false;
     }
-    if (!options->has_given_seeds && fleet->n_jobs > 1) {
-        fleet->options.input.seeds = ADVISE_FLEET_RUNS;
-    }
+    fleet->advice.job.fleet.n_jobs = fleet->n_jobs;
+    fleet->options.input.seeds = advise_few_runs(&fleet->advice.job);
+    fleet->advice.job.fleet.n_jobs = 1;
     answer->runs = fleet->options.input.seeds;
     answer->jobs = fleet->jobs;
     answer->n_jobs = fleet->n_jobs;

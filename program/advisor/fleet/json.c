@@ -106,6 +106,8 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
     results_json_put_bool(&json, "interrupted", a->interrupted);
     advise_monthly_json(&a->advice->job.input, "month_today", &a->total[FLEET_TODAY], &json);
     advise_monthly_json(&a->advice->job.input, "month_with_lines", &a->total[FLEET_LINES], &json);
+    results_json_put_string(&json, "status", tradeoff_status_name(advice_status(a->advice)));
+    advice_choices_json(a->advice, &json);
     advice_effects_json(a->advice, &json);
     put_lines(&json, a);
     advice_caveats_json(a->advice, &json);

@@ -9,6 +9,16 @@
 #include "util/table.h"
 #include "util/units.h"
 
+// The list of the jobs has no limit, so nothing is left out to fit a screen.
+static void print_part(struct document *document, struct results_page *page)
+{
+    if (page->text->size > 0 && document->n_blocks > 0) {
+        results_page_line(page);
+    }
+    document_print(document, UINT32_MAX, page);
+    document_release(document);
+}
+
 static void print_headline(const struct fleet_answer *a, struct results_page *page)
 {
     char count[RESULTS_UNITS_SIZE];
@@ -22,7 +32,11 @@ static void print_headline(const struct fleet_answer *a, struct results_page *pa
     if (n_skipped > 0) {
         results_text_format(&subject, " (%s more skipped)", results_count(count, n_skipped));
     }
-    advice_print_headline(a->advice, results_text_string(&subject), page);
+    struct document document = {0};
+
+    advice_add_answer(a->advice, results_text_string(&subject), &document);
+    advice_add_choices(a->advice, &document);
+    print_part(&document, page);
     results_text_release(&subject);
 }
 
@@ -219,14 +233,17 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
     print_import_warning(a, is_inexact,
                          "the simulation does not reproduce the recorded duration of these jobs",
                          &page);
-    advice_print_warnings(a->advice, &page);
     print_headline(a, &page);
-    advice_print_effects(a->advice, &page);
     print_month(a, &page);
-    hazard_print_changes(&a->advice->job.context, &a->advice->changes, &page);
+    struct document document = {0};
+
+    advice_add_options(a->advice, &document);
+    print_part(&document, &page);
     print_contributions(a, &page);
     print_harms(a, &page);
-    advice_print_remainder(a->advice, false, ADVICE_REMEDIES_MAX, &page);
+    advice_add_notes(a->advice, &document);
+    advice_add_next(false, &document);
+    print_part(&document, &page);
     print_jobs(a, &page);
     print_skipped(a, &page);
     results_text_add(text, "\nThe simulated results are stored in ");

@@ -47,7 +47,6 @@ struct sweep_campaign {
     const struct scenario_sweep *sweep;
     struct campaign_sweep_outcome *outcome;
     struct scenario_sweep derived; // by a stepwise search from its sweep, whose memory it borrows
-    struct results_text confirmation_name;
     struct results_database database;
     struct results_plan plan;
     struct results_writer writer;

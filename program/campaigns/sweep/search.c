@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Makes the runs that a stepwise sweep needs, in all its conditions at once. The rule that chooses
-// the values is in results/recommend/choice/decision.c.
+// the values is in results/recommend/choice/tradeoff.c.
 //
 // Each decision uses only complete steps, so it does not depend on the number of workers, on shards
 // or on interruptions.
@@ -15,7 +15,7 @@
 
 struct search {
     const struct scenario_sweep *sweep;
-    uint32_t *runs; // by point: the replications that it needs; 0 if it does not run
+    uint32_t *runs;    // by point: the replications that it needs; 0 if it does not run
     uint32_t *centers; // by condition: the point that the last step has chosen
 };
 
@@ -32,15 +32,18 @@ static uint32_t point_of(const struct sweep_campaign *campaign, const struct sur
 }
 
 // Moves each condition to the choice of a step.
-static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
+static bool choose_centers(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
 {
     struct survey survey;
     int code = survey_read_alone(&survey, &campaign->database, campaign->plan.sweep_id);
     for (uint32_t c = 0; code == SQLITE_OK && c < survey.n_conditions; c++) {
         const struct survey *part = survey.conditions[c].survey;
-        struct tradeoff_path path;
-        code = tradeoff_follow_path(part, &path);
-        uint32_t point = point_of(campaign, part, axis > 0 ? path.centers[axis - 1] : path.end);
+        struct tradeoff t = {.survey = part, .rows = util_calloc(part->n_points, sizeof(*t.rows))};
+
+        code = tradeoff_follow_steps(&t);
+        uint32_t point = point_of(campaign, part, axis > 0 ? t.centers[axis - 1] : t.best);
+
+        free(t.rows);
         if (code == SQLITE_OK && point != SCENARIO_SWEEP_NO_POINT) {
             search->centers[search->sweep->points[point].condition] = point;
         }
@@ -100,35 +103,7 @@ static bool take_step(struct sweep_campaign *campaign, uint32_t axis, struct sea
     memset(outcome->states, 0, sizeof(outcome->states));
     outcome->bugs = 0;
     outcome->wrong = 0;
-    return sweep_run_one(campaign, sweep, search->runs) && choose(campaign, axis, search);
-}
-
-// The runs that test the choices are a sweep of their own, so that the rows keep their seeds.
-static bool confirm(struct sweep_campaign *campaign, struct search *search)
-{
-    const struct scenario_sweep *sweep = campaign->options->sweep;
-    struct scenario_sweep *copy = &campaign->derived;
-    bool has_change = false;
-    memset(search->runs, 0, sweep->n_points * sizeof(*search->runs));
-    for (uint32_t c = 0; c < sweep->n_conditions; c++) {
-        if (search->centers[c] != sweep->conditions[c].fixed_point) {
-            mark_point(search, search->centers[c]);
-            mark_point(search, sweep->conditions[c].fixed_point);
-            has_change = true;
-        }
-    }
-    results_text_format(&campaign->confirmation_name, "%s/" SCENARIO_SWEEP_CONFIRMATION,
-                        sweep->name);
-    *copy = *sweep;
-    copy->name = results_text_string(&campaign->confirmation_name);
-    copy->about = "The recommended and the current values, with seeds that selected nothing.";
-    copy->parent = sweep->name;
-    // No replication has this number.
-    copy->seed = scenario_seed_common(sweep->seed, UINT32_MAX);
-    copy->replications.tuning = 0;
-    copy->n_reasons = copy->n_sensitivities = 0;
-    campaign->step.detail = "new seeds";
-    return !has_change || sweep_run_one(campaign, copy, search->runs);
+    return sweep_run_one(campaign, sweep, search->runs) && choose_centers(campaign, axis, search);
 }
 
 bool sweep_search(struct sweep_campaign *campaign)
@@ -145,7 +120,6 @@ bool sweep_search(struct sweep_campaign *campaign)
     for (uint32_t axis = sweep->n_axes; ok && !campaign->outcome->drained && axis-- > 0;) {
         ok = !has_step(sweep, axis) || take_step(campaign, axis, &search);
     }
-    ok = ok && (campaign->outcome->drained || confirm(campaign, &search));
     free(search.runs);
     free(search.centers);
     return ok;

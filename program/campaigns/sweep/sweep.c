@@ -116,8 +116,8 @@ static bool open_database(struct sweep_campaign *campaign)
         campaign->outcome->failed = true;
         return false;
     }
-    if (!results_database_open(&campaign->database, path != NULL ? path : ":memory:",
-                               RESULTS_DATABASE_WAIT_MS)) {
+    if (!results_database_open(&campaign->database,
+                               path != NULL ? path : ":memory:", RESULTS_DATABASE_WAIT_MS)) {
         campaign->outcome->refused = campaign->database.refused;
         (void)sweep_failed_with(campaign, results_text_string(&campaign->database.message));
         return false;
@@ -265,7 +265,7 @@ static int store_results(struct sweep_campaign *campaign, const struct survey *s
     return code == SQLITE_OK ? results_database_execute(database, "COMMIT") : code;
 }
 
-// `finished` can reject a point, so the sweep is complete and is stored only after it.
+// `finished` can add the advice, so the sweep is complete and is stored only after it.
 static bool deliver(struct sweep_campaign *campaign, int64_t sweep_id)
 {
     struct survey survey;
@@ -273,6 +273,8 @@ static bool deliver(struct sweep_campaign *campaign, int64_t sweep_id)
     int code = survey_read_open(&survey, &campaign->database, sweep_id);
 
     survey_set_interrupted(&survey, campaign->outcome->drained);
+    // Every invocation advises again, because it can have other runs or another JobManager pause.
+    code = code == SQLITE_OK ? sweep_advice_store(NULL, &survey) : code;
     code = code == SQLITE_OK && survey.n_runs > 0 ? study_decide(&study, &survey, NULL) : code;
     if (code == SQLITE_OK && survey.n_runs > 0 && campaign->options->finished != NULL) {
         code = campaign->options->finished(campaign->options->context, &survey, &study);
@@ -299,7 +301,6 @@ static void close_all(struct sweep_campaign *campaign)
     sweep_unlock(campaign);
     sweep_queue_release(campaign);
     results_plan_release(&campaign->plan);
-    results_text_release(&campaign->confirmation_name);
 }
 
 bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,

@@ -30,10 +30,10 @@ struct campaign_sweep_options {
     // A remark that is to be seen: a warning, a crash. May be NULL.
     void (*remark)(void *context, const char *line);
     // Receives the results and their decision before it is stored, unless there is no run. It may
-    // reject a point, or set `is_interrupted` if it could not finish its own work, and must then
+    // add the advice, or set `is_interrupted` if it could not finish its own work, and must then
     // decide again. Returns a SQLite code. May be NULL.
     int (*finished)(void *context, struct survey *survey, struct study *study);
-    struct campaign_cache *cache; // of the runs that the caller has made; may be NULL
+    struct campaign_cache *cache;         // of the runs that the caller has made; may be NULL
     struct campaign_counter *simulations; // may be NULL
     void *context;
 };

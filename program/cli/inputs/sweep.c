@@ -16,6 +16,7 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/metrics.h"
 #include "scenarios/loader/vocabulary.h"
 #include "util/allocate.h"
 #include "util/json.h"
@@ -36,12 +37,26 @@ static int add_advised_fixes(struct cli_advisor *advisor, struct advice_sweep_jo
     advice_plan_sweep(advised, sweep, cli_advisor_input(advisor));
     int code = cli_advisor_check(advisor, &advised->advice.job);
     if (code == CLI_DONE) {
-        advice_write_fixes(&advised->advice, &plan);
+        advice_write_fixes(&advised->advice, sweep, &plan);
         code = print_messages(sweep,
                               scenario_sweep_add_plan(sweep, flags, results_text_string(&plan)));
     }
     results_text_release(&plan);
     return code;
+}
+
+static bool accepts_duplicates(const struct cli_arguments *arguments,
+                               const struct scenario_sweep *sweep)
+{
+    struct scenario scenario = {0};
+    const bool accepts =
+        cli_arguments_value(arguments, "accept") != NULL ||
+        (sweep->n_points > 0 &&
+         scenario_or_exit(scenario_point_load(sweep, sweep->points, 0, &scenario)) == SCENARIO_OK &&
+         scenario_accepts_duplicates(&scenario));
+
+    scenario_release(&scenario);
+    return accepts;
 }
 
 static int load_file(struct cli_advisor *advisor, struct advice_sweep_job *advised,
@@ -86,6 +101,7 @@ static int load_file(struct cli_advisor *advisor, struct advice_sweep_job *advis
                    ? add_advised_fixes(advisor, advised, &flags, sweep)
                    : print_messages(sweep, status);
     free((void *)paths);
+    sweep->accepts_duplicates = code == CLI_DONE && accepts_duplicates(arguments, sweep);
     return code;
 }
 
@@ -214,10 +230,6 @@ static void write_sweep(struct advice *advice, const char *path,
     struct advise_job *job = &advice->job;
     const struct hazard_overrides base = job->base;
     bool has_configs = has_axis(vary, SCENARIO_SWEEP_CONFIG_AXIS);
-    // The fixes are for the job's own configuration, and would hide how the varied ones differ.
-    if (has_configs) {
-        hazard_report_release(&advice->plan);
-    }
     // An assumed version of Flink must not override the version that each configuration states.
     if (has_configs && base.n_sets > 0 &&
         strncmp(base.sets[0], "profile=flink", strlen("profile=flink")) == 0) {
@@ -264,65 +276,78 @@ static bool has_unknown_path(const struct advise_input *input)
     return is_unknown;
 }
 
-// Choosing the fixes can take minutes, so the axes are checked first. The advice reports a job that
-// does not load.
-static int check_axes(const struct advise_input *input, const struct util_held *held)
+// Proposing the fixes takes runs and needs the values of the axes, so these are read first.
+static int read_axes(struct advise_job *job, struct scenario_sweep *varied)
 {
     const struct scenario_failure failure = {.type = SCENARIO_FAILURE_COUNT};
-    const struct scenario_sweep_flags flags = {
-        .failure = &failure, .held = held, .varied = input->vary, .n_varied = input->n_vary};
-    struct advise_job job;
+    const struct scenario_sweep_flags flags = {.failure = &failure,
+                                               .held = job->input.overrides->held,
+                                               .varied = job->input.vary,
+                                               .n_varied = job->input.n_vary};
     struct results_text text = {0};
-    struct scenario_sweep sweep = {0};
-    int code = CLI_DONE;
-    if (advise_job_open(&job, input) == ADVISE_OK) {
-        advice_write_bare_job(&job, &text);
-        code = cli_complain_sweep(&sweep, scenario_sweep_check_varied(&sweep, ADVICE_SWEEP_NAME,
-                                                                      &text, import_again, &flags));
-    }
-    if (code != CLI_DONE && has_unknown_path(input)) {
+
+    advice_write_bare_job(job, &text);
+    const int code =
+        cli_complain_sweep(varied, scenario_sweep_check_varied(varied, ADVICE_SWEEP_NAME, &text,
+                                                               import_again, &flags));
+
+    if (code != CLI_DONE && has_unknown_path(&job->input)) {
         cli_complain("--vary takes an option or a path, such as cluster.workers or "
                      "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
     }
-    scenario_sweep_release(&sweep);
     results_text_release(&text);
-    advise_job_release(&job);
     return code;
 }
 
-static int write_default_sweep(struct cli_advisor *advisor, struct advice *advice, bool is_printed,
-                               struct results_text *text)
+static int open_job(struct cli_advisor *advisor, struct advice_sweep_job *advised, bool is_printed)
 {
     struct advise_input input = cli_advisor_input(advisor);
-    struct hazard_overrides vary = {0};
-    // The printed file may be saved in any folder.
-    char *absolute = is_printed ? realpath(input.path, NULL) : NULL;
-    int code = collect_axes(advisor->shared.arguments, is_printed, &vary);
+    struct advise_job *job = &advised->advice.job;
+    int code = collect_axes(advisor->shared.arguments, is_printed, &advised->vary);
+
     if (input.failure.type == SCENARIO_FAILURE_NONE) {
         cli_complain("--failure none leaves nothing to tune; every sweep includes that run's I/O");
         code = CLI_USAGE;
     }
-    input.vary = vary.sets;
-    input.n_vary = vary.n_sets;
+    input.vary = advised->vary.sets;
+    input.n_vary = advised->vary.n_sets;
     input.sweep = NULL;
     input.keeps_profile = true;
-    input.needs_only_plan = true;
-    input.stores_records = vary.n_sets == 0 && !is_printed;
-    if (code == CLI_DONE && vary.n_sets > 0) {
-        code = check_axes(&input, &advisor->shared.arguments->held);
+    if (code == CLI_DONE && advise_job_open(job, &input) == ADVISE_OK) {
+        code = check_failure(job, input.chooses_failure ? NULL : &input.failure);
     }
-    if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK) {
-        code = check_failure(&advice->job, input.chooses_failure ? NULL : &input.failure);
-        write_sweep(advice, absolute != NULL ? absolute : input.path, &vary, text);
+    if (job->note[0] != '\0') {
+        cli_complain("%s", job->note);
     }
-    code = code == CLI_DONE ? cli_advisor_check(advisor, &advice->job) : code;
-    if (advice->job.note[0] != '\0') {
-        cli_complain("%s", advice->job.note);
+    return code == CLI_DONE ? cli_advisor_check(advisor, job) : code;
+}
+
+static int load_job(struct cli_advisor *advisor, struct advice_sweep_job *advised, bool is_printed,
+                    struct scenario_sweep *sweep)
+{
+    struct advice *advice = &advised->advice;
+    struct scenario_sweep varied = {0};
+    struct results_text text = {0};
+    int code = open_job(advisor, advised, is_printed);
+
+    code = code == CLI_DONE && advised->vary.n_sets > 0 ? read_axes(&advice->job, &varied) : code;
+    if (code == CLI_DONE) {
+        advice_propose(advice, &varied);
+        code = cli_advisor_check(advisor, &advice->job);
     }
-    free(absolute);
-    advice->job.input.vary = NULL;
-    advice->job.input.n_vary = 0;
-    hazard_overrides_release(&vary);
+    if (code == CLI_DONE) {
+        // The printed file may be saved in any folder.
+        char *absolute = is_printed ? realpath(advice->job.input.path, NULL) : NULL;
+
+        write_sweep(advice, absolute != NULL ? absolute : advice->job.input.path, &advised->vary,
+                    &text);
+        code =
+            print_messages(sweep, advice_load_sweep(advice, &text, &varied, import_again, sweep));
+        free(absolute);
+    }
+    code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
+    scenario_sweep_release(&varied);
+    results_text_release(&text);
     return code;
 }
 
@@ -333,24 +358,18 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised
     const struct cli_arguments *arguments = advisor->shared.arguments;
     const struct cli_job *job = &advisor->shared.overrides.job;
     bool is_printed = cli_arguments_value(arguments, "print-sweep") != NULL;
-    struct results_text text = {0};
+
     if (job->imported.size == 0 &&
         (cli_pipes_is(job->path) || campaign_kind_of(job->path) != CAMPAIGN_KIND_SCENARIO)) {
         return load_file(advisor, advised, sweep);
     }
-    int code = write_default_sweep(advisor, advice, is_printed, &text);
-    if (code == CLI_DONE) {
-        int status =
-            scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text, import_again, &arguments->held);
-        code = print_messages(sweep, status);
-    }
+    const int code = load_job(advisor, advised, is_printed, sweep);
+
     // Such a failure is among the sweep's settings, where it looks like a fault of the scenario.
     if (code == CLI_DONE && advice->job.varies_failure) {
         const struct scenario *own = &advice->job.scenario;
         sweep->changes_faults = true;
         sweep->n_replaced_faults = own->config.n_faults - scenario_count_kept_faults(own);
     }
-    code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
-    results_text_release(&text);
     return code;
 }

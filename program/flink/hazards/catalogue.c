@@ -84,9 +84,8 @@ const char *hazard_first_number(const struct hazard *hazard, char number[HAZARD_
 static struct hazard_check begin(const struct hazard_context *context, const struct hazard *hazard,
                                  struct hazard_finding *finding)
 {
-    *finding = (struct hazard_finding){.hazard = hazard,
-                                       .severity = hazard->severity,
-                                       .path = context->config_path};
+    *finding = (struct hazard_finding){
+        .hazard = hazard, .severity = hazard->severity, .path = context->config_path};
     if (hazard->impact == HAZARD_WRONG_OUTPUT) {
         bool needs_recovery = hazard->rules_out_recovery || hazard->loses_rows;
         finding->damage = needs_recovery ? HAZARD_DAMAGE_BY_RECOVERY : HAZARD_DAMAGE_BY_RERUN;
@@ -258,6 +257,11 @@ static void complete(struct hazard_check *check)
     find_suppression(check->context, finding);
 }
 
+enum hazard_level hazard_level(const struct hazard *hazard)
+{
+    return hazard->level != HAZARD_LEVEL_UNSTATED ? hazard->level : HAZARD_LEVEL_RECOVERY;
+}
+
 bool hazard_is_simulated(const struct hazard *hazard)
 {
     const struct hazard_bug *bug = hazard_bug_next(hazard, NULL);
@@ -287,20 +291,6 @@ static bool evaluate(struct hazard_check *check)
 const struct hazard *hazard_of_root(enum model_root_cause root)
 {
     return model_root_cause_is_rule(root) ? hazard_find(model_root_cause_name(root)) : NULL;
-}
-
-enum model_root_cause hazard_root_of_number(const char *number)
-{
-    const struct hazard *found = NULL;
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        if (hazard_numbers_include(hazard_at(i)->numbers, number)) {
-            if (found != NULL) {
-                return MODEL_ROOT_UNKNOWN;
-            }
-            found = hazard_at(i);
-        }
-    }
-    return model_root_cause_named(found != NULL ? found->name : NULL);
 }
 
 bool hazard_test(const struct hazard_context *context, const struct hazard *hazard,

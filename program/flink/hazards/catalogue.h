@@ -19,7 +19,7 @@
 #include "scenarios/config/config.h"
 #include "scenarios/loader/failure.h"
 
-#define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
+#define HAZARD_OPTIONS_MAX 16u        // of one remedy, counting each place of an option
 #define HAZARD_FURTHER_PLACES_MAX 24u // in addition, if a role has several processes
 #define HAZARD_PRECONDITIONS_MAX 2u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
@@ -39,14 +39,13 @@ enum hazard_severity {
 // The processes that must see an option, as a bit set.
 enum hazard_process { HAZARD_JOBMANAGER = 1, HAZARD_TASKMANAGER = 2, HAZARD_CLIENT = 4 };
 
-// What a fix can make worse. The advisor tests it before it recommends the fix.
-enum hazard_harm {
-    HAZARD_HARM_SLOWER = 1,        // the run without a failure
-    HAZARD_HARM_DELAY = 2,         // a crash can cost as much as before, or more
-    HAZARD_HARM_EARLY_HANG = 4,    // a failure in the job's first second hangs it
-    HAZARD_HARM_WRONG_OUTPUT = 8,  // rows are lost or read twice after `harmed_failure`
-    HAZARD_HARM_FAILURES = 16,     // more runs fail after `harmed_failure`
-    HAZARD_HARM_SECOND_COMMIT = 32 // a run that continues instead of failing commits rows twice
+// The rows of the advice have the fixes up to a level. A higher one can do more harm.
+enum hazard_level {
+    HAZARD_LEVEL_UNSTATED,
+    HAZARD_LEVEL_TIMEOUTS, // the job survives a pause
+    HAZARD_LEVEL_RECOVERY, // that of an entry which states none
+    HAZARD_LEVEL_RETRIES,  // a job continues that would have failed, and can repeat its writes
+    HAZARD_LEVEL_SHUTDOWN  // a graceful shutdown leads to a recovery
 };
 
 // The worst that an issue can do, from the most to the least harmful. Every entry must state it.
@@ -76,14 +75,14 @@ struct hazard {
     enum hazard_basis basis;
     enum hazard_severity severity;
     enum scenario_failure_type failure; // that shows the effect of the fix; by default a crash
-    const char *title;       // a clause without a full stop
-    const char *description; // this and the following are sentences
+    const char *title;                  // a clause without a full stop
+    const char *description;            // this and the following are sentences
     const char *evidence;
-    const char *remedy;         // in general terms; `fix` computes the values
-    const char *last_resort;    // what is left to do when `fix` has nothing to add; may be NULL
-    const char *benefit;        // of the fix, as one short sentence; NULL if it has no fix
-    const char *cost;           // of the remedy, in general terms; may be NULL
-    const char *caveat;         // may be NULL
+    const char *remedy;      // in general terms; `fix` computes the values
+    const char *last_resort; // what is left to do when `fix` has nothing to add; may be NULL
+    const char *benefit;     // of the fix, as one short sentence; NULL if it has no fix
+    const char *cost;        // of the remedy, in general terms; may be NULL
+    const char *caveat;      // may be NULL
     // What the fix changes in a run without a failure, and in the job's next run. Every entry with
     // a `benefit` has it.
     const char *side_effects;
@@ -96,8 +95,7 @@ struct hazard {
     const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
     const char *estimate_event; // of which that key is the probability, as a clause
     const char *estimate_overrides; // keys ("a|b") with which a scenario replaces that estimate
-    unsigned harms;                 // a set of enum hazard_harm
-    enum scenario_failure_type harmed_failure;
+    enum hazard_level level;        // of the fix
     bool is_verified;               // the fix was seen to work on real Flink
     bool is_partial;                // the fix only makes it rarer or less harmful
     bool is_milder_if_shorter;      // any shorter value of its option has less of the problem
@@ -157,10 +155,10 @@ struct hazard_finding {
     const struct hazard *hazard;
     enum hazard_severity severity;
     enum hazard_damage damage; // starts as the entry says; a condition may differ
-    bool only_warns;  // it holds back no fix
-    bool doubts_remedy; // the files have the remedy, but do not show what it needs
+    bool only_warns;           // it holds back no fix
+    bool doubts_remedy;        // the files have the remedy, but do not show what it needs
     bool is_uncertain; // the files do not show whether it applies, so no plan includes its fix
-    const char *path; // the file and line of the cause
+    const char *path;  // the file and line of the cause
     uint32_t line;
     char message[HAZARD_TEXT_SIZE]; // the condition with this configuration's values, or ""
     struct hazard_fix fix;
@@ -208,6 +206,8 @@ uint32_t hazard_count(void);
 const struct hazard *hazard_at(uint32_t index);
 // The entry with this name, in any case; NULL if there is none.
 const struct hazard *hazard_find(const char *name);
+// The level of an entry's fix.
+enum hazard_level hazard_level(const struct hazard *hazard);
 // Whether a scenario shows the hazard: its example, or that of one of its bugs.
 bool hazard_is_simulated(const struct hazard *hazard);
 // Whether `number`, in any case, is a word of `numbers`. Either may be NULL.
@@ -217,9 +217,6 @@ bool hazard_numbers_include(const char *numbers, const char *number);
 const char *hazard_first_number(const struct hazard *hazard, char number[HAZARD_NUMBER_SIZE]);
 // The entry of a root cause. NULL if that is unknown or a key of the scenario.
 const struct hazard *hazard_of_root(enum model_root_cause root);
-// The root cause of a violation that an earlier release stored with only an H-number. Unknown if
-// several rules share the number, and for NULL.
-enum model_root_cause hazard_root_of_number(const char *number);
 // Whether the configuration has the hazard's condition, and the job is not exempt.
 bool hazard_applies(const struct hazard_context *context, const struct hazard *hazard);
 // The same, and the finding if it does.
@@ -239,9 +236,6 @@ bool hazard_restart_limit_is_low(const struct hazard_context *context);
 bool hazard_forbids_duplicates(const struct hazard_context *context);
 // Whether the job has such a sink, whatever the user accepts.
 bool hazard_can_duplicate(const struct hazard_job *job);
-#define HAZARD_DUPLICATES_DECISION                                                                 \
-    "A run that continues instead of failing can commit rows twice (SINK-TWICE), so that is "      \
-    "your decision."
 
 // The remedy for a hazard that occurred. It has no options if none helps or all are set.
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,

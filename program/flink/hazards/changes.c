@@ -303,20 +303,15 @@ void hazard_print_purpose(const struct hazard_finding *finding, struct results_t
     if (rest != NULL && strstr(rest, HAZARD_SHORT_FLUSH_COST) != NULL) {
         results_text_add(text, " " HAZARD_SHORT_FLUSH_COST);
     }
-    if (strstr(cost, HAZARD_STOP_LIMIT) != NULL) {
-        results_text_add(text, " " HAZARD_STOP_LIMIT);
-    }
     results_text_format(text, "%s(%s)", text->size > 0 ? " " : "", hazard->name);
     print_checks(cost, text);
 }
 
-// Wraps at the line feeds too, unless all fits into one line or `keeps_breaks` is false.
-static void print_as_comment(struct results_text *purpose, uint32_t indent, bool keeps_breaks,
-                             struct results_text *text)
+// Wraps at the line feeds too, unless all fits into one line.
+static void print_as_comment(const char *first, uint32_t indent, struct results_text *text)
 {
     size_t column = COMMENT_COLUMNS;
-    bool breaks = keeps_breaks && indent + strlen("# ") + purpose->size > COMMENT_COLUMNS;
-    const char *first = results_text_string(purpose);
+    bool breaks = indent + strlen("# ") + strlen(first) > COMMENT_COLUMNS;
     for (const char *word = first; *word != '\0';) {
         size_t size = strcspn(word, SEPARATORS);
         if (column + 1 + size > COMMENT_COLUMNS || (word[-1] != ' ' && breaks)) {
@@ -341,23 +336,24 @@ void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
 {
     struct results_text purpose = {0};
     hazard_print_purpose(finding, &purpose);
-    print_as_comment(&purpose, indent, true, text);
+    print_as_comment(results_text_string(&purpose), indent, text);
     results_text_release(&purpose);
 }
 
 static void print_comment(const struct printer *p, const struct hazard_finding *finding,
                           uint32_t indent)
 {
-    struct results_text purpose = {0};
-    if (p->is_brief && !has_benefit_in_cost(finding) && finding->fix.cost[0] != '\0') {
-        results_text_format(&purpose, "%s fix. ", finding->hazard->name);
-        print_cost(finding->fix.cost, &purpose);
-        print_checks(finding->fix.cost + 1, &purpose);
-    } else {
-        hazard_print_purpose(finding, &purpose);
+    struct results_text checks = {0};
+
+    if (!p->is_brief) {
+        hazard_print_comment(finding, indent, p->code);
+        return;
     }
-    print_as_comment(&purpose, indent, !p->is_brief, p->code);
-    results_text_release(&purpose);
+    print_checks(finding->fix.cost, &checks);
+    if (checks.size > 0) {
+        print_as_comment(checks.data + 1, indent, p->code);
+    }
+    results_text_release(&checks);
 }
 
 static bool can_comment(const struct config_block *block)
@@ -707,7 +703,7 @@ static void print_reasons(const struct printer *p)
     }
 }
 
-static void describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
                              bool is_brief, hazard_part_sink *sink, void *sink_context)
 {
     struct results_text instruction = {0};
@@ -748,12 +744,6 @@ static void describe_changes(const struct hazard_context *context, const struct 
     results_text_release(&code);
 }
 
-void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
-                             hazard_part_sink *sink, void *sink_context)
-{
-    describe_changes(context, plan, false, sink, sink_context);
-}
-
 // --- for a terminal ------------------------------------------------------------------------------
 
 struct terminal {
@@ -789,12 +779,5 @@ void hazard_print_changes(const struct hazard_context *context, const struct haz
                           struct results_page *page)
 {
     struct terminal terminal = {.page = page};
-    hazard_describe_changes(context, plan, print_part, &terminal);
-}
-
-void hazard_print_brief_changes(const struct hazard_context *context,
-                                const struct hazard_report *plan, struct results_page *page)
-{
-    struct terminal terminal = {.page = page};
-    describe_changes(context, plan, !page->style.verbose, print_part, &terminal);
+    hazard_describe_changes(context, plan, false, print_part, &terminal);
 }

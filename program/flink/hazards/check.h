@@ -113,8 +113,6 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 #define HAZARD_SHORT_TCP_RETRIES_SET "cluster.tcp-retries=8"
 // The cost of the short flush interval, where it is part of another rule's fix.
 #define HAZARD_SHORT_FLUSH_COST "Up to ten flushes per second keep hangs rare."
-// Ends the cost of -Xrs if simulations have found no harm in it.
-#define HAZARD_STOP_LIMIT "-Xrs was tested only with this configuration's snapshot pause."
 // Whether Flink decides the parallelism of stages that have none.
 bool hazard_decides_parallelism(struct hazard_check *check);
 // Adds the options that give those stages a fixed parallelism to the finding's fix, with its cost.

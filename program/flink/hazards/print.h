@@ -63,18 +63,16 @@ enum hazard_part {
 // Receives the parts of a plan's text in order. `label` is NULL except for a reason.
 typedef void hazard_part_sink(void *context, enum hazard_part part, const char *label,
                               const char *text);
-// Passes on what hazard_print_changes prints.
+// Passes on what hazard_print_changes prints. With `is_brief`, the comment of a fix has only what
+// the user must check.
 void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
-                             hazard_part_sink *sink, void *sink_context);
+                             bool is_brief, hazard_part_sink *sink, void *sink_context);
 // Prints the options of a plan by place, ready to paste, with a line of cost for each rule. A
 // verbose page also gets the reasons. A finding with an exemption gets a comment that suppresses
 // it. One with a fix for the job alone does not, because nothing shows that the jobs have the fix.
 // A fix that disables job recovery gets a comment that suppresses RECOVERY-OFF.
 void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
                           struct results_page *page);
-// The same, but unless the page is verbose, the comment of a fix has only its rule and its cost.
-void hazard_print_brief_changes(const struct hazard_context *context,
-                                const struct hazard_report *plan, struct results_page *page);
 // Writes that comment, valid for a year, and returns the rule that it suppresses. Returns NULL if
 // the finding gets none, or if the file cannot contain comments.
 const struct hazard *hazard_suppression_text(const struct hazard_context *context,

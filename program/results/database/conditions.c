@@ -123,14 +123,6 @@ static const char *text_argument(sqlite3_value *argument)
     return text != NULL ? text : "";
 }
 
-// The SQL function default_role(path).
-static void default_role(sqlite3_context *context, int n_arguments, sqlite3_value **arguments)
-{
-    (void)n_arguments;
-    sqlite3_result_text(context, role_name(!scenario_path_is_setting(text_argument(arguments[0]))),
-                        -1, SQLITE_STATIC);
-}
-
 // The SQL function label_value(label, name).
 static void label_value(sqlite3_context *context, int n_arguments, sqlite3_value **arguments)
 {
@@ -143,15 +135,12 @@ static void label_value(sqlite3_context *context, int n_arguments, sqlite3_value
 }
 
 // Creating a function again would fail while any statement is running.
-static void add_functions(struct results_database *database)
+void results_database_define_label_value(struct results_database *database)
 {
-    if (database->code != SQLITE_OK ||
-        results_database_execute(database, "SELECT default_role(''), label_value('', '')") ==
-            SQLITE_OK) {
-        return;
+    if (database->code == SQLITE_OK &&
+        results_database_execute(database, "SELECT label_value('', '')") != SQLITE_OK) {
+        results_define_function(database, "label_value", 2, label_value);
     }
-    results_define_function(database, "default_role", 1, default_role);
-    results_define_function(database, "label_value", 2, label_value);
 }
 
 void results_database_label_conditions(struct results_database *database)
@@ -162,44 +151,6 @@ void results_database_label_conditions(struct results_database *database)
         "  USING (sweep_id) WHERE point.id = point_id AND role = 'condition' ORDER BY axis.n)), '')"
         " WHERE condition_label IS NULL";
 
-    add_functions(database);
-    results_script(database, sql);
-}
-
-// A point's values on the axes of one role. Only their labels distinguish two values that differ
-// in `with` alone.
-#define VALUES_SQL(role)                                                                           \
-    "(SELECT group_concat(part, char(31)) FROM (SELECT text || char(30) ||"                        \
-    " label_value(point.label, name) AS part FROM axis_value JOIN axis ON axis.id = axis_id"       \
-    " WHERE point_id = point.id AND role = '" role "' ORDER BY axis.n))"
-#define SETTINGS_SQL VALUES_SQL("setting")
-#define CONDITIONS_SQL VALUES_SQL("condition")
-
-void results_database_derive_conditions(struct results_database *database)
-{
-    static const char sql[] =
-        "UPDATE axis SET role = default_role(path);"
-        "CREATE TEMP TABLE place(id INTEGER PRIMARY KEY, sweep_id, label, settings, conditions);"
-        "INSERT INTO place SELECT point.id, sweep_id, label, " SETTINGS_SQL ", " CONDITIONS_SQL
-        "  FROM point JOIN sweep ON sweep.id = sweep_id WHERE kind = 'sweep';"
-        "WITH origin AS (SELECT id,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin') AS json"
-        "    FROM sweep),"
-        "  start AS MATERIALIZED (SELECT id,"
-        " json_extract(json, '$.fixes[0]') IS NOT NULL AS has_fixes,"
-        "    (SELECT min(id) FROM place WHERE sweep_id = origin.id"
-        "      AND label = json_extract(json, '$.current')) AS current_id,"
-        "    (SELECT min(id) FROM place WHERE sweep_id = origin.id"
-        "      AND label = json_extract(json, '$.fixed')) AS fixed_id FROM origin)"
-        // Without setting axes, a point is the whole of its condition.
-        " INSERT INTO point_origin SELECT p.id,"
-        "  coalesce(p.settings = c.settings, p.settings IS NULL AND NOT has_fixes),"
-        "  coalesce(p.settings = f.settings, p.settings IS NULL),"
-        "  coalesce(p.conditions = coalesce(c.conditions, f.conditions), p.conditions IS NULL)"
-        " FROM place AS p JOIN start ON start.id = p.sweep_id"
-        " LEFT JOIN place AS c ON c.id = current_id LEFT JOIN place AS f ON f.id = fixed_id;"
-        "DROP TABLE temp.place;";
-
-    add_functions(database);
+    results_database_define_label_value(database);
     results_script(database, sql);
 }

@@ -147,76 +147,22 @@ static void create_tables(struct results_database *database)
     results_database_metrics(database);
 }
 
-static bool refuse(struct results_database *database, int64_t application, int64_t version)
-{
-    struct results_text *message = &database->message;
-
-    database->refused = true;
-    if (application != RESULTS_DATABASE_APPLICATION_ID) {
-        results_text_format(message,
-                            "%s: the database belongs to another program (application id "
-                            "%" PRId64 "); use another file",
-                            database->path, application);
-    } else {
-        results_text_format(
-            message,
-            "%s: the database has version %" PRId64 ", but this Recoup supports versions up to %d; "
-            "upgrade Recoup, or use another file",
-            database->path, version, RESULTS_DATABASE_VERSION);
-    }
-    return false;
-}
-
-bool results_database_has_tables(struct results_database *database, int64_t version)
-{
-    static const char *const tables[] = {
-        "sweep",      "point",        "run",       "lost_work", "failover", "finding", "execution",
-        "build",      "metric",       "summary",   "info",      "plan",     "axis",    "axis_value",
-        "point_role", "point_origin", "axis_with", "fault",     "decision", "step"};
-    uint32_t n = version == 1   ? 10
-                 : version <= 5 ? 14
-                 : version <= 7 ? 15
-                 : version == 8 ? 17
-                                : sizeof(tables) / sizeof(tables[0]);
-
-    for (uint32_t i = 0; i < n; i++) {
-        int64_t count = RESULTS_QUERY(
-            database, "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = ?",
-            tables[i]);
-
-        if (database->code == SQLITE_OK && count == 0) {
-            database->refused = true;
-            results_text_format(&database->message,
-                                "%s: the database lacks the table '%s', so it is damaged or not a "
-                                "Recoup database; restore it, or use another file",
-                                database->path, tables[i]);
-            return false;
-        }
-    }
-    return true;
-}
-
 // Within a transaction: whose file it is. Creates the tables in an empty one. Returns false if the
 // file is refused; an error is left in the handle.
 static bool identify(struct results_database *database)
 {
     int64_t application = RESULTS_QUERY(database, "PRAGMA application_id");
-    int64_t version = RESULTS_QUERY(database, "PRAGMA user_version");
+
     int64_t objects = RESULTS_QUERY(database, "SELECT count(*) FROM sqlite_master");
 
     if (database->code != SQLITE_OK) {
         return true;
     }
-    if (version == 0 && objects == 0 &&
-        (application == 0 || application == RESULTS_DATABASE_APPLICATION_ID)) {
+    if (objects == 0 && (application == 0 || application == RESULTS_DATABASE_APPLICATION_ID)) {
         create_tables(database);
         return true;
     }
-    if (application != RESULTS_DATABASE_APPLICATION_ID || version < 1 ||
-        version > RESULTS_DATABASE_VERSION) {
-        return refuse(database, application, version);
-    }
-    return results_database_has_tables(database, version);
+    return results_database_is_supported(database);
 }
 
 // SQLite reads the missing end of a page as zeros, and would write to the damaged file. Only a

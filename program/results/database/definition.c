@@ -36,7 +36,6 @@ static void define_replications(const struct scenario_replications *replications
     results_json_put_u64(json, "at_least", replications->at_least);
     if (replications->tuning > 0) {
         results_json_put_u64(json, "tuning", replications->tuning);
-        results_json_put_u64(json, "selection", RESULTS_SELECTION_VERSION);
     }
     if (replications->is_stepwise) {
         results_json_put_bool(json, "one_at_a_time", true);
@@ -57,25 +56,6 @@ static const char *label_of(const struct scenario_sweep *sweep, uint32_t point)
     return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].label : NULL;
 }
 
-static void define_reasons(const struct scenario_sweep *sweep, struct results_json *json)
-{
-    results_json_put_array(json, "reasons");
-    for (uint32_t i = 0; i < sweep->n_reasons; i++) {
-        const struct scenario_reason *reason = &sweep->reasons[i];
-
-        results_json_object(json);
-        results_json_put_u64(json, "fix", reason->fix);
-        results_json_put_string(json, "rule", reason->rule);
-        results_json_put_string(json, "cost", reason->cost);
-        results_json_put_string(json, "warning", reason->warning);
-        results_json_put_string(json, "key", reason->key);
-        results_json_put_string(json, "value", reason->value);
-        results_json_put_u64(json, "readers", reason->readers);
-        results_json_end_object(json);
-    }
-    results_json_end_array(json);
-}
-
 static void define_origin(const struct scenario_sweep *sweep, struct results_json *json)
 {
     results_json_object(json);
@@ -85,10 +65,8 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
     results_json_put_string(json, "key", sweep->current_key);
     results_json_put_string(json, "current", label_of(sweep, sweep->current_point));
     results_json_put_string(json, "fixed", label_of(sweep, sweep->fixed_point));
-    // Without these members, a definition equals that of an earlier release, and their shards
-    // merge.
-    if (sweep->n_reasons > 0) {
-        define_reasons(sweep, json);
+    if (sweep->accepts_duplicates) {
+        results_json_put_bool(json, "accepts_duplicates", true);
     }
     if (sweep->is_advised) {
         results_json_put_bool(json, "advised", true);
@@ -100,10 +78,6 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
         results_json_put_string(json, "parent", sweep->parent);
         results_json_put_string(json, "current_value", sweep->current_value);
         results_json_put_string(json, "fixed_value", sweep->fixed_value);
-    }
-    if (sweep->value_reasons != NULL) {
-        results_json_put_strings(json, "value_reasons", sweep->value_reasons,
-                                 sweep->axes[0].n_values);
     }
     results_json_end_object(json);
 }
@@ -138,10 +112,6 @@ uint32_t results_sweep_count_points(const struct scenario_sweep *sweep)
 {
     uint32_t n = 0;
 
-    if (sweep->replications.is_stepwise && sweep->parent != NULL) {
-        return 2; // a confirmation compares the choice with the current values, in each
-                  // condition that it confirms
-    }
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         n += results_point_is_in_first_path(sweep, p) ? 1 : 0;
     }
@@ -165,7 +135,6 @@ void results_sweep_definition(const struct scenario_sweep *sweep, struct results
     define_replications(&sweep->replications, &json);
     results_json_put_string(&json, "random_numbers", scenario_sweep_random_numbers(sweep));
     results_json_put_u64(&json, "seed", sweep->seed);
-    results_json_put_bool(&json, "measure_delay", true); // optional up to 0.6.0
     results_json_put_i64(&json, "wall_time_ns", sweep->wall_time_ns);
     if (sweep->memory_bytes > 0) {
         results_json_put_i64(&json, "memory_bytes", sweep->memory_bytes);

@@ -5,12 +5,9 @@
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/text.h"
 
-// The rule by which a sweep selects its setting, as in column `selection` of table `sweep`.
-#define RESULTS_SELECTION_VERSION 8u
-#define RESULTS_SELECTION_VERSION_0_11 7u
-#define RESULTS_SELECTION_VERSION_0_10 6u
-#define RESULTS_SELECTION_VERSION_0_8 5u
-#define RESULTS_SELECTION_VERSION_0_7 4u
+// The rule by which a sweep selects its setting, as in column `selection` of table `sweep`. A sweep
+// with another number shows what it has stored, and recommends nothing.
+#define RESULTS_SELECTION_VERSION 9u
 
 // Whether a point belongs to the step of a stepwise sweep that varies `axis` around `center`. A
 // step on a condition axis or on the fixes has only its center.
@@ -19,8 +16,7 @@ bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t cente
 // Whether a point runs if each condition keeps its current values. Only a stepwise sweep omits
 // some.
 bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point);
-// The number of points that a complete sweep has run. It does not depend on what is chosen. For a
-// confirmation, it is the minimum.
+// The number of points that a complete sweep has run. It does not depend on what is chosen.
 uint32_t results_sweep_count_points(const struct scenario_sweep *sweep);
 
 // What a sweep asks, as one JSON object: axes with their values, `where`, replications, random
@@ -43,11 +39,12 @@ const char *results_axis_title(const char *name, const char *path);
     "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.replications.tuning')"
 #define RESULTS_SWEEP_IS_STEPWISE_SQL                                                              \
     "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.replications.one_at_a_time') IS NOT NULL"
-// The name of the sweep that a sensitivity sweep or a confirmation belongs to; NULL for any other.
+// The name of the sweep that a sensitivity sweep belongs to; NULL for any other.
 #define RESULTS_SWEEP_PARENT_SQL "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.parent')"
 #define RESULTS_SENSITIVITY_SWEEPS_SQL                                                             \
     "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL"
-// SQL over table `run`. Runs of earlier releases have only the number of operations.
+// SQL over table `run`. A column that a run has not measured is NULL.
+#define RESULTS_WRONG_OUTPUT_SQL "coalesce(job_wrong_output, job_outcome = 'wrong-output')"
 #define RESULTS_REQUESTS_SQL                                                                       \
     "coalesce(io_server_requests, io_requests_create + io_requests_append + io_requests_flush +"   \
     " io_requests_sync + io_requests_close + io_requests_read + io_requests_list +"                \

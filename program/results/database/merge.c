@@ -33,28 +33,15 @@ static const char *const copy_origin[] = {
     " SELECT build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl, source_digest"
     " FROM source.build WHERE true ON CONFLICT DO NOTHING"};
 
-// A migrated part has only derived roles and origins, so those of a later release replace them.
 static const char *const copy_conditions[] = {
-    "CREATE TEMP TABLE newer AS SELECT h.id AS here, o.id AS there, o.selection, o.definition"
-    " FROM main.sweep AS h JOIN source.sweep AS o USING (sweep_key)"
-    " WHERE o.selection > h.selection",
-    "UPDATE main.axis SET role = o.role FROM newer JOIN source.axis AS o ON o.sweep_id = there"
-    " WHERE axis.sweep_id = here AND axis.n = o.n",
     "INSERT INTO point_origin SELECT m.here, o.is_current, o.is_fixed, o.is_own_condition,"
     " o.condition_label, o.current_axes, o.job_arguments FROM source.point_origin AS o"
-    " JOIN point_map AS m ON m.there = o.point_id WHERE true"
-    " ON CONFLICT DO UPDATE SET is_current = excluded.is_current, is_fixed = excluded.is_fixed,"
-    " is_own_condition = excluded.is_own_condition, condition_label = excluded.condition_label"
-    " WHERE (SELECT sweep_id FROM main.point"
-    " WHERE id = excluded.point_id) IN (SELECT here FROM newer)",
+    " JOIN point_map AS m ON m.there = o.point_id WHERE true ON CONFLICT DO NOTHING",
     "INSERT INTO axis_with SELECT m.here, h.id, w.n, w.path, w.text FROM source.axis_with AS w"
     " JOIN source.axis AS a ON a.id = w.axis_id JOIN point_map AS m ON m.there = w.point_id"
     " JOIN main.point AS p ON p.id = m.here"
     " JOIN main.axis AS h ON h.sweep_id = p.sweep_id AND h.n = a.n WHERE true"
-    " ON CONFLICT DO NOTHING",
-    "UPDATE main.sweep SET selection = newer.selection, definition = newer.definition FROM newer"
-    " WHERE id = here",
-    "DROP TABLE temp.newer"};
+    " ON CONFLICT DO NOTHING"};
 
 // What any part has found holds for the whole, in whichever order the parts come.
 static const char *const copy_findings[] = {
@@ -68,7 +55,8 @@ static const char *const copy_findings[] = {
 
 // How much the decision of the sweep `s` in a file rests on: its runs, and then its tests.
 #define EVIDENCE_SQL(file, s)                                                                      \
-    "((SELECT total(judged_runs) FROM " file ".point_role JOIN " file ".point ON id = point_id"    \
+    "((SELECT total(coalesce(judged_runs, 1)) FROM " file ".point_role JOIN " file                 \
+    ".point ON id = point_id"                                                                      \
     " WHERE sweep_id = " s ".id),"                                                                 \
     " (SELECT count(*) FROM " file ".harm_test WHERE sweep_key = " s ".sweep_key))"
 #define THEIR_EVIDENCE_SQL EVIDENCE_SQL("source", "o")
@@ -85,10 +73,11 @@ static const char *const copy_decisions[] = {
     " SELECT here, there FROM point_map JOIN source.point ON id = there WHERE sweep_id IN better",
     "DELETE FROM main.decision WHERE point_id IN (SELECT here FROM decided)",
     "DELETE FROM main.step WHERE point_id IN (SELECT here FROM decided)",
-    "INSERT OR REPLACE INTO main.point_role(point_id, is_current, is_recommended, is_stopped,"
-    " verdict, rule, is_common, judged_runs) SELECT here, is_current, is_recommended, is_stopped,"
-    " verdict, rule, is_common, judged_runs"
-    " FROM source.point_role JOIN decided ON there = point_id",
+    "CREATE TEMP TABLE role AS SELECT point_role.* FROM source.point_role"
+    " JOIN decided ON there = point_id",
+    "UPDATE role SET point_id = " HERE_SQL("point_id"),
+    "INSERT OR REPLACE INTO main.point_role SELECT * FROM role",
+    "DROP TABLE temp.role",
     "INSERT INTO main.decision SELECT here, " LEAST_SQL
     ", verdict, new_seeds, status, " RECOMMENDED_SQL ", changed_axes, blocker"
     " FROM source.decision JOIN decided ON there = point_id"
@@ -101,7 +90,7 @@ static const char *const copy_decisions[] = {
 #define FAMILY_SQL "coalesce(" RESULTS_SWEEP_PARENT_SQL ", name)"
 
 // The answers are stored again after all files, and that can fail. Until then, a sweep that has
-// gained runs or plans must not show its earlier one.
+// gained runs or plans must not show its earlier one. The parameter is today's rule.
 static const char withdraw_answers[] =
     "WITH grown AS (SELECT point_id FROM main.run WHERE id IN (SELECT here FROM run_map)"
     "  UNION SELECT here FROM source.plan JOIN point_map ON there = point_id"
@@ -109,7 +98,7 @@ static const char withdraw_answers[] =
     " UPDATE main.point_role SET is_recommended = 0, status = NULL WHERE point_id IN"
     " (SELECT point.id FROM main.point JOIN main.sweep ON sweep.id = sweep_id WHERE " FAMILY_SQL
     "  IN (SELECT " FAMILY_SQL " FROM main.sweep JOIN main.point ON sweep_id = sweep.id"
-    "   WHERE kind = 'sweep' AND point.id IN grown))";
+    "   WHERE kind = 'sweep' AND selection = ? AND point.id IN grown))";
 
 static const char *const copy_details[] = {
     "CREATE UNIQUE INDEX temp.run_map_there ON run_map(there)",
@@ -186,17 +175,15 @@ static void copy_all(struct results_database *database, struct results_merge_cou
     execute_all(database, copy_decisions, sizeof(copy_decisions) / sizeof(copy_decisions[0]));
     execute_all(database, copy_findings, sizeof(copy_findings) / sizeof(copy_findings[0]));
     copy_runs(database, counts);
-    results_script(database, withdraw_answers);
+    RESULTS_QUERY(database, withdraw_answers, RESULTS_SELECTION_VERSION);
     execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]));
 }
 
 // The sweeps of the same name: `h` is here, and `o` is in the other file.
 #define BOTH_SQL " FROM source.sweep AS o JOIN main.sweep AS h USING (sweep_key)"
 #define NAMED_SQL "SELECT 'sweep ''' || min(o.name) || '''', count(*)" BOTH_SQL
-// Parts that differ only in these have the same runs: the rule selects among all of them, and the
-// path depends on the folder in which a part was started.
-#define IGNORED_SQL                                                                                \
-    "'$.replications.selection', '$.origin.scenario', '$.origin.tests', '$.origin.command'"
+// Parts that differ only in these have the same runs, such as those started in another folder.
+#define IGNORED_SQL "'$.origin.scenario', '$.origin.tests', '$.origin.command'"
 #define DIFFERENT_SCENARIOS                                                                        \
     "with different scenarios, because the scenario or its Flink configuration changed; nothing "  \
     "was changed. " RESULTS_COMPARE_HINT
@@ -221,10 +208,8 @@ static const struct {
                " ON q.sweep_id = h.id AND q.n = p.n AND q.label = p.label"
                " WHERE o.kind = 'sweep' AND q.scenario <> p.scenario",
      DIFFERENT_SCENARIOS},
-    {NAMED_SQL " WHERE o.kind = 'sweep' AND h.selection <> o.selection AND"
-               " (min(h.selection, o.selection) = 1 OR"
-               " json_extract(o.definition, '$.replications.one_at_a_time'))",
-     "of releases that choose its runs by different rules; run all shards with one release; "
+    {NAMED_SQL " WHERE o.kind = 'sweep' AND h.selection <> o.selection",
+     "of releases that decide by different rules; run all shards with one release; "
      "nothing was changed"},
     {NAMED_SQL " WHERE o.kind = 'sweep' AND json_remove(h.definition, " IGNORED_SQL ") <>"
                " json_remove(o.definition, " IGNORED_SQL ")",
@@ -232,7 +217,7 @@ static const struct {
      "changed"},
     {NAMED_SQL " JOIN source.axis AS a ON a.sweep_id = o.id JOIN main.axis AS b"
                " ON b.sweep_id = h.id AND b.n = a.n"
-               " WHERE h.selection = o.selection AND a.role <> b.role",
+               " WHERE a.role <> b.role",
      "with different roles of an axis, because their sweep files differ; nothing was changed"},
 };
 
@@ -321,7 +306,7 @@ bool results_merge_finish(struct results_database *database)
 {
     results_script(database, "BEGIN IMMEDIATE");
     // If the file still has an earlier version, nothing was merged into it, and it stays as it is.
-    if (RESULTS_QUERY(database, "PRAGMA user_version") >= RESULTS_DATABASE_VERSION) {
+    if (results_database_is_current(database)) {
         results_database_views(database);
         results_database_summarize_all(database);
     }

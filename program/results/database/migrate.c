@@ -3,14 +3,17 @@
 // Databases of earlier versions, brought up to date. Forward only, one step per version, within the
 // first transaction that adds something: a file to which nothing is added stays one with which the
 // release that made it can go on.
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "flink/hazards/catalogue.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
 #include "results/database/schema.h"
 #include "results/run/columns.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
 #include "util/secrets.h"
 
@@ -50,18 +53,17 @@ static void from_version_1(struct results_database *database)
     struct results_text sql;
 
     results_text_init(&sql);
-    results_text_add(&sql,
-                     "DROP VIEW v_pareto; DROP VIEW v_summary; DROP VIEW v_run; DROP VIEW v_point;"
-                     "DROP TABLE summary;"
-                     "ALTER TABLE point ADD COLUMN n INTEGER NOT NULL DEFAULT 0;"
-                     "ALTER TABLE point ADD COLUMN command TEXT NOT NULL DEFAULT '';"
-                     // The seed is the run's; a point had that of its first run.
-                     "UPDATE point SET scenario ="
-                     "  substr(scenario, 1, instr(scenario, char(10) || 'seed = ')) ||"
-                     "  substr(substr(scenario, instr(scenario, char(10) || 'seed = ') + 1),"
-                     "    instr(substr(scenario, instr(scenario, char(10) || 'seed = ') + 1),"
-                     "      char(10)) + 1)"
-                     "  WHERE instr(scenario, char(10) || 'seed = ') > 0;");
+    results_text_add(&sql, "DROP VIEW v_summary; DROP VIEW v_run; DROP VIEW v_point;"
+                           "DROP TABLE summary;"
+                           "ALTER TABLE point ADD COLUMN n INTEGER NOT NULL DEFAULT 0;"
+                           "ALTER TABLE point ADD COLUMN command TEXT NOT NULL DEFAULT '';"
+                           // The seed is the run's; a point had that of its first run.
+                           "UPDATE point SET scenario ="
+                           "  substr(scenario, 1, instr(scenario, char(10) || 'seed = ')) ||"
+                           "  substr(substr(scenario, instr(scenario, char(10) || 'seed = ') + 1),"
+                           "    instr(substr(scenario, instr(scenario, char(10) || 'seed = ') + 1),"
+                           "      char(10)) + 1)"
+                           "  WHERE instr(scenario, char(10) || 'seed = ') > 0;");
     results_schema_sweep(&sql);
     results_schema_summary(&sql);
     results_script_text(database, &sql);
@@ -120,6 +122,56 @@ static void from_version_6(struct results_database *database)
     results_script_text(database, &sql);
 }
 
+// The SQL function default_role(path).
+static void default_role(sqlite3_context *context, int n_arguments, sqlite3_value **arguments)
+{
+    const char *path = (const char *)sqlite3_value_text(arguments[0]);
+
+    (void)n_arguments;
+    sqlite3_result_text(context,
+                        path != NULL && scenario_path_is_setting(path) ? "setting" : "condition",
+                        -1, SQLITE_STATIC);
+}
+
+// A point's values on the axes of one role. Only their labels distinguish two values that differ
+// in `with` alone.
+#define VALUES_SQL(role)                                                                           \
+    "(SELECT group_concat(part, char(31)) FROM (SELECT text || char(30) ||"                        \
+    " label_value(point.label, name) AS part FROM axis_value JOIN axis ON axis.id = axis_id"       \
+    " WHERE point_id = point.id AND role = '" role "' ORDER BY axis.n))"
+#define SETTINGS_SQL VALUES_SQL("setting")
+#define CONDITIONS_SQL VALUES_SQL("condition")
+
+static void derive_conditions(struct results_database *database)
+{
+    static const char sql[] =
+        "UPDATE axis SET role = default_role(path);"
+        "CREATE TEMP TABLE place(id INTEGER PRIMARY KEY, sweep_id, label, settings, conditions);"
+        "INSERT INTO place SELECT point.id, sweep_id, label, " SETTINGS_SQL ", " CONDITIONS_SQL
+        "  FROM point JOIN sweep ON sweep.id = sweep_id WHERE kind = 'sweep';"
+        "WITH origin AS (SELECT id,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin') AS json"
+        "    FROM sweep),"
+        "  start AS MATERIALIZED (SELECT id,"
+        " json_extract(json, '$.fixes[0]') IS NOT NULL AS has_fixes,"
+        "    (SELECT min(id) FROM place WHERE sweep_id = origin.id"
+        "      AND label = json_extract(json, '$.current')) AS current_id,"
+        "    (SELECT min(id) FROM place WHERE sweep_id = origin.id"
+        "      AND label = json_extract(json, '$.fixed')) AS fixed_id FROM origin)"
+        // Without setting axes, a point is the whole of its condition.
+        " INSERT INTO point_origin SELECT p.id,"
+        "  coalesce(p.settings = c.settings, p.settings IS NULL AND NOT has_fixes),"
+        "  coalesce(p.settings = f.settings, p.settings IS NULL),"
+        "  coalesce(p.conditions = coalesce(c.conditions, f.conditions), p.conditions IS NULL)"
+        " FROM place AS p JOIN start ON start.id = p.sweep_id"
+        " LEFT JOIN place AS c ON c.id = current_id LEFT JOIN place AS f ON f.id = fixed_id;"
+        "DROP TABLE temp.place;";
+
+    results_define_function(database, "default_role", 1, default_role);
+    results_database_define_label_value(database);
+    results_script(database, sql);
+}
+
 // Version 7 had no conditions, and only a tuning sweep recorded its rule, from the second one on.
 static void from_version_7(struct results_database *database)
 {
@@ -130,7 +182,7 @@ static void from_version_7(struct results_database *database)
                            " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
                            ", '$.replications.selection') IS NULL, 1, 2);");
     results_script_text(database, &sql);
-    results_database_derive_conditions(database);
+    derive_conditions(database);
 }
 
 // The SQL function masked(text).
@@ -200,6 +252,58 @@ static void from_version_11(struct results_database *database)
     results_script_text(database, &sql);
 }
 
+// The SQL function rule_of(number): the only rule that has a hazard's number, or NULL.
+static void name_rule(sqlite3_context *context, int n_arguments, sqlite3_value **arguments)
+{
+    const char *number = (const char *)sqlite3_value_text(arguments[0]);
+    const char *name = NULL;
+    uint32_t matches = 0;
+
+    (void)n_arguments;
+    for (uint32_t i = 0; number != NULL && i < hazard_count(); i++) {
+        if (hazard_numbers_include(hazard_at(i)->numbers, number)) {
+            name = hazard_at(i)->name;
+            matches++;
+        }
+    }
+    sqlite3_result_text(context, matches == 1 ? name : NULL, -1, SQLITE_STATIC);
+}
+
+// Up to version 13, the findings that version 4 had stored kept only the number of their hazard.
+static void from_version_13(struct results_database *database)
+{
+    results_define_function(database, "rule_of", 1, name_rule);
+    results_script(database, "UPDATE finding SET rule = rule_of(hazard)"
+                             " WHERE rule IS NULL AND hazard IS NOT NULL");
+}
+
+static bool lacks_json_operators(void)
+{
+    return sqlite3_libversion_number() < 3038000;
+}
+
+void results_database_skip_unparsed_views(struct results_database *database)
+{
+    if (lacks_json_operators()) {
+        // writable_schema also turns off the check for missing pages. Reading the header first runs
+        // that check, after any rollback, and parses no view.
+        results_script(database, "PRAGMA schema_version; PRAGMA writable_schema = ON");
+    }
+}
+
+static void drop_earlier_views(struct results_database *database)
+{
+    // DROP VIEW does not find a view that was skipped.
+    if (lacks_json_operators()) {
+        results_database_skip_unparsed_views(database);
+        results_script(database,
+                       "DELETE FROM sqlite_master WHERE type = 'view' AND instr(sql, '->>') AND"
+                       " name IN ('v_pareto', 'v_summary_failover', 'v_summary', 'v_run',"
+                       " 'v_fault', 'v_point', 'v_setting')");
+    }
+    results_script(database, "DROP VIEW IF EXISTS v_pareto");
+}
+
 // A later version whose only change is a metric needs no step of its own.
 static void complete(struct results_database *database)
 {
@@ -211,9 +315,15 @@ static void complete(struct results_database *database)
     results_script_text(database, &sql);
 }
 
-void results_database_migrate(struct results_database *database, int64_t version)
+static int64_t read_version(struct results_database *database)
 {
-    results_database_remove_unparsed_views(database);
+    return RESULTS_QUERY(database, "PRAGMA user_version");
+}
+
+// Within a transaction.
+static void migrate(struct results_database *database, int64_t version)
+{
+    drop_earlier_views(database);
     if (version == 1) {
         from_version_1(database);
     }
@@ -247,6 +357,9 @@ void results_database_migrate(struct results_database *database, int64_t version
     if (version <= 11) {
         from_version_11(database);
     }
+    if (version <= 13) {
+        from_version_13(database);
+    }
     complete(database);
     results_database_metrics(database);
     results_database_views(database);
@@ -256,13 +369,72 @@ void results_database_migrate(struct results_database *database, int64_t version
     }
 }
 
+static bool has_tables(struct results_database *database, int64_t version)
+{
+    static const char *const tables[] = {
+        "sweep",      "point",        "run",       "lost_work", "failover", "finding", "execution",
+        "build",      "metric",       "summary",   "info",      "plan",     "axis",    "axis_value",
+        "point_role", "point_origin", "axis_with", "fault",     "decision", "step"};
+    uint32_t n = version == 1   ? 10
+                 : version <= 5 ? 14
+                 : version <= 7 ? 15
+                 : version == 8 ? 17
+                                : sizeof(tables) / sizeof(tables[0]);
+
+    for (uint32_t i = 0; i < n; i++) {
+        int64_t count = RESULTS_QUERY(
+            database, "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = ?",
+            tables[i]);
+
+        if (database->code == SQLITE_OK && count == 0) {
+            database->refused = true;
+            results_text_format(&database->message,
+                                "%s: the database lacks the table '%s', so it is damaged or not a "
+                                "Recoup database; restore it, or use another file",
+                                database->path, tables[i]);
+            return false;
+        }
+    }
+    return true;
+}
+
+bool results_database_is_supported(struct results_database *database)
+{
+    const int64_t application = RESULTS_QUERY(database, "PRAGMA application_id");
+    const int64_t version = read_version(database);
+
+    if (database->code != SQLITE_OK) {
+        return true;
+    }
+    if (application != RESULTS_DATABASE_APPLICATION_ID) {
+        results_text_format(&database->message,
+                            "%s: the database belongs to another program (application id "
+                            "%" PRId64 "); use another file",
+                            database->path, application);
+    } else if (version < 1 || version > RESULTS_DATABASE_VERSION) {
+        results_text_format(&database->message,
+                            "%s: the database has version %" PRId64 ", but this Recoup supports "
+                            "versions up to %d; upgrade Recoup, or use another file",
+                            database->path, version, RESULTS_DATABASE_VERSION);
+    } else {
+        return has_tables(database, version);
+    }
+    database->refused = true;
+    return false;
+}
+
+bool results_database_is_current(struct results_database *database)
+{
+    return read_version(database) == RESULTS_DATABASE_VERSION;
+}
+
 int results_database_begin(struct results_database *database)
 {
     results_script(database, "BEGIN IMMEDIATE");
-    int64_t version = RESULTS_QUERY(database, "PRAGMA user_version");
+    const int64_t version = read_version(database);
 
     if (database->code == SQLITE_OK && version < RESULTS_DATABASE_VERSION) {
-        results_database_migrate(database, version);
+        migrate(database, version);
     }
     return database->code;
 }

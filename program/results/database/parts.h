@@ -28,14 +28,13 @@ void results_database_drop_views(struct results_database *database);
 // cannot parse, which would make it reject the whole file. This may read the file, so choose the
 // locking mode first.
 void results_database_skip_unparsed_views(struct results_database *database);
-// Within a transaction: removes the views that were skipped.
-void results_database_remove_unparsed_views(struct results_database *database);
-// Whether a file of ours of that version has its tables. Else the message says what is missing.
-bool results_database_has_tables(struct results_database *database, int64_t version);
 // The rows of table `metric`, as this program knows the metrics.
 void results_database_metrics(struct results_database *database);
-// Within a transaction: brings a file of an earlier version up to date.
-void results_database_migrate(struct results_database *database, int64_t version);
+// Whether the file is a whole database of Recoup, of a version that can be read. If not, the
+// message says why. An error counts as true, and stays in the handle.
+bool results_database_is_supported(struct results_database *database);
+// Whether the file needs no migration.
+bool results_database_is_current(struct results_database *database);
 // Begins a transaction that adds something, with a file of an earlier version brought up to date in
 // it. Returns a SQLite code; the transaction may then be open.
 int results_database_begin(struct results_database *database);
@@ -49,9 +48,9 @@ int64_t results_database_build(struct results_database *database);
 // Writes axis.role, point_origin and axis_with for the stored points of a plan.
 void results_database_write_conditions(struct results_database *database,
                                        const struct results_plan *plan);
+// Defines the SQL function label_value(label, name), unless the connection has it.
+void results_database_define_label_value(struct results_database *database);
 // Fills in point_origin.condition_label where it is missing.
 void results_database_label_conditions(struct results_database *database);
-// Derives axis.role and point_origin for the sweeps of an earlier version.
-void results_database_derive_conditions(struct results_database *database);
 
 #endif

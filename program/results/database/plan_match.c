@@ -224,12 +224,6 @@ static void refuse_program(const struct results_plan *plan, struct results_datab
 
     results_text_init(&program);
     read_program(database, held->sweep_id, &program);
-    // Two releases print 0.2.0, and differ in their model.
-    if (held->model == 3 && strcmp(results_text_string(&program), "0.2.0") == 0) {
-        results_text_add(&program, " (commit 93cd809)");
-    } else if (held->model == 2 && strcmp(results_text_string(&program), "0.2.0") == 0) {
-        results_text_add(&program, " (commit 89d3346)");
-    }
     results_text_format(&database->reason, "the sweep '%s' was %s by Recoup %s with ",
                         plan->sweep->name, is_unfinished ? "started" : "run",
                         results_text_string(&program));

@@ -26,7 +26,7 @@ static bool is_file(struct results_database *database)
     }
     if (!S_ISREG(facts.st_mode)) {
         results_text_format(&database->message, "%s: the database is not a regular file",
-                                                database->path);
+                            database->path);
         return false;
     }
     return true;
@@ -75,7 +75,6 @@ static bool has_write_ahead_log(const char *path)
 // What identifies a file.
 struct facts {
     int64_t application;
-    int64_t version;
     int64_t objects;
 };
 
@@ -98,7 +97,6 @@ static int open_with(struct results_database *database, const char *name, int fl
     results_script(database, pragma);
     results_database_skip_unparsed_views(database);
     facts->application = RESULTS_QUERY(database, "PRAGMA application_id");
-    facts->version = RESULTS_QUERY(database, "PRAGMA user_version");
     facts->objects = RESULTS_QUERY(database, "SELECT count(*) FROM sqlite_master");
     return database->code;
 }
@@ -155,31 +153,18 @@ static int open_somehow(struct results_database *database, struct facts *facts)
 
 // --- what is in it -------------------------------------------------------------------------------
 
-static enum results_reading judge(struct results_database *database, const struct facts *facts)
+static bool is_readable(struct results_database *database, const struct facts *facts)
 {
-    struct results_text *message = &database->message;
-    const char *path = database->path;
-
-    if (facts->objects == 0 && (facts->application == 0 || facts->version == 0)) {
-        database->empty = true;
-        results_text_format(
-            message, "%s: the database is empty; add results with recoup sweep or recoup run --db",
-                     path);
-    } else if (facts->application != RESULTS_DATABASE_APPLICATION_ID) {
-        results_text_format(message,
-                            "%s: the database belongs to another program (application id "
-                            "%" PRId64 ")",
-                            path, facts->application);
-    } else if (facts->version > RESULTS_DATABASE_VERSION) {
-        results_text_format(message,
-                            "%s: the database has version %" PRId64 ", but this Recoup supports "
-                            "versions up to %d; upgrade Recoup",
-                            path, facts->version, RESULTS_DATABASE_VERSION);
-    } else {
-        return RESULTS_READING;
+    if (facts->objects > 0 ||
+        (facts->application != 0 && facts->application != RESULTS_DATABASE_APPLICATION_ID)) {
+        return results_database_is_supported(database);
     }
-    database->refused = true;
-    return RESULTS_READING_REFUSED;
+    database->empty = database->refused = true;
+    results_text_format(
+        &database->message,
+        "%s: the database is empty; add results with recoup sweep or recoup run --db",
+        database->path);
+    return false;
 }
 
 static enum results_reading fail(struct results_database *database, int code)
@@ -218,7 +203,7 @@ void results_database_copy(struct results_database *database, const char *schema
 
 // Puts a copy that ends with the connection in the place of a file of an earlier version, and
 // brings that up to date: the file itself stays as it is.
-static void read_as_current(struct results_database *database, int64_t version)
+static void read_as_current(struct results_database *database)
 {
     sqlite3 *file = database->connection;
 
@@ -227,16 +212,14 @@ static void read_as_current(struct results_database *database, int64_t version)
                                            SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, NULL));
     results_database_copy(database, "main", file);
     (void)sqlite3_close(file);
-    results_script(database, "BEGIN");
-    results_database_migrate(database, version);
+    results_database_begin(database);
     results_script(database, "COMMIT");
 }
 
 enum results_reading results_database_open_reading(struct results_database *database,
                                                    const char *path)
 {
-    struct facts facts = {0, 0, 0};
-    enum results_reading reading;
+    struct facts facts = {0};
     int code;
 
     memset(database, 0, sizeof(*database));
@@ -249,14 +232,13 @@ enum results_reading results_database_open_reading(struct results_database *data
     if (code != SQLITE_OK) {
         return fail(database, code);
     }
-    reading = judge(database, &facts);
-    if (reading == RESULTS_READING && !results_database_has_tables(database, facts.version)) {
+    if (!is_readable(database, &facts)) {
         return RESULTS_READING_REFUSED;
     }
-    if (reading == RESULTS_READING && facts.version < RESULTS_DATABASE_VERSION) {
-        read_as_current(database, facts.version);
+    if (!results_database_is_current(database)) {
+        read_as_current(database);
     }
-    return database->code == SQLITE_OK ? reading : fail(database, database->code);
+    return database->code == SQLITE_OK ? RESULTS_READING : fail(database, database->code);
 }
 
 bool results_database_has_its_log(struct results_database *database)

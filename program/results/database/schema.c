@@ -288,28 +288,24 @@ void results_schema_trials(struct results_text *sql)
                           "  STRICT;\n");
 }
 
-// `is_usual` is survey_exports_usual_io.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
     results_text_format(
         sql,
         "CREATE VIEW v_setting AS"
-        "  WITH kind AS MATERIALIZED (SELECT id, name, coalesce(" RESULTS_SWEEP_TUNING_SQL
-        ", " RESULTS_SWEEP_PARENT_SQL ") IS NOT NULL AS is_usual FROM sweep)"
-        "  SELECT kind.name AS sweep%s, point_role.failure, count(*) AS runs,"
-        "    sum(job_outcome <> 'finished') AS failed,"
+        "  SELECT sweep.name AS sweep%s, point_role.failure, count(*) AS runs,"
+        "    sum(state <> 'FINISHED') AS failed, sum(" RESULTS_WRONG_OUTPUT_SQL ") AS wrong_output,"
         "    avg(job_lost_work_ns) / 3.6e12 AS lost_slot_hours,"
         "    avg(effective_delay_ns) / 6e10 AS delay_min,"
-        "    avg(coalesce(iif(is_usual, io_faultless_event_store_bytes, NULL),"
-        "      io_event_store_bytes)) AS bytes_written,"
-        "    avg(coalesce(iif(is_usual, io_faultless_server_requests, NULL), " RESULTS_REQUESTS_SQL
-        ")) AS requests, point_role.is_current, is_recommended, is_stopped, point.id AS point_id,"
-        "    lost_change_percent, lost_change_margin_percent, lost_change_low_percent,"
-        "    lost_change_high_percent, point_role.verdict, point_role.reason, is_common,"
-        "    condition_label, avg(io_faultless_event_store_bytes) AS faultless_bytes,"
+        "    avg(coalesce(io_faultless_event_store_bytes, io_event_store_bytes)) AS bytes_written,"
+        "    avg(coalesce(io_faultless_server_requests, " RESULTS_REQUESTS_SQL ")) AS requests,"
+        "    point_role.is_current, is_recommended, point.id AS point_id, lost_change_percent,"
+        "    lost_change_low_percent, lost_change_high_percent, point_role.verdict,"
+        "    point_role.reason, is_common, condition_label,"
+        "    avg(io_faultless_event_store_bytes) AS faultless_bytes,"
         "    avg(io_faultless_server_requests) AS faultless_requests,"
         "    lost_change_state, is_on_front, point_role.status"
-        "  FROM point JOIN kind ON kind.id = point.sweep_id JOIN run ON run.point_id = point.id"
+        "  FROM point JOIN sweep ON sweep.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",
         columns);
@@ -346,33 +342,6 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
                      "      AS without_operation"
                      "  FROM fault JOIN run ON run.id = run_id JOIN v_point USING (point_id)"
                      "  GROUP BY run.point_id, fault.n;\n");
-    results_text_add(
-        sql,
-        "CREATE VIEW v_pareto AS"
-        "  WITH finished AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
-        "      avg(run.job_lost_work_ns) AS lost_work_ns,"
-        "      avg(run.io_event_store_bytes) AS event_store_bytes,"
-        "      (SELECT condition_label FROM point_origin WHERE point_id = point.id) AS conditions"
-        "    FROM run JOIN point ON point.id = run.point_id"
-        "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
-        // The mean of a point with only some of a tuning sweep's runs is too rough.
-        "      AND count(*) > (SELECT coalesce(" RESULTS_SWEEP_TUNING_SQL ", 0)"
-        "        - (" RESULTS_SWEEP_IS_STEPWISE_SQL
-        ") FROM sweep WHERE sweep.id = point.sweep_id)),"
-        // In 0.6.0, a close choice doubled the runs of its points, which the others cannot match.
-        "    mean AS (SELECT * FROM (SELECT *, max(n) OVER (PARTITION BY sweep_id, conditions)"
-        "      AS most FROM finished) WHERE 2 * n > most"
-        "      OR NOT (SELECT " RESULTS_SWEEP_IS_STEPWISE_SQL
-        " FROM sweep WHERE sweep.id = sweep_id))"
-        "  SELECT v_point.sweep, v_point.point, mean.point_id, mean.n, mean.lost_work_ns,"
-        "    mean.event_store_bytes"
-        "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"
-        "  WHERE NOT EXISTS (SELECT 1 FROM mean AS other"
-        "    WHERE other.sweep_id = mean.sweep_id AND other.conditions IS mean.conditions"
-        "      AND other.lost_work_ns <= mean.lost_work_ns"
-        "      AND other.event_store_bytes <= mean.event_store_bytes"
-        "      AND (other.lost_work_ns < mean.lost_work_ns"
-        "        OR other.event_store_bytes < mean.event_store_bytes));\n");
 }
 
 void results_schema(struct results_text *sql)

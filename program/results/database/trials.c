@@ -10,6 +10,7 @@
 #include <zlib.h>
 
 #include "results/database/identity.h"
+#include "results/database/parts.h"
 #include "results/database/query.h"
 #include "results/database/source_digest.h"
 #include "util/allocate.h"
@@ -164,7 +165,7 @@ static bool open_with(struct results_database *database, const char *path, int f
 
 static bool has_hot_journal(sqlite3 *connection)
 {
-    return sqlite3_exec(connection, "PRAGMA user_version", NULL, NULL, NULL) != SQLITE_OK &&
+    return sqlite3_exec(connection, "PRAGMA schema_version", NULL, NULL, NULL) != SQLITE_OK &&
            sqlite3_extended_errcode(connection) == SQLITE_READONLY_ROLLBACK;
 }
 
@@ -184,7 +185,7 @@ static bool open_current_version(struct results_database *database, const char *
     }
     return is_open &&
            RESULTS_QUERY(database, "PRAGMA application_id") == RESULTS_DATABASE_APPLICATION_ID &&
-           RESULTS_QUERY(database, "PRAGMA user_version") == RESULTS_DATABASE_VERSION;
+           results_database_is_current(database);
 }
 
 void results_trials_read(struct results_trials *trials, const char *path)

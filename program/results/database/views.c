@@ -11,7 +11,7 @@
 #include "results/database/schema.h"
 
 static const char *const view_names[] = {
-    "v_pareto", "v_summary_failover", "v_summary", "v_run", "v_fault", "v_point", "v_setting"};
+    "v_summary_failover", "v_summary", "v_run", "v_fault", "v_point", "v_setting"};
 
 // A name between double quotes, those in it doubled.
 static void add_identifier(struct results_text *sql, const char *prefix, const char *name)
@@ -106,9 +106,10 @@ static void add_settings(struct results_database *database, struct results_text 
         "  WHERE name <> 'failure' OR path NOT IN ('faults', 'failure')),"
         " ranked AS (SELECT *, row_number() OVER (PARTITION BY sweep_id, title ORDER BY n) AS k"
         "  FROM named)"
-        " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'lost_slot_hours',"
-        "  'delay_min', 'bytes_written', 'requests', 'is_current', 'is_recommended', 'is_stopped',"
-        "  'point_id', 'lost_change_percent', 'lost_change_margin_percent'), 'axis_', '')"
+        " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'wrong_output',"
+        "  'lost_slot_hours',"
+        "  'delay_min', 'bytes_written', 'requests', 'is_current', 'is_recommended', "
+        "  'point_id', 'lost_change_percent'), 'axis_', '')"
         " || title || iif(k > 1, '_' || k, ''), group_concat(id)"
         " FROM ranked GROUP BY title, k ORDER BY min(id)");
     while (results_statement_row(&s)) {
@@ -137,38 +138,6 @@ void results_database_drop_views(struct results_database *database)
 
     results_text_init(&sql);
     add_drops(&sql);
-    results_script_text(database, &sql);
-}
-
-static bool lacks_json_operators(void)
-{
-    return sqlite3_libversion_number() < 3038000;
-}
-
-void results_database_skip_unparsed_views(struct results_database *database)
-{
-    if (lacks_json_operators()) {
-        // writable_schema also turns off the check for missing pages. Reading the header first runs
-        // that check, after any rollback, and parses no view.
-        results_script(database, "PRAGMA schema_version; PRAGMA writable_schema = ON");
-    }
-}
-
-// DROP VIEW does not find a view that was skipped.
-void results_database_remove_unparsed_views(struct results_database *database)
-{
-    struct results_text sql = {0};
-
-    if (!lacks_json_operators()) {
-        return;
-    }
-    results_database_skip_unparsed_views(database);
-    for (size_t i = 0; i < sizeof(view_names) / sizeof(view_names[0]); i++) {
-        results_text_format(&sql,
-                            "DELETE FROM sqlite_master WHERE type = 'view' AND name = '%s'"
-                            " AND instr(sql, '->>');",
-                            view_names[i]);
-    }
     results_script_text(database, &sql);
 }
 

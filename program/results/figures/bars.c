@@ -21,9 +21,9 @@ struct bars {
     struct drawing *drawing;
     const struct survey *survey;
     enum results_quantity quantity; // a duration unless set
-    const char *title; // of the scale
-    const char *about; // for those who do not see it
-    const char *empty; // explains a row without a bar; may be NULL
+    const char *title;              // of the scale
+    const char *about;              // for those who do not see it
+    const char *empty;              // explains a row without a bar; may be NULL
     uint32_t n_parts;
     const char *names[PARTS_MAX];
     uint32_t parts[PARTS_MAX];                                 // in the order in which they stand
@@ -71,7 +71,7 @@ static bool choose(struct bars *b)
     for (uint32_t i = 0; i < b->survey->n_points; i++) {
         const struct survey_point *point = &b->survey->points[i];
 
-        if (point->all[SURVEY_LOST_WORK].n > 0 && !point->is_stopped) {
+        if (point->all[SURVEY_LOST_WORK].n > 0) {
             struct distinct_row *row = &b->shown[b->n_all++];
 
             *row = (struct distinct_row){.point = i, .rank = total(b, point)};
@@ -190,8 +190,7 @@ static bool bars_draw(struct bars *b)
     }
     drawn = drawn && most > 0;
     if (drawn) {
-        results_scale_init(&b->x, b->quantity, 0, most, false,
-                           b->drawing->width > 500 ? 6 : 4);
+        results_scale_init(&b->x, b->quantity, 0, most, false, b->drawing->width > 500 ? 6 : 4);
         draw(b);
     }
     free(b->shown);

@@ -19,7 +19,7 @@
 #define FIGURE_PARETO_CAPTION "Lower left is better."
 
 // As in the tables.
-enum figure_verdict { FIGURE_PERMITTED, FIGURE_RECOMMENDED, FIGURE_UNTESTED, FIGURE_RULED_OUT };
+enum figure_verdict { FIGURE_PERMITTED, FIGURE_RECOMMENDED, FIGURE_RULED_OUT };
 
 // What the figures emphasize. Points are indices in the whole survey, and all but `centers` and
 // `verdicts` belong to one condition.
@@ -48,9 +48,8 @@ struct figure_focus {
 
 struct figure_cell { // a group of values on each of two axes; `other` may be SURVEY_NONE
     uint32_t axis, group, other, other_group;
-    uint32_t anchor;   // the point whose values the remaining settings have; SURVEY_NONE: all
-    uint32_t like;     // the same for the remaining conditions
-    bool with_stopped; // includes the points that stopped early
+    uint32_t anchor; // the point whose values the remaining settings have; SURVEY_NONE: all
+    uint32_t like;   // the same for the remaining conditions
 };
 
 struct figure_lines { // of a chart along one axis
@@ -149,8 +148,6 @@ bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint
 // Mean lost work per run by cause, and mean outage per failover by phase, a bar per point.
 bool figure_causes(struct drawing *drawing, const struct survey *survey);
 bool figure_outage(struct drawing *drawing, const struct survey *survey);
-// How the runs lie at the points whose means mislead (skewed, or with a heavy tail).
-bool figure_spread(struct drawing *drawing, const struct survey *survey, enum survey_metric metric);
 bool figure_is_spread(const struct survey_point *point);
 // Lost work or delay against the moment of the crash.
 bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,

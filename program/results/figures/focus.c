@@ -18,7 +18,7 @@ static bool is_in_group(const struct survey *survey, const struct survey_point *
 
 bool figure_is_drawn(const struct survey_point *point)
 {
-    return point->n_runs > 0 && !point->is_stopped;
+    return point->n_runs > 0;
 }
 
 bool figure_is_compared(const struct figure_focus *focus, uint32_t point)
@@ -145,8 +145,7 @@ uint32_t figure_select(const struct survey *survey, const struct figure_cell *ce
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        if ((cell->with_stopped ? point->n_runs > 0 : figure_is_drawn(point)) &&
-            is_in_group(survey, point, cell->axis, cell->group) &&
+        if (figure_is_drawn(point) && is_in_group(survey, point, cell->axis, cell->group) &&
             is_in_group(survey, point, cell->other, cell->other_group) &&
             (cell->like == SURVEY_NONE ||
              figure_is_alike(survey, i, cell->like, cell->axis, cell->other)) &&
@@ -175,8 +174,8 @@ bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t
     for (uint32_t line = 0; is_crossed && line < survey->axes[other].n_groups; line++) {
         uint32_t n = 0;
         for (uint32_t group = 0; group < survey->axes[axis].n_groups; group++) {
-            struct figure_cell cell = {axis,          group, other, line, focus->anchors[axis],
-                                       focus->center, false};
+            struct figure_cell cell = {axis,         group, other, line, focus->anchors[axis],
+                                       focus->center};
             struct survey_estimate e;
             figure_average(survey, &cell, SURVEY_LOST_WORK, points, &e);
             n += e.n > 0;

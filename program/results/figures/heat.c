@@ -16,7 +16,6 @@
 
 struct heat_cell {
     struct survey_estimate estimate;
-    bool is_stopped;     // its points have few runs
     bool is_recommended; // one of its points
     bool is_ruled_out;   // all of them
 };
@@ -29,7 +28,7 @@ struct heat {
     enum survey_metric metric;
     struct figure_cell plane;
     struct heat_cell *cells; // [down * across->n_groups + across]
-    uint32_t n_empty, n_stopped, n_recommended, n_ruled_out;
+    uint32_t n_empty, n_recommended, n_ruled_out;
     double low;
     double high;
     double left;
@@ -43,11 +42,6 @@ static void fill_cell(const struct heat *h, struct figure_cell cell, uint32_t *p
     const struct survey *survey = h->focus->survey;
     uint32_t n = figure_select(survey, &cell, points);
 
-    if (n == 0) {
-        cell.with_stopped = true;
-        n = figure_select(survey, &cell, points);
-        filled->is_stopped = n > 0;
-    }
     survey_average(survey, points, n, h->metric, &filled->estimate);
     filled->is_ruled_out = filled->estimate.n > 0;
     for (uint32_t i = 0; filled->estimate.n > 0 && i < n; i++) {
@@ -77,7 +71,6 @@ static bool fill(struct heat *h)
         h->n_recommended += h->cells[i].is_recommended;
         h->n_ruled_out += h->cells[i].is_ruled_out;
         h->n_empty += e->n == 0;
-        h->n_stopped += h->cells[i].is_stopped;
         if (e->n > 0) {
             h->low = fmin(h->low, e->mean);
             h->high = fmax(h->high, e->mean);
@@ -112,8 +105,7 @@ static void draw_cell(const struct heat *h, uint32_t i, double x, double y)
     char value[RESULTS_UNITS_SIZE + sizeof(marks)];
     struct results_text title;
 
-    (void)snprintf(marks, sizeof(marks), "%s%s", h->cells[i].is_stopped ? "*" : "",
-                   h->cells[i].is_ruled_out ? " x" : "");
+    (void)snprintf(marks, sizeof(marks), "%s", h->cells[i].is_ruled_out ? " x" : "");
     (void)snprintf(value, sizeof(value), "%s%s", results_quantity(mean, quantity, cell->mean),
                    marks);
     results_text_init(&title);
@@ -260,10 +252,6 @@ static void explain(const struct heat *h, uint32_t across, uint32_t down, struct
     if (h->n_empty > 0) {
         results_text_format(note, "%u of %u cells are empty, because they have no runs.\n",
                             h->n_empty, h->across->n_groups * h->down->n_groups);
-    }
-    if (h->n_stopped > 0) {
-        results_text_add(note, "* Stopped early, with fewer failure times. Do not compare these "
-                               "means with the others.\n");
     }
     results_text_release(&held);
 }

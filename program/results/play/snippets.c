@@ -121,7 +121,7 @@ void results_play_snippets(const struct results_play_page *page, struct results_
 
         results_json_array(json);
         make_plan(page, writer.context, selection, &plan);
-        hazard_describe_changes(writer.context, &plan, write_part, &writer);
+        hazard_describe_changes(writer.context, &plan, false, write_part, &writer);
         results_json_end_array(json);
         hazard_report_release(&plan);
     }

@@ -1,186 +1,208 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Writes the decision of a sweep into the tables point_role, decision and step.
+// Writes the decision of a sweep into the tables point_role, decision and step, for queries.
 #include "results/recommend/store_decision.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
-#include "results/database/statement.h"
-#include "results/recommend/choice/earlier_rules.h"
-#include "results/recommend/choice/study.h"
 #include "results/recommend/text/text.h"
 
 #define OF_SWEEP_SQL                                                                               \
     " point_id IN (SELECT point.id FROM point JOIN sweep ON sweep.id = sweep_id WHERE sweep_key "  \
     "= ?)"
 
-static bool is_current(const struct survey *survey, uint32_t point)
+static bool has_value(const struct survey *survey, uint32_t point, const char *text)
 {
     const char *value = survey->n_axes > 0 ? survey->points[point].settings[0].text : NULL;
-    return survey->is_sensitivity ? value != NULL && strcmp(value, survey->current_value) == 0
-                                  : point == survey->current;
+
+    return value != NULL && strcmp(value, text) == 0;
 }
+
+struct role {
+    struct tradeoff_row row;
+    bool is_recommended;
+    enum tradeoff_status status;
+};
 
 // `survey` is the one in which the point is compared. SQLite stores NAN as NULL.
 static void store_row(struct results_statement *s, const struct survey *survey, uint32_t index,
-                      struct tradeoff_row row, enum recommendation_status status)
+                      struct role role)
 {
     const struct survey_point *point = &survey->points[index];
-    const struct claim lost = claims_lost_change(survey, index);
-    const struct results_change_percent change = lost.change;
-    const struct results_interval *interval = &change.interval;
+    const struct claim lost = tradeoff_lost_change(survey, index);
+    const struct results_interval *interval = &lost.change.interval;
     struct results_text reason = {0};
     struct survey_setup setup;
+
     s->code = survey_read_setup(survey, point, &setup);
-    tradeoff_describe_reason(survey, index, row, &reason);
+    tradeoff_describe_reason(point, role.row, &reason);
     results_statement_i64(s, point->id);
     results_statement_text(s, setup.failure != SCENARIO_FAILURE_COUNT
                                   ? scenario_failure_info(setup.failure)->word
                                   : "other");
-    results_statement_i64(s, is_current(survey, index));
-    results_statement_i64(s, row.grade == TRADEOFF_RECOMMENDED);
-    results_statement_i64(s, point->is_stopped);
-    results_statement_real(s, change.value);
-    // The interval is not symmetric, and its margin must not suggest a saving of over 100%.
-    double margin = (interval->high - interval->low) / 2;
-    results_statement_real(s,
-                           isfinite(margin) ? fmin(margin, 100 + change.value) : RESULTS_UNKNOWN);
+    results_statement_i64(s, survey->is_sensitivity
+                                 ? has_value(survey, index, survey->current_value)
+                                 : index == survey->current);
+    results_statement_i64(s, role.is_recommended);
+    results_statement_real(s, lost.change.value);
     results_statement_real(s, interval->low);
     results_statement_real(s, isfinite(interval->high) ? interval->high : RESULTS_UNKNOWN);
-    results_statement_text(s, tradeoff_grade_name(row.grade));
-    results_statement_text(s, row.rule != NULL ? row.rule->name : "");
+    results_statement_text(s, claim_state_name(lost.state));
+    results_statement_text(s, tradeoff_verdict_name(role.row, role.is_recommended));
+    results_statement_text(s, role.row.rule != NULL ? role.row.rule->name : "");
     results_statement_text(s, results_text_string(&reason));
     results_statement_i64(s, point->n_runs);
-    results_statement_text(s, claim_state_name(lost.state));
     results_statement_i64(s, point->front[SURVEY_BYTES] && !survey->is_sensitivity);
-    RESULTS_EXECUTE(s, recommendation_status_name(status));
+    RESULTS_EXECUTE(s, tradeoff_status_name(role.status));
     results_text_release(&reason);
 }
 
-// The table of a timeout can be complete while its sweep is not, which then recommends nothing.
-static struct tradeoff_row dependent_row(const struct study *study, const struct survey *survey,
-                                         uint32_t point)
+// A sensitivity sweep starts from the point with the fixes, and chooses nothing. Its row with that
+// point's value has the advised value only if the advice has those fixes.
+static struct role dependent_role(const struct study *study, const struct survey *survey,
+                                  uint32_t point)
 {
-    const bool has_answer = study != NULL && !study_is_incomplete(study);
-    return has_answer || survey_predates_status(survey)
-               ? study_sensitivity_row(study, survey, point)
-               : (struct tradeoff_row){0};
+    const struct tradeoff *t = study != NULL ? &study->tradeoffs[study->shown] : NULL;
+
+    return (struct role){.is_recommended =
+                             t != NULL && t->recommended != SURVEY_NONE &&
+                             has_value(survey, point,
+                                       t->recommended == t->survey->current ? survey->current_value
+                                                                            : survey->fixed_value),
+                         .status = t != NULL ? t->status : TRADEOFF_NONE};
 }
 
+// What an earlier rule has stored is data, and stays as it is.
 static int store_rows(const struct survey *survey, const struct study *study)
 {
     struct results_statement s;
-    results_statement_init(
-        &s, survey->database.connection,
-        "INSERT OR REPLACE INTO point_role"
-        " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, 0, ?, ?, ?, ?)");
+    struct results_text sql = {0};
+
+    results_text_format(
+        &sql,
+        "INSERT OR %s INTO point_role(point_id, failure, is_current, is_recommended,"
+        " lost_change_percent, lost_change_low_percent, lost_change_high_percent,"
+        " lost_change_state, verdict, rule, reason, judged_runs, is_on_front, status, is_common,"
+        " is_stopped) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?, 0, 0)",
+        survey->has_earlier_rule ? "IGNORE" : "REPLACE");
+    results_statement_init(&s, survey->database.connection, results_text_string(&sql));
+    results_text_release(&sql);
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
+
         if (study != NULL && survey == study->survey) {
             const struct survey *part = study_compared_in(study, point->condition);
-            store_row(&s, part, survey_point_index(part, point->id), study_row(study, i),
-                      study->tradeoffs[point->condition].recommendation.status);
+
+            store_row(&s, part, survey_point_index(part, point->id),
+                      (struct role){study_row(study, i), study_recommends(study, i),
+                                    study->tradeoffs[point->condition].status});
         } else {
-            store_row(&s, survey, i, dependent_row(study, survey, i),
-                      study != NULL ? study_status(study) : RECOMMENDATION_NONE);
+            store_row(&s, survey, i, dependent_role(study, survey, i));
         }
     }
     return results_statement_release(&s);
 }
 
-// Executes a statement with one text and some numbers.
-static int execute(const struct survey *survey, const char *sql, const char *text,
-                   const int64_t *numbers, size_t n)
+static int store_steps(const struct tradeoff *t)
 {
+    const struct survey *survey = t->survey;
     struct results_statement s;
-    results_statement_init(&s, survey->database.connection, sql);
-    results_statement_text(&s, text);
-    for (size_t i = 0; i < n; i++) {
-        results_statement_i64(&s, numbers[i]);
+
+    results_statement_init(&s, survey->database.connection, "INSERT INTO step VALUES(?, ?, ?, ?)");
+    for (uint32_t a = 0; survey->is_stepwise && a < survey->n_axes; a++) {
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            if (tradeoff_is_in_table(t, a, i)) {
+                RESULTS_EXECUTE(&s, survey->points[i].id, a, survey->points[t->centers[a]].id,
+                                survey->points[i].n_runs);
+            }
+        }
     }
-    results_statement_execute(&s);
     return results_statement_release(&s);
 }
 
 static int store_tradeoff(const struct tradeoff *t)
 {
-    const struct survey *survey = t->survey;
-    const struct survey_point *points = survey->points;
-    const struct sweep_recommendation *r = &t->recommendation;
+    const struct survey_point *points = t->survey->points;
+    const bool has_point = t->recommended != SURVEY_NONE;
     struct results_statement s;
-    results_statement_init(&s, survey->database.connection,
-                           "INSERT INTO decision VALUES(?, ?, ?, ?, ?, ?, ?, ?)");
-    RESULTS_EXECUTE(&s, points[t->balanced].id, points[t->least].id,
-                    tradeoff_verdict_name(t->verdict), t->n_new_seeds,
-                    recommendation_status_name(r->status),
-                    results_optional(r->point != SURVEY_NONE, points[t->balanced].id),
-                    r->changed_axes, r->blocker != NULL ? r->blocker->name : NULL);
+
+    results_statement_init(&s, t->survey->database.connection,
+                           "INSERT INTO decision(point_id, least_point_id, verdict, new_seeds,"
+                           " status, recommended_point_id) VALUES(?, ?, ?, 0, ?, ?)");
+    RESULTS_EXECUTE(&s, points[t->center].id, points[t->survey->best].id,
+                    t->gap != TRADEOFF_NO_GAP ? tradeoff_gap_name(t->gap) : "chosen",
+                    tradeoff_status_name(t->status),
+                    results_optional(has_point, has_point ? points[t->recommended].id : 0));
     int code = results_statement_release(&s);
-    bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
-    for (uint32_t a = 0; has_steps && a < survey->n_axes; a++) {
-        for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
-            const int64_t row[] = {points[i].id, a, points[t->path.centers[a]].id, t->path.runs[a]};
-            code = tradeoff_is_in_table(t, a, i)
-                       ? execute(survey, "INSERT INTO step VALUES(?2, ?3, ?4, ?5)", "", row, 4)
-                       : code;
-        }
+
+    return code == SQLITE_OK ? store_steps(t) : code;
+}
+
+static int store_common(const struct study *study)
+{
+    const struct survey_point *common = &study->pooled->points[study->common];
+    struct results_statement s;
+
+    results_statement_init(&s, study->survey->database.connection,
+                           "UPDATE point_role SET is_common = 1 WHERE point_id = ?");
+    for (uint32_t m = 0; m < common->n_members; m++) {
+        RESULTS_EXECUTE(&s, common->members[m]->id);
     }
-    return code;
+    return results_statement_release(&s);
+}
+
+static int delete_rows(const struct survey *survey, const char *sql)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, survey->database.connection, sql);
+    RESULTS_EXECUTE(&s, survey->key);
+    return results_statement_release(&s);
 }
 
 int study_store(const struct survey *survey, const struct study *study)
 {
-    int code = execute(survey, "DELETE FROM decision WHERE" OF_SWEEP_SQL, survey->key, NULL, 0);
-    code = code == SQLITE_OK
-               ? execute(survey, "DELETE FROM step WHERE" OF_SWEEP_SQL, survey->key, NULL, 0)
-               : code;
-    code = code == SQLITE_OK ? store_rows(survey, study) : code;
+    int code = store_rows(survey, study);
+
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
+        code = store_rows(&survey->sensitivities[i], study);
+    }
+    if (code != SQLITE_OK || survey->has_earlier_rule) {
+        return code;
+    }
+    code = delete_rows(survey, "DELETE FROM decision WHERE" OF_SWEEP_SQL);
+    code = code == SQLITE_OK ? delete_rows(survey, "DELETE FROM step WHERE" OF_SWEEP_SQL) : code;
     for (uint32_t c = 0; code == SQLITE_OK && study != NULL && c < survey->n_conditions; c++) {
         code = study->has_choice && study_has_runs(study, c) ? store_tradeoff(&study->tradeoffs[c])
                                                              : code;
     }
-    const struct survey_point *common = study != NULL && study->common != SURVEY_NONE
-                                            ? &study->pooled->points[study->common]
-                                            : NULL;
-    for (uint32_t m = 0; code == SQLITE_OK && common != NULL && m < common->n_members; m++) {
-        code = execute(survey, "UPDATE point_role SET is_common = 1 WHERE point_id = ?2", "",
-                       &common->members[m]->id, 1);
-    }
-    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
-        code = store_rows(&survey->sensitivities[i], study);
-    }
-    return code == SQLITE_OK && survey->confirmation != NULL
-               ? store_rows(survey->confirmation, study)
-               : code;
+    return code == SQLITE_OK && study != NULL && study->common != SURVEY_NONE ? store_common(study)
+                                                                              : code;
 }
 
 int study_store_all(struct results_database *database, bool is_missing_only)
 {
     struct results_statement s;
-    int64_t version = 0;
-    int code = results_database_number(database, "PRAGMA user_version", &version);
-    if (code != SQLITE_OK || version < RESULTS_DATABASE_VERSION) {
-        return code;
+
+    if (!results_database_is_current(database)) {
+        return database->code;
     }
     results_statement_init(&s, database->connection,
                            "SELECT sweep.id FROM sweep JOIN point ON sweep_id = sweep.id"
                            " LEFT JOIN point_role ON point_id = point.id WHERE kind = 'sweep'"
                            " AND " RESULTS_SWEEP_PARENT_SQL " IS NULL GROUP BY sweep.id"
-                           " HAVING NOT ? OR count(status) = 0");
+                           " HAVING NOT ? OR count(point_id) = 0");
     results_statement_i64(&s, is_missing_only);
     while (results_statement_row(&s)) {
         struct survey survey;
         struct study study = {0};
-        code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
-        if (code == SQLITE_OK && survey.n_runs > 0) {
-            // The rule of 0.8.0 to 0.11.0 survives only in the decisions that it stored.
-            const bool is_kept =
-                survey_predates_one_test(&survey) && !selection_is_earlier(&survey);
-            code = is_kept ? study_read(&study, &survey) : study_decide(&study, &survey, NULL);
-        }
+        int code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
+
+        code = code == SQLITE_OK && survey.n_runs > 0 ? study_decide(&study, &survey, NULL) : code;
         s.code = code == SQLITE_OK ? study_store(&survey, survey.n_runs > 0 ? &study : NULL) : code;
         study_release(&study);
         survey_release(&survey);

@@ -10,7 +10,7 @@
 // runs. Returns a SQLite code.
 int study_store(const struct survey *survey, const struct study *study);
 // Decides and stores every sweep of a database or, with `is_missing_only`, those that lack a
-// decision. It does nothing in a file of an earlier version.
+// decision. It does nothing in a file that was not upgraded.
 int study_store_all(struct results_database *database, bool is_missing_only);
 
 #endif

@@ -194,7 +194,7 @@ static void json_axes(const struct survey *survey, const struct survey_point *po
     results_json_end_object(json);
 }
 
-// The released members exclude hung runs. `effective_delay_ns` and `all_runs` include them.
+// Only `effective_delay_ns` and `all_runs` include hung runs.
 static void json_estimates(const struct survey_point *point, unsigned filter,
                            struct results_json *json)
 {
@@ -207,7 +207,7 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         struct survey_estimate ended;
 
-        survey_estimate_exported(point, m, filter | SURVEY_NOT_HUNG, &ended);
+        survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended);
         json_estimate(json, names[m], &ended);
     }
     results_json_put_object(json, "all_runs");
@@ -215,7 +215,7 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
         if (m != SURVEY_DELAY && m != SURVEY_MAKESPAN) {
             struct survey_estimate with_hung;
 
-            survey_estimate_exported(point, m, filter, &with_hung);
+            survey_estimate_runs(point, m, filter, &with_hung);
             json_estimate(json, names[m], &with_hung);
         }
     }
@@ -254,7 +254,7 @@ static void json_point(const struct study *study, uint32_t index, struct results
         results_json_put_string(json, "flagged",
                                 point->flagged != NULL ? point->flagged->name : NULL);
     }
-    study_row_json(survey, index, study_row(study, index), json);
+    study_row_json(study, index, json);
     results_outcomes_json(&point->outcomes, json);
     results_json_put_u64(json, "runs_with_failover", point->n_failover);
     results_json_put_u64(json, "runs_with_findings", point->n_findings);
@@ -320,7 +320,7 @@ static void json_head(const struct study *study, struct results_json *json)
     results_json_put_string(json, "about", survey->about);
     results_json_put_string(json, "recoup", survey->versions);
     results_json_put_u64(json, "best", best_beside(study, study->shown) + UINT64_C(1));
-    results_json_put_string(json, "status", recommendation_status_name(study_status(study)));
+    results_json_put_string(json, "status", tradeoff_status_name(study_status(study)));
     json_conditions(survey, json);
     study_validity_json(survey, json);
     results_json_put_array(json, "points");
@@ -335,7 +335,7 @@ int overview_json(struct survey *survey, struct results_text *text)
     struct results_statement s;
     struct results_json json;
     struct study study;
-    int code = study_read(&study, survey);
+    int code = study_decide(&study, survey, NULL);
 
     if (code == SQLITE_OK) {
         results_json_begin(&json, text);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The report as one page that opens offline and is complete without scripts. The answer and its
-// chart come first, then the tables of the settings. Everything else is collapsed.
+// The report as one page that opens offline and is complete without scripts. It is the sweep's
+// screen with a chart. Further charts and the details are collapsed.
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -13,8 +13,6 @@
 #include "results/report/timeline.h"
 #include "results/web/web.h"
 #include "util/allocate.h"
-
-#define OPEN_ROWS_MAX 30u // conditions in a table that is not folded
 
 struct html {
     const struct overview *overview;
@@ -53,7 +51,6 @@ static void head(struct html *page)
     add(page, " \xc2\xb7 Recoup report</title>\n<style>\n");
     file(page, &results_web_figure_css);
     file(page, &results_web_page_css);
-    file(page, &results_web_uplot_css);
     add(page, "</style>\n</head>\n");
 }
 
@@ -99,29 +96,12 @@ static void axis_facts(struct html *page)
     }
 }
 
-static void query(struct html *page, const char *title, enum overview_figure figure)
-{
-    struct results_text sql = {0};
-
-    if (figure == OVERVIEW_FIGURES) {
-        overview_query_points(page->survey, &sql);
-    } else {
-        overview_query(page->overview, figure, &sql);
-    }
-    if (sql.size > 0) {
-        results_text_format(page->text, "<details><summary>SQL: %s</summary>", title);
-        overview_code(OVERVIEW_HTML, results_text_string(&sql), sql.size, page->text);
-        add(page, "</details>\n");
-    }
-    results_text_release(&sql);
-}
-
 static void about(struct html *page)
 {
     const struct survey *survey = page->survey;
     char line[160];
 
-    fold(page, "about", "Inputs, build and SQL", false);
+    fold(page, "about", "Inputs and build", false);
     add(page, "<dl>\n");
     fact(page, "Description", survey->about);
     axis_facts(page);
@@ -137,30 +117,15 @@ static void about(struct html *page)
     }
     fact(page, "Sweep key", survey->key);
     add(page, "</dl>\n");
-    if (survey->definition[0] != '\0') {
-        add(page, "<details><summary>Sweep file</summary>");
-        overview_code(OVERVIEW_HTML, survey->definition, strlen(survey->definition), page->text);
-        add(page, "</details>\n");
-    }
-    query(page, "all settings", OVERVIEW_FIGURES);
-    if (page->overview->chart.n_columns > 0) {
-        query(page, overview_figure_name(OVERVIEW_SETTINGS), OVERVIEW_SETTINGS);
-    }
-    for (enum overview_figure figure = 0; figure <= OVERVIEW_TIMELINE; figure++) {
-        bool compares = figure == OVERVIEW_PARETO || figure == OVERVIEW_DIFFERENCE;
-
-        if (!compares || page->overview->study.has_choice) {
-            query(page, overview_figure_name(figure), figure);
-        }
-    }
+    overview_reproduce(page->overview, OVERVIEW_HTML, page->text);
     add(page, "</details>\n");
 }
 
 // --- figures -------------------------------------------------------------------------------------
 
 struct request {
-    enum overview_figure figure; // OVERVIEW_FIGURES: the distributions
-    enum survey_metric metric;   // of OVERVIEW_PARETO: the one to explore
+    enum overview_figure figure;
+    enum survey_metric metric;
     uint32_t axis;
     uint32_t other;
     const struct timeline *timeline;
@@ -191,23 +156,10 @@ static bool draw(const struct overview *overview, const struct request *request,
     case OVERVIEW_DIFFERENCE:
     case OVERVIEW_REQUESTS:
     case OVERVIEW_PRICE:
-        return false; // only --figure draws these
     case OVERVIEW_FIGURES:
         break;
     }
-    return figure_spread(drawing, focus->survey, request->metric);
-}
-
-static void plot_data(struct html *page, const struct request *request)
-{
-    if (results_web_uplot_js.size == 0) {
-        return;
-    }
-    if (request->figure == OVERVIEW_PARETO) {
-        overview_plot_pareto(&page->overview->focus, request->metric, page->text);
-    } else if (request->figure == OVERVIEW_CURVE && !page->survey->adds_current) {
-        overview_plot_curve(&page->overview->focus, request->metric, page->text);
-    }
+    return false; // only --figure draws these
 }
 
 static void add_caption(struct html *page, enum overview_figure figure, const char *caption)
@@ -240,7 +192,6 @@ static bool figure(struct html *page, const struct request *request, const char 
         add(page, "<figure>\n");
         results_text_bytes(page->text, svg.data, svg.size);
         add(page, "</div>");
-        plot_data(page, request);
         if (caption[0] != '\0') {
             add_caption(page, request->figure, caption);
         }
@@ -252,157 +203,28 @@ static bool figure(struct html *page, const struct request *request, const char 
 
 // --- the answer and the options ------------------------------------------------------------------
 
-static void notes(struct html *page)
-{
-    struct results_text lines = {0};
-
-    study_describe_notes(&page->overview->study, &lines);
-    overview_lines(OVERVIEW_HTML, "<p>", "</p>\n", &lines, page->text);
-}
-
-static uint32_t count_stopped(const struct survey *survey)
-{
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        n += survey->points[i].is_stopped ? 1 : 0;
-    }
-    return n;
-}
-
-// How far the compared points differ in a metric, as a share of its maximum.
-static double spread_of(const struct figure_focus *focus, enum survey_metric metric)
-{
-    double low = (double)INFINITY;
-    double high = 0;
-
-    for (uint32_t i = 0; i < focus->survey->n_points; i++) {
-        const struct survey_estimate *e = &focus->survey->points[i].all[metric];
-
-        if (figure_is_plotted(focus, i) && e->n > 0) {
-            low = fmin(low, e->mean);
-            high = fmax(high, e->mean);
-        }
-    }
-    return high > 0 ? (high - low) / high : 0;
-}
-
-// The trade-off chart explores bytes, unless the settings change only the requests.
-static enum survey_metric main_io(const struct figure_focus *focus)
-{
-    return spread_of(focus, SURVEY_BYTES) < FIGURE_IO_CHANGE_MIN &&
-                   spread_of(focus, SURVEY_REQUESTS) >= FIGURE_IO_CHANGE_MIN
-               ? SURVEY_REQUESTS
-               : SURVEY_BYTES;
-}
-
 static void tradeoff_chart(struct html *page)
 {
-    const struct request chart = {.figure = OVERVIEW_PARETO,
-                                  .metric = main_io(&page->overview->focus)};
-
-    (void)figure(page, &chart, FIGURE_PARETO_CAPTION);
+    (void)figure(page, &(struct request){.figure = OVERVIEW_PARETO}, FIGURE_PARETO_CAPTION);
 }
 
-// A sample has no two points that differ in just one setting, so it opens with the trade-off chart.
-static void answer(struct html *page)
+// A sample has no two points that differ in just one setting, so it gets the trade-off chart.
+static void screen(struct html *page)
 {
     const struct overview *overview = page->overview;
 
-    add(page, "<section id=\"answer\" aria-label=\"Recommendation\">\n<div>\n");
-    overview_headline(overview, OVERVIEW_HTML, page->text);
-    if (page->survey->n_points > 1) {
-        add(page, "<div id=\"changes\">\n");
-        overview_changes(overview, OVERVIEW_HTML, page->text);
-        if (overview->changes.plan.n_findings == 0) { // they explain why there is nothing to paste
-            notes(page);
-        }
-        add(page, "</div>\n");
-    }
-    add(page, "</div>\n");
+    add(page, "<section id=\"answer\" aria-label=\"Answer\">\n");
+    overview_blocks(overview, 0, overview->n_leading, false, OVERVIEW_HTML, page->text);
     if (!figure(page, &(struct request){.figure = OVERVIEW_SETTINGS}, "") &&
         page->survey->n_points > 1 && overview->focus.has_alternatives) {
         tradeoff_chart(page);
     }
+    overview_blocks(overview, overview->n_leading, overview->screen.n_blocks, false, OVERVIEW_HTML,
+                    page->text);
     add(page, "</section>\n");
-}
-
-// --- the tables ----------------------------------------------------------------------------------
-
-// Of many conditions, only the tables of the shown one stay open.
-static bool is_folded(const struct html *page, const struct sweep_table *table)
-{
-    const struct study *study = &page->overview->study;
-
-    return study->n_with_runs > FIGURE_LINES_MAX && table->condition != SURVEY_NONE &&
-           table->condition != study->shown;
-}
-
-static void add_table(struct html *page, const struct sweep_tables *tables, uint32_t i)
-{
-    const bool lists_many = i == 0 && tables->tables[0].condition == SURVEY_NONE &&
-                            page->overview->study.n_with_runs > OPEN_ROWS_MAX;
-
-    if (i > 0 && tables->tables[i].condition != tables->tables[i - 1].condition) {
-        add(page, "<hr>\n");
-    }
-    if (lists_many) {
-        fold(page, "all-conditions", "Table of all conditions", false);
-    }
-    overview_table(&tables->tables[i], OVERVIEW_HTML, page->text);
-    add(page, lists_many ? "</details>\n" : "");
-}
-
-static void add_tables(struct html *page, const struct sweep_tables *tables)
-{
-    bool has_folded = false;
-
-    for (uint32_t i = 0; i < tables->n; i++) {
-        if (is_folded(page, &tables->tables[i])) {
-            has_folded = true;
-        } else {
-            add_table(page, tables, i);
-        }
-    }
-    if (has_folded) {
-        fold(page, "other-conditions", "Other conditions", false);
-        for (uint32_t i = 0; i < tables->n; i++) {
-            if (is_folded(page, &tables->tables[i])) {
-                add_table(page, tables, i);
-            }
-        }
-        add(page, "</details>\n");
-    }
-}
-
-// The terminal omits some of many conditions, and refers to this page for them.
-static void add_tables_of_all_conditions(struct html *page)
-{
-    const struct results_style style = {.utf8 = true, .width = 80, .verbose = true};
-    struct sweep_tables tables;
-
-    if (!sweep_tables_init(&tables, &page->overview->study, &style)) {
-        util_out_of_memory();
-    }
-    add_tables(page, &tables);
-    sweep_tables_release(&tables);
-}
-
-static void values(struct html *page)
-{
-    const bool has_conditions = page->survey->n_conditions > 1;
-
-    results_text_format(page->text, "<section id=\"values\">\n<h2>Results by %s</h2>\n",
-                        has_conditions ? "condition" : "setting");
-    if (has_conditions) {
-        add_tables_of_all_conditions(page);
-    } else {
-        add_tables(page, &page->overview->tables);
-    }
-    if (page->overview->changes.plan.n_findings > 0) {
-        notes(page);
-    }
-    add(page, "</section>\n");
+    fold(page, "details", "All rows and reasons", false);
+    overview_blocks(overview, 0, overview->screen.n_blocks, true, OVERVIEW_HTML, page->text);
+    add(page, "</details>\n");
 }
 
 // --- collapsed sections --------------------------------------------------------------------------
@@ -421,7 +243,12 @@ static void timeline(struct html *page)
                        lanes->lanes[0].seed);
         (void)figure(page, &request, caption);
     }
-    overview_lines(OVERVIEW_HTML, "<p class=\"aside\">No timeline: ", "</p>\n", &why, page->text);
+    if (why.size > 0) {
+        add(page, "<p class=\"aside\">No timeline: ");
+        escaped(page, results_text_string(&why));
+        add(page, "</p>\n");
+    }
+    results_text_release(&why);
     free(lanes);
 }
 
@@ -458,41 +285,6 @@ static void comparisons(struct html *page)
     add(page, "</details>\n");
 }
 
-static void diagnostics(struct html *page)
-{
-    const struct survey *survey = page->survey;
-    struct request spread = {.figure = OVERVIEW_FIGURES, .metric = SURVEY_LOST_WORK};
-    struct results_text lines = {0};
-    char caption[128];
-
-    overview_diagnostics(page->overview, &lines);
-    if (lines.size > 0) {
-        fold(page, "diagnostics", "Known issues and diagnostics",
-             survey->n_points == 1 && survey->outcomes.bad > 0);
-        add(page, "<ul>\n");
-        overview_lines(OVERVIEW_HTML, "<li>", "</li>\n", &lines, page->text);
-        add(page, "</ul>\n");
-        (void)snprintf(
-            caption, sizeof(caption),
-            "Distributions of the settings with skewed results or outliers (at most %u).",
-            FIGURE_BARS_MAX);
-        (void)figure(page, &spread, caption);
-        add(page, "</details>\n");
-    }
-    results_text_release(&lines);
-}
-
-static void settings(struct html *page)
-{
-    fold(page, "points", "All settings", false);
-    if (count_stopped(page->survey) > 0) {
-        add(page, "<p>Settings that stopped early have fewer runs, and so fewer failure times. Do "
-                  "not compare their means with the others.</p>\n");
-    }
-    overview_html_table(page->overview, page->text);
-    add(page, "</details>\n");
-}
-
 static void foot(struct html *page)
 {
     const char *path = page->survey->database.path;
@@ -501,15 +293,7 @@ static void foot(struct html *page)
     add(page, "</main>\n<footer><p>Generated by <code>recoup report</code> from <code>");
     escaped(page, slash != NULL ? slash + 1 : path);
     add(page, "</code>. Lost work is the slot time spent on results that were discarded.</p>\n");
-    if (results_web_uplot_js.size > 0) {
-        add(page, "<details><summary>uPlot licence</summary>"
-                  "<pre tabindex=\"0\">");
-        file(page, &results_web_uplot_licence);
-        add(page, "</pre></details>\n");
-    }
     add(page, "</footer>\n<script>\n");
-    file(page, &results_web_uplot_js);
-    add(page, "\n</script>\n<script>\n");
     file(page, &results_web_page_js);
     add(page, "</script>\n</body>\n</html>\n");
 }
@@ -523,16 +307,11 @@ void overview_html(const struct overview *overview, struct results_text *text)
     add(&page, "<body>\n<header>\n<h1>");
     escaped(&page, survey->name);
     add(&page, " <span class=\"kind\">Recoup report</span></h1>\n</header>\n<main>\n");
-    answer(&page);
-    if (survey->n_points > 1) {
-        values(&page);
-    }
+    screen(&page);
     if (survey->n_points > 1 && overview->focus.has_alternatives) {
         comparisons(&page);
     }
-    diagnostics(&page);
     failovers(&page);
-    settings(&page);
     about(&page);
     foot(&page);
 }

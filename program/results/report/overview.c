@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/choice/decision.h"
 #include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "scenarios/loader/sweep/sweep.h"
@@ -25,75 +24,32 @@ static bool has_alternatives(const struct overview *overview, uint32_t condition
            (survey->n_conditions == 1 || survey->conditions[condition].n_points > 1);
 }
 
-// The rule passes over excluded points, but a chart shows them, and would contradict the label.
-static bool loses_least(const struct survey *survey, const struct survey_point *point)
+static void add_mark(const struct survey_condition *condition, uint32_t point, const char *label,
+                     struct figure_focus *focus)
 {
-    const double lost_ns = point->all[SURVEY_LOST_WORK].mean;
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *other = &survey->points[i];
-        if (figure_is_drawn(other) &&
-            (1 + DECISION_UNSEEN_SHARE) * other->all[SURVEY_LOST_WORK].mean < lost_ns) {
-            return false;
-        }
+    if (point != SURVEY_NONE && condition->survey->points[point].n_runs > 0) {
+        focus->marks[focus->n_marks].label = label;
+        focus->marks[focus->n_marks].names_fixes =
+            point == condition->survey->fixed && strcmp(label, "With the fixes") == 0;
+        focus->marks[focus->n_marks++].point = condition->points[point];
     }
-    return point->exclusion == NULL;
 }
 
-// The verdict on the point of a recommendation.
-static enum figure_verdict find_verdict(const struct sweep_recommendation *r)
-{
-    if (r->point != SURVEY_NONE && r->status == RECOMMENDATION_UNTESTED) {
-        return FIGURE_UNTESTED;
-    }
-    return r->point != SURVEY_NONE && recommendation_is_final(r) ? FIGURE_RECOMMENDED
-                                                                 : FIGURE_PERMITTED;
-}
-
-// Lists the columns whose labels are true without further words. Returns their number.
-static uint32_t list_marked_columns(const struct tradeoff *tradeoff,
-                                    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX])
-{
-    static const char *const labels[] = {
-        [FIGURE_RECOMMENDED] = "Recommended", [FIGURE_UNTESTED] = "Best, untested"};
-    const uint32_t n_all = tradeoff_columns(tradeoff, columns);
-    uint32_t n = 0;
-    for (uint32_t c = 0; c < n_all; c++) {
-        struct tradeoff_column column = columns[c];
-        if (column.label == NULL) {
-            column.label = labels[find_verdict(&tradeoff->recommendation)];
-        }
-        if (column.label == NULL) {
-            continue;
-        }
-        if (strcmp(column.name, "least_lost_work") != 0 ||
-            loses_least(tradeoff->survey, column.point)) {
-            columns[n++] = column;
-        }
-    }
-    return n;
-}
-
-static void add_marks(const struct survey_condition *condition, const struct tradeoff *tradeoff,
+static void add_marks(const struct survey_condition *condition, const struct tradeoff *t,
                       struct figure_focus *focus)
 {
-    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
-    _Static_assert(TRADEOFF_COLUMNS_MAX <= FIGURE_MARKS_MAX, "every column can be marked");
-    uint32_t n = list_marked_columns(tradeoff, columns);
-    focus->recommends = find_verdict(&tradeoff->recommendation) == FIGURE_RECOMMENDED;
-    for (uint32_t c = 0; c < n; c++) {
-        // A label has room for two names. The first and the last column say the most.
-        if (c > 0 && c + 1 < n &&
-            (columns[c].point == columns[n - 1].point || columns[c].point == columns[0].point)) {
-            continue;
-        }
-        focus->marks[focus->n_marks].label = columns[c].label;
-        focus->marks[focus->n_marks].names_fixes = strcmp(columns[c].name, "fixed") == 0;
-        focus->marks[focus->n_marks++].point =
-            condition->points[columns[c].point - condition->survey->points];
+    const struct survey *survey = condition->survey;
+
+    focus->recommends = t->recommended == t->center;
+    add_mark(condition, survey->current, "Current", focus);
+    if (survey->fixed != survey->current && survey->fixed != t->recommended) {
+        add_mark(condition, survey->fixed, "With the fixes", focus);
     }
+    add_mark(condition, t->best != t->recommended ? t->best : SURVEY_NONE, "Best", focus);
+    add_mark(condition, t->recommended, "Recommended", focus);
 }
 
-void overview_focus(const struct overview *overview, uint32_t point, struct figure_focus *focus)
+static void find_focus(const struct overview *overview, uint32_t point, struct figure_focus *focus)
 {
     uint32_t c = overview->survey->points[point].condition;
     const struct survey_condition *condition = &overview->survey->conditions[c];
@@ -108,8 +64,8 @@ void overview_focus(const struct overview *overview, uint32_t point, struct figu
     }
     focus->has_few_conditions = focus->has_alternatives && overview->study.n_with_runs > 1 &&
                                 overview->study.n_with_runs <= FIGURE_CONDITIONS_MAX;
-    focus->moment = tradeoff_is_for_one_moment(tradeoff) ? tradeoff->setup.moment : NULL;
-    focus->least = whole_index(condition, tradeoff->least);
+    focus->moment = tradeoff->setup.moment[0] != '\0' ? tradeoff->setup.moment : NULL;
+    focus->least = whole_index(condition, condition->survey->best);
     focus->current = whole_index(condition, condition->survey->current);
     focus->fixed = whole_index(condition, condition->survey->fixed);
     focus->contrast = focus->current != SURVEY_NONE && focus->current != focus->center
@@ -120,29 +76,18 @@ void overview_focus(const struct overview *overview, uint32_t point, struct figu
     }
 }
 
-static bool has_effect(const struct study *study, uint32_t axis)
-{
-    const struct survey *survey = study->survey;
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        // With only one of its values, a condition says nothing about the effect.
-        if (study_has_runs(study, c) && (!study->tradeoffs[c].has_no_effect[axis] ||
-                                         survey->conditions[c].survey->axes[axis].n_values < 2)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// The trade-offs do not count requests as an effect, but they are all that some settings change.
-static bool changes_requests(const struct figure_focus *focus, uint32_t axis)
+static bool has_effect(const struct figure_focus *focus, uint32_t axis)
 {
     struct figure_lines lines;
+
     figure_lines_init(&lines, focus, axis);
-    return figure_lines_change(&lines, SURVEY_REQUESTS) >= FIGURE_IO_CHANGE_MIN;
+    return figure_lines_change(&lines, SURVEY_LOST_WORK) >= RESULTS_CLEAR_SHARE ||
+           figure_lines_change(&lines, SURVEY_BYTES) >= FIGURE_IO_CHANGE_MIN ||
+           figure_lines_change(&lines, SURVEY_REQUESTS) >= FIGURE_IO_CHANGE_MIN;
 }
 
 // The trade-off chart shows an axis if it has an effect under any condition.
-static void choose_axes(struct figure_focus *focus, const struct study *study)
+static void choose_axes(struct figure_focus *focus)
 {
     const struct survey *survey = focus->survey;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
@@ -151,8 +96,7 @@ static void choose_axes(struct figure_focus *focus, const struct study *study)
     }
     figure_choose_lines(focus);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
-        focus->is_shown[a] =
-            focus->is_shown[a] && (has_effect(study, a) || changes_requests(focus, a));
+        focus->is_shown[a] = focus->is_shown[a] && has_effect(focus, a);
     }
 }
 
@@ -162,58 +106,72 @@ static void find_verdicts(struct overview *overview)
     const struct study *study = &overview->study;
     overview->verdicts = util_calloc((size_t)survey->n_points + 1, sizeof(*overview->verdicts));
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        const uint32_t condition = survey->points[i].condition;
-        const struct sweep_recommendation *r = &study->tradeoffs[condition].recommendation;
-        if (i == whole_index(&survey->conditions[condition], r->point) &&
-            has_alternatives(overview, condition)) {
-            overview->verdicts[i] = find_verdict(r);
+        if (study_recommends(study, i) && has_alternatives(overview, survey->points[i].condition)) {
+            overview->verdicts[i] = FIGURE_RECOMMENDED;
         } else if (survey->points[i].exclusion != NULL &&
-                   study_row(study, i).grade != TRADEOFF_NOT_COMPARED) {
+                   study_row(study, i).step != CHOICE_NOT_COMPARED) {
             overview->verdicts[i] = FIGURE_RULED_OUT;
         }
     }
 }
 
-int overview_init(struct overview *overview, const struct survey *survey, const char *program,
-                  const char *today)
+// The chart follows the answer, its warnings and the choices.
+static void make_screen(struct overview *overview)
+{
+    struct document *screen = &overview->screen;
+    struct results_text stale = {0};
+
+    study_describe_staleness(overview->survey, &stale);
+    document_add(screen, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &stale);
+    overview->n_leading = screen->n_blocks + overview->study.advice.n_leading;
+    study_document(&overview->study, screen);
+    while (overview->n_leading < screen->n_blocks &&
+           (screen->blocks[overview->n_leading].kind == DOCUMENT_ANSWER ||
+            screen->blocks[overview->n_leading].kind == DOCUMENT_WARNING)) {
+        overview->n_leading++;
+    }
+}
+
+const char *overview_figure_name(enum overview_figure figure)
+{
+    static const char *const names[OVERVIEW_FIGURES] = {
+        "pareto", "difference", "axis",     "heat",  "causes",  "outage",
+        "curve",  "timeline",   "requests", "price", "settings"};
+
+    SIM_ASSERT(figure < OVERVIEW_FIGURES);
+    return names[figure];
+}
+
+int overview_init(struct overview *overview, const struct survey *survey, const char *program)
 {
     struct study *study = &overview->study;
     *overview = (struct overview){.survey = survey, .program = program};
-    int code = study_read(study, survey);
+    int code = study_decide(study, survey, NULL);
     if (code != SQLITE_OK) {
         return code;
     }
     overview->centers = util_calloc(survey->n_conditions, sizeof(*overview->centers));
     for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        overview->centers[c] = study_has_runs(study, c) ? whole_index(&survey->conditions[c],
-                                                                      study->tradeoffs[c].balanced)
-                                                        : SURVEY_NONE;
+        overview->centers[c] = study_has_runs(study, c)
+                                   ? whole_index(&survey->conditions[c], study->tradeoffs[c].center)
+                                   : SURVEY_NONE;
     }
     find_verdicts(overview);
-    overview_focus(overview, overview->centers[study->shown], &overview->focus);
-    choose_axes(&overview->focus, study);
+    find_focus(overview, overview->centers[study->shown], &overview->focus);
+    choose_axes(&overview->focus);
     if (survey->n_conditions > 1) {
         results_text_format(&overview->texts, "Condition: %s.",
                             survey->conditions[study->shown].label);
         overview->condition_note = results_text_string(&overview->texts);
     }
-    // The terminal's width decides how many digits a table has, and both must show the same.
-    const struct results_style style = {.utf8 = true, .width = 80};
-    if (!sweep_tables_init(&overview->tables, study, &style)) {
-        return SQLITE_NOMEM;
-    }
-    code = study_changes_init(&overview->changes, study, NULL, today);
-    if (code != SQLITE_OK) {
-        return code;
-    }
-    return settings_chart_init(&overview->chart, study, &overview->changes);
+    make_screen(overview);
+    return settings_chart_init(&overview->chart, study);
 }
 
 void overview_release(struct overview *overview)
 {
-    sweep_tables_release(&overview->tables);
+    document_release(&overview->screen);
     settings_chart_release(&overview->chart);
-    tradeoff_changes_release(&overview->changes);
     study_release(&overview->study);
     results_text_release(&overview->texts);
     free(overview->centers);
@@ -229,13 +187,4 @@ const char *overview_figure_note(const struct overview *overview, enum overview_
     bool has_one = figure == OVERVIEW_CURVE || figure == OVERVIEW_TIMELINE ||
                    (compares && overview->focus.has_alternatives);
     return has_one ? overview->condition_note : NULL;
-}
-
-const char *overview_front_tag(const struct overview *overview, uint32_t index)
-{
-    const struct survey_point *point = &overview->survey->points[index];
-    if (!has_alternatives(overview, point->condition)) {
-        return "";
-    }
-    return point->front[SURVEY_BYTES] ? "front" : point->is_near_front ? "near" : "";
 }

@@ -7,8 +7,7 @@
 #define RECOUP_RESULTS_REPORT_OVERVIEW_H
 
 #include "results/figures/figures.h"
-#include "results/recommend/changes.h"
-#include "results/recommend/text/tables.h"
+#include "results/recommend/choice/study.h"
 #include "results/report/settings_chart.h"
 #include "util/text.h"
 
@@ -36,20 +35,19 @@ struct overview { // must not be moved
     const struct survey *survey;
     const char *program; // its name in the commands that are shown
     struct study study;
-    struct tradeoff_changes changes;
-    struct sweep_tables tables;
+    struct document screen; // of the sweep
+    uint32_t n_leading;     // its blocks that come before the chart
     struct settings_chart chart;
-    uint32_t *centers;          // as in struct figure_focus
+    uint32_t *centers;             // as in struct figure_focus
     enum figure_verdict *verdicts; // likewise
-    struct figure_focus focus;  // on the study's shown condition
-    const char *condition_note; // names that condition; NULL if there is no other
-    struct results_text texts;  // owns it
+    struct figure_focus focus;     // on the study's shown condition
+    const char *condition_note;    // names that condition; NULL if there is no other
+    struct results_text texts;     // owns it
 };
 
-// Selects the settings to show. The arguments are borrowed; `today` is as in struct hazard_context.
+// Selects the settings to show. The arguments are borrowed.
 // Returns a SQLite code. To be released in all cases.
-int overview_init(struct overview *overview, const struct survey *survey, const char *program,
-                  const char *today);
+int overview_init(struct overview *overview, const struct survey *survey, const char *program);
 // Frees an overview. Accepts a zeroed one.
 void overview_release(struct overview *overview);
 

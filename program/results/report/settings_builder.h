@@ -4,7 +4,7 @@
 #ifndef RECOUP_RESULTS_REPORT_SETTINGS_BUILDER_H
 #define RECOUP_RESULTS_REPORT_SETTINGS_BUILDER_H
 
-#include "results/recommend/changes.h"
+#include "results/recommend/text/text.h"
 #include "results/report/settings_chart.h"
 
 struct settings_builder {
@@ -22,23 +22,13 @@ struct settings_builder {
 void *settings_allocate(struct settings_builder *builder, size_t size);
 // Copies a text into that memory, and releases it. Returns NULL for an empty one.
 const char *settings_keep(struct settings_builder *builder, struct results_text *text);
-// The series of a failure type. It is the same in all columns, and unused by any other line.
-uint32_t settings_series_of(const struct settings_builder *b, const char *name);
 // The point of the whole survey around which the tables of a condition are built.
 const struct survey_point *settings_center(const struct study *study, uint32_t condition);
-
-// --- settings_harm.c -----------------------------------------------------------------------------
-
-// Adds to the column of a timeout a line for each failure type under which a test found harm.
-void settings_add_harm(struct settings_builder *builder, struct settings_column *column);
-// Makes each objection of a complete column say so if it names a failure type without a line.
-void settings_qualify_objections(struct settings_builder *builder, struct settings_column *column);
 
 // --- settings_result.c ---------------------------------------------------------------------------
 
 // Writes the title and the subtitle, and chooses the bars.
-void settings_state_result(struct settings_builder *builder,
-                           const struct tradeoff_changes *changes);
+void settings_state_result(struct settings_builder *builder);
 // Replaces the columns without any effect by sentences. If all are so, the first one stays.
 void settings_replace_idle_columns(struct settings_builder *builder);
 

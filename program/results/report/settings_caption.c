@@ -10,37 +10,13 @@
 
 // --- objections ----------------------------------------------------------------------------------
 
-// The full account of a test is too long for a column, and the notes have it.
-static bool describe_harm(const struct survey *survey, const struct survey_point *point,
-                          struct results_text *text)
-{
-    const struct survey_test *test = survey_find_test(survey, point, SURVEY_TEST_HARMFUL);
-    for (enum scenario_failure_type type = 0; test != NULL && type < SCENARIO_FAILURE_COUNT;
-         type++) {
-        if (test->effects[type].is_harm) {
-            results_text_format(text, "it does harm %s", scenario_failure_occasion(type).text);
-            return true;
-        }
-    }
-    return false;
-}
-
 void settings_describe_objection(const struct study *study, uint32_t point,
                                  struct results_text *text)
 {
-    const struct survey *survey = study->survey;
-    const struct survey_point *own = &survey->points[point];
     const struct tradeoff_row row = study_row(study, point);
-    if (own->exclusion == NULL || row.grade == TRADEOFF_NOT_COMPARED) {
-        return;
-    }
-    if (row.rule != NULL) {
-        results_text_add(text, row.rule->title);
-    } else if (row.grade == TRADEOFF_MORE_FAILURES || row.grade == TRADEOFF_WRONG_OUTPUT ||
-               row.grade == TRADEOFF_SLOWS_JOB) {
-        tradeoff_describe_reason(survey, point, row, text);
-    } else if (row.grade != TRADEOFF_OVERRULED || !describe_harm(survey, own, text)) {
-        results_text_add(text, own->exclusion);
+
+    if (choice_rules_out(row.step)) {
+        results_text_add(text, row.rule != NULL ? row.rule->title : choice_step_reason(row.step));
     }
 }
 
@@ -82,12 +58,6 @@ static void describe_runs(const struct settings_builder *b, struct results_text 
                         has_others ? ", or with the failure that a column names" : "");
     results_text_add(text,
                      survey->has_usual_io ? ". I/O is that of a run without a failure." : ".");
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        if (survey->points[i].is_stopped) {
-            results_text_add(text, " The charts omit the settings that stopped early.");
-            break;
-        }
-    }
     if (setup->moment[0] != '\0') {
         results_text_format(text, " Every run has its failure %s.", setup->moment);
     }
@@ -136,8 +106,7 @@ static void describe_centers(const struct settings_builder *b, struct results_te
         n_varied += is_varied ? 1 : 0;
         for (uint32_t i = 0; is_varied && i < b->n_conditions; i++) {
             const struct tradeoff *tradeoff = &study->tradeoffs[b->conditions[i]];
-            are_recommended &= recommendation_is_final(&tradeoff->recommendation) &&
-                               tradeoff->recommendation.point != SURVEY_NONE;
+            are_recommended &= tradeoff->recommended == tradeoff->center;
             are_equal &= settings_center(study, b->conditions[i])->values[a] ==
                          settings_center(study, study->shown)->values[a];
         }
@@ -186,7 +155,7 @@ static void describe_start(const struct settings_builder *b, struct results_text
     const struct survey_condition *shown = &survey->conditions[b->study->shown];
     const uint32_t fixed = shown->survey->fixed;
     struct results_text values = {0};
-    if (tradeoff_grid_has_fixes(shown->survey)) {
+    if (survey->has_fixes) {
         results_text_add(text, "All points have the fixes. ");
     }
     if (!b->chart->columns[b->chart->n_columns - 1].is_sensitivity) {

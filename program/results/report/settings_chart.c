@@ -8,9 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/changes.h"
-#include "results/recommend/text/losses.h"
-#include "results/recommend/text/tables.h"
 #include "results/report/settings_builder.h"
 #include "util/allocate.h"
 
@@ -128,34 +125,11 @@ static void fill_line(struct settings_builder *b, const struct source *source, u
             line->recommended = place;
         } else if (!survey->is_sensitivity) {
             settings_describe_objection(b->study, i, &objection);
-        } else if (point->reason != NULL) {
-            results_text_add(&objection, point->reason);
         }
         // The failure types of a timeout cross each other, and leave no room for more lines.
         const double running_ns = column->is_sensitivity ? 0 : loss_group_ns(point, LOSS_RUNNING);
         line->cells[place] =
             (struct settings_cell){point, settings_keep(b, &objection), running_ns};
-    }
-}
-
-// A sensitivity sweep has a reason against every other value, but one that changes nothing is not
-// ruled out.
-static void drop_idle_objections(struct settings_column *column)
-{
-    for (uint32_t place = 0; place < column->n_values; place++) {
-        unsigned changed = 0;
-        for (uint32_t i = 0; i < column->n_lines; i++) {
-            const struct settings_line *line = &column->lines[i];
-            if (line->recommended != SURVEY_NONE && line->cells[place].objection != NULL) {
-                const struct claims claims = claims_compare(line->cells[line->recommended].point,
-                                                            line->cells[place].point, NULL);
-                changed |= claims_with_state(&claims, CLAIM_BETTER) |
-                           claims_with_state(&claims, CLAIM_WORSE);
-            }
-        }
-        for (uint32_t i = 0; (changed & ~CLAIM_IO) == 0 && i < column->n_lines; i++) {
-            column->lines[i].cells[place].objection = NULL;
-        }
     }
 }
 
@@ -219,12 +193,6 @@ static bool add_column(struct settings_builder *b, const struct source *source)
         fill_line(b, source, line, column);
     }
     add_marks(b, source, column);
-    if (column->is_sensitivity) {
-        drop_idle_objections(column);
-    } else {
-        settings_add_harm(b, column);
-    }
-    settings_qualify_objections(b, column);
     b->chart->n_columns++;
     return true;
 }
@@ -259,8 +227,8 @@ static void choose_conditions(struct settings_builder *b)
 const struct survey_point *settings_center(const struct study *study, uint32_t condition)
 {
     const struct survey *survey = study->survey;
-    return &survey->points[survey->conditions[condition]
-                               .points[study->tradeoffs[condition].balanced]];
+    return &survey
+                ->points[survey->conditions[condition].points[study->tradeoffs[condition].center]];
 }
 
 static void add_condition(struct settings_builder *b, struct source *source, uint32_t index)
@@ -272,15 +240,18 @@ static void add_condition(struct settings_builder *b, struct source *source, uin
     const uint32_t line = source->n_lines++;
     const uint32_t current = condition->survey->current != SURVEY_NONE ? condition->survey->current
                                                                        : condition->survey->fixed;
-    uint32_t anchor = b->study->has_choice ? tradeoff_center(tradeoff, axis) : SURVEY_NONE;
-    anchor = condition->points[anchor != SURVEY_NONE ? anchor : tradeoff->balanced];
-    // A sparse sweep of an earlier release may have its line of values elsewhere.
-    anchor = survey->is_stepwise ? anchor : figure_anchor(survey, anchor, axis, SURVEY_NONE);
+    uint32_t anchor = condition->points[tradeoff->centers[axis]];
+
+    // Unless the steps are known, a sparse sweep may have its line of values elsewhere.
+    if (!survey->is_stepwise || survey->has_earlier_rule) {
+        anchor = figure_anchor(survey, anchor, axis, SURVEY_NONE);
+    }
     source->anchors[line] = &survey->points[anchor];
     source->current[line] = current != SURVEY_NONE && (b->study->has_choice || condition->is_own)
                                 ? survey->points[condition->points[current]].values[axis]
                                 : SURVEY_NONE;
-    source->labels[line] = recommendation_value_label(&tradeoff->recommendation, axis);
+    source->labels[line] =
+        tradeoff->best != SURVEY_NONE ? tradeoff_label(tradeoff, tradeoff->best) : NULL;
     source->recommended[line] = source->labels[line] != NULL && survey->axes[axis].unused == NULL
                                     ? settings_center(b->study, index)->values[axis]
                                     : SURVEY_NONE;
@@ -311,32 +282,18 @@ static void add_axis(struct settings_builder *b, uint32_t axis)
 
 // --- sensitivity sweeps --------------------------------------------------------------------------
 
-// Names a line by its failure type, or else by its values.
 static const char *name_side(struct settings_builder *b, const struct survey *survey,
                              const struct survey_point *point)
 {
     struct results_text name = {0};
-    struct survey_setup setup = {.failure = SCENARIO_FAILURE_COUNT};
-    const int code = survey_read_setup(survey, point, &setup);
+    const int code = study_name_side(survey, point, &name);
+
     b->code = b->code == SQLITE_OK ? code : b->code;
-    for (uint32_t a = 1; a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        char value[RESULTS_UNITS_SIZE];
-        results_text_add(&name, name.size > 0 ? ", " : "");
-        if (setup.failure != SCENARIO_FAILURE_COUNT &&
-            (strcmp(axis->path, "faults") == 0 || strcmp(axis->path, "failure") == 0)) {
-            const bool is_pause = setup.failure == SCENARIO_FAILURE_PAUSED;
-            results_text_format(&name, "%s%s%s", scenario_failure_info(setup.failure)->label,
-                                is_pause ? " of " : "", is_pause ? setup.pause : "");
-        } else if (point->values[a] != SURVEY_NONE) {
-            results_text_format(&name, "%s=%s", survey_axis_title(axis),
-                                survey_value(axis, point->values[a], value));
-        }
-    }
     return settings_keep(b, &name);
 }
 
-uint32_t settings_series_of(const struct settings_builder *b, const char *name)
+// The series of a failure type is the same in all columns, and unused by any other line.
+static uint32_t series_of(const struct settings_builder *b, const char *name)
 {
     uint32_t next = 0;
     for (uint32_t c = 0; c <= b->chart->n_columns; c++) {
@@ -376,9 +333,9 @@ static void add_sensitivity(struct settings_builder *b, const struct survey *sur
         if (is_new && !has_more) {
             const uint32_t line = source.n_lines++;
             const char *name = name_side(b, survey, p);
-            const uint32_t series = settings_series_of(b, name);
+            const uint32_t series = series_of(b, name);
             source.anchors[line] = p;
-            source.labels[line] = study_sensitivity_label(b->study);
+            source.labels[line] = "with the fixes";
             source.current[line] = find_stored(survey, survey->current_value);
             source.recommended[line] = find_stored(survey, survey->fixed_value);
             b->chart->columns[b->chart->n_columns].lines[line] =
@@ -393,8 +350,7 @@ static void add_sensitivity(struct settings_builder *b, const struct survey *sur
 
 // --- the chart -----------------------------------------------------------------------------------
 
-int settings_chart_init(struct settings_chart *chart, const struct study *study,
-                        const struct tradeoff_changes *changes)
+int settings_chart_init(struct settings_chart *chart, const struct study *study)
 {
     const struct survey *survey = study->survey;
     struct settings_builder b = {.chart = chart, .study = study};
@@ -421,7 +377,7 @@ int settings_chart_init(struct settings_chart *chart, const struct study *study,
         settings_replace_idle_columns(&b);
     }
     if (chart->n_columns > 0) {
-        settings_state_result(&b, changes);
+        settings_state_result(&b);
         settings_write_caption(&b);
     }
     results_text_release(&b.omissions);

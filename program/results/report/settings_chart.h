@@ -5,14 +5,12 @@
 #define RECOUP_RESULTS_REPORT_SETTINGS_CHART_H
 
 #include "results/figures/settings.h"
-#include "results/recommend/changes.h"
 #include "results/recommend/choice/study.h"
 
 // Chooses the points, which stay the survey's, and writes the texts. A sweep in which no two
 // points differ in just one setting gets no columns. Returns a SQLite code. To be released in all
 // cases.
-int settings_chart_init(struct settings_chart *chart, const struct study *study,
-                        const struct tradeoff_changes *changes);
+int settings_chart_init(struct settings_chart *chart, const struct study *study);
 // Frees a chart. Accepts a zeroed one.
 void settings_chart_release(struct settings_chart *chart);
 

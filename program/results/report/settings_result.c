@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the settings chart states outside its columns: the sweep's answer, its gain, and the
-// settings without an effect. The chart is often shared without the screen that has them.
-#include "results/recommend/text/losses.h"
-#include "results/recommend/text/answer.h"
+// What the settings chart states outside its columns: the sweep's answer, the effect of the fixes,
+// and the settings without an effect. The chart is often shared without the screen that has them.
 #include "results/recommend/text/text.h"
 #include "results/report/settings_builder.h"
 
@@ -11,42 +9,35 @@
 
 static void add_bars(struct settings_chart *chart, const struct tradeoff *t)
 {
-    if (t->overall.baseline == NULL) {
+    const struct survey *survey = t->survey;
+
+    if (survey->current == SURVEY_NONE || survey->fixed == SURVEY_NONE ||
+        survey->current == survey->fixed || survey->points[survey->current].n_runs == 0 ||
+        survey->points[survey->fixed].n_runs == 0) {
         return;
     }
-    const struct survey_point *fixed = &t->survey->points[t->survey->fixed];
-    chart->bars[chart->n_bars++] = (struct settings_bar){"Current", t->overall.baseline};
-    chart->bars[chart->n_bars++] = (struct settings_bar){"With the fixes", fixed};
-    if (t->overall.candidate != fixed) {
-        chart->bars[chart->n_bars++] = (struct settings_bar){"Also tuned", t->overall.candidate};
+    chart->bars[chart->n_bars++] =
+        (struct settings_bar){"Current", &survey->points[survey->current]};
+    chart->bars[chart->n_bars++] =
+        (struct settings_bar){"With the fixes", &survey->points[survey->fixed]};
+    if (t->best != SURVEY_NONE && t->best != survey->fixed && t->best != survey->current) {
+        chart->bars[chart->n_bars++] =
+            (struct settings_bar){"Also tuned", &survey->points[t->best]};
     }
 }
 
-void settings_state_result(struct settings_builder *builder, const struct tradeoff_changes *changes)
+void settings_state_result(struct settings_builder *builder)
 {
     const struct study *study = builder->study;
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const enum recommendation_status status = study_status(study);
-    struct results_text title = {0};
-    sweep_describe_action(study, changes, &title);
-    builder->chart->title = settings_keep(builder, &title);
+    struct results_text text = {0};
 
-    struct results_text findings = {0};
-    study_describe_gain(study, "Result: ", &findings);
-    results_text_add(&findings, findings.size > 0 ? "\n" : "");
-    if (status == RECOMMENDATION_CHANGE || status == RECOMMENDATION_UNTESTED) {
-        add_bars(builder->chart, t);
+    study_describe_answer(study, &text);
+    builder->chart->title = settings_keep(builder, &text);
+    add_bars(builder->chart, &study->tradeoffs[study->shown]);
+    if (study->survey->n_conditions > 1 && builder->chart->n_bars > 0) {
+        results_text_format(&text, "Condition: %s.", study->survey->conditions[study->shown].label);
     }
-    losses_describe_flat(t, &changes->context, &findings);
-
-    struct results_text subtitle = {0};
-    if (study->survey->n_conditions > 1 && (findings.size > 0 || builder->chart->n_bars > 0)) {
-        results_text_format(&subtitle, "Condition: %s. ",
-                            study->survey->conditions[study->shown].label);
-    }
-    results_text_add(&subtitle, results_text_string(&findings));
-    results_text_release(&findings);
-    builder->chart->subtitle = settings_keep(builder, &subtitle);
+    builder->chart->subtitle = settings_keep(builder, &text);
 }
 
 // --- settings without an effect ------------------------------------------------------------------

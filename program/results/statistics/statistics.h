@@ -19,7 +19,7 @@
 #define RESULTS_CONFIDENCE 0.95       // of every interval for which nothing else was asked
 
 enum results_method {     // for the degrees of freedom of an interval
-    RESULTS_STUDENT,      // for means, and for all differences of Recoup 0.6.0 and earlier
+    RESULTS_STUDENT,      // for means
     RESULTS_SATTERTHWAITE // for paired differences: fewer if a few values dominate
 };
 

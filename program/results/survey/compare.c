@@ -87,19 +87,13 @@ static void compare(const struct survey_point *baseline, const struct survey_poi
         util_calloc((size_t)baseline->n_runs + candidate->n_runs + 1, sizeof(*runs));
     size_t n_before = observe_point(baseline, from, to, runs);
     size_t n_after = observe_point(candidate, from, to, runs + n_before);
-    results_compare_runs_with(runs, n_before, runs + n_before, n_after, baseline->method, parts,
-                              comparison);
+    results_compare_runs_with(runs, n_before, runs + n_before, n_after, RESULTS_SATTERTHWAITE,
+                              parts, comparison);
     free(runs);
     if (baseline->n_members > 0 && (parts & RESULTS_COMPARE_OUTCOMES) != 0) {
         compare_member_outcomes((const struct survey_point *const[]){baseline, candidate}, from, to,
                                 comparison);
     }
-}
-
-void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
-                    uint32_t from, uint32_t to, struct results_comparison *comparison)
-{
-    compare(baseline, candidate, from, to, RESULTS_COMPARE_ALL, comparison);
 }
 
 struct results_difference survey_compare_metric(const struct survey_point *baseline,
@@ -111,31 +105,12 @@ struct results_difference survey_compare_metric(const struct survey_point *basel
     return comparison.costs[cost_of(metric)];
 }
 
-enum results_preference survey_judge_outcomes(const struct survey_point *baseline,
-                                              const struct survey_point *candidate)
-{
-    struct results_comparison comparison;
-    compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_OUTCOMES, &comparison);
-    return results_judge_outcomes(&comparison);
-}
-
 double survey_slowdown(const struct survey_point *baseline, const struct survey_point *candidate)
 {
     struct results_comparison comparison;
     compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_COST(RESULTS_COST_FAULTLESS),
             &comparison);
     return results_slowdown(&comparison);
-}
-
-const struct survey_point *survey_find_confirmation(const struct survey *survey, uint32_t point)
-{
-    const struct survey *other = survey->confirmation;
-    for (uint32_t i = 0; other != NULL && i < other->n_points; i++) {
-        if (strcmp(other->points[i].stored_label, survey->points[point].stored_label) == 0) {
-            return &other->points[i];
-        }
-    }
-    return NULL;
 }
 
 uint32_t survey_count_ended(const struct survey_point *point)
@@ -171,12 +146,4 @@ uint32_t survey_count_changes(const struct survey *survey, const struct survey_p
     return survey->fixed != SURVEY_NONE
                ? survey_distance(survey, point, &survey->points[survey->fixed])
                : 0;
-}
-
-bool survey_undoes_changes(const struct survey *survey, const struct survey_point *simple,
-                           const struct survey_point *point)
-{
-    return survey->fixed != SURVEY_NONE && simple != point &&
-           survey_count_changes(survey, simple) + survey_distance(survey, simple, point) ==
-               survey_count_changes(survey, point);
 }

@@ -135,7 +135,7 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
         }
     }
     *difference = (struct survey_estimate){.n = 0};
-    estimate_values(difference, values, positions, n, p->method);
+    estimate_values(difference, values, positions, n, RESULTS_SATTERTHWAITE);
     free(values);
     free(positions);
 }
@@ -203,7 +203,7 @@ static void average_paired(const struct survey *survey, const uint32_t *points, 
     add_runs(survey, points, n, metric, 1, values);
     add_runs(survey, others, n_others, metric, -1, values);
     estimate_values(estimate, values, NULL, runs,
-                    n_others > 0 ? survey->points[points[0]].method : RESULTS_STUDENT);
+                    n_others > 0 ? RESULTS_SATTERTHWAITE : RESULTS_STUDENT);
     free(values);
 }
 
@@ -283,25 +283,6 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
 
 // --- the points that can be ranked ---------------------------------------------------------------
 
-uint32_t survey_count_too_few_runs(const struct survey *survey, bool among_sound)
-{
-    uint32_t most = 0;
-
-    for (uint32_t i = 0; survey->has_close_runs && i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        if (point->n_runs > most && (!among_sound || survey_is_sound(point))) {
-            most = point->n_runs;
-        }
-    }
-    return most / 2;
-}
-
-bool survey_is_sound(const struct survey_point *point)
-{
-    return point->n_runs > 0 && !point->is_stopped && point->outcomes.bad == 0;
-}
-
 // --- all of it -----------------------------------------------------------------------------------
 
 bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
@@ -324,7 +305,6 @@ static bool loses_less(const struct survey_point *a, const struct survey_point *
 
 static int find_best(struct survey *survey)
 {
-    uint32_t too_few_runs = survey_count_too_few_runs(survey, false);
     int code = SQLITE_OK;
 
     while (code == SQLITE_OK) {
@@ -332,7 +312,7 @@ static int find_best(struct survey *survey)
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
 
-            if (point->n_runs > too_few_runs && !point->is_stopped &&
+            if (point->n_runs > 0 &&
                 (survey->best == SURVEY_NONE || loses_less(point, &survey->points[survey->best]))) {
                 survey->best = i;
             }
@@ -364,8 +344,7 @@ static void count_points(struct survey *survey)
         survey->common_seeds = survey->common_seeds && same_seeds(first, point);
         survey->n_failover_runs += point->n_failover;
         survey->n_bad_points += point->outcomes.bad > 0 ? 1 : 0;
-        if (!point->is_stopped &&
-            (survey->worst == SURVEY_NONE ||
+        if ((survey->worst == SURVEY_NONE ||
              lost > survey->points[survey->worst].all[SURVEY_LOST_WORK].mean)) {
             survey->worst = i;
         }
@@ -401,7 +380,7 @@ static void find_cost(struct survey *survey)
         double high = 0;
 
         for (uint32_t i = 0; i < survey->n_points; i++) {
-            if (survey_is_sound(&survey->points[i])) {
+            if (survey->points[i].n_runs > 0 && survey->points[i].outcomes.bad == 0) {
                 low = fmin(low, survey->points[i].all[costs[c]].mean);
                 high = fmax(high, survey->points[i].all[costs[c]].mean);
             }

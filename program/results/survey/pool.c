@@ -63,9 +63,6 @@ static void pool_runs(struct survey_point *point, struct survey_run *runs)
             for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
                 sum->values[metric] += run->values[metric];
             }
-            for (int k = 0; k < SURVEY_IO_METRICS; k++) {
-                sum->exported_io[k] += run->exported_io[k];
-            }
             sum->failovers += run->failovers;
             sum->cause = run->outcome > sum->outcome ? run->cause : sum->cause;
             sum->outcome = run->outcome > sum->outcome ? run->outcome : sum->outcome;
@@ -80,9 +77,6 @@ static void pool_runs(struct survey_point *point, struct survey_run *runs)
             point->n_failover += run->failovers > 0 ? 1 : 0;
             for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
                 run->values[metric] /= point->n_members;
-            }
-            for (int k = 0; k < SURVEY_IO_METRICS; k++) {
-                run->exported_io[k] /= point->n_members;
             }
         }
     }
@@ -165,7 +159,6 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     point->is_fixed = point->is_fixed && member->is_fixed;
     point->has_own_condition = point->has_own_condition || member->has_own_condition;
     point->is_excluded = point->is_excluded || member->is_excluded;
-    point->is_stopped = point->is_stopped || member->is_stopped;
     point->warnings |= member->warnings;
     point->n_bugs += member->n_bugs;
     point->n_unmet += member->n_unmet;
@@ -207,8 +200,7 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
                               .settings = SURVEY_NEW(pooled, struct survey_setting, source->n_axes),
                               .is_fixed = true,
                               .members = members,
-                              .n_members = n,
-                              .method = first->method};
+                              .n_members = n};
     for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
         if (!survey_pools_axis(pooled, &source->axes[a])) {
             values[own] = first->values[a];
@@ -218,9 +210,6 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
     pool_runs(point, runs);
     for (uint32_t m = 0; m < n; m++) {
         add_member(point, members[m]);
-        if (point->n_runs > 0 && (uint32_t)(members[m] - source->points) == source->rejected) {
-            pooled->rejected = pooled->n_points;
-        }
     }
     point->total_failovers /= n > 0 ? n : 1;
     survey_pool_flags(pooled, point);
@@ -326,9 +315,7 @@ int survey_pool(struct survey *pooled, const struct survey *source, const bool *
     pooled->is_borrowed = pooled->is_selection = true;
     // Each condition took its own steps, so what they have in common is judged as a grid.
     pooled->is_stepwise = false;
-    pooled->confirmation = NULL;
     pooled->n_sensitivities = pooled->n_axes = pooled->n_points = 0;
-    pooled->rejected = SURVEY_NONE;
     pooled->axes = SURVEY_NEW(pooled, struct survey_axis, source->n_axes);
     pooled->points = SURVEY_NEW(pooled, struct survey_point, source->n_points);
     for (uint32_t a = 0; a < source->n_axes; a++) {

@@ -99,7 +99,6 @@ static void read_point(struct survey *survey, struct results_statement *s)
     point->profile = survey_column(survey, s, 2);
     point->scenario = survey_column(survey, s, 3);
     point->command = survey_column(survey, s, 4);
-    point->method = survey->selection >= 4 ? RESULTS_SATTERTHWAITE : RESULTS_STUDENT;
     point->short_name = survey_copy(survey, number);
     s->code = point->short_name == NULL ? SQLITE_NOMEM : s->code;
 }
@@ -177,7 +176,7 @@ static enum model_outcome outcome_named(const char *name)
     return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
 }
 
-#define FIRST_METRIC_COLUMN 13 // of runs_query
+#define FIRST_METRIC_COLUMN 15 // of runs_query
 
 static double real_or_unknown(sqlite3_stmt *row, int column)
 {
@@ -197,15 +196,14 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
         survey->is_stratified && !has_history ? model_crash_position((uint64_t)run->seed) : 0;
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     run->is_hit = sqlite3_column_int64(row, 12) > 0;
+    run->has_wrong_output = sqlite3_column_int64(row, 13) != 0;
+    run->lacks_rows = sqlite3_column_int64(row, 14) > 0;
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         int column = FIRST_METRIC_COLUMN + (int)m;
         bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
                    (run->outcome == MODEL_OUTCOME_HUNG || run->outcome == MODEL_OUTCOME_FAILED);
 
         run->values[m] = cut ? RESULTS_UNKNOWN : real_or_unknown(row, column);
-    }
-    for (int i = 0; i < SURVEY_IO_METRICS; i++) {
-        run->exported_io[i] = real_or_unknown(row, FIRST_METRIC_COLUMN + SURVEY_METRICS + i);
     }
 }
 
@@ -228,38 +226,12 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
     survey->n_runs++;
 }
 
-static const char *expression_of(enum survey_metric metric, bool is_usual)
-{
-    const struct survey_metric_fact *fact = survey_metric_fact(metric);
-    enum model_metric_id id = is_usual ? fact->usual : fact->id;
-
-    // Rows of earlier releases have only the operations.
-    return id == MODEL_METRIC_io_server_requests ? RESULTS_REQUESTS_SQL : model_metric(id)->column;
-}
-
 const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric)
 {
-    return expression_of(metric, survey->has_usual_io);
-}
+    const struct survey_metric_fact *fact = survey_metric_fact(metric);
+    const enum model_metric_id id = survey->has_usual_io ? fact->usual : fact->id;
 
-bool survey_predates_status(const struct survey *survey)
-{
-    return survey->selection <= RESULTS_SELECTION_VERSION_0_10;
-}
-
-bool survey_predates_one_test(const struct survey *survey)
-{
-    return survey->selection <= RESULTS_SELECTION_VERSION_0_11;
-}
-
-bool survey_has_unified_rule(const struct survey *survey)
-{
-    return survey->is_sweep && survey->selection > RESULTS_SELECTION_VERSION_0_8;
-}
-
-bool survey_exports_usual_io(const struct survey *survey)
-{
-    return survey->has_usual_io && (survey->tuning > 0 || survey->is_sensitivity);
+    return id == MODEL_METRIC_io_server_requests ? RESULTS_REQUESTS_SQL : model_metric(id)->column;
 }
 
 static int find_usual_io(struct survey *survey)
@@ -269,8 +241,7 @@ static int find_usual_io(struct survey *survey)
                                 "SELECT count(*) FROM run JOIN point ON point.id = run.point_id"
                                 " WHERE io_faultless_event_store_bytes IS NULL AND (%s)");
 
-    survey->has_usual_io = lacking == 0 && (survey_has_unified_rule(survey) || survey->tuning > 0 ||
-                                            survey->is_sensitivity);
+    survey->has_usual_io = lacking == 0;
     return results_statement_release(&s);
 }
 
@@ -279,12 +250,10 @@ static void runs_query(const struct survey *survey, struct results_text *sql)
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
                           " expectations_met, findings_total, replication, job_cause_name,"
                           " jobmanager_heap_peak_bytes IS NULL, job_makespan_ns,"
-                          " job_faultless_makespan_ns, history_failures");
+                          " job_faultless_makespan_ns, history_failures,"
+                          " " RESULTS_WRONG_OUTPUT_SQL ", job_splits_missing");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
-    }
-    for (enum survey_metric m = SURVEY_BYTES; m < SURVEY_METRICS; m++) {
-        results_text_format(sql, ", %s", expression_of(m, survey_exports_usual_io(survey)));
     }
     results_text_add(sql, " FROM run JOIN point ON point.id = run.point_id WHERE %s"
                           " ORDER BY run.point_id, run.seed, run.id");
@@ -344,9 +313,7 @@ static int load_violations(struct survey *survey)
         all[i].hazard = survey_column(survey, &s, 2);
         all[i].runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
         all[i].seed = (uint64_t)sqlite3_column_int64(s.statement, 4);
-        all[i].root = sqlite3_column_type(s.statement, 5) != SQLITE_NULL
-                          ? model_root_cause_named(results_column_text(s.statement, 5))
-                          : hazard_root_of_number(all[i].hazard);
+        all[i].root = model_root_cause_named(results_column_text(s.statement, 5));
         if (index != SURVEY_NONE && survey->points[index].n_violations++ == 0) {
             survey->points[index].violations = &all[i];
         }
@@ -367,7 +334,7 @@ bool survey_measures(const struct survey_point *point, const struct model_metric
 static void add_metric_sql(const struct survey *survey, const struct model_metric *metric,
                            struct results_text *sql)
 {
-    for (enum survey_metric m = 0; survey_exports_usual_io(survey) && m < SURVEY_METRICS; m++) {
+    for (enum survey_metric m = 0; survey->has_usual_io && m < SURVEY_METRICS; m++) {
         if (metric->id == survey_metric_fact(m)->id) {
             results_text_add(sql, survey_metric_expression(survey, m));
             return;
@@ -413,24 +380,6 @@ int survey_read_scenario(const struct survey *survey, const struct survey_point 
     return results_statement_release(&s);
 }
 
-void survey_estimate_exported(const struct survey_point *point, enum survey_metric metric,
-                              unsigned filter, struct survey_estimate *estimate)
-{
-    if (metric < SURVEY_BYTES) {
-        survey_estimate_runs(point, metric, filter, estimate);
-        return;
-    }
-    struct survey_run *runs = util_calloc((size_t)point->n_runs + 1, sizeof(*runs));
-    const struct survey_point exported = {.runs = runs, .n_runs = point->n_runs};
-
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        runs[i] = point->runs[i];
-        runs[i].values[metric] = runs[i].exported_io[metric - SURVEY_BYTES];
-    }
-    survey_estimate_runs(&exported, metric, filter, estimate);
-    free(runs);
-}
-
 static void estimate_point(struct survey_point *point)
 {
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
@@ -464,6 +413,12 @@ bool survey_exceeds_heap(const struct survey_point *point)
 {
     return point->heap_needed_bytes >
            (point->heap_stated_bytes != 0 ? point->heap_stated_bytes : MODEL_HEAP_ASSUMED_BYTES);
+}
+
+uint64_t survey_heap_need_bytes(const struct survey_point *point)
+{
+    return point->heap_needed_bytes > point->heap_estimated_bytes ? point->heap_needed_bytes
+                                                                  : point->heap_estimated_bytes;
 }
 
 // What is needed of each point, but not of each run.

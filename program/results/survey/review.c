@@ -52,6 +52,8 @@ int survey_review_init(struct survey_review *review, const struct survey *survey
     if (status == SCENARIO_OK) {
         review->restored = !has_digests;
         review->context = hazard_context_of_scenario(&review->scenario);
+        review->heap_estimated_bytes = hazard_job_heap_bytes(
+            &review->context.job, review->scenario.config.options.snapshot_min_pause_ns);
         hazard_job_observe_heap(&review->context.job,
                                 review->scenario.config.options.snapshot_min_pause_ns,
                                 point->heap_needed_bytes);
@@ -173,6 +175,7 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     code = survey_review_init(&review, survey, point);
     point->pending = false;
     point->unchecked = !review.restored;
+    point->heap_estimated_bytes = point->heap_needed_bytes > 0 ? review.heap_estimated_bytes : 0;
     point->has_source = has_source(&review.scenario.config);
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code =
@@ -273,7 +276,7 @@ const struct survey_point *survey_most_affected(const struct survey *survey)
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
 
-        if (point->n_violations > 0 && !point->is_stopped &&
+        if (point->n_violations > 0 &&
             (most == NULL ||
              results_rank(results_outcomes_bad_share(&point->outcomes), point->n_findings,
                           results_outcomes_bad_share(&most->outcomes), most->n_findings) > 0)) {

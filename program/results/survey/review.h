@@ -11,7 +11,8 @@ struct survey_review { // must not be moved
     bool restored;     // false if the scenario needs a file that is not in the database
     struct scenario scenario;
     struct hazard_context context;
-    struct hazard_report report; // of lint
+    struct hazard_report report;   // of lint
+    uint64_t heap_estimated_bytes; // before the runs correct it
 };
 
 // Restores the scenario of a point and lints it. To be released in all cases.

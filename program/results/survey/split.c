@@ -63,7 +63,7 @@ static bool has_lower_id(const void *a, const void *b, const void *context)
     return ((const struct survey_id *)a)->id < ((const struct survey_id *)b)->id;
 }
 
-static void add_point(struct survey *part, const struct survey_point *point, bool is_rejected)
+static void add_point(struct survey *part, const struct survey_point *point)
 {
     uint32_t index = part->n_points++;
     part->points[index] = *point;
@@ -74,7 +74,6 @@ static void add_point(struct survey *part, const struct survey_point *point, boo
     for (int state = 0; state < SURVEY_BROKEN; state++) {
         part->n_broken[state] += point->n_broken[state];
     }
-    part->rejected = is_rejected ? index : part->rejected;
 }
 
 static const char *select_in_sql(struct survey *owner, const struct survey *part)
@@ -101,10 +100,9 @@ void survey_take_points(struct survey *owner, const struct survey *whole, const 
     memset(part->n_broken, 0, sizeof(part->n_broken));
     part->n_points = part->n_crashes = 0;
     part->n_runs = part->n_bugs = 0;
-    part->rejected = SURVEY_NONE;
     for (uint32_t i = 0; i < n; i++) {
         uint32_t *row = &values[(size_t)i * whole->n_axes];
-        add_point(part, &whole->points[points[i]], points[i] == whole->rejected);
+        add_point(part, &whole->points[points[i]]);
         memcpy(row, part->points[i].values, whole->n_axes * sizeof(*row));
         part->points[i].values = row;
     }

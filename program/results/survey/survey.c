@@ -88,12 +88,9 @@ static int take_sweep(struct survey *survey, int64_t id)
         " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
         " selection, model,"
         " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
-        ", '$.origin.held') IS NOT NULL, source_digest,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
-        ", '$.origin.fixes[0]', '$.origin.reasons[0]') <> '[null,null]',"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised'),"
-        " EXISTS(SELECT 1 FROM json_each(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.reasons')"
-        " WHERE type = 'object' AND json_extract(value, '$.rule') = 'SNAPSHOT-PAUSE')"
+        ", '$.origin.accepts_duplicates'), source_digest,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.fixes[0]') IS NOT NULL,"
+        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised')"
         " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (results_statement_row(&s)) {
@@ -110,16 +107,15 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->is_stepwise = sqlite3_column_int(s.statement, 10) != 0;
         survey->resume_command = survey_column(survey, &s, 11);
         survey->is_interrupted = survey->resume_command[0] != '\0';
-        survey->selection = survey->is_sweep ? (uint32_t)sqlite3_column_int64(s.statement, 12)
-                                             : RESULTS_SELECTION_VERSION;
+        survey->has_earlier_rule =
+            survey->is_sweep && sqlite3_column_int64(s.statement, 12) != RESULTS_SELECTION_VERSION;
         survey->has_steps = survey->is_stepwise;
-        survey->has_close_runs = survey->is_stepwise && survey->selection == 3;
         survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
-        survey->has_held_fixes = sqlite3_column_int(s.statement, 14) != 0;
+        survey->accepts_duplicates = sqlite3_column_int(s.statement, 14) != 0;
         survey->source_digest = survey_column(survey, &s, 15);
         survey->has_fixes = sqlite3_column_int(s.statement, 16) != 0;
-        survey->has_searched_pause = sqlite3_column_int(s.statement, 18) != 0;
-        survey->adds_current = survey->tuning > 0 || sqlite3_column_int(s.statement, 17) != 0;
+        survey->is_advised = sqlite3_column_int(s.statement, 17) != 0;
+        survey->adds_current = survey->tuning > 0 || survey->is_advised;
     }
     return results_statement_release(&s);
 }
@@ -136,7 +132,6 @@ static int take_single_runs(struct survey *survey)
     survey->key = "";
     survey->definition = "";
     survey->resume_command = "";
-    survey->selection = RESULTS_SELECTION_VERSION;
     results_statement_init(&s, survey->database.connection,
                            "SELECT name FROM sweep WHERE kind = 'run' ORDER BY id LIMIT 2");
     while (results_statement_row(&s)) {
@@ -224,32 +219,23 @@ int survey_read_alone(struct survey *survey, const struct results_database *data
     return code == SQLITE_OK ? survey_split(survey) : code;
 }
 
-// Reads the sensitivity sweeps and the confirmation, as far as they have runs.
+// Reads the sensitivity sweeps, as far as they have runs. Unlike their parent, they are grids.
 static int read_sensitivities(struct survey *survey)
 {
     struct results_statement s;
 
-    survey->sensitivities = SURVEY_NEW(survey, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX + 1);
+    survey->sensitivities = SURVEY_NEW(survey, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX);
     results_statement_init(&s, survey->database.connection,
-                           "SELECT id, " RESULTS_SWEEP_IS_STEPWISE_SQL " FROM sweep"
-                           " WHERE " RESULTS_SWEEP_PARENT_SQL " = ? AND EXISTS"
+                           "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " = ?"
+                           " AND NOT (" RESULTS_SWEEP_IS_STEPWISE_SQL ") AND EXISTS"
                            " (SELECT 1 FROM point JOIN run ON point_id = point.id"
                            "  WHERE sweep_id = sweep.id) ORDER BY name");
     results_statement_text(&s, survey->name);
     while (results_statement_row(&s)) {
-        struct survey *next = NULL;
-
-        if (sqlite3_column_int(s.statement, 1) != 0 && survey->confirmation == NULL) {
-            next = survey->confirmation = &survey->sensitivities[SCENARIO_SWEEP_SENSITIVITIES_MAX];
-        } else if (survey->n_sensitivities < SCENARIO_SWEEP_SENSITIVITIES_MAX) {
-            next = &survey->sensitivities[survey->n_sensitivities++];
-        }
-        s.code = next == NULL ? SQLITE_TOOBIG
-                              : survey_read_alone(next, &survey->database,
-                                                  sqlite3_column_int64(s.statement, 0));
-    }
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        survey->conditions[c].survey->confirmation = survey->confirmation;
+        s.code = survey->n_sensitivities == SCENARIO_SWEEP_SENSITIVITIES_MAX
+                     ? SQLITE_TOOBIG
+                     : survey_read_alone(&survey->sensitivities[survey->n_sensitivities++],
+                                         &survey->database, sqlite3_column_int64(s.statement, 0));
     }
     return results_statement_release(&s);
 }
@@ -313,11 +299,7 @@ void survey_release(struct survey *survey)
     for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
         release_child(&survey->sensitivities[i]);
     }
-    if (survey->confirmation != NULL) {
-        release_child(survey->confirmation);
-    }
     survey->n_sensitivities = 0;
-    survey->confirmation = NULL;
     if (survey->is_borrowed) {
         survey->database.connection = NULL;
     }
@@ -349,12 +331,9 @@ struct survey_totals survey_count_runs(const struct survey *survey)
 {
     struct survey_totals totals = {survey->n_runs, survey->n_failover_runs};
 
-    for (uint32_t i = 0; i <= survey->n_sensitivities; i++) {
-        const struct survey *part =
-            i < survey->n_sensitivities ? &survey->sensitivities[i] : survey->confirmation;
-
-        totals.runs += part != NULL ? part->n_runs : 0;
-        totals.failover_runs += part != NULL ? part->n_failover_runs : 0;
+    for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
+        totals.runs += survey->sensitivities[i].n_runs;
+        totals.failover_runs += survey->sensitivities[i].n_failover_runs;
     }
     return totals;
 }

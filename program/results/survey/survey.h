@@ -45,8 +45,6 @@ enum survey_metric {
     SURVEY_METRICS
 };
 
-#define SURVEY_IO_METRICS (SURVEY_METRICS - SURVEY_BYTES) // the last ones
-
 enum survey_broken {
     SURVEY_PLANNED,
     SURVEY_CRASHED,
@@ -83,11 +81,11 @@ struct survey_run {
     int64_t id;
     int64_t seed;
     double values[SURVEY_METRICS]; // NAN: not computed
-    double exported_io[SURVEY_IO_METRICS]; // see survey_exports_usual_io
     uint32_t replication;
     uint32_t position; // model_crash_position if the sweep is stratified; otherwise 0
     uint32_t failovers;
     bool is_hit; // by a failure of a history
+    bool has_wrong_output, lacks_rows;
     enum model_outcome outcome;
     enum model_root_cause cause; // of a bad outcome
 };
@@ -107,7 +105,7 @@ struct survey_setting { // a point's value on an axis, as stored
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
     bool is_error;                // `lint` reports that rule as an error
-    bool is_current;              // the scenario has it, with the fixes; not stored up to 0.10.0
+    bool is_current;              // the scenario has it, with the fixes
     bool can_stop_logging;        // it is a snapshot pause below 1 s, under the profile of Flink
     const struct survey_with *with;
     uint32_t n_with;
@@ -124,7 +122,7 @@ struct survey_point {
     struct survey_setting *settings; // per axis
     uint32_t condition;              // index in the whole survey's `conditions`
     const char *condition_label;     // as in table `point_origin`; NULL for a pooled point
-    const char *job_arguments;       // likewise; "" up to 0.10.0
+    const char *job_arguments;       // likewise; may be ""
     // It has the values that the scenario has under this condition, without and with the fixes.
     bool is_current, is_fixed;
     bool has_own_condition;
@@ -133,32 +131,30 @@ struct survey_point {
     // Of a pooled point: the points that it averages, in the order of their conditions.
     const struct survey_point *const *members;
     uint32_t n_members;
-    const char *reason; // in a sensitivity sweep: why its value was not chosen; may be NULL
-    double busy_slots;  // useful work per time of the fault-free run; 0 if no run finished
+    double busy_slots; // useful work per time of the fault-free run; 0 if no run finished
     double faultless_bytes, faultless_requests; // means; NAN if they were not measured
-    enum results_method method; // of its differences; a stored sweep keeps that of its release
     uint32_t n_runs;
-    uint32_t n_failover; // runs with a failover
-    uint32_t n_findings; // runs with findings
-    uint32_t n_bugs;     // runs with findings that no policy explains
-    uint32_t n_unmet;    // runs whose expectations were not met
+    uint32_t n_failover;      // runs with a failover
+    uint32_t n_findings;      // runs with findings
+    uint32_t n_bugs;          // runs with findings that no policy explains
+    uint32_t n_unmet;         // runs whose expectations were not met
     bool states_expectations; // its scenario has `expect`; otherwise a run only has to finish
     bool has_unmeasured_expectation; // on a metric that its runs lack, which counts as met
     struct results_outcomes outcomes;
     bool lacks_heap_model;                      // in any run; see survey_measures
     const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
-    struct results_fault_counts faults; // none in the runs of Recoup 0.6.0 and earlier
+    struct results_fault_counts faults;
     const struct results_bound *bounds; // the statistical ones of its scenario, if it has runs
     uint32_t n_bounds;
-    const struct hazard *flagged; // a rule that rejects one of its settings or its heap, or NULL
-    uint64_t heap_needed_bytes;   // the maximum of its runs; 0: not known
-    uint64_t heap_stated_bytes;   // 0: none
-    bool has_source;              // its scenario describes one; set together with `flagged`
-    bool is_stopped;              // by a tuning sweep of 0.4.0 or earlier; it has few runs
-    bool pending;             // not checked yet; see survey_flag_points
-    bool unchecked;           // its scenario could not be restored to check the settings
-    uint64_t total_failovers; // in all runs
+    const struct hazard *flagged;  // a rule that rejects one of its settings or its heap, or NULL
+    uint64_t heap_needed_bytes;    // the maximum of its runs; 0: not known
+    uint64_t heap_estimated_bytes; // by the catalogue, whatever the seed; set with `flagged`
+    uint64_t heap_stated_bytes;    // 0: none
+    bool has_source;               // its scenario describes one; set together with `flagged`
+    bool pending;                  // not checked yet; see survey_flag_points
+    bool unchecked;                // its scenario could not be restored to check the settings
+    uint64_t total_failovers;      // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
     unsigned warnings;   // of its summaries: a set of enum results_warning
@@ -171,7 +167,7 @@ struct survey_point {
     // A study sets the remaining members; see results/recommend/choice/front.h.
     const char *exclusion; // a rule's name or a few words on why it is not permitted; or NULL
     // It is permitted, and no other such point of its condition dominates it in lost work against
-    // this metric. Up to 0.8.0, the front was that of the points whose runs all finished.
+    // this metric.
     bool front[SURVEY_METRICS];
     bool is_near_front; // of bytes: dominated, but within noise
 };
@@ -185,12 +181,12 @@ struct survey_axis {
     int64_t id;
     const char *name;
     const char *path;
-    const char *key; // the Flink option that it varies, or NULL
-    const char *unused; // a sentence if no point's cluster uses that option; otherwise NULL
-    bool is_timeout;    // that is a duration, but none of the event log
+    const char *key;     // the Flink option that it varies, or NULL
+    const char *unused;  // a sentence if no point's cluster uses that option; otherwise NULL
+    bool is_timeout;     // that is a duration, but none of the event log
     bool is_log_setting; // it is the snapshot pause, the flush interval or the buffer size
-    bool is_condition; // it describes the circumstances, and is not a setting to choose
-    bool is_varied;    // it has several values in the sweep, if not in this part of it
+    bool is_condition;   // it describes the circumstances, and is not a setting to choose
+    bool is_varied;      // it has several values in the sweep, if not in this part of it
     enum scenario_axis_kind kind;
     const char *unit;
     enum results_quantity quantity;
@@ -239,43 +235,36 @@ struct survey {
     // Bytes, requests and price are those of the fault-free runs. The work that a failure repeats
     // would inflate them, and a hung run would count as a saving.
     bool has_usual_io;
-    bool is_borrowed;    // the database's connection belongs to someone else
-    bool is_stepwise;    // as in struct scenario_replications
-    bool has_steps;      // the same, but it stays when a selection is judged as a grid
-    bool has_close_runs; // as in 0.6.0, the points of a close step have more runs than the others
-    bool is_selection;   // survey_where or survey_pool made it, so no stored decision applies
+    bool is_borrowed;  // the database's connection belongs to someone else
+    bool is_stepwise;  // as in struct scenario_replications
+    bool has_steps;    // the same, but it stays when a selection is judged as a grid
+    bool is_selection; // survey_where or survey_pool made it, so no stored decision applies
     const struct survey *source; // of a pooled survey: the one that has its members; or NULL
-    bool is_interrupted; // the process that made it has not reached its end
-    // It has fewer points or runs than its definition, with its sensitivity sweeps and
-    // confirmation.
+    bool is_interrupted;         // the process that made it has not reached its end
+    // It has fewer points or runs than its definition, with its sensitivity sweeps.
     bool lacks_runs;
     const char *resume_command; // "" if it is not known
-    uint32_t selection;         // RESULTS_SELECTION_VERSION when it was made
     uint32_t model;             // the version that simulated a sweep; 0 for single runs
     const char *source_digest;  // of a sweep; "" or NULL if it has none
     bool mixes_sources;         // single runs have several digests
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
-    bool has_fixes;             // under its key `fixes` or `reasons`
-    bool has_searched_pause;    // one is SNAPSHOT-PAUSE, which stays only if tuning finds no value
-    bool adds_current;          // as in struct scenario_sweep
-    bool has_held_fixes;        // up to 0.12.0; later sweeps have a struct sink_choice
-    uint32_t tuning;     // as in struct scenario_replications
-    uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
-    uint32_t fixed;      // the same with the sweep's fixes; `current` if it has none
-    struct survey_tests *tests; // see harm_tests.h; NULL unless it is a sweep that can recommend
-    // Up to 0.9.0: the point whose options did harm after another type of failure, or SURVEY_NONE.
-    uint32_t rejected;
-    enum scenario_failure_type rejected_after;
+    bool has_fixes;        // under its key `fixes`
+    bool has_earlier_rule; // than RESULTS_SELECTION_VERSION
+    bool is_advised;       // as in struct scenario_sweep, like the next two
+    bool accepts_duplicates;
+    bool adds_current;
+    uint32_t tuning;  // as in struct scenario_replications
+    uint32_t current; // the point with the scenario's own values; or SURVEY_NONE
+    uint32_t fixed;   // the same with the sweep's fixes; `current` if it has none
     // Of a sensitivity sweep: the stored texts of the values on its first axis that the scenario
     // has without and with the fixes, or "".
     bool is_sensitivity;
     const char *current_value, *fixed_value;
     struct survey *sensitivities; // of this sweep; they share its connection
     uint32_t n_sensitivities;
-    bool hides_sensitivities;    // survey_select has excluded their condition
-    struct survey *confirmation; // of a stepwise sweep, likewise; may be NULL
-    uint32_t n_left_out; // single runs in the database that belong to no sweep
+    bool hides_sensitivities; // survey_select has excluded their condition
+    uint32_t n_left_out;      // single runs in the database that belong to no sweep
     uint32_t n_axes;
     struct survey_axis *axes;
     uint32_t n_points;
@@ -307,8 +296,8 @@ struct survey {
     uint32_t n_causes;
 };
 
-struct survey_setup {                   // what a point was simulated with
-    enum scenario_failure_type first;   // of the first fault; SCENARIO_FAILURE_COUNT: another one
+struct survey_setup {                 // what a point was simulated with
+    enum scenario_failure_type first; // of the first fault; SCENARIO_FAILURE_COUNT: another one
     // The type that the sweep selected. Otherwise that of the JobManager's fault or the first one,
     // or SCENARIO if a fault is repeated or several strike the JobManager.
     enum scenario_failure_type failure;
@@ -320,12 +309,12 @@ struct survey_setup {                   // what a point was simulated with
     char failure_time[32]; // "" if it is random or follows from an event
     // A phrase such as "at 12 min" if all runs fail at the same moment; otherwise "".
     char moment[48];
-    char pause[32];        // of a JobManager pause
-    char storage[16];      // "S3"
+    char pause[32];   // of a JobManager pause
+    char storage[16]; // "S3"
     bool is_durable_at_close;
-    bool recovers; // job recovery is enabled
-    bool restarts; // there is a restart strategy
-    bool is_flink; // the profile is one of Flink's, and not hardened
+    bool recovers;         // job recovery is enabled
+    bool restarts;         // there is a restart strategy
+    bool is_flink;         // the profile is one of Flink's, and not hardened
     bool has_lower_bounds; // a pruned scan lacks the share that its filter keeps
 };
 
@@ -345,18 +334,9 @@ enum survey_status survey_read_one(struct survey *survey, const char *path, cons
 // have no runs. Returns a SQLite code. To be released in all cases.
 int survey_read_open(struct survey *survey, const struct results_database *database,
                      int64_t sweep_id);
-// The same without its sensitivity sweeps and its confirmation, which take most of the time.
+// The same without its sensitivity sweeps, which take most of the time.
 int survey_read_alone(struct survey *survey, const struct results_database *database,
                       int64_t sweep_id);
-// Whether this is a sweep whose rule does not depend on `tuning`, as it did up to 0.8.0.
-bool survey_has_unified_rule(const struct survey *survey);
-// Whether this is a sweep of 0.10.0 or earlier, which stored neither a status nor known issues.
-bool survey_predates_status(const struct survey *survey);
-// Whether this is a sweep of 0.11.0 or earlier, whose test for harm could miss wrong output.
-bool survey_predates_one_test(const struct survey *survey);
-// Whether the bytes, requests and price of objectives and JSON are those of the fault-free runs.
-// Unlike the screens, they include the failure in a sweep that does not tune.
-bool survey_exports_usual_io(const struct survey *survey);
 // The expression over the table `run` from which a metric of this survey is read.
 const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric);
 // The index of the point with this row id, or SURVEY_NONE.
@@ -391,10 +371,6 @@ bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *ax
 bool survey_measures(const struct survey_point *point, const struct model_metric *metric);
 // Sets `is_interrupted` in a survey and its conditions.
 void survey_set_interrupted(struct survey *survey, bool is_interrupted);
-// Appends what the advice has found for the condition of a survey's first point: its "fixes" as
-// JSON, or as text an "alternative", a "remedy", a "warning" or the "remaining" and the "rare" bad
-// runs. Returns a SQLite code.
-int survey_read_advice(const struct survey *survey, const char *kind, struct results_text *text);
 void survey_release(struct survey *survey); // accepts a zeroed one
 
 // A value of an axis in words: as it is written, or in three digits where a sample has so many that
@@ -407,10 +383,10 @@ const char *survey_stored_value(const struct survey *survey, uint32_t axis, uint
 
 // Whether a run of the point needs more than the stated heap, or else than the assumed one.
 bool survey_exceeds_heap(const struct survey_point *point);
+// The larger of the need of its runs and the estimate.
+uint64_t survey_heap_need_bytes(const struct survey_point *point);
 // Whether the runs of a point miss a statistical bound.
 bool survey_misses_bound(const struct survey_point *point);
-// Whether the point has runs, was not stopped early, and all its runs finished.
-bool survey_is_sound(const struct survey_point *point);
 
 // Returns whether point a ranks before point b: by bad outcomes, then unflagged before flagged,
 // then by the given costs, then by bytes written.
@@ -422,9 +398,6 @@ void survey_describe(const struct survey_point *point, const struct results_styl
 // Estimates a metric over the runs that `filter` selects.
 void survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
                           unsigned filter, struct survey_estimate *estimate);
-// The same for JSON; see survey_exports_usual_io.
-void survey_estimate_exported(const struct survey_point *point, enum survey_metric metric,
-                              unsigned filter, struct survey_estimate *estimate);
 
 // The number of replications that a point has ended, with or without a result.
 uint32_t survey_count_ended(const struct survey_point *point);
@@ -445,9 +418,6 @@ uint32_t survey_distance(const struct survey *survey, const struct survey_point 
                          const struct survey_point *b);
 // The same from the survey's `fixed` point; 0 if it has none.
 uint32_t survey_count_changes(const struct survey *survey, const struct survey_point *point);
-// Whether `simple` is `point` with some of its changes from the `fixed` point undone.
-bool survey_undoes_changes(const struct survey *survey, const struct survey_point *simple,
-                           const struct survey_point *point);
 // The paired difference a - b over the seeds that both points have. n is 0 when there are none.
 void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
                        enum survey_metric metric, struct survey_estimate *difference);
@@ -455,21 +425,12 @@ void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
 void survey_difference_runs(const struct survey_point *p, const struct survey_point *q,
                             enum survey_metric metric, unsigned filter,
                             struct survey_estimate *difference);
-// Compares two points over the replications from <= r < to, in their outcomes and in each
-// enum survey_metric.
-void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
-                    uint32_t from, uint32_t to, struct results_comparison *comparison);
-// The same for one metric over all runs, which takes a fraction of the time.
+// Compares one metric of two points, in the runs with common seeds.
 struct results_difference survey_compare_metric(const struct survey_point *baseline,
                                                 const struct survey_point *candidate,
                                                 enum survey_metric metric);
-// As results_judge_outcomes, over all runs.
-enum results_preference survey_judge_outcomes(const struct survey_point *baseline,
-                                              const struct survey_point *candidate);
-// As results_slowdown, over all runs.
+// The share by which the candidate prolongs the run without a failure.
 double survey_slowdown(const struct survey_point *baseline, const struct survey_point *candidate);
-// The point with the same values in the confirmation of a stepwise sweep, or NULL.
-const struct survey_point *survey_find_confirmation(const struct survey *survey, uint32_t point);
 // Returns whether point a has clearly less of the metric than point b (results_is_clear).
 bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
                          enum survey_metric metric);
@@ -481,15 +442,12 @@ void survey_average(const struct survey *survey, const uint32_t *points, uint32_
 void survey_average_difference(const struct survey *survey, const uint32_t *points, uint32_t n,
                                const uint32_t *others, uint32_t n_others, enum survey_metric metric,
                                struct survey_estimate *estimate);
-// Means over different failure times cannot be ranked. After a close choice, which doubles the runs
-// of its points, only the points with more runs than this are compared.
-uint32_t survey_count_too_few_runs(const struct survey *survey, bool among_sound);
 
 struct survey_totals {
     uint64_t runs, failover_runs;
 };
 
-// Counts the runs of a sweep together with those of its sensitivity sweeps and its confirmation.
+// Counts the runs of a sweep together with those of its sensitivity sweeps.
 struct survey_totals survey_count_runs(const struct survey *survey);
 
 // The axis with this name, or the only one with this title or path; otherwise SURVEY_NONE.

@@ -16,8 +16,5 @@ struct results_web_file {
 extern const struct results_web_file results_web_figure_css; // colours and lines of figures
 extern const struct results_web_file results_web_page_css;
 extern const struct results_web_file results_web_page_js;
-extern const struct results_web_file results_web_uplot_js;
-extern const struct results_web_file results_web_uplot_css;
-extern const struct results_web_file results_web_uplot_licence;
 
 #endif

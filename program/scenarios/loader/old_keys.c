@@ -12,6 +12,8 @@ static const struct old_key {
     {SCENARIO_TREE_FILE, "storage", "open", "create"},
     {SCENARIO_TREE_SWEEP, NULL, "measure", NULL},
     {SCENARIO_TREE_SWEEP, NULL, "stop-early", NULL},
+    {SCENARIO_TREE_SWEEP, NULL, "reasons", NULL},
+    {SCENARIO_TREE_SWEEP, "sensitivity", "reasons", NULL},
 };
 #define N_OLD_KEYS (sizeof(old_keys) / sizeof(old_keys[0]))
 

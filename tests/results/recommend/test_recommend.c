@@ -10,6 +10,7 @@
 #include <sqlite3.h>
 
 #include "results/recommend/objective/parts.h"
+#include "results/recommend/text/text.h"
 #include "results/run/columns.h"
 #include "tests/results/support_result.h"
 
@@ -319,47 +320,10 @@ static void the_least_that_keeps_the_bound(void **state)
     assert_near(r.runner_up_difference.mean, 60000.0, 1e-6);
     assert_u64(r.runner_up_difference.n, SEEDS);
     assert_true(r.runner_up_difference.certain);
-    assert_true(isinf(r.runner_up_difference.runs_independent));
-    assert_u64(r.points[r.best].wins, RECOMMEND_RESAMPLES);
-    assert_u64(r.points[r.best].kept, RECOMMEND_RESAMPLES);
     assert_u64(r.n_neighbours, 3); // a shorter and a longer pause, and the other store
     assert_u64(r.n_causes, 2);
     assert_int_equal(r.causes[0].cause, MODEL_CAUSE_NOT_RECORDED);
     assert_near(r.causes[0].ns, 7e9, 1.0);
-    recommendation_release(&r);
-}
-
-// The value that the recommended options give the snapshot pause, or NULL.
-static const char *pasted_pause(const struct recommendation *r)
-{
-    const struct hazard_option *option =
-        hazard_plan_option(&r->changes.plan, "execution.batch.job-recovery.snapshot.min-pause");
-
-    return option != NULL ? option->value : NULL;
-}
-
-static void lines_for_flink(void **state)
-{
-    struct recommend_question question = ask("io-event-store-bytes", "delay p95 95 s");
-    struct recommendation r;
-    char path[512];
-
-    (void)state;
-    make_sweep(path, "recommend-lines.db", "flink-1.20", SEEDS);
-    answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_u64(r.changes.plan.findings[0].fix.n_options, 1); // `storage` is no key of Flink
-    assert_text(pasted_pause(&r), "1 min");
-    assert_told(&r, "\n\nBesides these options\n");
-    assert_told(&r, "This also requires store = hdfs, which is not a Flink option.\n");
-    recommendation_release(&r);
-    question = ask("io-event-store-bytes", NULL);
-    answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_text(label_of(&r, r.best), "min-pause=180s, store=hdfs");
-    assert_text(pasted_pause(&r), "3 min"); // Flink's default, but the user's value is unknown
-    recommendation_release(&r);
-    make_sweep(path, "recommend-hardened.db", "hardened", SEEDS);
-    answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_null(pasted_pause(&r));
     recommendation_release(&r);
 }
 
@@ -388,7 +352,6 @@ static void no_point_and_the_nearest(void **state)
     find(&r, &question, "io-event-store-bytes", "delay mean 30 s", SEEDS, NULL, RECOMMEND_NO_POINT);
     assert_text(label_of(&r, r.best), "none");
     assert_text(label_of(&r, r.nearest), "min-pause=0s, store=hdfs");
-    assert_u64(r.none_met, RECOMMEND_RESAMPLES);
     tell(&r, &text);
     assert_told(&r, "No setting in this sweep meets the bounds");
     assert_told(&r, "not-recorded: 7 slot-seconds lost per run "
@@ -435,8 +398,6 @@ static void a_run_that_does_not_finish_disqualifies(void **state)
     assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs");
     assert_u64(r.points[6].source->outcomes.bad, 1);
     assert_false(r.points[6].meets);
-    // One run of forty is left out of (1 - 1/40)^40 = 36 % of the resamples.
-    assert_near((double)r.points[6].kept / RECOMMEND_RESAMPLES, 0.363, 0.04);
     recommendation_release(&r);
 }
 
@@ -450,9 +411,7 @@ static void points_without_common_seeds(void **state)
          "UPDATE run SET seed = seed + 1000 * point_id", RECOMMEND_FOUND);
     assert_false(r.common);
     assert_u64(r.runner_up_difference.n, 0);
-    assert_true(isnan(r.runner_up_difference.bootstrap.low));
     assert_false(r.runner_up_difference.certain); // the two write the same
-    assert_true(r.points[r.best].wins < RECOMMEND_RESAMPLES);
     recommendation_release(&r);
 }
 
@@ -519,7 +478,6 @@ static void a_sample_has_indices(void **state)
     assert_true(r.indices[1].first < 0.1);
     assert_u64(r.effects.n_effects, 0);
     assert_u64(r.n_neighbours, 0);
-    assert_non_null(pasted_pause(&r));
     recommendation_release(&r);
     question = ask("io-event-store-bytes", NULL); // the same at every point
     answer(&r, path, &question, RECOMMEND_FOUND);
@@ -537,7 +495,11 @@ static void secrets_are_no_lines(void **state)
     find(&r, &question, "io-event-store-bytes", "delay p95 95 s", 5,
          "UPDATE axis SET path = 'config.high-availability.password' WHERE id = 1",
          RECOMMEND_FOUND);
-    assert_u64(r.changes.plan.n_findings, 0);
+    struct results_text command = {0};
+
+    study_describe_command(&r.study, &command);
+    assert_null(strstr(results_text_string(&command), "password"));
+    results_text_release(&command);
     recommendation_release(&r);
 }
 
@@ -574,8 +536,6 @@ static void the_largest_run_may_be_bounded(void **state)
     recommendation_release(&r);
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_text(label_of(&r, r.best), "min-pause=30s, store=hdfs");
-    // A resample without that seed, 36 % of them, would have allowed one minute.
-    assert_near((double)r.points[4].kept / RECOMMEND_RESAMPLES, 0.363, 0.04);
     recommendation_release(&r);
 }
 
@@ -609,9 +569,6 @@ static void what_cannot_be_answered(void **state)
                    "unknown sweep 'pausen'; the database contains\n"
                    "  pauses (sweep, ");
     question.sweep = "0123456";
-    question.profile = "hardened";
-    assert_refused(path, &question, RECOMMEND_USAGE, "no runs of the profile hardened");
-    question.profile = NULL;
     change(path, "UPDATE run SET job_delay_ns = NULL WHERE seed = 2");
     change(path, "INSERT INTO sweep(sweep_key, kind, name, about, definition)"
                  " VALUES('x', 'sweep', 'another', '', '')");
@@ -694,8 +651,6 @@ struct edge {
     const char *best;       // or the nearest
     double mean, low, high; // of its delay, in s; NAN: there is no interval
     double difference;      // of the other one, in s
-    uint32_t wins;          // of the best
-    uint32_t equals;
 };
 
 static json_t *recommend_edge(const struct edge *edge, struct recommendation *r,
@@ -751,9 +706,7 @@ static const struct edge edges[] = {
      5,
      (double)NAN,
      (double)NAN,
-     2,
-     RECOMMEND_RESAMPLES,
-     0},
+     2},
     // sd 1.4142, half of the width 12.7062.
     {"two",
      "FINISHED",
@@ -765,9 +718,7 @@ static const struct edge edges[] = {
      5,
      -7.7062,
      17.7062,
-     3,
-     RECOMMEND_RESAMPLES,
-     0},
+     3},
     {"equal",
      "FINISHED",
      {{6, 6, 6}, {6, 6, 6}},
@@ -778,9 +729,7 @@ static const struct edge edges[] = {
      6,
      6,
      6,
-     0,
-     RECOMMEND_RESAMPLES,
-     1},
+     0},
     // The same in every run, and not all runs the same: of equals the one that writes less.
     {"alike",
      "FINISHED",
@@ -792,9 +741,7 @@ static const struct edge edges[] = {
      3,
      1.0368,
      4.9632,
-     0,
-     RECOMMEND_RESAMPLES,
-     1},
+     0},
     {"failed",
      "FAILED",
      {{5, 5}, {7, 7}},
@@ -805,9 +752,7 @@ static const struct edge edges[] = {
      5,
      5,
      5,
-     (double)NAN,
-     0,
-     0},
+     (double)NAN},
     {"cut",
      "TIMEOUT",
      {{5, 5}, {7, 7}},
@@ -818,9 +763,7 @@ static const struct edge edges[] = {
      5,
      5,
      5,
-     (double)NAN,
-     0,
-     0},
+     (double)NAN},
     // One in five: mean 200.8, sd 446.76, half of the width 554.73.
     {"outlier",
      "FINISHED",
@@ -832,9 +775,7 @@ static const struct edge edges[] = {
      200.8,
      -353.934,
      755.534,
-     1,
-     RECOMMEND_RESAMPLES,
-     0},
+     1},
 };
 
 static void edges_of_statistics(void **state)
@@ -851,10 +792,8 @@ static void edges_of_statistics(void **state)
         assert_seconds(point->goal.value, edge->mean);
         assert_seconds(point->goal.interval.low, edge->low);
         assert_seconds(point->goal.interval.high, edge->high);
-        assert_u64(point->wins, edge->wins);
         if (edge->status == RECOMMEND_FOUND) {
             assert_seconds(r.runner_up_difference.mean, edge->difference);
-            assert_u64(recommend_equals(&r), edge->equals);
         }
         json_decref(json);
         recommendation_release(&r);
@@ -896,7 +835,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(goals_are_metrics_or_prices),
         cmocka_unit_test(bounds_have_a_metric_a_statistic_and_a_limit),
         cmocka_unit_test(the_least_that_keeps_the_bound),
-        cmocka_unit_test(lines_for_flink),
         cmocka_unit_test(failing_early_wins_no_time),
         cmocka_unit_test(no_point_and_the_nearest),
         cmocka_unit_test(of_points_that_miss_alike_the_better_is_nearest),

@@ -6,8 +6,8 @@
 #include <jansson.h>
 
 #include "results/database/identity.h"
+#include "results/run/many.h"
 #include "results/statistics/compare.h"
-#include "results/what_if/what_if.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "tests/results/support_result.h"
 
@@ -169,143 +169,6 @@ static void the_json_is_well_formed(void **state)
     results_text_release(&text);
 }
 
-// Every run a second sooner: a difference without spread. No run is left out, none is mixed up.
-static void differences_are_paired(void **state)
-{
-    static struct fixture f;
-    struct results_change changes[4];
-
-    (void)state;
-    prepare(&f);
-    for (uint32_t i = 0; i < RUNS; i++) {
-        set(&f.records[1][i], RESULTS_COLUMN_job_makespan_ns,
-            100 * SUPPORT_S + ((int64_t)i - 1) * SUPPORT_S);
-    }
-    f.pointers[1][4] = NULL; // a run without a result has no pair
-    changes[0] = (struct results_change){
-        .what = "same", .key = "k", .to = "1", .set = "k=1", .records = f.pointers[0]};
-    changes[1] = (struct results_change){.what = "wrong",
-                                         .key = "k",
-                                         .to = "2",
-                                         .set = "k=2",
-                                         .records = f.pointers[0],
-                                         .refused = "no"};
-    changes[2] = (struct results_change){
-        .what = "sooner", .key = "k", .to = "3", .set = "k=3", .records = f.pointers[1]};
-    struct results_what_if w = {.scenario = &f.scenario,
-                                .base = f.pointers[0],
-                                .seeds = f.seeds,
-                                .n_seeds = RUNS,
-                                .changes = changes,
-                                .n_changes = 3,
-                                .version = "0",
-                                .command = "recoup run made.yaml"};
-    results_what_if_judge(&w);
-    assert_u64(w.outcomes[0].change, 2);
-    assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
-    assert_u64(w.outcomes[0].comparison.pairs, 4);
-    assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean, -1e9, 1e-3);
-    assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].interval.high, -1e9,
-                1e-3);
-    assert_false(w.outcomes[0].comparison.costs[RESULTS_COST_LOST_WORK].any);
-    assert_int_equal(w.outcomes[1].effect, RESULTS_EFFECT_NONE);
-    assert_int_equal(w.outcomes[2].effect, RESULTS_EFFECT_REFUSED);
-    assert_near(w.confidence_one, 0.975, 1e-12); // two are compared
-    results_what_if_release(&w);
-}
-
-// Who fails loses all the time until then, and a change that saves the job saves that.
-static void a_rescued_job_ends_sooner(void **state)
-{
-    static struct fixture f;
-    struct results_change change = {.what = "w", .key = "k", .to = "1", .set = "k=1"};
-
-    (void)state;
-    prepare(&f);
-    for (uint32_t i = 0; i < RUNS; i++) {
-        f.records[0][i].facts.state = i < 4 ? MODEL_JOB_FAILED : MODEL_JOB_FINISHED;
-    }
-    change.records = f.pointers[1];
-    struct results_what_if w = {.scenario = &f.scenario,
-                                .base = f.pointers[0],
-                                .seeds = f.seeds,
-                                .n_seeds = RUNS,
-                                .changes = &change,
-                                .n_changes = 1};
-    results_what_if_judge(&w);
-    assert_u64(w.outcomes[0].comparison.bad.removed, 4);
-    assert_u64(w.outcomes[0].comparison.bad.added, 0);
-    assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean, -80e9,
-                1e-3); // 4 of 5 by 100 s
-    assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_RESCUES);
-    assert_non_null(results_what_if_best(&w));
-    change.flagged = "K8S-RACE";
-    assert_null(results_what_if_best(&w));
-    results_what_if_release(&w);
-}
-
-// A gain of 15% is clear, but 0.3 s is no reason to change an option. Nor is failing sooner.
-static void a_negligible_gain_is_not_recommended(void **state)
-{
-    static struct fixture f;
-    struct results_change change = {.what = "w", .key = "k", .to = "1", .set = "k=1"};
-
-    (void)state;
-    for (uint32_t round = 0; round < 3; round++) {
-        prepare(&f);
-        for (uint32_t i = 0; i < RUNS; i++) {
-            int64_t gain_ns = round == 0   ? 300 * SUPPORT_MS
-                              : round == 1 ? SUPPORT_S
-                                           : 20 * SUPPORT_S;
-
-            set(&f.records[1][i], RESULTS_COLUMN_job_makespan_ns,
-                (100 + (int64_t)i) * SUPPORT_S - gain_ns);
-            f.records[0][i].facts.state = round == 2 ? MODEL_JOB_FAILED : MODEL_JOB_FINISHED;
-            f.records[1][i].facts.state = f.records[0][i].facts.state;
-        }
-        change.records = f.pointers[1];
-        struct results_what_if w = {.scenario = &f.scenario,
-                                    .base = f.pointers[0],
-                                    .seeds = f.seeds,
-                                    .n_seeds = RUNS,
-                                    .changes = &change,
-                                    .n_changes = 1};
-        results_what_if_judge(&w);
-        assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
-        assert_int_equal(results_what_if_best(&w) != NULL, round == 1);
-        results_what_if_release(&w);
-    }
-}
-
-// A difference that goes both ways is not clear; neither is one below 5%.
-static void unclear_differences(void **state)
-{
-    static struct fixture f;
-    struct results_change change = {.what = "w", .key = "k", .to = "1", .set = "k=1"};
-
-    (void)state;
-    prepare(&f);
-    for (uint32_t round = 0; round < 2; round++) {
-        for (uint32_t i = 0; i < RUNS; i++) {
-            int64_t by = round == 0 ? (i % 2 == 0 ? SUPPORT_S : -SUPPORT_S) : SUPPORT_MS / 2;
-
-            set(&f.records[1][i], RESULTS_COLUMN_job_makespan_ns,
-                100 * SUPPORT_S + (int64_t)i * SUPPORT_S + by);
-        }
-        change.records = f.pointers[1];
-        struct results_what_if w = {.scenario = &f.scenario,
-                                    .base = f.pointers[0],
-                                    .seeds = f.seeds,
-                                    .n_seeds = RUNS,
-                                    .changes = &change,
-                                    .n_changes = 1};
-        results_what_if_judge(&w);
-        assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_UNCLEAR);
-        assert_int_equal(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].clear, false);
-        results_what_if_release(&w);
-    }
-}
-
 // A sweep's point and a single run of the same scenario are one point in a database.
 static void points_of_sweeps_and_runs_have_one_key(void **state)
 {
@@ -326,10 +189,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_summary_counts_what_there_is),
         cmocka_unit_test(the_page_tells_who_does_not_finish),
         cmocka_unit_test(the_json_is_well_formed),
-        cmocka_unit_test(differences_are_paired),
-        cmocka_unit_test(a_rescued_job_ends_sooner),
-        cmocka_unit_test(a_negligible_gain_is_not_recommended),
-        cmocka_unit_test(unclear_differences),
         cmocka_unit_test(points_of_sweeps_and_runs_have_one_key),
     };
     return check_main(argc, argv, "results_many", tests);

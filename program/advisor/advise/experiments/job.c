@@ -8,6 +8,8 @@
 
 #include "advisor/advise/experiments/trial.h"
 #include "flink/hazards/keys.h"
+#include "models/faults/history.h"
+#include "results/run/history.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "util/allocate.h"
@@ -15,6 +17,7 @@
 #include "util/names.h"
 
 #define CACHE_BYTES (UINT32_C(32) << 20) // about 20,000 runs
+#define HISTORY_RUNS_MAX 2000u
 
 // --- loading -------------------------------------------------------------------------------------
 
@@ -168,15 +171,14 @@ static bool prefers_own_faults(const struct advise_job *job)
         return false;
     }
     // A fault that waits for an event has no time to vary, so a crash takes its place.
-    if (varies_failure(job) && has_axis(job, "faults.0.at") &&
-        model_fault_follows_event(first)) {
+    if (varies_failure(job) && has_axis(job, "faults.0.at") && model_fault_follows_event(first)) {
         return false;
     }
     return varies_own_failure(job) || scenario->config.history.has_start ||
            advise_job_varies(job, "history-start") ||
            (scenario_failure_changes(scenario, &job->input.failure) &&
-            (job->input.tests_expectations || scenario_has_many_failures(scenario) ||
-             scenario->n_statistical_bounds > 0 || scenario_failure_replaces_override(scenario)));
+            (scenario_has_many_failures(scenario) || scenario->n_statistical_bounds > 0 ||
+             scenario_failure_replaces_override(scenario)));
 }
 
 static void choose_failure(struct advise_job *job)
@@ -235,17 +237,45 @@ static bool omits_needed_lease(const struct advise_variant *variant)
            hazard_plan_option(variant->plan, KEY_RENEW_DEADLINE) != NULL;
 }
 
-// By default both samples are the same, so that the choice and the figures share their trials.
-struct advise_sample advise_variant_sample(const struct advise_job *job,
-                                           const struct advise_variant *variant)
+uint32_t advise_few_runs(const struct advise_job *job)
 {
-    if (variant->sample.runs > 0) {
-        return variant->sample;
+    const uint32_t least = job->fleet.n_jobs > 1 ? ADVISE_FLEET_RUNS : ADVISE_RUNS;
+
+    return job->input.has_given_seeds && job->input.seeds > least ? job->input.seeds : least;
+}
+
+// The runs of several jobs are pooled.
+uint32_t advise_many_runs(const struct advise_job *job)
+{
+    const uint32_t share = (ADVISE_MANY_RUNS + job->fleet.n_jobs - 1) / job->fleet.n_jobs;
+
+    return share > advise_few_runs(job) ? share : advise_few_runs(job);
+}
+
+// Most starts in a history meet no failure. Beyond a limit, the user has to ask for the runs.
+uint32_t advise_runs_for_history(const struct advise_job *job, uint32_t usual)
+{
+    const struct model_config *config = &job->scenario.config;
+
+    if (!config->history.is_random || job->fleet.simulate != NULL) {
+        return usual;
     }
-    return job->is_choosing
-               ? (struct advise_sample){job->fleet.n_jobs > 1 ? ADVISE_FLEET_RUNS : ADVISE_RUNS,
-                                        job->input.choice_seed}
-               : (struct advise_sample){job->input.seeds, job->scenario.config.seed};
+    const int64_t exposure_ns =
+        model_history_exposure_ns(config, job->context.job.min_duration_ns + 1);
+    const uint32_t runs = results_runs_for_share((double)exposure_ns /
+                                                 (double)model_history_period_ns(&config->history));
+
+    return runs > usual && runs <= HISTORY_RUNS_MAX ? runs : usual;
+}
+
+uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant)
+{
+    return variant->runs > 0 ? variant->runs : advise_few_runs(job);
+}
+
+bool advise_has_month(const struct advise_job *job)
+{
+    return job->input.rates.types != 0;
 }
 
 bool advise_can_compact(const struct model_stage *stage, uint32_t input)
@@ -255,7 +285,7 @@ bool advise_can_compact(const struct model_stage *stage, uint32_t input)
            stage->inputs[input].exchange == RECOUP_POINTWISE;
 }
 
-static void add_compaction(const struct model_config *config, struct hazard_overrides *overrides)
+void advise_add_compaction(const struct model_config *config, struct hazard_overrides *overrides)
 {
     for (uint32_t i = 0; i < config->n_stages; i++) {
         for (uint32_t k = 0; k < config->stages[i].n_inputs; k++) {
@@ -300,7 +330,7 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
                              cluster->workers * cluster->slots / variant->slots);
     }
     if (variant->compacts) {
-        add_compaction(&job->scenario.config, overrides);
+        advise_add_compaction(&job->scenario.config, overrides);
     }
     if (variant->set != NULL) {
         hazard_overrides_add(overrides, "%s", variant->set);
@@ -312,11 +342,11 @@ bool advise_job_load(struct advise_job *job, const struct advise_variant *varian
 {
     struct campaign_trial *trials = util_calloc(request->n_failures, sizeof(*trials));
     struct hazard_overrides sets = {0};
-    const struct advise_sample sample = advise_variant_sample(job, variant);
+
     struct scenario_overrides overrides = *job->input.overrides;
     struct scenario *invalid = NULL;
     overrides.seed_given = true;
-    overrides.seed = sample.seed;
+    overrides.seed = job->scenario.config.seed;
     memset(campaign, 0, sizeof(*campaign));
     advise_variant_overrides(job, variant, &sets);
     bool ok = job->status == ADVISE_OK;
@@ -328,7 +358,7 @@ bool advise_job_load(struct advise_job *job, const struct advise_variant *varian
                                                        .overrides = &overrides,
                                                        .trials = trials,
                                                        .n_trials = request->n_failures,
-                                                       .runs = sample.runs,
+                                                       .runs = advise_variant_runs(job, variant),
                                                        .sequences = request->sequences,
                                                        .n_sequences = request->n_sequences,
                                                        .checks_invariants =
@@ -341,7 +371,7 @@ bool advise_job_load(struct advise_job *job, const struct advise_variant *varian
     }
     if (ok) {
         campaign->cache = request->sequences == NULL ? job->cache : NULL; // those never repeat
-        campaign->omits_fingerprints = !job->input.stores_records;
+        campaign->omits_fingerprints = true;
     }
     hazard_overrides_release(&sets);
     free(trials);

@@ -11,8 +11,9 @@
 #include "results/survey/survey.h"
 #include "scenarios/loader/sweep/sweep.h"
 
-#define ADVISE_RUNS 40u       // of a trial, unless the user asks for another number
-#define ADVISE_FLEET_RUNS 20u // the same for each of several jobs
+#define ADVISE_RUNS 40u       // of a trial, unless the user asks for more
+#define ADVISE_MANY_RUNS 200u // where rare outcomes decide
+#define ADVISE_FLEET_RUNS 20u // the fewest for each of several jobs
 
 enum advise_status {
     ADVISE_OK,
@@ -28,32 +29,28 @@ struct study;
 struct advise_input { // everything is borrowed
     const char *path; // of the job's scenario; NULL: there is no job
     const struct scenario_overrides *overrides;
-    const struct config *config; // replaces the scenario's configuration; may be NULL
-    const char *config_path;     // how a scenario refers to it: "FILE" or "FILE#NAME"
-    const char *today;           // as in struct hazard_context
-    uint32_t seeds;              // the runs of each trial whose figures are reported
-    bool has_given_seeds;        // the user has chosen that number
-    uint64_t choice_seed;        // of the runs that choose the options
+    const struct config *config;     // replaces the scenario's configuration; may be NULL
+    const char *config_path;         // how a scenario refers to it: "FILE" or "FILE#NAME"
+    const char *today;               // as in struct hazard_context
+    uint32_t seeds;                  // the runs of each row of a sweep, and the fewest of a trial
+    bool has_given_seeds;            // the user has chosen that number
     struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
     bool chooses_failure;            // it becomes SCENARIO if that suits the job better
-    bool tests_expectations;         // the result decides a guard, which needs the own faults
     int64_t deadline_ns;             // of the job's duration; 0: none
     struct advise_rates rates;
     const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes
     uint32_t n_vary;
     bool tunes;
-    bool accepts_duplicates; // as in struct hazard_context
-    const char *command;     // that repeats `recoup advise`, without --accept; for advice_find
-    bool needs_only_plan; // and not the effect of each failure type
-    bool stores_records; // a database will take them from all trials, so they need fingerprints
-    bool keeps_profile; // a hardened scenario is not replaced by Flink
+    bool wants_details;            // the alternatives, and the causes of the remaining risks
+    bool accepts_duplicates;       // as in struct hazard_context
+    bool keeps_profile;            // a hardened scenario is not replaced by Flink
     struct results_trials *stored; // trials to reuse and to add to; may be NULL
     const char *version;
     // Makes all runs of a campaign.
     enum advise_status (*execute)(void *context, struct campaign_many *campaign);
     // Runs a sweep in memory and passes its results to `finished`, as in campaign_sweep_options.
     // It takes the runs that `job` has kept, and reports the sweep's errors if it is invalid.
-    // NULL: only the timeouts are tuned.
+    // NULL: nothing is tuned.
     enum advise_status (*sweep)(void *context, const struct advise_job *job,
                                 const struct scenario_sweep *sweep,
                                 int (*finished)(void *context, struct survey *survey,
@@ -67,11 +64,6 @@ struct advise_runs { // plain data: it is copied between processes
     struct results_observation runs[];
 };
 
-struct advise_sample { // the seeds of a trial
-    uint32_t runs;
-    uint64_t seed; // from which they derive
-};
-
 // What distinguishes the configuration of a trial. Zeroed, it is the current one.
 struct advise_variant {
     const struct hazard_report *plan; // fixes to apply; may be NULL
@@ -79,7 +71,7 @@ struct advise_variant {
     const struct hazard_fix *extra;   // and this one; may be NULL
     uint32_t slots;                   // per TaskManager, with the same total; 0: unchanged
     bool compacts;                    // each FileSink's committer waits for all its writers
-    struct advise_sample sample;      // without runs: that of the job
+    uint32_t runs;                    // 0: advise_few_runs
     const char *set;                  // a last override; may be NULL
     const char *at;                   // as in struct scenario_failure
     const struct advise_rates *rates; // replace those of the input; may be NULL
@@ -114,11 +106,10 @@ struct advise_job {
     char note[160]; // where the configuration contradicts the scenario, or ""
     // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.
     bool varies_failure;
-    bool is_choosing; // trials have the seeds of the choice, and not those of the figures
     enum advise_status status;
     struct scenario rejected;
-    struct advise_fleet fleet;   // n_jobs is 1 and `simulate` is NULL for a single job
-    struct advise_trial *trials; // all that were made, as a list
+    struct advise_fleet fleet;    // n_jobs is 1 and `simulate` is NULL for a single job
+    struct advise_trial *trials;  // all that were made, as a list
     struct campaign_cache *cache; // of their runs; may be NULL
 };
 
@@ -152,14 +143,22 @@ void advise_job_execute(struct advise_job *job, struct campaign_many *campaign);
 // Does both. Returns whether the campaign was started.
 bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
                     const struct advise_request *request, struct campaign_many *campaign);
-// The seeds of a variant's trials.
-struct advise_sample advise_variant_sample(const struct advise_job *job,
-                                           const struct advise_variant *variant);
+// The runs of a trial, and those of one in which rare outcomes decide.
+uint32_t advise_few_runs(const struct advise_job *job);
+uint32_t advise_many_runs(const struct advise_job *job);
+// At least `usual`, and enough runs that some meet a failure of the job's history.
+uint32_t advise_runs_for_history(const struct advise_job *job, uint32_t usual);
+// The runs of a variant's trials.
+uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant);
+// Whether the input has rates, so that the advice estimates the cost of a month.
+bool advise_has_month(const struct advise_job *job);
 // The rates of failures that apply to a variant.
 const struct advise_rates *advise_variant_rates(const struct advise_job *job,
                                                 const struct advise_variant *variant);
 // Whether `compacts` changes this input of a stage.
 bool advise_can_compact(const struct model_stage *stage, uint32_t input);
+// Appends the overrides with which it does.
+void advise_add_compaction(const struct model_config *config, struct hazard_overrides *overrides);
 // Appends the overrides of a variant, which follow those of the input.
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides);

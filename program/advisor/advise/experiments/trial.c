@@ -8,18 +8,14 @@
 #include "advisor/advise/experiments/sequence.h"
 #include "util/allocate.h"
 
-unsigned advise_usual_types(const struct advise_job *job)
+unsigned advise_tested_types(const struct advise_job *job)
 {
     bool has_own = job->input.failure.type == SCENARIO_FAILURE_SCENARIO ||
                    job->fleet.has_own_faults ||
                    scenario_needs_own_failure(&job->scenario, job->input.failure.pause_ns);
-    return (ADVISE_ONLY(SCENARIO_FAILURE_NONE + 1) - 1) |
-           (has_own ? ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) : 0);
-}
 
-unsigned advise_tested_types(const struct advise_job *job)
-{
-    return advise_usual_types(job) | ADVISE_ONLY(SCENARIO_FAILURE_WORKER_NODE_LOST);
+    return (ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) - 1) |
+           (has_own ? ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) : 0);
 }
 
 size_t advise_runs_size(uint64_t n)
@@ -44,9 +40,8 @@ static void add_fix_key(const struct hazard_fix *fix, struct results_text *key)
 void advise_variant_key(const struct advise_job *job, const struct advise_variant *variant,
                         struct results_text *key)
 {
-    const struct advise_sample sample = advise_variant_sample(job, variant);
-    results_text_format(key, "%" PRIu32 " %" PRIu64 " %d ", sample.runs, sample.seed,
-                        variant->compacts);
+    results_text_format(key, "%" PRIu32 " %" PRIu64 " %d ", advise_variant_runs(job, variant),
+                        job->scenario.config.seed, variant->compacts);
     results_text_format(key, "%" PRId64 " %" PRIu32 " %s %s", job->input.failure.pause_ns,
                         variant->slots, variant->at != NULL ? variant->at : "",
                         variant->set != NULL ? variant->set : "");
@@ -201,7 +196,7 @@ struct advise_trials advise_simulate(struct advise_job *job, const struct advise
     results_text_release(&key);
     if (n > 0 && job->fleet.simulate != NULL) {
         struct advise_variant resolved = *variant; // each job of the fleet is opened separately
-        resolved.sample = advise_variant_sample(job, variant);
+        resolved.runs = advise_variant_runs(job, variant);
         job->fleet.simulate(job->fleet.context, &resolved, missing, n);
     } else if (n > 0 && variant->durations_ns == NULL) {
         simulate_job(job, variant, missing, n);

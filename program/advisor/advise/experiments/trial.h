@@ -11,15 +11,14 @@
 
 // Sets of failure types.
 #define ADVISE_ONLY(type) (1u << (type))
-// Those that are simulated even without a rate, and the run without a failure.
-unsigned advise_usual_types(const struct advise_job *job);
-// Those under which a change is tested for harm: the usual ones, and a TaskManager node loss.
+// Those of the advice's table: every type, the run without a failure, and the scenario's own faults
+// unless a type covers them.
 unsigned advise_tested_types(const struct advise_job *job);
 
 struct advise_trial {
     char *key; // identifies the variant
     enum scenario_failure_type type;
-    struct advise_runs **jobs; // NULL entries: not simulated
+    struct advise_runs **jobs;        // NULL entries: not simulated
     const struct advise_trial *usual; // the variant's earlier trial without a failure, or NULL
     // The record of each run of a single job, or NULL. Simulated crashes always have them.
     struct results_record *records;
@@ -57,5 +56,10 @@ struct results_comparison advise_compare_job(const struct advise_trial *baseline
 struct results_comparison advise_compare(struct advise_job *job,
                                          const struct advise_trial *baseline,
                                          const struct advise_trial *candidate);
+
+// The largest share by which a trial without a failure is slower than another for any job. It is
+// infinite if runs no longer end.
+double advise_slowdown(struct advise_job *job, const struct advise_trial *baseline,
+                       const struct advise_trial *candidate);
 
 #endif

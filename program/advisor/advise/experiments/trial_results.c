@@ -162,9 +162,7 @@ struct results_comparison advise_compare(struct advise_job *job,
     if (count_jobs(job, baseline, &only) <= 1) {
         return advise_compare_job(baseline, candidate, only);
     }
-    // A block of a test can have more runs than an ordinary trial.
-    uint32_t n = advise_variant_sample(job, &(struct advise_variant){0}).runs;
-    n = (uint32_t)fmax(n, (double)advise_trial_runs(baseline, only)->n);
+    const uint32_t n = (uint32_t)advise_trial_runs(baseline, only)->n;
     int64_t *values = util_calloc(2 * (size_t)n, sizeof(*values));
     uint32_t *positions = util_calloc(n, sizeof(*positions));
     struct results_comparison comparison = {.pairs = n, .is_paired = true};
@@ -185,4 +183,24 @@ struct results_comparison advise_compare(struct advise_job *job,
     free(values);
     free(positions);
     return comparison;
+}
+
+double advise_slowdown(struct advise_job *job, const struct advise_trial *baseline,
+                       const struct advise_trial *candidate)
+{
+    double largest = 0;
+
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        struct results_comparison change = advise_compare_job(baseline, candidate, i);
+        // A run that reaches the time limit has no duration. A skipped job has no runs at all.
+        struct results_summary before = advise_summarize_job(job, baseline, i);
+        struct results_summary after = advise_summarize_job(job, candidate, i);
+
+        if (after.outcomes.runs == before.outcomes.runs &&
+            after.costs[RESULTS_COST_FAULTLESS].n < before.costs[RESULTS_COST_FAULTLESS].n) {
+            return HUGE_VAL;
+        }
+        largest = fmax(largest, results_slowdown(&change));
+    }
+    return largest;
 }

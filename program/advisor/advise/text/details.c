@@ -19,41 +19,13 @@ static void describe_usual_bytes(const struct results_difference *bytes, struct 
     }
 }
 
-void advice_describe_alternative(const struct advice_alternative *alternative, bool has_details,
+static void describe_alternative(const struct advice_alternative *alternative,
                                  const struct results_style *style, struct results_text *text)
 {
     static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
     const struct results_summary *before = &alternative->before;
     const struct results_summary *after = &alternative->summary;
     results_text_add(text, alternative->title);
-    if (!has_details) {
-        for (uint32_t i = 0; i < alternative->fix.n_options; i++) {
-            const struct hazard_option *option = &alternative->fix.options[i];
-            if (i == 0 || option->key != option[-1].key) {
-                results_text_format(text, "%s%s: %s", i == 0 ? " (" : ", ", option->key,
-                                    option->value);
-            }
-        }
-        if (alternative->set != NULL) {
-            results_text_format(text, "%s--set %s", alternative->fix.n_options > 0 ? ", " : " (",
-                                alternative->set);
-        }
-        results_text_add(text,
-                         alternative->set != NULL || alternative->fix.n_options > 0 ? "): " : ": ");
-    }
-    if (!has_details && after->outcomes.bad < before->outcomes.bad) {
-        results_text_format(text, "bad outcomes %s fall from %" PRIu32 " to %" PRIu32 ".",
-                            scenario_failure_occasion(alternative->failure).text,
-                            before->outcomes.bad, after->outcomes.bad);
-        return;
-    }
-    if (!has_details) {
-        results_text_format(text, "%s costs %s instead of %s.",
-                            scenario_failure_info(alternative->failure)->phrase,
-                            results_mean(style, costs[0], &after->costs[costs[0]]).text,
-                            results_mean(style, costs[0], &before->costs[costs[0]]).text);
-        return;
-    }
     if (alternative->instead_of != NULL) {
         results_text_format(text, " instead of the %s fix", alternative->instead_of->name);
     }
@@ -89,25 +61,6 @@ static void describe_month(const struct advice *advice, struct results_text *tex
     results_text_char(text, ' ');
 }
 
-static void describe_timeouts(const struct advice *advice, struct results_text *text)
-{
-    const struct advise_input *input = &advice->job.input;
-    bool has_trials = false;
-    for (uint32_t i = 0; i < advice->n_candidates; i++) {
-        has_trials = has_trials || advice->candidates[i].fix.n_options > 0;
-    }
-    if (hazard_report_find(&advice->plan, hazard_find("TIMEOUTS")) != NULL) {
-        results_text_add(text, "The timeouts were tuned for a JobManager pause and a node loss.");
-    } else if (has_trials) {
-        results_text_add(text, "Other timeouts were not clearly better after a JobManager pause or "
-                               "a node loss.");
-    }
-    if (input->failure.pause_ns == 0) {
-        results_text_format(text, "%sShorter timeouts are tried only with --longest-pause.",
-                            has_trials ? " " : "");
-    }
-}
-
 static void print_method(const struct advice *advice, struct results_page *page)
 {
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
@@ -121,7 +74,7 @@ static void print_method(const struct advice *advice, struct results_page *page)
         replaces_faults = replaces_faults || scenario_failure_replaces(&config->faults[i]);
     }
     results_text_format(&text,
-                        "Costs are means with their 95%% confidence intervals. Failed runs include "
+                        "Costs are means. Failed runs include "
                         "hung ones. Delay includes the time to rerun a failed job. Each failure "
                         "occurs at a random time%s. A node loss or drain hits the JobManager %s.",
                         replaces_faults ? ", and replaces the scenario's JobManager faults" : "",
@@ -133,17 +86,8 @@ static void print_method(const struct advice *advice, struct results_page *page)
          i++) {
         hazard_print_estimate(&advice->job.scenario, advice->findings.findings[i].hazard, &text);
     }
-    if (advice->is_tuned && hazard_report_find(&advice->plan, hazard_find("TUNING")) == NULL) {
-        results_text_add(&text,
-                         " Other values of the snapshot pause, flush interval and buffer size "
-                         "were not clearly better.");
-    }
-    if (advice->ruled_out[0] != '\0') {
-        results_text_format(&text, " %s", advice->ruled_out);
-    }
-    if (advice->job.input.tunes) {
-        results_text_char(&text, ' ');
-        describe_timeouts(advice, &text);
+    if (advice->job.input.failure.pause_ns == 0) {
+        results_text_add(&text, " Timeouts are shortened only with --longest-pause.");
     }
     results_text_add(&text, " To search for combinations of failures, run recoup fuzz.");
     results_text_add(page->text, "\nMethod:\n");
@@ -152,15 +96,12 @@ static void print_method(const struct advice *advice, struct results_page *page)
 
 void advice_print_details(const struct advice *advice, struct results_page *page)
 {
-    const char *heading = "\nAlternatives:\n";
     for (uint32_t i = 0; i < advice->n_alternatives; i++) {
         struct results_text text = {0};
-        if (!advice->alternatives[i].is_preferred) {
-            results_text_add(page->text, heading);
-            heading = "";
-            advice_describe_alternative(&advice->alternatives[i], true, &page->style, &text);
-            results_page_paragraph(page, "  -", 4, RESULTS_PLAIN, &text);
-        }
+
+        results_text_add(page->text, i == 0 ? "\nAlternatives:\n" : "");
+        describe_alternative(&advice->alternatives[i], &page->style, &text);
+        results_page_paragraph(page, "  -", 4, RESULTS_PLAIN, &text);
     }
     print_method(advice, page);
 }

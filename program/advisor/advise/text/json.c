@@ -63,8 +63,9 @@ static void put_effect(struct results_json *json, const struct advice *advice,
     put_summary(json, "today", &effect->current);
     put_summary(json, "with_lines", &effect->recommended);
     put_saving(json, &effect->change);
-    results_json_put_bool(json, "clearly_worse", effect->is_worse);
-    results_json_put_bool(json, "cost_in_headline", effect->has_cost);
+    results_json_put_bool(json, "clearly_worse",
+                          results_prefer(&effect->change, RESULTS_COST_EFFECTIVE_DELAY) ==
+                              RESULTS_CLEARLY_WORSE);
     if (type == SCENARIO_FAILURE_SCENARIO && advice->faults.n > 0) {
         results_fault_counts_json(&advice->faults, json);
     }
@@ -89,48 +90,27 @@ void advice_effects_json(const struct advice *advice, struct results_json *json)
         results_json_null(json);
     }
     results_json_put_string(json, "worst_remaining",
-                            has_runs ? scenario_failure_info(advice_worst_type(advice, true))->name
+                            has_runs ? scenario_failure_info(advice_worst_type(advice))->name
                                      : NULL);
     results_json_put_i64(json, "longest_pause_ns", scenario_failure_pause_ns(&input->failure));
     results_json_put_bool(json, "longest_pause_assumed", input->failure.pause_ns == 0);
     put_optional(json, "deadline_ns", input->deadline_ns > 0, (double)input->deadline_ns);
 }
 
-static void put_timeouts(struct results_json *json, const struct advice *advice)
-{
-    results_json_put_array(json, "timeouts");
-    for (uint32_t i = 0; i < advice->n_candidates; i++) {
-        const struct advice_candidate *setting = &advice->candidates[i];
-        if (setting->fix.n_options == 0) {
-            continue;
-        }
-        results_json_object(json);
-        hazard_fix_json(NULL, &setting->fix, "options", json);
-        results_json_put_string(json, "death", scenario_failure_info(setting->failure)->name);
-        put_summary(json, "result", &setting->summary);
-        results_json_put_bool(json, "chosen", setting->is_chosen);
-        results_json_put_string(json, "reason", setting->is_chosen ? NULL : setting->reason);
-        results_json_end_object(json);
-    }
-    results_json_end_array(json);
-}
-
 static void put_withheld(struct results_json *json, const struct advice *advice)
 {
-    static const char *const harms[] = {[ADVISE_HARM_SLOWER] = "slower",
-                                        [ADVISE_HARM_WRONG_OUTPUT] = "wrong-output",
-                                        [ADVISE_HARM_SECOND_COMMIT] = "wrong-output",
-                                        [ADVISE_HARM_FAILURES] = "failures",
-                                        [ADVISE_HARM_DELAY] = "delay"};
-    advice_duplicates_json(advice, json);
     results_json_put_array(json, "withheld");
-    for (uint32_t i = 0; i < advice->n_withheld; i++) {
-        const struct advice_withheld *withheld = &advice->withheld[i];
-        results_json_object(json);
-        results_json_put_string(json, "rule", withheld->finding.hazard->name);
-        results_json_put_string(json, "harm", harms[withheld->harm]);
-        results_json_put_string(json, "death", scenario_failure_info(withheld->failure)->name);
-        results_json_end_object(json);
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        enum scenario_failure_type failure;
+        const enum choice_step step = advice_find_omission(advice, hazard_at(i), &failure);
+
+        if (step != CHOICE_NOT_COMPARED) {
+            results_json_object(json);
+            results_json_put_string(json, "rule", hazard_at(i)->name);
+            results_json_put_string(json, "harm", choice_step_name(step));
+            results_json_put_string(json, "death", scenario_failure_info(failure)->name);
+            results_json_end_object(json);
+        }
     }
     results_json_end_array(json);
 }
@@ -243,20 +223,20 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
                                 ? job->context.config_path
                                 : NULL);
     results_json_put_string(&json, "note", job->note[0] != '\0' ? job->note : NULL);
-    results_json_put_u64(&json, "seeds", job->input.path != NULL ? job->input.seeds : 0);
+    results_json_put_u64(&json, "seeds", advice->runs[SCENARIO_FAILURE_KILLED]);
     results_json_put_bool(&json, "interrupted", job->status == ADVISE_INTERRUPTED);
     results_json_put_bool(&json, "tuned", advice->is_tuned);
     results_json_put_string(&json, "ruled_out",
                             advice->ruled_out[0] != '\0' ? advice->ruled_out : NULL);
     put_or_zero(&json, "undisturbed_ns",
                 advice->effects[SCENARIO_FAILURE_KILLED].current.costs[RESULTS_COST_FAULTLESS].p50);
+    results_json_put_string(&json, "status", tradeoff_status_name(advice_status(advice)));
+    advice_choices_json(advice, &json);
     advice_effects_json(advice, &json);
-    advice_recovery_json(advice, &json);
     put_optional(&json, "period_ns", job->input.rates.types != 0, (double)advice_period_ns(advice));
     advise_monthly_json(&job->input, "month_today", &advice->month_current, &json);
     advise_monthly_json(&job->input, "month_with_lines", &advice->month_recommended, &json);
     put_lines(&json, advice);
-    put_timeouts(&json, advice);
     put_alternatives(&json, advice);
     advice_remedies_json(advice, &json);
     put_loss(&json, &advice->loss);
@@ -265,5 +245,16 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
     if (write != NULL) {
         advice_written_json(advice, write, &json);
     }
+    results_json_end(&json);
+}
+
+void advice_sweep_json(const struct advice *advice, struct results_text *text)
+{
+    struct results_json json;
+
+    results_json_begin(&json, text);
+    put_lines(&json, advice);
+    advice_choices_json(advice, &json);
+    advice_caveats_json(advice, &json);
     results_json_end(&json);
 }

@@ -226,7 +226,7 @@ static void print_only_simulated(const struct advice *advice, struct results_pag
 
 static bool has_unapplied_fix(const struct advice *advice)
 {
-    bool has_fix = advice->duplicates.choice.status >= SINK_FIXES_WITHHELD;
+    bool has_fix = advice->with_duplicates != advice->chosen;
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         has_fix = has_fix || advice_is_blocking(advice, &advice->risks.findings[i]);
     }

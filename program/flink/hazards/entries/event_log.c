@@ -181,7 +181,6 @@ static const struct hazard store_hang = {
     .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
     .is_verified = true,
     .has_policy = true,
-    .harms = HAZARD_HARM_SLOWER,
     .applies = store_hang_applies,
     .exemption = store_hang_exemption,
     .fix = store_hang_fix,
@@ -484,6 +483,7 @@ static const struct hazard tuning = {
 
 static const struct hazard timeouts = {
     .name = "TIMEOUTS",
+    .level = HAZARD_LEVEL_TIMEOUTS,
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_PAUSED,

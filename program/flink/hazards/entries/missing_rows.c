@@ -284,13 +284,11 @@ static const struct hazard forward_edge = {
               "Alternatively, call setParallelism on the FileSink and on every other forward edge. "
               "Flink 2.x fixes a FileSink, but not a consumer with a second input.",
     .cost = HAZARD_FIXED_PARALLELISM_COST,
-    .caveat =
-        "A run at the maximum parallelism loses nothing, but a smaller input lowers the "
-        "parallelism. SQL has forward edges with a committing Sink V2, or if " CONFIG_CHAINING
-        " is false. None of 94 TPC-DS queries had one otherwise. "
-        "Without a job that shows one, this rule is a note.",
+    .caveat = "A run at the maximum parallelism loses nothing, but a smaller input lowers the "
+              "parallelism. SQL has forward edges with a committing Sink V2, or if " CONFIG_CHAINING
+              " is false. None of 94 TPC-DS queries had one otherwise. "
+              "Without a job that shows one, this rule is a note.",
     .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
-    .harms = HAZARD_HARM_SLOWER,
     .is_verified = true,
     .is_silent = true,
     .loses_rows = true,

@@ -139,6 +139,7 @@ static void registration_fix(struct hazard_check *check)
 
 static const struct hazard registration = {
     .name = "REG-TWICE",
+    .level = HAZARD_LEVEL_RETRIES,
     .impact = HAZARD_FAILED_JOB,
     .basis = HAZARD_WAS_RUN,
     .numbers = "H30",
@@ -516,6 +517,7 @@ static void zookeeper_break_fix(struct hazard_check *check)
 
 static const struct hazard zookeeper_break = {
     .name = "ZOOKEEPER-BREAK",
+    .level = HAZARD_LEVEL_TIMEOUTS,
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_PAUSED,
@@ -536,8 +538,6 @@ static const struct hazard zookeeper_break = {
     .example = "scenarios/tpcds/q72-faultless.yaml --set preset=standalone-zookeeper --fault '{at: "
                "50%, restart: zookeeper, for: 2 s}'",
     .example_result = "Recovered 1,057 of 1,057 finished subtasks",
-    .harms = HAZARD_HARM_FAILURES,
-    .harmed_failure = SCENARIO_FAILURE_PAUSED,
     .applies = zookeeper_break_applies,
     .fix = zookeeper_break_fix,
 };

@@ -83,7 +83,6 @@ static const struct hazard recovery_off = {
     .enables_recovery = true,
     .example = "scenarios/recovery-off.yaml",
     .example_result = "Recovered 0 of 80 finished subtasks",
-    .harms = HAZARD_HARM_DELAY | HAZARD_HARM_EARLY_HANG,
     .applies = recovery_off_applies,
     .fix = recovery_off_fix,
 };
@@ -253,7 +252,6 @@ static const struct hazard scheduler = {
         "hybrid exchanges (SHUFFLE). Streaming jobs must not get this value.",
     .example = "scenarios/defaults.yaml --set jobmanager.scheduler=Default",
     .example_result = "Recovered 0 of 88 finished subtasks",
-    .harms = HAZARD_HARM_SLOWER,
     .applies = scheduler_applies,
     .fix = scheduler_fix,
 };

@@ -57,9 +57,6 @@ static bool no_restart_applies(struct hazard_check *check)
     if (hazard_is_streaming(check)) {
         return false;
     }
-    if (hazard_forbids_duplicates(check->context)) {
-        check->finding->warning = HAZARD_DUPLICATES_DECISION;
-    }
     if (!hazard_has_restart_strategy(check)) {
         hazard_describe(check, KEY_RESTART,
                         "There is no restart strategy, so the first task failure ends the job.");
@@ -248,6 +245,7 @@ static void no_restart_fix(struct hazard_check *check)
 
 static const struct hazard no_restart = {
     .name = "NO-RESTART",
+    .level = HAZARD_LEVEL_RETRIES,
     .impact = HAZARD_FAILED_JOB,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_WORKER_LOST,
@@ -277,7 +275,6 @@ static const struct hazard no_restart = {
     .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: taskmanager}'",
     .example_result = "FAILED after",
     .is_verified = true,
-    .harms = HAZARD_HARM_SECOND_COMMIT,
     .applies = no_restart_applies,
     .fix = no_restart_fix,
 };
@@ -372,8 +369,6 @@ static const struct hazard restart_delay = {
     .cost = "Every task failure waits that long, which slows down a job with short subtasks.",
     .caveat = "The gain depends on how long subtasks read their inputs (the stage key `reading`).",
     .side_effects = "A job with a permanent error fails later.",
-    .harms = HAZARD_HARM_FAILURES,
-    .harmed_failure = SCENARIO_FAILURE_DRAINED,
     .fix = restart_delay_fix,
 };
 

@@ -62,8 +62,7 @@ static bool is_pid_1(struct hazard_check *check)
     if (context->scenario != NULL) {
         return context->scenario->config.master.is_pid_1;
     }
-    return (config_is_for_kubernetes(context->config) ||
-            hazard_ha(check) == MODEL_HA_KUBERNETES) &&
+    return (config_is_for_kubernetes(context->config) || hazard_ha(check) == MODEL_HA_KUBERNETES) &&
            context->config->process_namespace != CONFIG_NAMESPACE_SHARED;
 }
 
@@ -140,6 +139,7 @@ static void stop_fix(struct hazard_check *check)
 
 static const struct hazard stop = {
     .name = "STOP",
+    .level = HAZARD_LEVEL_SHUTDOWN,
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_STOPPED,
@@ -181,9 +181,6 @@ static const struct hazard stop = {
     .is_verified = true,
     .is_advice_only = true,
     .has_policy = true,
-    .harms = HAZARD_HARM_EARLY_HANG | HAZARD_HARM_FAILURES | HAZARD_HARM_WRONG_OUTPUT |
-             HAZARD_HARM_SECOND_COMMIT,
-    .harmed_failure = SCENARIO_FAILURE_DRAINED,
     .applies = stop_applies,
     .fix = stop_fix,
 };

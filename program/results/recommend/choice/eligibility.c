@@ -7,12 +7,18 @@
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/keys.h"
-#include "results/recommend/choice/earlier_rules.h"
+#include "results/recommend/choice/tradeoff.h"
+#include "results/survey/review.h"
 #include "util/allocate.h"
 
 bool tradeoff_is_given(const struct survey_axis *axis)
 {
     return axis->is_condition || strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0;
+}
+
+bool tradeoff_is_varied(const struct survey_axis *axis)
+{
+    return !tradeoff_is_given(axis) && axis->n_values > 1;
 }
 
 bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
@@ -24,22 +30,6 @@ bool tradeoff_are_comparable(const struct survey *survey, const struct survey_po
         }
     }
     return true;
-}
-
-uint32_t tradeoff_find_searched_pause(const struct survey *survey)
-{
-    if (!survey->has_searched_pause || survey->fixed == SURVEY_NONE ||
-        survey->current == SURVEY_NONE) {
-        return SURVEY_NONE;
-    }
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        if (axis->is_log_setting && !axis->is_condition && strcmp(axis->key, KEY_MIN_PAUSE) == 0 &&
-            survey->points[survey->fixed].values[a] != survey->points[survey->current].values[a]) {
-            return a;
-        }
-    }
-    return SURVEY_NONE;
 }
 
 // Checks one point with each value of an axis.
@@ -61,7 +51,7 @@ static int flag_values(const struct survey *survey, uint32_t axis)
 
 int tradeoff_flag_current(const struct survey *survey)
 {
-    if (!survey_has_unified_rule(survey) || survey->fixed == SURVEY_NONE) {
+    if (survey->fixed == SURVEY_NONE) {
         return SQLITE_OK;
     }
     const struct survey_point *fixed = &survey->points[survey->fixed];
@@ -122,99 +112,67 @@ static const struct hazard *rule_against_value(const struct survey *survey,
                                                const struct survey_point *point, uint32_t axis)
 {
     const struct survey_setting *setting = &point->settings[axis];
-    if (!survey_has_unified_rule(survey)) {
-        return selection_rule_against_value(survey, point, axis);
-    }
     return setting->flagged != NULL && !shares_issue(survey, setting, axis) ? setting->flagged
                                                                             : NULL;
 }
 
-static bool prevents_wrong_output(const struct survey *survey, const struct survey_point *point)
+// The runs are too few to show the risks of these changes.
+static const struct hazard *rule_against_change(const struct survey *survey,
+                                                const struct survey_point *point, uint32_t axis)
 {
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    return point->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] <
-               fixed->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] &&
-           survey_judge_outcomes(fixed, point) == RESULTS_CLEARLY_BETTER;
-}
+    const struct survey_setting *setting = &point->settings[axis];
+    const struct survey_point *fixed =
+        survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed] : NULL;
+    const char *key = survey->axes[axis].key;
 
-// The runs do not show the risk of that value. Sweeps of earlier releases keep their choice.
-static bool introduces_zero_pause(const struct survey *survey, const struct survey_point *point)
-{
-    for (uint32_t a = 0; !selection_is_earlier(survey) && a < survey->n_axes; a++) {
-        if (point->settings[a].can_stop_logging && !tradeoff_is_given(&survey->axes[a])) {
-            // A source that is only presumed weighs less than wrong output that the runs show.
-            return survey->fixed == SURVEY_NONE ||
-                   (point->values[a] != survey->points[survey->fixed].values[a] &&
-                    (point->has_source || !prevents_wrong_output(survey, point)));
-        }
+    if (tradeoff_is_given(&survey->axes[axis]) ||
+        (fixed != NULL && fixed->values[axis] == point->values[axis])) {
+        return NULL;
     }
-    return false;
+    if (setting->can_stop_logging) {
+        return hazard_find("ZERO-PAUSE");
+    }
+    // A fix has shortened the flush interval against a rare hang.
+    const bool undoes_fix =
+        fixed != NULL && survey->current != SURVEY_NONE && key != NULL &&
+        strcmp(key, KEY_FLUSH_INTERVAL) == 0 && setting->number > fixed->settings[axis].number &&
+        survey->points[survey->current].settings[axis].number > fixed->settings[axis].number;
+
+    return undoes_fix ? hazard_find("FIRST-SECOND") : NULL;
 }
 
-// Without the current values, the row that needs the least takes their place.
+// The estimate decides, so that no seed does. Without the current values, the row that needs the
+// least takes their place.
 static bool leaves_heap_to_spare(const struct survey *survey, const struct survey_point *point)
 {
-    uint64_t before_bytes = point->heap_needed_bytes;
-    if (hazard_heap_has_spare(0, point->heap_needed_bytes, point->heap_stated_bytes) ||
-        survey_predates_one_test(survey) || survey->is_sensitivity || point->is_current) {
-        return true;
-    }
-    if (survey->fixed != SURVEY_NONE) {
-        before_bytes = survey->points[survey->fixed].heap_needed_bytes;
-    }
+    uint64_t before_bytes = survey->fixed != SURVEY_NONE
+                                ? survey->points[survey->fixed].heap_estimated_bytes
+                                : point->heap_estimated_bytes;
+
     for (uint32_t i = 0; survey->fixed == SURVEY_NONE && i < survey->n_points; i++) {
         const struct survey_point *other = &survey->points[i];
-        if (other->n_runs > 0 && other->heap_needed_bytes < before_bytes) {
-            before_bytes = other->heap_needed_bytes;
+
+        if (other->n_runs > 0 && !other->pending && other->heap_estimated_bytes < before_bytes) {
+            before_bytes = other->heap_estimated_bytes;
         }
     }
-    return hazard_heap_has_spare(before_bytes, point->heap_needed_bytes, point->heap_stated_bytes);
+    return point->is_current || hazard_heap_has_spare(before_bytes, point->heap_estimated_bytes,
+                                                      point->heap_stated_bytes);
 }
 
 const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
                                              const struct survey_point *point)
 {
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (rule_against_value(survey, point, a) != NULL) {
-            return rule_against_value(survey, point, a);
-        }
+    const struct hazard *rule = NULL;
+
+    for (uint32_t a = 0; rule == NULL && a < survey->n_axes; a++) {
+        rule = rule_against_value(survey, point, a);
     }
-    if (survey_exceeds_heap(point)) {
+    if (rule == NULL && (survey_exceeds_heap(point) || !leaves_heap_to_spare(survey, point))) {
         return hazard_find("HEAP");
     }
-    if (introduces_zero_pause(survey, point)) {
-        return hazard_find("ZERO-PAUSE");
+    for (uint32_t a = 0; rule == NULL && a < survey->n_axes; a++) {
+        rule = rule_against_change(survey, point, a);
     }
-    return leaves_heap_to_spare(survey, point) ? NULL : hazard_find("HEAP");
-}
-
-// Frequent large snapshots slow every run down, which neither lost work nor delay shows.
-bool tradeoff_slows_job(const struct survey *survey, const struct survey_point *point)
-{
-    return (survey_has_unified_rule(survey) || survey->tuning > 0) &&
-           survey->fixed != SURVEY_NONE &&
-           survey_slowdown(&survey->points[survey->fixed], point) > RESULTS_SLOWDOWN_MAX;
-}
-
-bool tradeoff_mostly_fails(const struct survey *survey, const struct survey_point *point)
-{
-    return survey_has_unified_rule(survey) && point->outcomes.bad > point->outcomes.runs / 2;
-}
-
-uint32_t tradeoff_find_safer(const struct survey *survey, uint32_t point)
-{
-    const struct survey_point *own = &survey->points[point];
-    uint32_t safest = SURVEY_NONE;
-    double least_share = (double)INFINITY;
-    for (uint32_t i = 0; own->outcomes.bad > 0 && i < survey->n_points; i++) {
-        const struct survey_point *other = &survey->points[i];
-        double share = results_outcomes_bad_share(&other->outcomes);
-        if (share < least_share && other->n_runs > 0 &&
-            tradeoff_are_comparable(survey, own, other) &&
-            survey_judge_outcomes(other, own) == RESULTS_CLEARLY_WORSE) {
-            safest = i;
-            least_share = share;
-        }
-    }
-    return safest;
+    return rule;
 }

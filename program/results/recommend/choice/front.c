@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/survey/review.h"
 #include "util/allocate.h"
 #include "util/sort.h"
 
@@ -24,32 +25,28 @@ struct front { // of one condition and one metric
 
 static const char *find_exclusion(const struct tradeoff *t, uint32_t index)
 {
-    static const char *const reasons[TRADEOFF_GRADES] = {
-        [TRADEOFF_MORE_FAILURES] = "too many runs end badly",
-        [TRADEOFF_FLAGGED] = "known issue",
-        [TRADEOFF_SLOWS_JOB] = "slows the job",
-        [TRADEOFF_WRONG_OUTPUT] = "wrong output",
-        [TRADEOFF_MORE_DELAY] = "longer delay",
-        [TRADEOFF_OVERRULED] = "failed a further test"};
+    static const char *const reasons[CHOICE_STEPS] = {
+        [CHOICE_EXCEEDS_BOUND] = "misses a requirement",
+        [CHOICE_ADDS_WRONG_OUTPUT] = "adds wrong output",
+        [CHOICE_ADDS_BAD_RUNS] = "more runs end badly",
+        [CHOICE_SLOWS_JOB] = "slows the job",
+        [CHOICE_LESS_SAFE] = "more runs end badly"};
     const struct survey *survey = t->survey;
     const struct survey_point *point = &survey->points[index];
     const struct tradeoff_row row = t->rows[index];
-    if (survey->fixed != SURVEY_NONE &&
-        !tradeoff_are_comparable(survey, &survey->points[survey->fixed], point)) {
+
+    if (point->n_runs > 0 && !tradeoff_is_in_grid(survey, index)) {
         return "lacks the fixes";
     }
-    if (row.rule != NULL) {
-        return row.rule->name;
-    }
-    if (reasons[row.grade] != NULL) {
-        return reasons[row.grade];
+    if (row.rule != NULL || reasons[row.step] != NULL) {
+        return row.rule != NULL ? row.rule->name : reasons[row.step];
     }
     if (point->is_excluded) {
         return "not selected";
     }
     // Only a comparison can show that bad runs are not the fault of a point's values.
-    bool is_compared = survey_has_unified_rule(survey) && row.grade != TRADEOFF_NOT_COMPARED;
-    return point->outcomes.bad > 0 && !is_compared ? "some runs end badly" : NULL;
+    return point->outcomes.bad > 0 && row.step == CHOICE_NOT_COMPARED ? "some runs end badly"
+                                                                      : NULL;
 }
 
 static bool is_cheaper(const void *a, const void *b, const void *context)
@@ -64,14 +61,9 @@ static bool is_cheaper(const void *a, const void *b, const void *context)
 static void list_candidates(struct front *front)
 {
     const struct survey *survey = front->survey;
-    const uint32_t too_few_runs = survey_count_too_few_runs(survey, true);
     front->n_candidates = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-        // Stored sweeps keep the front that their release reported.
-        bool is_permitted =
-            survey_has_unified_rule(survey) ? point->exclusion == NULL : survey_is_sound(point);
-        if (is_permitted && point->n_runs > too_few_runs) {
+        if (survey->points[i].exclusion == NULL && survey->points[i].n_runs > 0) {
             front->candidates[front->n_candidates++] = i;
         }
     }
@@ -85,7 +77,7 @@ static int check_for_issues(struct tradeoff *t, uint32_t index)
     int code = survey_flag_point(t->survey, point);
     t->rows[index].rule = tradeoff_rejecting_rule(t->survey, point);
     if (t->rows[index].rule != NULL) {
-        t->rows[index].grade = TRADEOFF_FLAGGED;
+        t->rows[index].step = CHOICE_REJECTED;
         point->exclusion = find_exclusion(t, index);
     }
     return code;
@@ -149,7 +141,7 @@ static bool is_near(const struct survey *survey, uint32_t point, const uint32_t 
 
 // In the order of the candidates, only the latest member can dominate the next one. Checking a
 // point is slow, so that waits until it is about to join.
-static int find_members(struct front *front, struct tradeoff *t, bool checks_pending)
+static int find_members(struct front *front, struct tradeoff *t)
 {
     const struct survey_point *latest = NULL;
     int code = SQLITE_OK;
@@ -160,7 +152,7 @@ static int find_members(struct front *front, struct tradeoff *t, bool checks_pen
         if (latest != NULL && dominates(latest, point, front->io)) {
             continue;
         }
-        if (checks_pending && point->pending) {
+        if (point->pending) {
             code = check_for_issues(t, index);
             if (point->exclusion != NULL) {
                 continue;
@@ -184,7 +176,7 @@ static void mark_near(const struct front *front)
     }
 }
 
-static int mark_condition(struct tradeoff *t, bool is_stored)
+static int mark_condition(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const size_t room = (size_t)survey->n_points + 1;
@@ -201,7 +193,7 @@ static int mark_condition(struct tradeoff *t, bool is_stored)
     for (size_t m = 0; code == SQLITE_OK && m < sizeof(io_metrics) / sizeof(*io_metrics); m++) {
         front.io = io_metrics[m];
         list_candidates(&front);
-        code = find_members(&front, t, !is_stored && survey_has_unified_rule(survey));
+        code = find_members(&front, t);
     }
     // The checks may have excluded further points.
     list_candidates(&front);
@@ -222,11 +214,11 @@ static void copy_to_whole(const struct survey *whole, const struct survey_condit
     }
 }
 
-int front_mark(struct study *study, bool is_stored)
+int front_mark(struct study *study)
 {
     int code = SQLITE_OK;
     for (uint32_t c = 0; code == SQLITE_OK && c < study->survey->n_conditions; c++) {
-        code = mark_condition(&study->tradeoffs[c], is_stored);
+        code = mark_condition(&study->tradeoffs[c]);
         copy_to_whole(study->survey, &study->survey->conditions[c]);
     }
     return code;

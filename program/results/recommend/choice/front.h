@@ -6,9 +6,9 @@
 
 #include "results/recommend/choice/study.h"
 
-// Sets `front`, `is_near_front` and `exclusion` in the points of a graded study, both in the whole
-// survey and in those of its conditions. Unless the decision `is_stored`, pending points on a front
-// are checked for known issues, which can change their rows. Returns a SQLite code.
-int front_mark(struct study *study, bool is_stored);
+// Sets `front`, `is_near_front` and `exclusion` in the points of a decided study, both in the whole
+// survey and in those of its conditions. Pending points on a front are checked for known
+// issues, which can change their rows. Returns a SQLite code.
+int front_mark(struct study *study);
 
 #endif

@@ -2,38 +2,300 @@
 #include "results/recommend/choice/tradeoff.h"
 
 #include <math.h>
+#include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "flink/hazards/keys.h"
-#include "results/recommend/choice/earlier_rules.h"
-#include "results/recommend/stored/plan.h"
-#include "scenarios/loader/flink_keys.h"
-#include "scenarios/loader/loader.h"
-#include "scenarios/loader/redact.h"
-#include "scenarios/loader/sweep/sweep.h"
-#include "util/names.h"
+#include "results/survey/review.h"
+#include "util/allocate.h"
+#include "util/sort.h"
+
+// Twice the bytes must save a fifth of the lost work, and twice the requests 5%.
+#define BYTES_EXPONENT 0.32
+#define REQUESTS_EXPONENT 0.07
+
+// --- points as rows ------------------------------------------------------------------------------
+
+static struct choice_cell count_runs(const struct survey_point *point, bool accepts_duplicates)
+{
+    struct choice_cell cell = {0};
+
+    for (const struct survey_run *run = point->runs; run < point->runs + point->n_runs; run++) {
+        choice_count(&cell, run->outcome, run->has_wrong_output, run->lacks_rows,
+                     accepts_duplicates);
+    }
+    return cell;
+}
+
+struct choice_cell tradeoff_count(const struct survey_point *point)
+{
+    struct choice_cell sum =
+        point->n_members > 0 ? (struct choice_cell){0} : count_runs(point, false);
+
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        const struct choice_cell cell = count_runs(point->members[m], false);
+
+        sum.runs += cell.runs;
+        sum.failed += cell.failed;
+        sum.wrong += cell.wrong;
+        sum.bad += cell.bad;
+    }
+    return sum;
+}
+
+// A pooled point has a part for each condition. Any other point is its only part.
+static uint32_t count_parts(const struct survey_point *point)
+{
+    return point->n_members > 0 ? point->n_members : 1;
+}
+
+static const struct survey_point *part_of(const struct survey_point *point, uint32_t index)
+{
+    return point->n_members > 0 ? point->members[index] : point;
+}
+
+static double mean_of(const struct survey_point *point, enum survey_metric metric)
+{
+    return point->all[metric].n > 0 ? point->all[metric].mean : 0;
+}
+
+// The distance from the current values, in steps along the axes.
+static uint32_t count_steps(const struct survey *survey, const struct survey_point *point)
+{
+    uint32_t steps = 0;
+
+    for (uint32_t a = 0; survey->fixed != SURVEY_NONE && a < survey->n_axes; a++) {
+        const uint32_t own = survey->points[survey->fixed].values[a];
+
+        steps += point->values[a] > own ? point->values[a] - own : own - point->values[a];
+    }
+    return steps;
+}
+
+struct table {
+    const struct survey *survey;
+    const double *costs; // by point
+    uint32_t *points;    // of the rows
+    struct choice_row *rows;
+    struct choice_cell *cells;
+    uint32_t n_rows, n_cells, current;
+};
+
+// The fewest changes, then the lowest cost, the least I/O, and the values nearest to the current.
+static bool is_preferred(const void *left, const void *right, const void *context)
+{
+    const struct table *table = context;
+    const struct survey *survey = table->survey;
+    const struct survey_point *a = &survey->points[*(const uint32_t *)left];
+    const struct survey_point *b = &survey->points[*(const uint32_t *)right];
+    const double differences[] = {
+        (double)survey_count_changes(survey, a) - survey_count_changes(survey, b),
+        table->costs[a - survey->points] - table->costs[b - survey->points],
+        mean_of(a, SURVEY_BYTES) - mean_of(b, SURVEY_BYTES),
+        mean_of(a, SURVEY_REQUESTS) - mean_of(b, SURVEY_REQUESTS),
+        (double)count_steps(survey, a) - count_steps(survey, b)};
+
+    for (size_t i = 0; i < sizeof(differences) / sizeof(differences[0]); i++) {
+        if (fabs(differences[i]) > 0) {
+            return differences[i] < 0;
+        }
+    }
+    return false;
+}
+
+static void fill_row(struct table *table, uint32_t index, uint32_t current, double cost)
+{
+    const struct survey *survey = table->survey;
+    const struct survey_point *point = &survey->points[table->points[index]];
+    struct choice_cell *cells = table->cells + (size_t)index * table->n_cells;
+    struct choice_row *row = &table->rows[index];
+
+    *row = (struct choice_row){.cells = cells, .cost = cost};
+    for (uint32_t m = 0; m < table->n_cells; m++) {
+        cells[m] = count_runs(part_of(point, m), survey->accepts_duplicates);
+        if (current != SURVEY_NONE) {
+            row->slowdown =
+                fmax(row->slowdown,
+                     survey_slowdown(part_of(&survey->points[current], m), part_of(point, m)));
+        }
+    }
+    table->current = table->points[index] == current ? index : table->current;
+}
+
+static void make_table(struct table *table, uint32_t current)
+{
+    const struct survey *survey = table->survey;
+    const double *costs = table->costs;
+
+    table->points = util_calloc((size_t)survey->n_points + 1, sizeof(*table->points));
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (i == current || !isnan(costs[i])) {
+            table->points[table->n_rows++] = i;
+            table->n_cells = count_parts(&survey->points[i]);
+        }
+    }
+    util_sort(table->points, table->n_rows, sizeof(*table->points), is_preferred, table);
+    table->rows = util_calloc((size_t)table->n_rows + 1, sizeof(*table->rows));
+    table->cells = util_calloc((size_t)table->n_rows * table->n_cells + 1, sizeof(*table->cells));
+    for (uint32_t i = 0; i < table->n_rows; i++) {
+        fill_row(table, i, current, costs[table->points[i]]);
+    }
+}
+
+static uint32_t choose_row(struct table *table, struct tradeoff_row *rows)
+{
+    for (uint32_t i = 0; i < table->n_rows; i++) {
+        struct choice_row *row = &table->rows[i];
+
+        if (!isnan(row->cost)) {
+            rows[table->points[i]].rule =
+                tradeoff_rejecting_rule(table->survey, &table->survey->points[table->points[i]]);
+            row->is_candidate = rows[table->points[i]].rule == NULL;
+            row->step = CHOICE_REJECTED;
+        }
+    }
+    return choose(table->rows, table->n_rows, table->n_cells, table->current);
+}
+
+// The rows that set the limits of the second and the third step must be checked too.
+static const struct survey_point *find_unchecked(const struct table *table)
+{
+    const struct choice_row *cheapest = NULL;
+
+    for (const struct choice_row *row = table->rows; row < table->rows + table->n_rows; row++) {
+        const struct survey_point *point = &table->survey->points[table->points[row - table->rows]];
+
+        if (row->is_candidate && row->step == CHOICE_CHOSEN && point->pending) {
+            return point;
+        }
+        if (row->is_candidate && row->step >= CHOICE_EQUALLY_GOOD &&
+            (cheapest == NULL || row->cost < cheapest->cost)) {
+            cheapest = row;
+        }
+    }
+    const struct survey_point *point =
+        cheapest != NULL ? &table->survey->points[table->points[cheapest - table->rows]] : NULL;
+
+    return point != NULL && point->pending ? point : NULL;
+}
+
+int tradeoff_choose(const struct survey *survey, uint32_t current, const double *costs,
+                    struct tradeoff_row *rows, uint32_t *best)
+{
+    struct table table = {.survey = survey, .costs = costs, .current = CHOICE_NONE};
+    int code = tradeoff_flag_current(survey);
+
+    current = current != SURVEY_NONE && survey->points[current].n_runs > 0 ? current : SURVEY_NONE;
+    make_table(&table, current);
+    uint32_t chosen = choose_row(&table, rows);
+
+    while (code == SQLITE_OK && find_unchecked(&table) != NULL) {
+        code = survey_flag_point(survey, find_unchecked(&table));
+        chosen = choose_row(&table, rows);
+    }
+    for (uint32_t i = 0; i < table.n_rows; i++) {
+        if (!isnan(table.rows[i].cost)) {
+            rows[table.points[i]].step = table.rows[i].step;
+        }
+    }
+    *best = chosen != CHOICE_NONE ? table.points[chosen] : SURVEY_NONE;
+    free(table.points);
+    free(table.rows);
+    free(table.cells);
+    return code;
+}
+
+// --- the cost ------------------------------------------------------------------------------------
+
+// A row without an event log would cost nothing, so it counts with the smallest log of the sweep.
+static double find_least_io(const struct survey *survey, enum survey_metric metric)
+{
+    double least = HUGE_VAL;
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const double mean = mean_of(&survey->points[i], metric);
+
+        least = mean > 0 ? fmin(least, mean) : least;
+    }
+    return isfinite(least) ? least : 1;
+}
+
+// Timeouts act on the delay. `axis` is the one that a step varies, or SURVEY_NONE for all.
+static bool varies_only_timeouts(const struct survey *survey, uint32_t axis)
+{
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if ((axis == SURVEY_NONE || a == axis) && tradeoff_is_varied(&survey->axes[a]) &&
+            !survey->axes[a].is_timeout) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// The geometric mean over the conditions, so that a small job counts as much as a large one.
+static double cost_of(const struct survey_point *point, enum survey_metric metric,
+                      double least_bytes, double least_requests)
+{
+    double sum = 0;
+
+    for (uint32_t m = 0; m < count_parts(point); m++) {
+        const struct survey_point *part = part_of(point, m);
+        const double negligible_ns = results_negligible_ns(mean_of(part, SURVEY_MAKESPAN));
+
+        sum += log(fmax(mean_of(part, metric), fmax(1, negligible_ns))) +
+               BYTES_EXPONENT * log(fmax(mean_of(part, SURVEY_BYTES), least_bytes)) +
+               REQUESTS_EXPONENT * log(fmax(mean_of(part, SURVEY_REQUESTS), least_requests));
+    }
+    return exp(sum / count_parts(point));
+}
+
+// Chooses among the points of one step or, with SURVEY_NONE, among all.
+static int choose_along(struct tradeoff *t, uint32_t axis, uint32_t current)
+{
+    const struct survey *survey = t->survey;
+    const enum survey_metric metric =
+        varies_only_timeouts(survey, axis) ? SURVEY_DELAY : SURVEY_LOST_WORK;
+    const double least_bytes = find_least_io(survey, SURVEY_BYTES);
+    const double least_requests = find_least_io(survey, SURVEY_REQUESTS);
+    double *costs = util_calloc((size_t)survey->n_points + 1, sizeof(*costs));
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        const bool is_row = tradeoff_is_in_grid(survey, i) && !point->is_excluded &&
+                            (axis == SURVEY_NONE || tradeoff_is_in_table(t, axis, i));
+
+        costs[i] = is_row ? cost_of(point, metric, least_bytes, least_requests) : (double)NAN;
+    }
+    int code = tradeoff_choose(survey, current, costs, t->rows, &t->best);
+
+    free(costs);
+    return code;
+}
+
+int tradeoff_follow_steps(struct tradeoff *t)
+{
+    const struct survey *survey = t->survey;
+    uint32_t center = survey->fixed;
+    int code = SQLITE_OK;
+
+    t->best = center;
+    for (uint32_t axis = survey->n_axes; axis-- > 0;) {
+        t->centers[axis] = center;
+        if (code == SQLITE_OK && center != SURVEY_NONE && tradeoff_is_varied(&survey->axes[axis])) {
+            code = choose_along(t, axis, center);
+            center = t->best != SURVEY_NONE ? t->best : center;
+        }
+    }
+    return code;
+}
+
+// --- the decision --------------------------------------------------------------------------------
 
 bool tradeoff_is_incomplete(const struct survey *survey)
 {
-    // The definition of an older tuning sweep does not give the runs of each point.
-    for (uint32_t i = 0; selection_rule_of(survey)->has_stopped && i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-        if (point->n_runs > 0 && !point->is_stopped &&
-            survey_count_ended(point) < 2 * survey->tuning) {
-            return true;
-        }
-    }
-    // Of another sweep, --where may have selected a part on purpose.
+    // Of a sweep without `tune`, --where may have selected a part on purpose.
     return survey->is_interrupted || (survey->tuning > 0 && survey->lacks_runs) ||
-           (selection_rule_of(survey)->needs_all_runs && survey_has_gaps(survey));
-}
-
-// A lost TaskManager causes no failover, so a sweep for it counts by its lost work.
-static bool has_failures(const struct survey *survey)
-{
-    return survey->n_failover_runs > 0 ||
-           ((survey->tuning > 0 || selection_rule_of(survey)->has_safeguards) &&
-            survey->n_causes > 0);
+           survey_has_gaps(survey);
 }
 
 // A slower row meets more failures, so the choice must not select the row that is counted.
@@ -41,90 +303,59 @@ const struct survey_point *tradeoff_sampled_point(const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
-    const struct survey_point *point = &survey->points[has_fixed ? survey->fixed : t->balanced];
-    return point->n_members > 0 ? point->members[0] : point;
+
+    return part_of(&survey->points[has_fixed ? survey->fixed : survey->best], 0);
 }
 
-void tradeoff_check_runs(struct tradeoff *t)
+static enum tradeoff_gap check_runs(const struct tradeoff *t)
 {
     if (tradeoff_is_incomplete(t->survey)) {
-        t->verdict = TRADEOFF_INCOMPLETE;
-    } else if (results_fault_counts_lack_hits(&tradeoff_sampled_point(t)->faults)) {
-        t->verdict = TRADEOFF_FEW_HITS;
-    } else if (!has_failures(t->survey)) {
-        t->verdict = TRADEOFF_NO_FAILOVER;
+        return TRADEOFF_INCOMPLETE;
     }
+    if (results_fault_counts_lack_hits(&tradeoff_sampled_point(t)->faults)) {
+        return TRADEOFF_FEW_HITS;
+    }
+    // A lost TaskManager causes no failover, so it counts by its lost work.
+    return t->survey->n_failover_runs > 0 || t->survey->n_causes > 0 ? TRADEOFF_NO_GAP
+                                                                     : TRADEOFF_NO_FAILURE;
 }
 
-struct tradeoff_row tradeoff_sensitivity_row(const struct survey *survey, uint32_t point)
+int tradeoff_conclude(struct tradeoff *t)
 {
-    const struct survey_point *own = &survey->points[point];
-    const char *value = survey->n_axes > 0 ? own->settings[0].text : NULL;
-    return (struct tradeoff_row){.grade = value != NULL && strcmp(value, survey->fixed_value) == 0
-                                              ? TRADEOFF_RECOMMENDED
-                                          : own->reason != NULL ? TRADEOFF_NOT_ADVISED
-                                                                : TRADEOFF_NOT_COMPARED};
-}
+    const struct survey *survey = t->survey;
+    const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
 
-bool tradeoff_fixes_matter(const struct survey *survey)
-{
-    static const enum survey_metric shown[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
-    if (survey->fixed == SURVEY_NONE || survey->fixed == survey->current) {
-        return false;
-    }
-    if (survey->current == SURVEY_NONE) {
-        return true;
-    }
-    const struct survey_point *current = &survey->points[survey->current];
-    const struct survey_point *fixed = &survey->points[survey->fixed];
-    bool differs = current->outcomes.bad != fixed->outcomes.bad;
-    for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
-        double mean = current->all[shown[i]].mean;
-        differs = differs || fabs(fixed->all[shown[i]].mean - mean) > 0.01 * fabs(mean);
-    }
-    return differs;
-}
-
-uint32_t tradeoff_pasted_point(const struct tradeoff *tradeoff)
-{
-    const uint32_t fixed = tradeoff->survey->fixed;
-    return tradeoff->verdict == TRADEOFF_ONE_MOMENT && fixed != SURVEY_NONE ? fixed
-                                                                            : tradeoff->balanced;
-}
-
-uint64_t tradeoff_fixed_axes(const struct tradeoff *tradeoff)
-{
-    const struct survey *survey = tradeoff->survey;
-    uint64_t axes = 0;
-    if (survey->current == SURVEY_NONE || survey->fixed == SURVEY_NONE) {
-        return 0;
-    }
+    t->center = t->best != SURVEY_NONE ? t->best : has_fixed ? survey->fixed : survey->best;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
-        const uint32_t value = survey->points[survey->fixed].values[a];
-        // The action names a change of job recovery in words of its own.
-        const bool is_named = !tradeoff_is_given(&survey->axes[a]) && survey->axes[a].key != NULL &&
-                              strcmp(survey->axes[a].key, KEY_RECOVERY) != 0;
-        if (is_named && value != survey->points[survey->current].values[a] &&
-            value == survey->points[tradeoff->balanced].values[a]) {
-            axes |= SURVEY_AXIS(a);
-        }
+        t->centers[a] = t->centers[a] != SURVEY_NONE ? t->centers[a] : t->center;
     }
-    return axes;
+    int code = survey_read_setup(survey, &survey->points[t->center], &t->setup);
+
+    if (t->gap == TRADEOFF_NO_GAP) {
+        t->gap = t->best == SURVEY_NONE       ? TRADEOFF_ALL_DROPPED
+                 : t->setup.moment[0] != '\0' ? TRADEOFF_ONE_MOMENT
+                                              : TRADEOFF_NO_GAP;
+    }
+    t->recommended = t->gap == TRADEOFF_NO_GAP ? t->best : SURVEY_NONE;
+    t->status = t->recommended == SURVEY_NONE       ? TRADEOFF_NONE
+                : t->recommended == survey->current ? TRADEOFF_KEEP
+                                                    : TRADEOFF_CHANGE;
+    return code;
 }
 
-uint32_t tradeoff_center(const struct tradeoff *tradeoff, uint32_t axis)
+int tradeoff_decide(struct tradeoff *t)
 {
-    const struct survey *survey = tradeoff->survey;
-    return survey->is_stepwise && survey->fixed != SURVEY_NONE ? tradeoff->path.centers[axis]
-                                                               : tradeoff->balanced;
-}
+    const struct survey *survey = t->survey;
+    const bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
+    int code = has_steps ? tradeoff_follow_steps(t) : choose_along(t, SURVEY_NONE, survey->fixed);
 
-bool tradeoff_rejects_value(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)
-{
-    const struct hazard *rule = tradeoff->rows[point].rule;
-    return rule != NULL && tradeoff_is_in_table(tradeoff, axis, point) &&
-           (rule != tradeoff->rows[tradeoff_center(tradeoff, axis)].rule ||
-            rule == tradeoff->survey->points[point].settings[axis].flagged);
+    t->gap = check_runs(t);
+    // Such runs compare nothing. What a rule says of a value still holds.
+    for (uint32_t i = 0; t->gap != TRADEOFF_NO_GAP && i < survey->n_points; i++) {
+        t->rows[i].step = t->rows[i].rule != NULL ? CHOICE_REJECTED : CHOICE_NOT_COMPARED;
+        t->best = SURVEY_NONE;
+    }
+    return code == SQLITE_OK ? tradeoff_conclude(t) : code;
 }
 
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)
@@ -135,102 +366,29 @@ bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)
                                     &survey->points[survey->fixed]));
 }
 
-bool tradeoff_grid_has_fixes(const struct survey *survey)
+bool tradeoff_is_in_table(const struct tradeoff *t, uint32_t axis, uint32_t point)
 {
-    return survey->fixed != SURVEY_NONE && survey->fixed != survey->current &&
-           (survey->current == SURVEY_NONE || !tradeoff_is_in_grid(survey, survey->current));
-}
+    const struct survey_point *center = &t->survey->points[t->centers[axis]];
+    const struct survey_point *own = &t->survey->points[point];
 
-bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point)
-{
-    const struct survey_point *center = &tradeoff->survey->points[tradeoff_center(tradeoff, axis)];
-    const struct survey_point *own = &tradeoff->survey->points[point];
-    return own->n_runs > 0 && survey_distance(tradeoff->survey, center, own) ==
+    return own->n_runs > 0 && survey_distance(t->survey, center, own) ==
                                   (own->values[axis] != center->values[axis] ? 1 : 0);
 }
 
-bool tradeoff_is_for_one_moment(const struct tradeoff *tradeoff)
+const char *tradeoff_status_name(enum tradeoff_status status)
 {
-    return tradeoff->setup.moment[0] != '\0' && survey_has_unified_rule(tradeoff->survey) &&
-           !tradeoff->survey->is_sensitivity;
+    static const char *const names[TRADEOFF_STATUSES] = {"none", "keep", "change"};
+
+    return names[status];
 }
 
-bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)
+const char *tradeoff_gap_name(enum tradeoff_gap gap)
 {
-    return tradeoff->verdict < TRADEOFF_INCOMPLETE;
-}
+    static const char *const names[] = {
+        [TRADEOFF_EARLIER_RULE] = "earlier-rule", [TRADEOFF_INCOMPLETE] = "incomplete",
+        [TRADEOFF_NO_SETTINGS] = "no-settings",   [TRADEOFF_FEW_HITS] = "few-hits",
+        [TRADEOFF_NO_FAILURE] = "no-failover",    [TRADEOFF_ALL_DROPPED] = "all-ruled-out",
+        [TRADEOFF_ONE_MOMENT] = "one-moment",     [TRADEOFF_UNMEASURED] = "unmeasured"};
 
-bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis)
-{
-    return (tradeoff->recommendation.changed_axes & SURVEY_AXIS(axis)) != 0;
-}
-
-uint64_t tradeoff_option_axes(const struct tradeoff *tradeoff, uint64_t axes)
-{
-    const struct survey *survey = tradeoff->survey;
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        const char *value = survey->points[tradeoff->balanced].settings[a].text;
-        if (value == NULL || tradeoff_option_of(survey->axes[a].path, value) == NULL) {
-            axes &= ~SURVEY_AXIS(a);
-        }
-    }
-    return axes;
-}
-
-const struct survey_test *tradeoff_failed_test(const struct tradeoff *tradeoff)
-{
-    const struct survey *survey = tradeoff->survey;
-    const struct survey_point *point = &survey->points[tradeoff->balanced];
-    const struct survey_test *test = survey_find_test(survey, point, SURVEY_TEST_HARMFUL);
-    return tradeoff->verdict == TRADEOFF_CHOSEN ? test : NULL;
-}
-
-bool tradeoff_changes_timeout(const struct tradeoff *tradeoff)
-{
-    bool changes = false;
-    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
-        changes |= tradeoff->survey->axes[a].is_timeout && tradeoff_changes_axis(tradeoff, a);
-    }
-    return changes;
-}
-
-const char *tradeoff_option_of(const char *path, const char *value)
-{
-    const char *key = scenario_flink_key_of_path(path);
-    if (key == NULL && scenario_path_is_setting(path) &&
-        (!scenario_path_is_secret(path) || scenario_value_is_public(path, value))) {
-        key = util_starts_with(path, "config.") ? path + strlen("config.") : path;
-    }
-    return strlen(value) < RECOMMEND_TEXT ? key : NULL;
-}
-
-const char *tradeoff_verdict_name(enum tradeoff_verdict verdict)
-{
-    static const char *const names[] = {"keep",       "unclear",     "confirmed",  "unconfirmed",
-                                        "refuted",    "chosen",      "one-moment", "known-issue",
-                                        "incomplete", "no-failover", "few-hits",   "all-flagged",
-                                        "harmful",    "no-settings"};
-    return names[verdict];
-}
-
-const char *tradeoff_grade_name(enum tradeoff_grade grade)
-{
-    static const char *const names[TRADEOFF_GRADES] = {[TRADEOFF_NOT_COMPARED] = "not-compared",
-                                                       [TRADEOFF_RECOMMENDED] = "recommended",
-                                                       [TRADEOFF_EQUALLY_GOOD] = "equally-good",
-                                                       [TRADEOFF_MORE_FAILURES] = "more-failures",
-                                                       [TRADEOFF_FLAGGED] = "flagged",
-                                                       [TRADEOFF_SLOWS_JOB] = "slows-job",
-                                                       [TRADEOFF_WRONG_OUTPUT] = "wrong-output",
-                                                       [TRADEOFF_MORE_DELAY] = "more-delay",
-                                                       [TRADEOFF_MORE_LOST_WORK] = "more-lost-work",
-                                                       [TRADEOFF_OVERRULED] = "overruled",
-                                                       [TRADEOFF_EXCEEDS_BOUND] = "exceeds-bound",
-                                                       [TRADEOFF_NOT_BEST] = "not-best",
-                                                       [TRADEOFF_NOT_ADVISED] = "not-advised",
-                                                       [TRADEOFF_BEST_GUESS] = "best-guess",
-                                                       [TRADEOFF_BEST_AT_MOMENT] = "best-at-moment",
-                                                       [TRADEOFF_BEST] = "best",
-                                                       [TRADEOFF_MORE_IO] = "more-io"};
-    return names[grade];
+    return names[gap];
 }

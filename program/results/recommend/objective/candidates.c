@@ -6,7 +6,6 @@
 
 #include "results/database/statement.h"
 #include "results/recommend/objective/parts.h"
-#include "results/recommend/choice/earlier_rules.h"
 #include "util/allocate.h"
 #include "util/label.h"
 #include "util/sort.h"
@@ -55,43 +54,13 @@ static const char *label_of(const struct survey_point *point)
     return point->command[0] != '\0' ? results_label_of_command(point->command) : "all";
 }
 
-// The profile column says flink-1.20 for every version of Flink. The scenario has the version.
-static bool has_profile(const struct survey *survey, const struct survey_point *point,
-                        const char *profile, bool *failed)
+static void select_points(struct recommendation *r)
 {
-    struct results_text lines = {0};
-    struct stored_line line;
-
-    *failed = survey_read_scenario(survey, point, &lines) != 0;
-    bool matches = stored_find(results_text_string(&lines), "profile", &line)
-                       ? stored_value_is(&line, profile)
-                       : strcmp(point->profile, profile) == 0;
-
-    results_text_release(&lines);
-    return matches;
-}
-
-static bool select_points(struct recommendation *r)
-{
-    const struct recommend_question *q = r->question;
-    const char *profile = q->profile;
-    // Older tuning sweeps stopped points for their lost work.
-    // They may still be best at anything else.
-    bool weighs_stopped = q->goal.priced || q->n_bounds > 0 ||
-                          q->goal.statistic.kind != SCENARIO_MEAN ||
-                          strcmp(q->goal.terms[0].metric->name, "lost-work") != 0;
-
-    r->omits_stopped = selection_rule_of(r->survey)->has_stopped && !weighs_stopped;
     r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
     for (uint32_t i = 0; i < r->survey->n_points; i++) {
         const struct survey_point *source = &r->survey->points[i];
-        bool failed = false;
-        bool is_selected = profile == NULL || has_profile(r->survey, source, profile, &failed);
 
-        if (failed) {
-            return false;
-        }
-        if ((source->is_stopped && !weighs_stopped) || !is_selected || source->is_excluded) {
+        if (source->is_excluded) {
             continue;
         }
         if (source->n_runs == 0) {
@@ -104,7 +73,6 @@ static bool select_points(struct recommendation *r)
                                      .n_parts = source->n_members > 0 ? source->n_members : 1};
         r->selects_condition |= source->condition != r->points[0].source->condition;
     }
-    return true;
 }
 
 static const struct survey_point *part_of(const struct survey_point *point, uint32_t index)
@@ -196,7 +164,9 @@ static int read_runs(struct recommendation *r, const struct survey_point *source
 
 int recommend_select(struct recommendation *r)
 {
-    int code = select_points(r) ? SQLITE_OK : SQLITE_NOMEM;
+    int code = SQLITE_OK;
+
+    select_points(r);
 
     list_seeds(r);
     for (uint32_t i = 0; code == SQLITE_OK && i < r->n_points; i++) {

@@ -132,8 +132,6 @@ static void put_point(struct writer *w, uint32_t index)
     }
     results_json_end_array(&w->json);
     results_json_put_bool(&w->json, "meets", point->meets);
-    results_json_put_u64(&w->json, "resamples_best", point->wins);
-    results_json_put_u64(&w->json, "resamples_met", point->kept);
     results_json_key(&w->json, "warnings");
     results_json_array(&w->json);
     for (unsigned id = 0; id < RESULTS_WARNING_COUNT; id++) {
@@ -153,9 +151,6 @@ static void put_difference(struct writer *w, const struct recommend_difference *
     results_json_put_u64(&w->json, "pairs", d->n);
     put_value(w, "mean", unit, d->mean);
     put_interval(w, "", unit, &d->t);
-    put_interval(w, "bootstrap_", unit, &d->bootstrap);
-    results_json_put_rounded(&w->json, "wilcoxon_ppm", 1e6 * d->wilcoxon);
-    results_json_put_rounded(&w->json, "runs_independent", d->runs_independent);
     results_json_put_bool(&w->json, "excludes_zero", d->certain);
     results_json_put_bool(&w->json, "clear", d->clear);
     results_json_put_string(&w->json, "claim", claim_state_name(d->claim.state));
@@ -269,20 +264,36 @@ static void put_findings(struct writer *w)
     results_json_end_array(&w->json);
 }
 
+static void put_option(struct writer *w, const char *path, const char *text, bool only_policies)
+{
+    const char *key = text != NULL ? tradeoff_option_of(path, text) : NULL;
+    char value[HAZARD_VALUE_SIZE];
+
+    if (key != NULL && (!only_policies || scenario_key_is_policy(key))) {
+        tradeoff_option_value(key, text, value);
+        results_json_put_string(&w->json, key, value);
+    }
+}
+
+// The options in which the recommended point differs from the current one.
 static void put_options(struct writer *w, const char *name, bool only_policies)
 {
-    const struct recommendation *r = w->r;
+    const struct tradeoff *t = &w->r->study.tradeoffs[w->r->study.shown];
+    const struct survey *survey = t->survey;
 
-    results_json_key(&w->json, name);
-    results_json_object(&w->json);
-    for (uint32_t i = 0; i < r->changes.plan.n_findings; i++) {
-        const struct hazard_fix *fix = &r->changes.plan.findings[i].fix;
+    results_json_put_object(&w->json, name);
+    for (uint32_t a = 0; t->recommended != SURVEY_NONE && a < survey->n_axes; a++) {
+        const struct survey_point *point = &survey->points[t->recommended];
+        const struct survey_setting *setting = &point->settings[a];
 
-        for (uint32_t k = 0; k < fix->n_options; k++) {
-            if ((!only_policies || scenario_key_is_policy(fix->options[k].key)) &&
-                hazard_plan_option(&r->changes.plan, fix->options[k].key) == &fix->options[k]) {
-                results_json_put_string(&w->json, fix->options[k].key, fix->options[k].value);
-            }
+        if (survey->current != SURVEY_NONE
+                ? point->values[a] == survey->points[survey->current].values[a]
+                : setting->is_current) {
+            continue;
+        }
+        put_option(w, survey->axes[a].path, setting->text, only_policies);
+        for (uint32_t i = 0; i < setting->n_with; i++) {
+            put_option(w, setting->with[i].path, setting->with[i].text, only_policies);
         }
     }
     results_json_end_object(&w->json);
@@ -310,10 +321,8 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     results_json_object(&w.json);
     results_json_put_i64(&w.json, "schema", 1);
     put_question(&w);
-    results_json_put_string(&w.json, "status", recommendation_status_name(study_status(&r->study)));
+    results_json_put_string(&w.json, "status", tradeoff_status_name(study_status(&r->study)));
     results_json_put_bool(&w.json, "found", r->best != RECOMMEND_NONE);
-    results_json_put_u64(&w.json, "resamples", RECOMMEND_RESAMPLES);
-    results_json_put_u64(&w.json, "resamples_none_met", r->none_met);
     put_compared(&w, "best", r->best);
     put_compared(&w, "nearest", r->best == RECOMMEND_NONE ? r->nearest : RECOMMEND_NONE);
     put_compared(&w, "runner_up", r->runner_up);
@@ -323,7 +332,11 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     put_findings(&w);
     put_options(&w, "configuration", false);
     put_options(&w, "policies", true);
-    hazard_verdict_json(&r->changes.context, &r->changes.plan, &w.json);
+    struct results_text command = {0};
+
+    study_describe_command(&r->study, &command);
+    results_json_put_string(&w.json, "command", command.size > 0 ? command.data : NULL);
+    results_text_release(&command);
     put_conditions(&w);
     study_validity_json(r->survey, &w.json);
     results_json_end_object(&w.json);

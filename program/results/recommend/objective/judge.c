@@ -48,10 +48,6 @@ static struct recommend_measured measure_runs(struct recommendation *r, struct r
     sample.positions = runs->positions;
     struct recommend_measured measured = measure(&sample, statistic);
 
-    if (statistic.kind != SCENARIO_MEAN) {
-        runs->orders[index] = recommend_alloc(r, sample.n, sizeof(uint32_t));
-        results_sample_order(&sample, runs->orders[index]);
-    }
     results_sample_release(&sample);
     measured.worst = runs->source;
     measured.worst_value = measured.value;
@@ -145,26 +141,6 @@ static size_t pair_up(const struct recommend_runs *a, const struct recommend_run
     return n;
 }
 
-// Of equal points, the one that needs fewer changes, so that no option without an effect is pasted.
-static bool is_better(const struct recommendation *r, const struct recommend_point *a,
-                      const struct recommend_point *b)
-{
-    double goal_a = a->goal.value;
-    double goal_b = b->goal.value;
-
-    // In a sweep of 0.6.0, points can differ in their runs.
-    if (r->survey->has_close_runs && a->source->n_runs != b->source->n_runs) {
-        struct recommend_difference difference;
-
-        recommend_compare(r, (uint32_t)(a - r->points), (uint32_t)(b - r->points), &difference);
-        goal_a = goal_b + difference.mean;
-    }
-    return survey_ranks_before(a->source, goal_a, b->source, goal_b) ||
-           (!survey_ranks_before(b->source, goal_b, a->source, goal_a) &&
-            survey_count_changes(r->survey, a->source) <
-                survey_count_changes(r->survey, b->source));
-}
-
 // A run that did not finish is worse than any excess; of points that miss alike the better one.
 static bool is_nearer(const struct recommendation *r, const struct recommend_point *a,
                       const struct recommend_point *b)
@@ -173,120 +149,60 @@ static bool is_nearer(const struct recommendation *r, const struct recommend_poi
     int order = results_rank(results_outcomes_bad_share(&a->source->outcomes), excess_of(q, a),
                              results_outcomes_bad_share(&b->source->outcomes), excess_of(q, b));
 
-    return order != 0 ? order < 0 : is_better(r, a, b);
+    return order != 0 ? order < 0 : a->goal.value < b->goal.value;
 }
 
-static void choose(struct recommendation *r)
+// Chooses among the points that meet the requirements, apart from one. `index` receives the choice,
+// or RECOMMEND_NONE. Returns a SQLite code.
+static int choose_point(struct recommendation *r, uint32_t omitted, struct tradeoff_row *rows,
+                        uint32_t *index)
 {
-    r->best = r->nearest = r->runner_up = RECOMMEND_NONE;
+    const struct survey *survey = r->survey;
+    double *costs = recommend_alloc(r, survey->n_points, sizeof(*costs));
+    uint32_t best = SURVEY_NONE;
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        costs[i] = RESULTS_UNKNOWN;
+    }
     for (uint32_t i = 0; i < r->n_points; i++) {
-        struct recommend_point *point = &r->points[i];
+        const ptrdiff_t own = r->points[i].source - survey->points;
 
-        if (r->nearest == RECOMMEND_NONE || is_nearer(r, point, &r->points[r->nearest])) {
-            r->nearest = i;
-        }
-        if (!point->meets) {
-            continue;
-        }
-        if (r->best == RECOMMEND_NONE || is_better(r, point, &r->points[r->best])) {
-            r->runner_up = r->best;
-            r->best = i;
-        } else if (r->runner_up == RECOMMEND_NONE ||
-                   is_better(r, point, &r->points[r->runner_up])) {
-            r->runner_up = i;
+        rows[own].step = CHOICE_EXCEEDS_BOUND;
+        if (r->points[i].meets && i != omitted) {
+            costs[own] = fmax(1, r->points[i].goal.value);
         }
     }
-}
+    // The points of other conditions have no current one in common.
+    const int code = tradeoff_choose(survey, r->selects_condition ? SURVEY_NONE : survey->fixed,
+                                     costs, rows, &best);
 
-// Returns a chosen point that has not been checked for known issues, or NULL.
-static const struct survey_point *pending_choice(const struct recommendation *r)
-{
-    const struct survey_point *point = r->points[recommend_answer(r)].source;
-
-    if (!point->pending && r->runner_up != RECOMMEND_NONE) {
-        point = r->points[r->runner_up].source;
+    *index = RECOMMEND_NONE;
+    for (uint32_t i = 0; best != SURVEY_NONE && i < r->n_points; i++) {
+        *index = r->points[i].source == &survey->points[best] ? i : *index;
     }
-    return point->pending ? point : NULL;
+    return code;
 }
 
-static bool is_negligible(const struct recommendation *r, const struct recommend_point *point,
-                          double gain)
+int recommend_judge(struct recommendation *r)
 {
-    return strcmp(r->question->goal.unit, "ns") == 0 &&
-           fabs(gain) < results_negligible_ns(point->source->all[SURVEY_MAKESPAN].mean);
-}
+    struct tradeoff_row *others = recommend_alloc(r, r->survey->n_points, sizeof(*others));
 
-// A change must bring a clear gain. The best point gives way to the one with the fewest changes
-// that is not clearly worse, and becomes the runner-up. Returns false when out of memory.
-static bool keep_current_values(struct recommendation *r)
-{
-    uint32_t best = r->best;
-
-    for (uint32_t i = 0;
-         best != RECOMMEND_NONE && r->survey->fixed != SURVEY_NONE && i < r->n_points; i++) {
-        const struct recommend_point *point = &r->points[i];
-        uint32_t changes = survey_count_changes(r->survey, point->source);
-        uint32_t fewest = survey_count_changes(r->survey, r->points[r->best].source);
-        struct recommend_difference difference;
-
-        if (!point->meets ||
-            !survey_undoes_changes(r->survey, point->source, r->points[best].source) ||
-            changes > fewest || (changes == fewest && !is_better(r, point, &r->points[r->best]))) {
-            continue;
-        }
-        if (survey_flag_point(r->survey, point->source) != SQLITE_OK) {
-            return false;
-        }
-        recommend_compare(r, best, i, &difference);
-        // One run gives a mean no interval, and so no evidence that the gain is not real.
-        if (point->source->flagged == NULL &&
-            (is_negligible(r, point, difference.mean) ||
-             (!difference.clear && (!isnan(difference.t.low) || !is_of_mean(r))))) {
-            r->best = i;
-            r->runner_up = best;
-            r->keeps_values = true;
-        }
-    }
-    return true;
-}
-
-bool recommend_judge(struct recommendation *r)
-{
+    r->rows = recommend_alloc(r, r->survey->n_points, sizeof(*r->rows));
+    r->nearest = 0;
+    r->runner_up = RECOMMEND_NONE;
     for (uint32_t i = 0; i < r->n_points; i++) {
         measure_point(r, &r->points[i]);
+        r->nearest = is_nearer(r, &r->points[i], &r->points[r->nearest]) ? i : r->nearest;
     }
-    for (choose(r); pending_choice(r) != NULL; choose(r)) {
-        if (survey_flag_point(r->survey, pending_choice(r)) != SQLITE_OK) {
-            return false;
-        }
-    }
-    if (!keep_current_values(r)) {
-        return false;
+    int code = choose_point(r, RECOMMEND_NONE, r->rows, &r->best);
+
+    if (code == SQLITE_OK && r->best != RECOMMEND_NONE) {
+        code = choose_point(r, r->best, others, &r->runner_up);
     }
     if (r->runner_up != RECOMMEND_NONE) {
         recommend_compare(r, r->runner_up, r->best, &r->runner_up_difference);
     }
-    return true;
-}
-
-// A flagged point competes only if the answer is flagged, too.
-static bool competes(const struct recommendation *r, const struct recommend_point *point)
-{
-    return point->source->flagged == NULL || r->points[recommend_answer(r)].source->flagged != NULL;
-}
-
-uint32_t recommend_equals(const struct recommendation *r)
-{
-    uint32_t n = 0;
-
-    SIM_ASSERT(r->best != RECOMMEND_NONE);
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        n += i != r->best && r->points[i].meets && competes(r, &r->points[i]) &&
-                     !(r->points[i].goal.value > r->points[r->best].goal.value)
-                 ? 1
-                 : 0;
-    }
-    return n;
+    return code;
 }
 
 uint32_t recommend_answer(const struct recommendation *r)
@@ -295,19 +211,6 @@ uint32_t recommend_answer(const struct recommendation *r)
 }
 
 // --- differences ---------------------------------------------------------------------------------
-
-static void test_pairs(const int64_t *left, const int64_t *right, struct recommend_difference *d)
-{
-    struct results_pairs pairs;
-    struct results_pairs_tests tests = {0};
-
-    results_pairs_init(&pairs, left, right, d->n);
-    d->runs_independent = pairs.runs_independent;
-    results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap);
-    results_pairs_test(&pairs, &tests);
-    d->wilcoxon = tests.wilcoxon;
-    results_pairs_release(&pairs);
-}
 
 static bool excludes_zero(const struct results_interval *interval)
 {
@@ -333,13 +236,9 @@ void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     const struct results_interval unknown = {RESULTS_UNKNOWN, RESULTS_UNKNOWN};
     struct results_difference difference;
 
-    // A difference of quantiles has no exact interval. The resamples say how sure the choice is.
-    *d = (struct recommend_difference){.mean = a->goal.value - b->goal.value,
-                                       .t = unknown,
-                                       .bootstrap = unknown,
-                                       .wilcoxon = RESULTS_UNKNOWN,
-                                       .runs_independent = RESULTS_UNKNOWN,
-                                       .claim = claim_unknown()};
+    // A difference of quantiles has no exact interval.
+    *d = (struct recommend_difference){
+        .mean = a->goal.value - b->goal.value, .t = unknown, .claim = claim_unknown()};
     if (!is_of_mean(r)) {
         d->clear = fabs(d->mean) > RESULTS_CLEAR_SHARE * fabs(b->goal.value);
         return;
@@ -350,8 +249,7 @@ void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     d->n = r->common ? pair_up(&a->runs, &b->runs, left, right) : 0;
     if (d->n > 0) {
         results_difference_of(right, left, d->n == a->source->n_runs ? a->runs.positions : NULL,
-                              d->n, a->source->method, &difference);
-        test_pairs(left, right, d);
+                              d->n, RESULTS_SATTERTHWAITE, &difference);
     } else {
         results_difference_of_samples(b->runs.values[RECOMMEND_GOAL], b->source->n_runs,
                                       a->runs.values[RECOMMEND_GOAL], a->source->n_runs,
@@ -361,124 +259,12 @@ void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     d->t = difference.interval;
     // Only a sweep with independent seeds is compared without pairs.
     if (d->n > 0 || !r->common) {
-        d->claim = claims_judge(b->source, a->source, &difference);
+        d->claim = tradeoff_judge(b->source, a->source, &difference);
     }
     // A shard may have no seed that its points share, although the whole sweep has.
     d->lacks_common_runs =
         (r->common || r->survey->lacks_runs) && lacks_common_runs(d, a->source, b->source);
     d->clear = difference.clear && !d->lacks_common_runs;
-    d->certain = !d->lacks_common_runs && excludes_zero(&d->t) &&
-                 (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
+    d->certain = !d->lacks_common_runs && excludes_zero(&d->t);
     free(left);
-}
-
-// --- resamples -----------------------------------------------------------------------------------
-
-// As gsl_stats_quantile_from_sorted_data over the values, each as often as its weight.
-static double weighted_quantile(const struct recommend_runs *runs, uint32_t index,
-                                const uint32_t *weights, double share, uint64_t total)
-{
-    const uint32_t *order = runs->orders[index];
-    double position = share * (double)(total - 1);
-    uint64_t left = (uint64_t)position;
-    double fraction = position - (double)left;
-    double low = 0.0;
-    uint64_t seen = 0;
-    bool found = false;
-
-    for (uint32_t i = 0; i < runs->source->n_runs; i++) {
-        double value = (double)runs->values[index][order[i]];
-
-        seen += weights[runs->seeds[order[i]]];
-        if (!found && seen > left) {
-            low = value;
-            found = true;
-        }
-        if (seen > left + 1 || (found && seen == total)) {
-            return (1.0 - fraction) * low + fraction * value;
-        }
-    }
-    return low;
-}
-
-// A bound or the goal in a resample that has each seed as often as its weight. It is infinite if
-// the resample has none of these runs.
-static double resample(const struct recommend_question *q, const struct recommend_runs *runs,
-                       uint32_t index, const uint32_t *weights)
-{
-    const struct scenario_statistic statistic = recommend_statistic(q, index);
-    double sum = 0.0;
-    uint64_t n = 0;
-
-    for (uint32_t i = 0; i < runs->source->n_runs; i++) {
-        sum += weights[runs->seeds[i]] * (double)runs->values[index][i];
-        n += weights[runs->seeds[i]];
-    }
-    if (n == 0 || statistic.kind == SCENARIO_MEAN) {
-        return n > 0 ? sum / (double)n : HUGE_VAL;
-    }
-    return weighted_quantile(runs, index, weights,
-                             statistic.kind == SCENARIO_MAX ? 1.0 : statistic.share, n);
-}
-
-// Returns the goal, or infinity unless every part meets the requirements.
-static double resample_point(const struct recommend_question *q,
-                             const struct recommend_point *point, const uint32_t *weights)
-{
-    double goal = 0;
-
-    for (const struct recommend_runs *runs = point->parts; runs < point->parts + point->n_parts;
-         runs++) {
-        for (uint32_t i = 0; runs->source->outcomes.bad > 0 && i < runs->source->n_runs; i++) {
-            if (runs->source->runs[i].outcome != MODEL_OUTCOME_FINISHED &&
-                weights[runs->seeds[i]] > 0) {
-                return HUGE_VAL;
-            }
-        }
-        for (uint32_t b = 0; b < q->n_bounds; b++) {
-            if (!(resample(q, runs, b, weights) <= (double)q->bounds[b].limit)) {
-                return HUGE_VAL;
-            }
-        }
-        goal += resample(q, runs, RECOMMEND_GOAL, weights) / point->n_parts;
-    }
-    return goal;
-}
-
-static void judge_resample(struct recommendation *r, const uint32_t *weights, double *goals)
-{
-    double least = HUGE_VAL;
-    bool any = false;
-
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        double goal = resample_point(r->question, &r->points[i], weights);
-
-        goals[i] = isfinite(goal) && competes(r, &r->points[i]) ? goal : RESULTS_UNKNOWN;
-        least = goals[i] < least ? goal : least;
-        any = any || isfinite(goal);
-        r->points[i].kept += isfinite(goal) ? 1 : 0;
-    }
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        r->points[i].wins += goals[i] <= least ? 1 : 0; // several, where they are equal
-    }
-    r->none_met += any ? 0 : 1;
-}
-
-// A resample is a list of seeds, drawn with replacement, that all points share: what one world did
-// to all of them stays together.
-void recommend_resample(struct recommendation *r)
-{
-    uint32_t *weights = recommend_alloc(r, r->n_seeds, sizeof(*weights));
-    double *goals = recommend_alloc(r, r->n_points, sizeof(*goals));
-    struct results_resampler resampler;
-
-    results_resampler_init(&resampler);
-    for (uint32_t b = 0; b < RECOMMEND_RESAMPLES; b++) {
-        memset(weights, 0, r->n_seeds * sizeof(*weights));
-        for (uint32_t i = 0; i < r->n_seeds; i++) {
-            weights[results_resampler_pick(&resampler, b, i, r->n_seeds)]++;
-        }
-        judge_resample(r, weights, goals);
-    }
-    results_resampler_release(&resampler);
 }

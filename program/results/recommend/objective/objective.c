@@ -10,8 +10,6 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/objective/parts.h"
-#include "results/recommend/text/answer.h"
-#include "results/recommend/text/parts.h"
 #include "results/recommend/text/text.h"
 #include "results/run/cut_off.h"
 #include "scenarios/loader/flink_keys.h"
@@ -141,9 +139,6 @@ static void tell_asked(struct teller *t)
             amount(limit, bound->metric->quantity, (double)bound->limit, false));
     }
     say(t, "Minimize", RESULTS_PLAIN, "%s", t->q->goal.text);
-    if (t->r->omits_stopped) {
-        say(t, "", RESULTS_DIM, "among the settings that the sweep did not rule out early");
-    }
 }
 
 static void tell_worst(struct teller *t, enum results_quantity quantity,
@@ -162,12 +157,6 @@ static void print_warnings(struct teller *t, const struct survey_point *point)
 {
     struct results_text text = {0};
 
-    if (point->is_stopped) {
-        say(t, "Warning", RESULTS_YELLOW,
-            "The sweep stopped this point after %" PRIu32 " runs. To run it in full, list its "
-            "values with recoup sweep --vary.",
-            point->n_runs);
-    }
     survey_describe_flags(t->r->survey, point, &text);
     results_violations_print(&t->page, "Rules", INDENT, &text);
     study_describe_unused_options(t->r->survey, &text);
@@ -259,80 +248,16 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
     }
     say(t, "", RESULTS_PLAIN, "Difference from the selected point: %s (%s)%s",
         amount(mean, quantity, d->mean, true), interval(&by_t, quantity, &d->t, true), verdict);
-    if (!t->page.style.verbose) {
-        return;
-    }
-    if (d->n > 1) {
-        say(t, "", RESULTS_PLAIN, "Wilcoxon test: p = %.2g.", d->wilcoxon);
-    }
-    if (d->n > 1 && d->runs_independent >= 1.0 && d->runs_independent < 1e12) {
-        say(t, "", RESULTS_DIM,
-            "Paired over %" PRIu64 " seeds. Independent seeds would need %.0f runs per point.",
-            d->n, d->runs_independent);
-    } else if (d->n == 0 && !isnan(d->t.low)) {
-        say(t, "", RESULTS_DIM, "The points share no seeds, so this is Welch's unpaired interval.");
-    }
 }
 
-// Every resample of a single run is that run.
-static bool has_one_run(const struct recommend_point *point)
+static void tell_runner_up(struct teller *t)
 {
-    return point->parts[0].source->n_runs < 2;
-}
-
-static void tell_one_run(struct teller *t)
-{
-    say(t, "Confidence", RESULTS_PLAIN,
-        "Unknown, because this point has only one run. Add runs (--runs, or `replications` in a "
-        "sweep file).");
-}
-
-static void tell_confidence(struct teller *t)
-{
-    const struct recommend_point *best = &t->r->points[t->r->best];
-    uint32_t equals = recommend_equals(t->r);
-    char wins[RESULTS_UNITS_SIZE];
-    char kept[RESULTS_UNITS_SIZE];
-
-    if (has_one_run(best)) {
-        tell_one_run(t);
-    } else if (t->r->keeps_values) {
-        say(t, "Confidence", RESULTS_PLAIN,
-            "The current values stay where no other is clearly better. This point meets the "
-            "requirements in %s of %u bootstrap resamples.",
-            results_percent(kept, best->kept, RECOMMEND_RESAMPLES), RECOMMEND_RESAMPLES);
-    } else {
-        say(t, "Confidence", RESULTS_PLAIN,
-            "This point is best in %s of %u bootstrap resamples, and meets the requirements in %s.",
-            results_percent(wins, best->wins, RECOMMEND_RESAMPLES), RECOMMEND_RESAMPLES,
-            results_percent(kept, best->kept, RECOMMEND_RESAMPLES));
-    }
-    if (t->r->keeps_values && !t->page.style.verbose &&
-        !t->r->runner_up_difference.lacks_common_runs) {
-        return;
-    }
     if (t->r->runner_up == RECOMMEND_NONE) {
         say(t, "Runner-up", RESULTS_PLAIN, "None. No other point meets the requirements.");
         return;
     }
-    if (equals > 0 && !t->r->keeps_values) {
-        say(t, "", RESULTS_YELLOW,
-            "%" PRIu32 " other point%s equally good. The selected point writes the fewest bytes.",
-            equals, equals == 1 ? " is" : "s are");
-    }
-    const struct recommend_point *second = &t->r->points[t->r->runner_up];
-
-    if (has_one_run(best) || has_one_run(second)) {
-        say(t, "Runner-up", RESULTS_PLAIN, "%s", second->label);
-    } else {
-        say(t, "Runner-up", RESULTS_PLAIN, "%s (best in %s of the resamples)", second->label,
-            results_percent(wins, second->wins, RECOMMEND_RESAMPLES));
-    }
+    say(t, "Runner-up", RESULTS_PLAIN, "%s", t->r->points[t->r->runner_up].label);
     tell_difference(t, &t->r->runner_up_difference);
-    if (second->source->flagged != NULL) {
-        say(t, "", RESULTS_YELLOW, "It is not recommended because of %s.",
-            second->source->flagged->name);
-    }
 }
 
 static void tell_best(struct teller *t)
@@ -340,15 +265,11 @@ static void tell_best(struct teller *t)
     const struct recommend_point *best = &t->r->points[t->r->best];
     const struct tradeoff *shown = &t->r->study.tradeoffs[t->r->study.shown];
 
-    // A point that keeps the current values does not have the best result.
-    heading(t, recommendation_is_final(&shown->recommendation) ? "Recommended"
-               : shown->recommendation.status == RECOMMENDATION_UNTESTED
-                   ? "Best, but not tested for harm"
-               : t->r->keeps_values ? "Not clearly worse than the best, but not recommended"
-                                    : "Best in these runs, but not recommended");
+    heading(t, shown->status != TRADEOFF_NONE ? "Recommended"
+                                              : "Best in these runs, but not recommended");
     say(t, "", RESULTS_GREEN, "%s", best->label);
     tell_point(t, t->r->best);
-    tell_confidence(t);
+    tell_runner_up(t);
 }
 
 static double share_of(double part, double whole)
@@ -391,7 +312,6 @@ static void tell_binding(struct teller *t)
 
 static void tell_nearest(struct teller *t)
 {
-    char met[RESULTS_UNITS_SIZE];
     uint32_t n_within = 0;
 
     for (uint32_t i = 0; i < t->r->n_points; i++) {
@@ -408,13 +328,6 @@ static void tell_nearest(struct teller *t)
                                    : "No setting in this sweep meets the bounds. The closest is:");
     say(t, "", RESULTS_YELLOW, "%s", t->r->points[t->r->nearest].label);
     tell_point(t, t->r->nearest);
-    if (has_one_run(&t->r->points[t->r->nearest])) {
-        tell_one_run(t);
-    } else {
-        say(t, "Confidence", RESULTS_PLAIN,
-            "No setting meets the requirements in %s of %u bootstrap resamples of the runs.",
-            results_percent(met, t->r->none_met, RECOMMEND_RESAMPLES), RECOMMEND_RESAMPLES);
-    }
     tell_binding(t);
 }
 
@@ -661,95 +574,16 @@ static void tell_warnings(struct teller *t)
 
 // --- configuration -------------------------------------------------------------------------------
 
-// What the point rests on besides the options: other storage, say, is not set by a key of Flink.
-static void tell_exceptions(struct teller *t, bool has_options)
-{
-    const struct survey *survey = t->r->survey;
-    const struct survey_point *best = t->r->points[t->r->best].source;
-    // YAML would read an indented line right after the options as part of the last value.
-    bool needs_heading = has_options;
-
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        const struct survey_setting *setting = &best->settings[a];
-
-        if (best->values[a] == SURVEY_NONE || strcmp(axis->path, "profile") == 0 ||
-            strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0) {
-            continue;
-        }
-        bool is_omitted = axis->key != NULL && setting->flagged != NULL;
-        bool is_required = has_options && (axis->is_condition ||
-                                           tradeoff_option_of(axis->path, setting->text) == NULL);
-        if (needs_heading && (is_omitted || is_required)) {
-            heading(t, "Besides these options");
-            needs_heading = false;
-        }
-        if (is_omitted) {
-            say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", axis->key, setting->text,
-                setting->flagged->name);
-        } else if (is_required) {
-            say(t, "", RESULTS_PLAIN, "This also requires %s = %s%s.", axis->name, setting->text,
-                scenario_path_is_setting(axis->path) ? "" : ", which is not a Flink option");
-        }
-    }
-}
-
-static void tell_options(struct teller *t)
-{
-    const struct recommendation *r = t->r;
-    bool has_flink_axis = false;
-
-    if (r->best == RECOMMEND_NONE || tradeoff_is_incomplete(&r->opened)) {
-        return;
-    }
-    if (strcmp(r->points[r->best].source->profile, "hardened") == 0) {
-        heading(t, "No configuration to paste");
-        say(t, "", RESULTS_PLAIN,
-            "This point uses the profile %s, which is not available in Flink. To select among "
-            "Flink's settings, add --profile with your version, such as flink-1.20.",
-            r->points[r->best].source->profile);
-        return;
-    }
-    // The first lines have the reason.
-    const struct tradeoff *shown = &r->study.tradeoffs[r->study.shown];
-    if (tradeoff_is_for_one_moment(shown) || tradeoff_failed_test(shown) != NULL) {
-        return;
-    }
-    for (uint32_t a = 0; a < r->survey->n_axes; a++) {
-        has_flink_axis = has_flink_axis || scenario_path_is_setting(r->survey->axes[a].path);
-    }
-    if (r->changes.plan.n_findings > 0) {
-        hazard_print_changes(&r->changes.context, &r->changes.plan, &t->page);
-        study_print_missing_test(&r->study, &r->changes, &t->page);
-    } else {
-        heading(t, "No configuration to paste");
-    }
-    if (r->changes.plan.n_findings == 0 && r->points[r->best].source->flagged == NULL) {
-        say(t, "", RESULTS_PLAIN, "%s",
-            has_flink_axis ? "This point has the current values of the Flink options."
-                           : "No axis of the sweep is a Flink option.");
-    }
-    tell_exceptions(t, r->changes.plan.n_findings > 0);
-}
-
 // The objective ignores the other costs, so the tables show them around the answer.
 static void tell_tables(struct teller *t)
 {
-    const struct survey *shown = t->r->study.tradeoffs[t->r->study.shown].survey;
-    struct sweep_tables tables;
+    struct document document = {0};
 
-    // The other tables have only the rows with the fixes.
-    if (shown->fixed != shown->current) {
-        sweep_comparison_init(&tables, &t->r->study);
-        sweep_tables_print(&tables, &t->page);
-        sweep_tables_release(&tables);
-    }
-    if (sweep_tables_init(&tables, &t->r->study, &t->page.style)) {
-        sweep_tables_print(&tables, &t->page);
-    } else {
-        util_out_of_memory();
-    }
-    sweep_tables_release(&tables);
+    study_add_tables(&t->r->study, &document);
+    study_add_command(&t->r->study, &document);
+    results_page_line(&t->page);
+    document_print(&document, UINT32_MAX, &t->page);
+    document_release(&document);
 }
 
 // The objective is lowest where the job is smallest or the failure mildest, which nobody chooses.
@@ -760,32 +594,31 @@ static void describe_selected_condition(const struct recommendation *r, struct r
     results_text_add(text, ". The result holds only there.");
     if (r->study.has_choice) {
         results_text_add(text, " For one setting under all conditions, use --across ");
-        table_name_conditions(&r->opened, ",", ",", text);
+        for (uint32_t a = 0, n = 0; a < r->opened.n_axes; a++) {
+            if (r->opened.axes[a].is_condition) {
+                results_text_add(text, n++ > 0 ? "," : "");
+                results_shown(text, r->opened.axes[a].name);
+            }
+        }
         results_text_char(text, '.');
     }
 }
 
 static void tell_lead(struct teller *t)
 {
-    const struct tradeoff *tradeoff = &t->r->study.tradeoffs[t->r->study.shown];
+    const enum tradeoff_gap gap = t->r->study.tradeoffs[t->r->study.shown].gap;
     struct results_text text = {0};
 
-    tradeoff_describe_issues(&t->r->changes, tradeoff->survey, &text);
-    table_print_lines("", results_text_string(&text), &t->page);
-    results_text_release(&text);
-    if (t->r->selects_condition) {
+    if (gap == TRADEOFF_INCOMPLETE || gap == TRADEOFF_ONE_MOMENT) {
+        study_describe_answer(&t->r->study, &text);
+    }
+    if (t->r->selects_condition && t->r->best != RECOMMEND_NONE) {
+        table_begin_sentence(&text);
         describe_selected_condition(t->r, &text);
     }
-    if (tradeoff_failed_test(tradeoff) != NULL) {
-        tradeoff_describe_rejection(tradeoff->survey, tradeoff_failed_test(tradeoff), &text);
-    }
-    tradeoff_describe_moment(tradeoff, &text);
-    tradeoff_describe_gaps(tradeoff->survey, &text);
-    tradeoff_describe_failures(tradeoff, &text);
     if (text.size > 0) {
         results_page_paragraph(&t->page, "", 0, RESULTS_BOLD, &text);
     }
-    tradeoff_print_resume(tradeoff->survey, &t->page);
 }
 
 void recommend_text(const struct recommendation *r, const struct results_style *style,
@@ -813,5 +646,4 @@ void recommend_text(const struct recommendation *r, const struct results_style *
         tell_asked(&t);
         tell_conditions(&t);
     }
-    tell_options(&t);
 }

@@ -20,13 +20,11 @@ struct scenario_statistic recommend_statistic(const struct recommend_question *q
 // Writes the goal of each candidate for the tables, by its index in the survey. A slot time has the
 // unit of their lost work. The texts are in the recommendation's memory.
 void recommend_goal_cells(struct recommendation *r, const char **cells);
-// Measures every point and finds the best, the nearest and the runner-up. False: out of memory.
-bool recommend_judge(struct recommendation *r);
+// Measures every point and finds the best, the nearest and the runner-up. Returns a SQLite code.
+int recommend_judge(struct recommendation *r);
 // The difference of two points in the goal.
 void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
                        struct recommend_difference *difference);
-// Counts in how many resamples each point meets and is the best.
-void recommend_resample(struct recommendation *r);
 // The points that differ from the answer in one axis. False: out of memory.
 bool recommend_find_neighbours(struct recommendation *r);
 // Which axis matters for the goal.
@@ -34,7 +32,5 @@ void recommend_find_effects(struct recommendation *r);
 
 // The answer: the best point, or the nearest where none meets.
 uint32_t recommend_answer(const struct recommendation *r);
-// How many other points keep the bounds and have the very same mean as the best.
-uint32_t recommend_equals(const struct recommendation *r);
 
 #endif

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/objective/recommend.h"
 
-#include "results/recommend/changes.h"
 #include "results/run/loss_causes.h"
 #include <stdio.h>
 #include <string.h>
@@ -12,12 +11,9 @@
 #include "scenarios/loader/loader.h"
 
 // The tables have the means of lost work, delay and I/O. Any other objective gets a column.
-static bool needs_column(const struct survey *survey, const struct recommend_goal *goal)
+static bool needs_column(const struct recommend_goal *goal)
 {
-    const char *shown =
-        survey->has_usual_io == survey_exports_usual_io(survey)
-            ? "lost-work|delay|effective-delay|io-event-store-bytes|io-server-requests"
-            : "lost-work|delay|effective-delay";
+    const char *shown = "lost-work|delay|effective-delay|io-event-store-bytes|io-server-requests";
 
     return goal->priced || goal->statistic.kind != SCENARIO_MEAN ||
            scenario_choice_index(shown, goal->terms[0].metric->name, false) < 0;
@@ -26,23 +22,13 @@ static bool needs_column(const struct survey *survey, const struct recommend_goa
 // Passes the verdict on each point to the study, from which the tables are made.
 static int decide(struct recommendation *r)
 {
-    const struct survey_point *answer = r->points[recommend_answer(r)].source;
-    enum tradeoff_grade *grades = recommend_alloc(r, r->survey->n_points, sizeof(*grades));
     const char **cells = recommend_alloc(r, r->survey->n_points, sizeof(*cells));
 
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        const struct recommend_point *point = &r->points[i];
-
-        grades[point->source - r->survey->points] = point->meets ? TRADEOFF_NOT_BEST
-                                                    : point->source->outcomes.bad > 0
-                                                        ? TRADEOFF_MORE_FAILURES
-                                                        : TRADEOFF_EXCEEDS_BOUND;
-    }
     recommend_goal_cells(r, cells);
     r->objective = (struct study_objective){
-        (uint32_t)(answer - r->survey->points),
-        r->best != RECOMMEND_NONE && answer->flagged == NULL && !tradeoff_is_incomplete(&r->opened),
-        grades, needs_column(r->survey, &r->question->goal) ? r->question->goal.text : NULL, cells};
+        r->best != RECOMMEND_NONE ? (uint32_t)(r->points[r->best].source - r->survey->points)
+                                  : SURVEY_NONE,
+        r->rows, needs_column(&r->question->goal) ? r->question->goal.text : NULL, cells};
     return study_decide(&r->study, r->survey, &r->objective);
 }
 
@@ -53,18 +39,14 @@ static int find_settings(struct recommendation *r)
     if (code != SQLITE_OK || r->n_points == 0 || r->missing != NULL) {
         return code;
     }
-    if (!recommend_judge(r) || !recommend_find_neighbours(r)) {
-        return SQLITE_NOMEM;
+    code = recommend_judge(r);
+    if (code != SQLITE_OK || !recommend_find_neighbours(r)) {
+        return code != SQLITE_OK ? code : SQLITE_NOMEM;
     }
     const struct survey_point *answer = r->points[recommend_answer(r)].source;
 
     code = survey_review_init(&r->review, r->survey, answer);
-    code = code == SQLITE_OK ? decide(r) : code;
-    if (code == SQLITE_OK && r->best != RECOMMEND_NONE && !tradeoff_is_incomplete(&r->opened) &&
-        strcmp(answer->profile, "hardened") != 0) {
-        code = study_changes_init(&r->changes, &r->study, NULL, r->question->today);
-    }
-    return code;
+    return code == SQLITE_OK ? decide(r) : code;
 }
 
 // Returns false with a message if the sweep lacks what the question needs.
@@ -73,8 +55,8 @@ static bool check_answerable(struct recommendation *r)
     struct results_database *database = &r->opened.database;
 
     if (r->n_points == 0) {
-        results_text_format(&database->message, "%s: the sweep '%s' has no runs of the profile %s",
-                            database->path, r->survey->name, r->question->profile);
+        results_text_format(&database->message, "%s: the sweep '%s' has no runs", database->path,
+                            r->survey->name);
         return false;
     }
     if (r->missing != NULL) {
@@ -133,7 +115,6 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
         return RECOMMEND_USAGE;
     }
     if (code == SQLITE_OK) {
-        recommend_resample(r);
         recommend_find_effects(r);
         code = recommend_read_point(r, recommend_answer(r));
     }
@@ -147,7 +128,6 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
 void recommendation_release(struct recommendation *r)
 {
     survey_review_release(&r->review);
-    tradeoff_changes_release(&r->changes);
     study_release(&r->study);
     scenario_where_release(&r->where);
     survey_release(&r->pooled);
@@ -183,8 +163,7 @@ const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], const struct recommend
                        rule->name, rule->title, rule->name);
     } else {
         (void)snprintf(text, HAZARD_TEXT_SIZE,
-                       "This work was %s. To test changes, use recoup run "
-                       "--what-if",
+                       "This work was %s. To test changes, use recoup advise",
                        results_loss_phrase(cause));
     }
     return text;

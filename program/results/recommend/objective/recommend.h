@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which point of a sweep to take: the one with the least of what is minimized among those that keep
-// to the bounds, how sure that is, what its neighbours would give, and the lines of Flink's
-// configuration that follow from it. docs/sweeps.md tells how it is found and when it misleads.
+// The point of a sweep that suits the user's own objective. The points within the bounds are the
+// rows for choice/choose.h, and the objective is their cost. An appendix shows which axes matter.
 #ifndef RECOUP_RESULTS_RECOMMEND_OBJECTIVE_RECOMMEND_H
 #define RECOUP_RESULTS_RECOMMEND_OBJECTIVE_RECOMMEND_H
 
 #include "models/result.h"
-#include "results/recommend/changes.h"
-#include "results/recommend/choice/claims.h"
-#include "results/recommend/stored/plan.h"
 #include "results/recommend/choice/study.h"
 #include "results/database/database.h"
 #include "results/statistics/factorial.h"
@@ -23,10 +19,11 @@
 #define RECOMMEND_BOUNDS_MAX 8u
 #define RECOMMEND_TERMS_MAX 8u
 #define RECOMMEND_AXES_MAX RESULTS_FACTORS_MAX
-#define RECOMMEND_RESAMPLES 2000u
 #define RECOMMEND_NONE UINT32_MAX
 
 // --- what is asked (recommend_ask.c) -------------------------------------------------------------
+
+#define RECOMMEND_TEXT 160u
 
 struct recommend_bound { // 'METRIC [mean|max|pN] VALUE'
     const struct model_metric *metric;
@@ -51,11 +48,9 @@ struct recommend_goal {
 };
 
 struct recommend_question {
-    const char *today;   // as in struct hazard_context
-    const char *sweep;   // a name, or the beginning of a key; NULL: the only one
-    const char *where;   // selects points; NULL: all
-    const char *across;  // conditions to average over, as for survey_pool_named; or NULL
-    const char *profile; // points of this one alone; NULL: of all
+    const char *sweep;  // a name, or the beginning of a key; NULL: the only one
+    const char *where;  // selects points; NULL: all
+    const char *across; // conditions to average over, as for survey_pool_named; or NULL
     uint32_t n_bounds;
     struct recommend_bound bounds[RECOMMEND_BOUNDS_MAX];
     struct recommend_goal goal;
@@ -83,10 +78,9 @@ struct recommend_measured {
 
 struct recommend_runs { // of a point; the arrays follow their order
     const struct survey_point *source;
-    int64_t *values[RECOMMEND_GOAL + 1];  // a price is in nano-USD
-    uint32_t *orders[RECOMMEND_GOAL + 1]; // ascending by those values; NULL for a mean
-    uint32_t *seeds;                      // indices into the seeds of the recommendation
-    uint32_t *positions;                  // as in struct results_sample
+    int64_t *values[RECOMMEND_GOAL + 1]; // a price is in nano-USD
+    uint32_t *seeds;                     // indices into the seeds of the recommendation
+    uint32_t *positions;                 // as in struct results_sample
 };
 
 // What the question adds to a point of the survey.
@@ -101,21 +95,16 @@ struct recommend_point {
     struct recommend_measured bounds[RECOMMEND_BOUNDS_MAX];
     bool meets;        // every run finished, and all bounds are kept
     unsigned warnings; // of the goal's runs
-    uint32_t wins;      // resamples in which no other is better
-    uint32_t kept;     // resamples in which it meets
 };
 
 struct recommend_difference { // point less the best, in the goal
     uint64_t n;               // pairs; 0: the points share no seeds, or the goal is no mean
     double mean;
     struct results_interval t;
-    struct results_interval bootstrap; // NAN without pairs
-    double wilcoxon;                   // probability; NAN without pairs
-    double runs_independent;           // see struct results_pairs
-    bool certain;                      // both intervals exclude zero
-    bool clear;                        // by results_is_clear
-    struct claim claim;                // unknown if the goal is no mean
-    bool lacks_common_runs;            // the points share too few seeds to compare their means
+    bool certain;           // the interval excludes zero
+    bool clear;             // by results_is_clear
+    struct claim claim;     // unknown if the goal is no mean
+    bool lacks_common_runs; // the points share too few seeds to compare their means
 };
 
 struct recommend_neighbour {
@@ -130,14 +119,14 @@ struct recommend_cause {
 };
 
 struct recommendation {
-    struct sim_arena arena; // owns everything below
-    struct survey opened;   // by recommend(); its database has the error message
-    struct survey pooled;   // across the conditions of the question, if it has some
-    const struct survey *survey;               // one of these two
-    const struct model_metric *missing;        // asked for, but not measured
+    struct sim_arena arena;             // owns everything below
+    struct survey opened;               // by recommend(); its database has the error message
+    struct survey pooled;               // across the conditions of the question, if it has some
+    const struct survey *survey;        // one of these two
+    const struct model_metric *missing; // asked for, but not measured
     const struct recommend_question *question; // borrowed
     bool common;                               // points share seeds: differences are paired
-    uint32_t n_points; // with runs
+    uint32_t n_points;                         // with runs
     struct recommend_point *points;
     uint32_t n_without_runs; // points left out
     uint32_t n_seeds;
@@ -147,18 +136,15 @@ struct recommendation {
     uint32_t best;      // RECOMMEND_NONE: no point meets what is asked
     uint32_t nearest;   // then the one that misses by least
     uint32_t runner_up; // RECOMMEND_NONE: no other meets
-    bool keeps_values;  // the runner-up has a lower mean, but needs changes without a clear gain
-    bool omits_stopped; // points that the sweep stopped early are no candidates
     struct recommend_difference runner_up_difference;
-    uint32_t none_met; // resamples in which no point met
     struct recommend_neighbour *neighbours;
     uint32_t n_neighbours;
-    struct survey_review review;         // of the answer's point
-    struct scenario_where where;         // has the errors of the question's expression
-    bool selects_condition;              // the candidates have several conditions
+    struct survey_review review; // of the answer's point
+    struct scenario_where where; // has the errors of the question's expression
+    bool selects_condition;      // the candidates have several conditions
+    struct tradeoff_row *rows;   // by point of the survey
     struct study_objective objective;
     struct study study;                  // with the answer as its choice
-    struct tradeoff_changes changes;     // the options that give the best point, if Flink has it
     struct results_factorial effects;    // n_effects is 0 where there is nothing to tell
     bool too_large;                      // for an analysis of variance
     struct results_sensitivity *indices; // of each axis of a sample; else NULL

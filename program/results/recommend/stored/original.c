@@ -9,7 +9,8 @@
 
 #include "importers/import.h"
 #include "models/version.h"
-#include "results/recommend/stored/plan.h"
+#include "results/database/definition.h"
+#include "results/database/query.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
 #include "util/names.h"
@@ -42,38 +43,28 @@ static bool can_read_again(const char *scenario_path, const struct hazard_overri
     return !names_descriptor(scenario_path) && is_regular_file(scenario_path);
 }
 
-// The defaults that a model added to every scenario. The keys of earlier models do not cover them.
-static const struct {
-    uint32_t model;
-    const char *path;
-} added_defaults[] = {
-    {9, "estimates.report-race-max"},
-};
-
-static bool was_added_after(uint32_t model, const struct stored_line *line)
+static bool has_key(const struct scenario *scenario, const char *stored_key)
 {
-    for (size_t i = 0; i < sizeof(added_defaults) / sizeof(added_defaults[0]); i++) {
-        if (added_defaults[i].model > model && stored_path_is(line, added_defaults[i].path)) {
-            return true;
-        }
-    }
-    return false;
+    char key[SCENARIO_SWEEP_KEY_SIZE];
+
+    scenario_point_key(scenario->canonical, key);
+    return strcmp(key, stored_key) == 0;
 }
 
-// Whether `model` would have stored this key for the scenario.
-static bool has_key(const struct scenario *scenario, uint32_t model, const char *stored_key)
+// Appends the value, or the items, of a member of the sweep's definition. Returns a SQLite code.
+static int read_origin(const struct survey *survey, const char *path, struct hazard_overrides *list)
 {
-    struct results_text known = {0};
-    struct stored_line line;
-    char key[SCENARIO_SWEEP_KEY_SIZE];
-    for (const char *at = scenario->canonical; stored_next(&at, "", &line);) {
-        if (!was_added_after(model, &line)) {
-            results_text_format(&known, "%.*s\n", line.size, line.path);
-        }
+    struct results_statement s;
+
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT value FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL
+                           ", ?) WHERE sweep_key = ?");
+    results_statement_text(&s, path);
+    results_statement_text(&s, survey->key);
+    while (results_statement_row(&s)) {
+        hazard_overrides_add(list, "%s", results_column_text(s.statement, 0));
     }
-    scenario_point_key(results_text_string(&known), key);
-    results_text_release(&known);
-    return strcmp(key, stored_key) == 0;
+    return results_statement_release(&s);
 }
 
 // Leaves `scenario` zeroed if the files cannot be loaded.
@@ -83,9 +74,9 @@ static int load(const struct survey *survey, struct scenario *scenario, bool *ha
     struct hazard_overrides sets = {0};
     struct results_text imported = {0};
     struct results_text errors = {0};
-    int code = recommend_read_origin(survey, "$.origin.scenario", &names);
-    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.key", &names) : code;
-    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
+    int code = read_origin(survey, "$.origin.scenario", &names);
+    code = code == SQLITE_OK ? read_origin(survey, "$.origin.key", &names) : code;
+    code = code == SQLITE_OK ? read_origin(survey, "$.origin.set", &sets) : code;
     *has_changed = false;
     if (code == SQLITE_OK && names.n_sets == 2 && names.sets[1][0] != '\0' &&
         can_read_again(names.sets[0], &sets)) {
@@ -95,7 +86,7 @@ static int load(const struct survey *survey, struct scenario *scenario, bool *ha
         int status = scenario_load(scenario, names.sets[0], &overrides);
         code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
         if (status == SCENARIO_OK) {
-            *has_changed = !has_key(scenario, survey->model, names.sets[1]);
+            *has_changed = !has_key(scenario, names.sets[1]);
         } else {
             scenario_release(scenario);
         }
@@ -104,16 +95,6 @@ static int load(const struct survey *survey, struct scenario *scenario, bool *ha
     hazard_overrides_release(&sets);
     results_text_release(&imported);
     results_text_release(&errors);
-    return code;
-}
-
-int original_load(const struct survey *survey, struct scenario *scenario)
-{
-    bool has_changed;
-    int code = load(survey, scenario, &has_changed);
-    if (has_changed) {
-        scenario_release(scenario);
-    }
     return code;
 }
 
@@ -127,8 +108,8 @@ void original_command(const struct survey *survey, const char *name, struct resu
     }
     struct hazard_overrides path = {0};
     struct hazard_overrides sets = {0};
-    int code = recommend_read_origin(survey, "$.origin.scenario", &path);
-    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
+    int code = read_origin(survey, "$.origin.scenario", &path);
+    code = code == SQLITE_OK ? read_origin(survey, "$.origin.set", &sets) : code;
     if (code != SQLITE_OK) {
         util_fatal(sqlite3_errstr(code));
     }
@@ -156,8 +137,8 @@ static bool has_sweep_of(const char *path, const char *name, const struct scenar
     struct survey other = {0};
     struct hazard_overrides key = {0};
     bool matches = survey_read_one(&other, path, name) == SURVEY_OK &&
-                   recommend_read_origin(&other, "$.origin.key", &key) == SQLITE_OK &&
-                   key.n_sets == 1 && has_key(scenario, other.model, key.sets[0]);
+                   read_origin(&other, "$.origin.key", &key) == SQLITE_OK && key.n_sets == 1 &&
+                   has_key(scenario, key.sets[0]);
     hazard_overrides_release(&key);
     survey_release(&other);
     return matches;

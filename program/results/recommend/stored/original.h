@@ -6,9 +6,6 @@
 
 #include "results/survey/survey.h"
 
-// Leaves `scenario` zeroed unless the files still describe the job that was swept. Returns a SQLite
-// code.
-int original_load(const struct survey *survey, struct scenario *scenario);
 // Appends a warning if the files now describe another job or configuration. Files that are missing
 // or invalid give none, because a database is often read elsewhere.
 void original_describe_change(const struct survey *survey, struct results_text *text);

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The result of a sweep as JSON. docs/results.md describes the fields.
-#include "flink/hazards/print.h"
-#include "flink/hazards/verdict.h"
-#include "results/recommend/text/losses.h"
-#include "results/recommend/choice/study.h"
+// The answer of a sweep as JSON. docs/results.md describes the fields.
+#include <math.h>
+
 #include "results/recommend/text/text.h"
 
-static void put_setting(struct results_json *json, const struct survey *survey,
-                        const struct tradeoff_column *column)
+static void put_point(struct results_json *json, const char *key, const struct survey *survey,
+                      uint32_t index)
 {
     static const char *const names[SURVEY_METRICS] = {[SURVEY_LOST_WORK] = "lost_work_ns",
                                                       [SURVEY_DELAY] = "effective_delay_ns",
@@ -16,23 +14,26 @@ static void put_setting(struct results_json *json, const struct survey *survey,
                                                       [SURVEY_REQUESTS] = "io_server_requests"};
     static const char *const groups[LOSS_GROUPS] = {"running", "after_snapshot", "not_stored",
                                                     "restarts"};
-    const struct survey_point *point = column->point;
-    results_json_key(json, column->name);
-    results_json_object(json);
+
+    if (index == SURVEY_NONE || survey->points[index].n_runs == 0) {
+        results_json_put_string(json, key, NULL);
+        return;
+    }
+    const struct survey_point *point = &survey->points[index];
+
+    results_json_put_object(json, key);
     results_json_put_string(json, "point", point->stored_label);
-    results_json_key(json, "values");
-    results_json_object(json);
+    results_json_put_object(json, "values");
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         results_json_put_string(json, survey->axes[a].name, point->settings[a].text);
     }
     results_json_end_object(json);
-    results_json_put_u64(json, "runs", point->n_members > 0 ? point->outcomes.runs : point->n_runs);
+    results_json_put_u64(json, "runs", tradeoff_count(point).runs);
     results_outcomes_json(&point->outcomes, json);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (names[m] != NULL) {
-            struct survey_estimate e;
-            survey_estimate_exported(point, m, 0, &e);
-            results_json_put_rounded(json, names[m], e.n > 0 ? e.mean : RESULTS_UNKNOWN);
+            results_json_put_rounded(json, names[m],
+                                     point->all[m].n > 0 ? point->all[m].mean : RESULTS_UNKNOWN);
         }
     }
     results_json_put_object(json, "lost_work_by_group_ns");
@@ -42,143 +43,34 @@ static void put_setting(struct results_json *json, const struct survey *survey,
     results_json_end_object(json);
     results_json_put_rounded(json, "faultless_bytes", point->faultless_bytes);
     results_json_put_rounded(json, "faultless_requests", point->faultless_requests);
-    results_json_put_rounded(json, "heap_needed_bytes",
-                             point->heap_needed_bytes > 0 ? (double)point->heap_needed_bytes
-                                                          : RESULTS_UNKNOWN);
+    results_json_put_optional(json, "heap_needed_bytes", point->heap_needed_bytes > 0,
+                              (int64_t)point->heap_needed_bytes);
     results_json_end_object(json);
 }
 
-static void put_lines(struct results_json *json, const struct tradeoff_changes *changes)
+static void put_tradeoff(struct results_json *json, const struct tradeoff *t)
 {
-    results_json_key(json, "lines");
-    results_json_array(json);
-    for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
-        const struct hazard_finding *finding = &changes->plan.findings[i];
-        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
-            if (hazard_plan_sets_again(&changes->plan, &finding->fix.options[k])) {
-                continue;
-            }
-            results_json_object(json);
-            hazard_option_json(&changes->context, &finding->fix.options[k], json);
-            results_json_put_string(json, "rule", finding->hazard->name);
-            results_json_put_string(json, "cost", finding->fix.cost);
-            results_json_end_object(json);
-        }
-    }
-    results_json_end_array(json);
-}
+    const struct survey *survey = t->survey;
 
-// Scripts look up a setting in these lists even if most of its runs fail.
-static bool has_empty_range(const struct tradeoff *tradeoff, uint32_t axis)
-{
-    const struct survey *survey = tradeoff->survey;
-    return tradeoff->verdict == TRADEOFF_HARMFUL && survey_has_unified_rule(survey) &&
-           survey->axes[axis].is_log_setting;
-}
-
-static void put_possible_choices(struct results_json *json, const struct tradeoff *tradeoff)
-{
-    const struct survey *survey = tradeoff->survey;
-    results_json_put_object(json, "possible_choices");
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        uint32_t low = 0;
-        uint32_t high = 0;
-        if (tradeoff_find_possible_choices(tradeoff, a, &low, &high)) {
-            results_json_put_array(json, survey->axes[a].name);
-            for (uint32_t v = low; v <= high; v++) {
-                results_json_string(json, survey_stored_value(survey, a, v));
-            }
-            results_json_end_array(json);
-        } else if (has_empty_range(tradeoff, a)) {
-            results_json_put_array(json, survey->axes[a].name);
-            results_json_end_array(json);
-        }
-    }
-    results_json_end_object(json);
-}
-
-static void put_claim(struct results_json *json, const char *key, const struct claim *claim)
-{
-    const double ppm_per_percent = 1e4;
-    const struct results_interval *interval = &claim->change.interval;
-    results_json_put_object(json, key);
-    results_json_put_string(json, "state", claim_state_name(claim->state));
-    results_json_put_rounded(json, "change_ppm", ppm_per_percent * claim->change.value);
-    results_json_put_rounded(json, "low_ppm", ppm_per_percent * interval->low);
-    results_json_put_rounded(json, "high_ppm", ppm_per_percent * interval->high);
-    results_json_end_object(json);
-}
-
-static void put_claims(struct results_json *json, const char *key, const struct claims *claims)
-{
-    static const char *const names[CLAIM_METRICS] = {"outcomes", "lost_work", "delay", "bytes",
-                                                     "requests"};
-    if (claims->baseline == NULL) {
-        return;
-    }
-    results_json_put_object(json, key);
-    results_json_put_string(json, "baseline", claims->baseline->stored_label);
-    results_json_put_string(json, "point", claims->candidate->stored_label);
-    results_json_put_string(json, "failure", scenario_failure_info(claims->failure)->word);
-    for (enum claim_metric metric = 0; metric < CLAIM_METRICS; metric++) {
-        put_claim(json, names[metric], &claims->of[metric]);
-    }
-    results_json_end_object(json);
-}
-
-static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff,
-                         enum recommendation_status status)
-{
-    const struct survey *survey = tradeoff->survey;
-    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
-    const struct sweep_recommendation *r = &tradeoff->recommendation;
-    const bool has_point =
-        r->point != SURVEY_NONE && !recommendation_is_blocked(r) && status != RECOMMENDATION_NONE;
-    results_json_put_string(json, "status", recommendation_status_name(status));
-    results_json_put_string(json, "recommended",
-                            has_point ? survey->points[r->point].stored_label : NULL);
-    results_json_put_string(json, "blocker", r->blocker != NULL ? r->blocker->name : NULL);
-    results_json_put_string(json, "verdict", tradeoff_verdict_name(tradeoff->verdict));
-    results_json_put_string(json, "moment",
-                            tradeoff->setup.moment[0] != '\0' ? tradeoff->setup.moment : NULL);
-    for (uint32_t c = 0, n = tradeoff_columns(tradeoff, columns); c < n; c++) {
-        put_setting(json, survey, &columns[c]);
-    }
-    results_json_put_array(json, "no_effect");
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (tradeoff->has_no_effect[a] && !tradeoff_is_given(&survey->axes[a])) {
-            results_json_string(json, survey->axes[a].name);
-        }
-    }
-    results_json_end_array(json);
-    results_json_put_object(json, "equally_good");
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        bool is_good[SURVEY_GROUPS_MAX];
-        if (!tradeoff_has_range(tradeoff, a) && !has_empty_range(tradeoff, a)) {
-            continue;
-        }
-        (void)tradeoff_find_good_values(tradeoff, a, is_good);
-        results_json_put_array(json, survey->axes[a].name);
-        for (uint32_t v = 0; v < SURVEY_GROUPS_MAX; v++) {
-            if (is_good[v]) {
-                results_json_string(json, survey_stored_value(survey, a, v));
-            }
-        }
-        results_json_end_array(json);
-    }
-    results_json_end_object(json);
-    put_possible_choices(json, tradeoff);
-    results_json_put_object(json, "comparisons");
-    put_claims(json, "tuning", &tradeoff->change);
-    put_claims(json, "overall", &tradeoff->overall);
-    put_claims(json, "forgone", &tradeoff->forgone);
-    results_json_end_object(json);
+    results_json_put_string(json, "status", tradeoff_status_name(t->status));
+    results_json_put_string(json, "reason", tradeoff_gap_name(t->gap));
+    results_json_put_string(
+        json, "recommended",
+        t->recommended != SURVEY_NONE ? survey->points[t->recommended].stored_label : NULL);
+    results_json_put_string(json, "best",
+                            t->best != SURVEY_NONE ? survey->points[t->best].stored_label : NULL);
+    results_json_put_string(json, "moment", t->setup.moment[0] != '\0' ? t->setup.moment : NULL);
+    put_point(json, "current", survey, survey->current);
+    put_point(json, "fixed", survey, survey->fixed);
+    put_point(json, "least_lost_work", survey, survey->best);
+    put_point(json, "balanced", survey, t->center);
 }
 
 static void put_condition(struct results_json *json, const struct study *study, uint32_t index)
 {
     const struct survey_condition *condition = &study->survey->conditions[index];
     const struct survey *survey = condition->survey;
+
     results_json_object(json);
     results_json_put_object(json, "values");
     for (uint32_t a = 0; !survey->is_sensitivity && a < survey->n_axes; a++) {
@@ -188,74 +80,79 @@ static void put_condition(struct results_json *json, const struct study *study, 
     }
     results_json_end_object(json);
     results_json_put_bool(json, "is_own", condition->is_own);
-    put_tradeoff(json, &study->tradeoffs[index], study->tradeoffs[index].recommendation.status);
+    put_tradeoff(json, &study->tradeoffs[index]);
     results_json_end_object(json);
 }
 
-void study_row_json(const struct survey *survey, uint32_t point, struct tradeoff_row row,
-                    struct results_json *json)
+void study_row_json(const struct study *study, uint32_t index, struct results_json *json)
 {
+    const struct survey_point *point = &study->survey->points[index];
+    const struct tradeoff_row row = study_row(study, index);
     struct results_text reason = {0};
-    tradeoff_describe_reason(survey, point, row, &reason);
-    results_json_put_string(json, "verdict", tradeoff_grade_name(row.grade));
+
+    tradeoff_describe_reason(point, row, &reason);
+    results_json_put_string(json, "verdict",
+                            tradeoff_verdict_name(row, study_recommends(study, index)));
     results_json_put_string(json, "rule", row.rule != NULL ? row.rule->name : NULL);
     results_json_put_string(json, "reason", results_text_string(&reason));
-    results_json_put_rounded(json, "faultless_bytes", survey->points[point].faultless_bytes);
-    results_json_put_rounded(json, "faultless_requests", survey->points[point].faultless_requests);
+    results_json_put_rounded(json, "faultless_bytes", point->faultless_bytes);
+    results_json_put_rounded(json, "faultless_requests", point->faultless_requests);
     results_text_release(&reason);
 }
 
-static void put_standing(struct results_json *json, const struct study *study,
-                         const struct survey_point *point)
+static void put_row(struct results_json *json, const struct study *study, uint32_t index)
 {
+    const struct survey_point *point = &study->survey->points[index];
     const struct survey *part = study_compared_in(study, point->condition);
-    const struct claim lost = claims_lost_change(part, survey_point_index(part, point->id));
-    put_claim(json, "lost_change", &lost);
+    const struct claim lost = tradeoff_lost_change(part, survey_point_index(part, point->id));
+
+    results_json_object(json);
+    results_json_put_string(json, "sweep", study->survey->name);
+    results_json_put_string(json, "point", point->stored_label);
+    study_row_json(study, index, json);
+    results_json_put_object(json, "lost_change");
+    results_json_put_string(json, "state", claim_state_name(lost.state));
+    results_json_put_rounded(json, "change_ppm", 1e4 * lost.change.value);
+    results_json_put_rounded(json, "low_ppm", 1e4 * lost.change.interval.low);
+    results_json_put_rounded(json, "high_ppm", 1e4 * lost.change.interval.high);
+    results_json_end_object(json);
     results_json_put_bool(json, "is_on_front", point->front[SURVEY_BYTES]);
+    results_json_end_object(json);
 }
 
-static void put_rows(struct results_json *json, const struct study *study)
+// The stored members follow those that were written before them.
+static void put_advice(struct results_json *json, const struct study *study)
 {
-    const struct survey *whole = study->survey;
-    results_json_put_array(json, "rows");
-    for (uint32_t k = 0; k <= (whole->hides_sensitivities ? 0 : whole->n_sensitivities); k++) {
-        const struct survey *survey = k > 0 ? &whole->sensitivities[k - 1] : whole;
-        for (uint32_t i = 0; i < survey->n_points; i++) {
-            results_json_object(json);
-            results_json_put_string(json, "sweep", survey->name);
-            results_json_put_string(json, "point", survey->points[i].stored_label);
-            study_row_json(survey, i,
-                           k == 0 ? study_row(study, i) : study_sensitivity_row(study, survey, i),
-                           json);
-            if (k == 0) {
-                put_standing(json, study, &survey->points[i]);
-            }
-            results_json_end_object(json);
-        }
+    const struct results_text *members = &study->advice.json;
+    struct results_text command = {0};
+
+    study_describe_command(study, &command);
+    results_json_put_string(json, "command", command.size > 0 ? command.data : NULL);
+    results_text_release(&command);
+    size_t size = members->size;
+
+    while (size > 0 && members->data[size - 1] != '}') {
+        size--;
     }
-    results_json_end_array(json);
+    if (size > 2) {
+        results_text_char(json->text, ',');
+        results_text_bytes(json->text, members->data + 1, size - 2);
+        return;
+    }
+    results_json_put_strings(json, "lines", NULL, 0);
+    results_json_put_strings(json, "choices", NULL, 0);
 }
 
-void study_json(const struct study *study, const struct tradeoff_changes *changes,
-                struct results_text *text)
+void study_json(const struct study *study, struct results_text *text)
 {
     const struct survey *survey = study->survey;
     struct results_json json;
-    results_json_init(&json, text);
-    results_json_object(&json);
+
+    results_json_begin(&json, text);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "sweep", survey->name);
-    put_tradeoff(&json, &study->tradeoffs[study->shown], study_status(study));
-    put_lines(&json, changes);
-    tradeoff_issues_json(changes, study->tradeoffs[study->shown].survey, &json);
-    sink_choice_json(&changes->sink, &json);
-    results_json_put_bool(&json, "is_tested_for_harm",
-                          study->tradeoffs[study->shown].recommendation.test != NULL &&
-                              study_find_untested(study) == SURVEY_NONE);
-    results_json_key(&json, "harm_tests");
-    survey_tests_json(survey->tests, &json);
-    hazard_verdict_json(&changes->context, &changes->plan, &json);
-    hazard_suppressions_json(&changes->context, &changes->plan, &json);
+    put_tradeoff(&json, &study->tradeoffs[study->shown]);
+    put_advice(&json, study);
     results_json_put_bool(&json, "depends_on_condition", !study->agrees);
     results_json_put_array(&json, "conditions");
     for (uint32_t c = 0; c < survey->n_conditions; c++) {
@@ -265,12 +162,13 @@ void study_json(const struct study *study, const struct tradeoff_changes *change
     }
     results_json_end_array(&json);
     if (study->common != SURVEY_NONE) {
-        put_setting(
-            &json, study->pooled,
-            &(struct tradeoff_column){"common", NULL, &study->pooled->points[study->common]});
+        put_point(&json, "common", study->pooled, study->common);
     }
-    put_rows(&json, study);
+    results_json_put_array(&json, "rows");
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        put_row(&json, study, i);
+    }
+    results_json_end_array(&json);
     study_validity_json(survey, &json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }

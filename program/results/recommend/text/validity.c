@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "results/recommend/text/parts.h"
+#include "results/recommend/text/text.h"
 #include "util/shown.h"
 
 #define POINTS_NAMED_MAX 3u
@@ -62,9 +62,9 @@ void study_describe_bounds(const struct study *study, struct results_text *text)
         results_text_format(text, "%" PRIu32 " of %" PRIu32 " points miss a bound of `expect`.",
                             n_missed, n_points);
     }
-    if (n_tested > 0 && study->has_choice && tradeoff_is_conclusive(shown)) {
-        study_describe_point_bounds(&shown->survey->points[shown->balanced],
-                                    "With the chosen setting", text);
+    if (n_tested > 0 && study->has_choice && shown->best != SURVEY_NONE) {
+        study_describe_point_bounds(&shown->survey->points[shown->best], "With the chosen setting",
+                                    text);
     }
     for (uint32_t i = 0; untested != NULL && i < untested->n_bounds; i++) {
         if (untested->bounds[i].state == RESULTS_BOUND_UNTESTED) {

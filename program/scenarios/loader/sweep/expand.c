@@ -423,9 +423,7 @@ static void resolve(struct combinations *c, struct scenario_point *point)
     loader->memory.cleanup = sweep_release_scenario;
     loader->memory.cleanup_context = &scenario;
     for (uint32_t i = 0; i < scenario.n_warnings; i++) {
-        if (!sweep_is_about_advice(c->reader, &scenario.warnings[i])) {
-            scenario_warning_take(loader, &scenario.warnings[i]);
-        }
+        scenario_warning_take(loader, &scenario.warnings[i]);
     }
     if (status == SCENARIO_OK) {
         c->has_faults = c->has_faults || scenario.config.n_faults > 0;

@@ -38,7 +38,7 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
           "Changes to the scenario at every point: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
-           "Adds the current value to each axis, and doubles the runs of a grid. "
+           "Adds the current value to each axis. "
            "Each condition gets its own current settings."),
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
@@ -48,8 +48,6 @@ static const struct sweep_key rows[] = {
           "`advised` applies the fixes of `recoup advise` at every point, and adds the current "
           "value to each axis. A map lists your own fixes, and needs `tune`. In each condition, "
           "one extra point runs without the fixes."),
-    OTHER(SWEEP_ROOT, "reasons", SWEEP_LIST, SWEEP_REASON, false,
-          "The rules and costs that are printed with the fixes. They change no run."),
     OTHER(SWEEP_ROOT, "sensitivity", SWEEP_LIST, SWEEP_SENSITIVITY, false,
           "With `tune`: further sweeps, which are shown but select nothing. Their runs check no "
           "invariants, and --where skips them."),
@@ -156,26 +154,12 @@ static const struct sweep_key rows[] = {
            "Memory limit. A run that exceeds it has no result. The default is an equal share per "
            "process."),
 
-    SCALAR(SWEEP_REASON, "rule", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "The name of the rule."),
-    SCALAR(SWEEP_REASON, "cost", SCENARIO_TEXT, NULL, 0, 0, false, NULL, "What the fix costs."),
-    SCALAR(SWEEP_REASON, "warning", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
-           "What to know before it is applied."),
-    OTHER(SWEEP_REASON, "options", SWEEP_LIST, SWEEP_OPTION, true, "The options of the fix."),
-
-    SCALAR(SWEEP_OPTION, "key", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "The name of the option."),
-    SCALAR(SWEEP_OPTION, "for", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
-           "Who needs it: any of jobmanager, taskmanager, client and job, separated by spaces."),
-    SCALAR(SWEEP_OPTION, "value", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
-           "Only for an option that is not simulated. All others have their value in `fixes`."),
-
     SCALAR(SWEEP_SENSITIVITY, "name", SCENARIO_NAME, NULL, 0, 0, true, NULL,
            "The sweep is stored as SWEEP/NAME."),
     SCALAR(SWEEP_SENSITIVITY, "about", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
            "A note below its table."),
     OTHER(SWEEP_SENSITIVITY, "axes", SWEEP_LIST, SWEEP_AXIS, true,
           "The setting, and optionally a second axis with the faults."),
-    OTHER(SWEEP_SENSITIVITY, "reasons", SWEEP_VALUES, NONE, false,
-          "For each value of the setting: why it is not recommended, or ''. They change no run."),
 };
 
 uint32_t sweep_keys_count(void)

@@ -29,8 +29,6 @@
     X(SWEEP_REPLICATIONS, "replications", "Runs per point, written as a map")                      \
     X(SWEEP_UNTIL, "replications.until", "The precision to reach")                                 \
     X(SWEEP_LIMITS, "limits", "Limits of one run")                                                 \
-    X(SWEEP_REASON, "reasons[]", "Why some of the fixes are made")                                 \
-    X(SWEEP_OPTION, "reasons[].options[]", "A Flink option of a fix")                              \
     X(SWEEP_SENSITIVITY, "sensitivity[]", "A sweep of one setting, with the fixes")
 
 enum sweep_section {
@@ -113,10 +111,10 @@ struct sweep_axis {
     struct scenario_place path_place;
     const struct scenario_node *path_node; // with `path` as its text
     bool has_short_name;                   // the file gives its path by that
-    bool files; // `path: scenario`
-    bool failures; // `path: failure`
-    bool configs;  // `path: config-file`
-    bool fixes; // its first value applies the sweep's `fixes`
+    bool files;                            // `path: scenario`
+    bool failures;                         // `path: failure`
+    bool configs;                          // `path: config-file`
+    bool fixes;                            // its first value applies the sweep's `fixes`
     bool sampled;
     bool is_condition;
     enum sweep_unit unit;
@@ -124,7 +122,7 @@ struct sweep_axis {
     bool with_needs_fixes; // the key is `with-fixes`
     struct sweep_value *values;
     uint32_t n_values, capacity;
-    uint32_t n_listed; // those of the axis itself; the others are of single points
+    uint32_t n_listed;  // those of the axis itself; the others are of single points
     bool has_own_value; // `tune` adds a value that is not listed, in at least one condition
 };
 
@@ -157,7 +155,7 @@ struct sweep_explicit { // a map of `points`
 
 // The scenario of a condition before any setting axis changes it.
 struct sweep_start {
-    char key[SCENARIO_SWEEP_KEY_SIZE]; // "" if that scenario is not valid
+    char key[SCENARIO_SWEEP_KEY_SIZE];       // "" if that scenario is not valid
     char point_key[SCENARIO_SWEEP_KEY_SIZE]; // the same with the implied defaults of the axes set
     // Its value on each axis. An axis without one has SWEEP_NO_VALUE; `tune` adds it if possible.
     uint32_t values[SCENARIO_SWEEP_AXES_MAX];
@@ -199,7 +197,7 @@ struct sweep_reader {
     struct sweep_axis axes[SCENARIO_SWEEP_AXES_MAX];
     uint32_t n_axes;
     const struct scenario_node *path; // whose values are being read; may be NULL
-    uint32_t n_samples; // of `sobol`
+    uint32_t n_samples;               // of `sobol`
     struct sweep_explicit *explicits;
     uint32_t n_explicits;
     struct sweep_settings settings; // `set` and `limits`
@@ -210,10 +208,10 @@ struct sweep_reader {
     bool has_contradiction;          // between it and a path; reported once
     const struct scenario_change *replaced_set; // that the failure of some point replaces; or NULL
     bool states_random_numbers;
-    bool keeps_faults;                          // some point has the scenario's own
-    struct scenario_sweep_flags flags;          // valid only while the sweep is being loaded
-    const struct scenario_node *plan; // has `fixes` and `reasons`: the root, or the advised plan
-    bool assumes_flink;               // because the scenario has no profile
+    bool keeps_faults;                 // some point has the scenario's own
+    struct scenario_sweep_flags flags; // valid only while the sweep is being loaded
+    const struct scenario_node *plan;  // has `fixes`: the root, or the advised plan
+    bool assumes_flink;                // because the scenario has no profile
     scenario_importer *importer;
     uint32_t n_sensitivities;   // items of `sensitivity`
     uint32_t sensitivity_index; // of the item that is read, from 1; 0: the file's own sweep
@@ -322,14 +320,6 @@ const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selectio
 // Warns that no point has a fault, unless that was asked for, and that no point keeps a fault of
 // `set`. All points must have been resolved.
 void sweep_warn_of_failure(struct sweep_reader *reader, bool has_faults);
-
-// --- reasons.c -----------------------------------------------------------------------------------
-
-// Reads `reasons`, after `fixes`.
-void sweep_read_reasons(struct sweep_reader *reader);
-// Whether a message is about the line of a fix that has a reason, and so was chosen by a rule.
-bool sweep_is_about_advice(const struct sweep_reader *reader,
-                           const struct scenario_message *message);
 
 // A number with its unit; TEXT when it is none.
 struct sweep_quantity sweep_quantity_parse(const char *text);

@@ -309,10 +309,7 @@ static void read_replications(struct sweep_reader *reader)
         (void)scenario_bind_scalar(&reader->loader, &option, node, &count, &canonical);
     }
     r->at_least = r->at_most = r->batch = (uint32_t)count;
-    if (tunes != 0) {
-        r->tuning = (uint32_t)count;
-        r->at_least = r->at_most = r->is_stepwise ? r->tuning : 2 * r->tuning;
-    }
+    r->tuning = tunes != 0 ? (uint32_t)count : 0;
 }
 
 // --- limits --------------------------------------------------------------------------------------
@@ -406,10 +403,6 @@ static void check_sensitivity(struct sweep_reader *reader)
             const struct scenario_node *taken = scenario_node_find(other, "name");
             is_valid = is_valid && (taken == NULL || strcmp(taken->text, name) != 0);
         }
-        if (name != NULL && reader->sweep->replications.is_stepwise &&
-            strcmp(name, SCENARIO_SWEEP_CONFIRMATION) == 0) {
-            is_valid = false;
-        }
         if (!is_valid) {
             scenario_error(&reader->loader, scenario_node_find(map, "name")->place,
                            "each sweep needs its own name of letters, digits, '-' and '_'");
@@ -418,26 +411,7 @@ static void check_sensitivity(struct sweep_reader *reader)
     reader->n_sensitivities = list->count;
 }
 
-static void read_value_reasons(struct sweep_reader *reader, const struct scenario_node *list)
-{
-    uint32_t n = reader->sweep->axes[0].n_values;
-    const char **reasons = scenario_allocate_array(&reader->loader.memory, n, sizeof(*reasons));
-    uint32_t i = 0;
-    for (const struct scenario_node *item = list->first;
-         item != NULL && i < n && item->kind == SCENARIO_NODE_SCALAR; item = item->next) {
-        reasons[i++] = item->text;
-    }
-    if (i != n || list->count != n) {
-        scenario_error(&reader->loader, list->place,
-                       "expected one text for each of the %u values of the first axis; write '' "
-                       "for a value without a reason, or remove the key",
-                       (unsigned)n);
-    }
-    reader->sweep->value_reasons = reasons;
-}
-
-// A sensitivity sweep has the file's scenario, settings, fixes and seeds, and its own axes. It
-// selects nothing, so it needs no seeds for a confirmation.
+// A sensitivity sweep has the file's scenario, settings, fixes and seeds, and its own axes.
 static void read_sensitivity(struct sweep_reader *reader)
 {
     struct scenario_sweep *sweep = reader->sweep;
@@ -468,10 +442,6 @@ static void read_sensitivity(struct sweep_reader *reader)
         sweep_publish_axes(reader);
         sweep_find_own_values(reader);
     }
-    const struct scenario_node *reasons = sweep_list(reader, map, "reasons");
-    if (reasons != NULL && reader->loader.errors_total == 0) {
-        read_value_reasons(reader, reasons);
-    }
 }
 
 void sweep_read(struct sweep_reader *reader)
@@ -489,7 +459,6 @@ void sweep_read(struct sweep_reader *reader)
     read_limits(reader);
     read_scenario(reader);
     sweep_add_given_config(reader);
-    sweep_read_reasons(reader);
     if (reader->sensitivity_index > 0) {
         read_sensitivity(reader);
         return;

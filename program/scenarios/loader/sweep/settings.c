@@ -86,7 +86,6 @@ static void read_map(struct sweep_reader *reader, const struct scenario_node *ma
 static void check_advised(struct sweep_reader *reader, const struct scenario_node *own)
 {
     const struct scenario_node *key = scenario_node_find(reader->root, "fixes");
-    own = own != NULL ? own : scenario_node_find(reader->root, "reasons");
     if (own != NULL) {
         scenario_error(
             &reader->loader, own->key_place,

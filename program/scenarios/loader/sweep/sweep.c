@@ -31,8 +31,7 @@ static void load(struct sweep_reader *reader, const char *path, const char *text
         reader->file =
             scenario_file_text(loader, path, scenario_folder_of(loader, path), text, size);
     } else {
-        scenario_error(loader, scenario_no_place(),
-                       "'%s' exceeds the size limit of %zu MiB",
+        scenario_error(loader, scenario_no_place(), "'%s' exceeds the size limit of %zu MiB",
                        scenario_quote(loader, path), SCENARIO_FILE_BYTES_MAX >> 20);
     }
     if (reader->file == NULL) {
@@ -163,14 +162,15 @@ int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const cha
 }
 
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
-                          const struct results_text *text, scenario_importer *importer,
-                          const struct util_held *held)
+                          const struct results_text *text, const char *plan,
+                          scenario_importer *importer, const struct util_held *held)
 {
     const struct sweep_source source = {.path = file,
                                         .text = text != NULL ? text->data : NULL,
                                         .size = text != NULL ? text->size : 0,
                                         .importer = importer,
-                                        .held = held};
+                                        .held = held,
+                                        .plan = plan};
     return load_sweep(sweep, source, NULL);
 }
 

@@ -23,11 +23,10 @@
 #define SCENARIO_SWEEP_SETTINGS_MAX 256u // paths under `set`, and under `fixes`
 #define SCENARIO_SWEEP_SENSITIVITIES_MAX 16u
 #define SCENARIO_SWEEP_NO_POINT UINT32_MAX
-#define SCENARIO_SWEEP_FIXES_AXIS "fixes" // name and path of the axis that `fixes` adds
-#define SCENARIO_SWEEP_FAILURE_AXIS "failure"      // the path of an axis of failure types
-#define SCENARIO_SWEEP_CONFIG_AXIS "config-file"   // the path of an axis of Flink configurations
-#define SCENARIO_SWEEP_CONFIRMATION "confirmation" // follows the name of a stepwise sweep and a "/"
-#define SCENARIO_SWEEP_KEY_SIZE 33u // 32 hexadecimal digits and a zero
+#define SCENARIO_SWEEP_FIXES_AXIS "fixes"        // name and path of the axis that `fixes` adds
+#define SCENARIO_SWEEP_FAILURE_AXIS "failure"    // the path of an axis of failure types
+#define SCENARIO_SWEEP_CONFIG_AXIS "config-file" // the path of an axis of Flink configurations
+#define SCENARIO_SWEEP_KEY_SIZE 33u              // 32 hexadecimal digits and a zero
 
 enum scenario_axis_kind {
     SCENARIO_AXIS_TEXT,  // storage classes, profiles, maps, lists, files: no number
@@ -38,10 +37,10 @@ enum scenario_axis_kind {
 };
 
 struct scenario_axis_value {
-    const char *text;  // canonical: "30 s", "hdfs", "{exponential: {mean: 10 s}}"
-    const char *label; // `label:` of the file, else the text without blanks: "30s"
-    int64_t number;    // by the axis's kind; 0 for TEXT
-    uint32_t line;     // where it stands in the sweep file, from 1
+    const char *text;              // canonical: "30 s", "hdfs", "{exponential: {mean: 10 s}}"
+    const char *label;             // `label:` of the file, else the text without blanks: "30s"
+    int64_t number;                // by the axis's kind; 0 for TEXT
+    uint32_t line;                 // where it stands in the sweep file, from 1
     const char *written;           // as in the sweep file, which `where` accepts too; may be NULL
     const char *const *with_texts; // the canonical value of each of the axis's `with_paths`
 };
@@ -82,8 +81,8 @@ struct scenario_point {
     const char *const *sets; // what `recoup run SCENARIO --set ...` needs to be this point
     uint32_t n_sets;
     const char *failure_set; // the last of `sets` if it comes from `failure`; otherwise NULL
-    char key[SCENARIO_SWEEP_KEY_SIZE]; // hash of the resolved scenario without its seed; "" for
-                                       // an excluded point, which is never resolved
+    char key[SCENARIO_SWEEP_KEY_SIZE];     // hash of the resolved scenario without its seed; "" for
+                                           // an excluded point, which is never resolved
     char content[SCENARIO_SWEEP_KEY_SIZE]; // the same, with traces by what they hold and not by
                                            // their names: equal ones run the same
     uint64_t setup;     // equal for points whose runs can share their beginning; not stored
@@ -92,37 +91,17 @@ struct scenario_point {
 
 struct scenario_replications {
     bool until; // without it, every point has `at_least` runs
-    // With `tune`: the number of runs that select a point, and as many again confirm it. Otherwise
-    // 0.
+    // With `tune`: the number of runs of a point. Otherwise 0.
     uint32_t tuning;
-    // `one-at-a-time`: a point runs only when the search reaches it, and the choice is confirmed in
-    // a sweep of its own.
+    // `one-at-a-time`: a point runs only when the search reaches it.
     bool is_stepwise;
     uint32_t at_least;
     uint32_t at_most;
     uint32_t batch; // `until`: the interval is looked at after at_least runs, then every batch
-    const struct model_metric *metric;    // `until`; else NULL
-    bool relative;                        // half_width is a share of the mean
-    int64_t half_width;                   // in 1e-9, or in the metric's unit
-    int64_t confidence_nano;              // 950,000,000 for 95%
-};
-
-// Who needs an option, as a bit set. The first three equal enum hazard_process.
-enum scenario_reader {
-    SCENARIO_FOR_JOBMANAGER = 1,
-    SCENARIO_FOR_TASKMANAGER = 2,
-    SCENARIO_FOR_CLIENT = 4,
-    SCENARIO_FOR_JOB = 8 // the batch job alone
-};
-#define SCENARIO_READER_NAMES "jobmanager", "taskmanager", "client", "job"
-
-// One option of `reasons`, with the rule, cost and warning of its fix.
-struct scenario_reason {
-    uint32_t fix; // the index in `reasons`
-    const char *rule, *cost;
-    const char *warning; // or NULL
-    const char *key, *value;
-    unsigned readers;
+    const struct model_metric *metric; // `until`; else NULL
+    bool relative;                     // half_width is a share of the mean
+    int64_t half_width;                // in 1e-9, or in the metric's unit
+    int64_t confidence_nano;           // 950,000,000 for 95%
 };
 
 struct scenario_sweep {
@@ -139,25 +118,23 @@ struct scenario_sweep {
     const struct scenario_point *excluded; // combinations for which `where` is false
     uint32_t n_excluded;
     struct scenario_replications replications;
-    bool common;          // random numbers: false is `independent`
-    bool stratified;      // they are common, and chosen by model_stratified_seed
-    uint64_t seed;        // the master seed
+    bool common;             // random numbers: false is `independent`
+    bool stratified;         // they are common, and chosen by model_stratified_seed
+    uint64_t seed;           // the master seed
     const char *const *sets; // of `set`, `limits` and `failure`, as for --set
     uint32_t n_sets;
-    uint32_t n_own_sets;      // the first ones, without that of `failure`
-    int64_t pause_ns;         // of `longest-pause`; 0: not given
-    bool is_advised;          // by `fixes: advised`; it has no fixes before scenario_sweep_add_plan
+    uint32_t n_own_sets;     // the first ones, without that of `failure`
+    int64_t pause_ns;        // of `longest-pause`; 0: not given
+    bool is_advised;         // by `fixes: advised`; it has no fixes before scenario_sweep_add_plan
+    bool accepts_duplicates; // the caller sets it if the user or the job does
     bool adds_current; // by that key or by `tune`: the scenario's own values are among the points
     const char *const *fixes; // of `fixes`, likewise
     uint32_t n_fixes;
-    const struct scenario_reason *reasons;
-    uint32_t n_reasons;
     struct scenario_sweep *sensitivities; // the sweeps of `sensitivity`
     uint32_t n_sensitivities;
     // Of such a sweep: the name of the file's own sweep, and the values of its first axis that the
     // scenario has without and with the fixes. Otherwise NULL.
     const char *parent, *current_value, *fixed_value;
-    const char *const *value_reasons; // its `reasons`, by value of that axis; or NULL
     // The key of the scenario with `sets` alone, or "" if that is not valid.
     char current_key[SCENARIO_SWEEP_KEY_SIZE];
     uint32_t current_point; // has that key; or SCENARIO_SWEEP_NO_POINT
@@ -166,13 +143,13 @@ struct scenario_sweep {
     // condition axes has one.
     const struct scenario_condition *conditions;
     uint32_t n_conditions;
-    uint32_t own_condition; // equals the unchanged scenario; or SCENARIO_SWEEP_NO_POINT
-    bool changes_faults;    // the failure of some point differs from the scenario's own faults
+    uint32_t own_condition;     // equals the unchanged scenario; or SCENARIO_SWEEP_NO_POINT
+    bool changes_faults;        // the failure of some point differs from the scenario's own faults
     bool selects_no_failure;    // the failure type of some point is `none`
     uint32_t n_replaced_faults; // the most that such a failure replaces
-    int64_t wall_time_ns; // limit of one run; 0: none. (Those of virtual time and events are
-                          // part of each point: stop-at and events-max.)
-    int64_t memory_bytes; // the same; 0: the machine's share
+    int64_t wall_time_ns;       // limit of one run; 0: none. (Those of virtual time and events are
+                                // part of each point: stop-at and events-max.)
+    int64_t memory_bytes;       // the same; 0: the machine's share
     const struct scenario_message *warnings;
     uint32_t n_warnings;
     const struct scenario_message *errors; // filled when loading fails
@@ -193,10 +170,11 @@ int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const c
 typedef const char *scenario_importer(const char *path, struct results_text *scenario,
                                       struct results_text *errors);
 // Loads a sweep whose scenario files may be recorded jobs. Without `text`, it reads the file.
-// `held` is as in struct scenario_overrides, and must outlive the sweep.
+// `plan` is NULL, or as for scenario_sweep_add_plan. `held` is as in struct scenario_overrides, and
+// must outlive the sweep.
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
-                          const struct results_text *text, scenario_importer *importer,
-                          const struct util_held *held);
+                          const struct results_text *text, const char *plan,
+                          scenario_importer *importer, const struct util_held *held);
 // What the command line overrides in a sweep file.
 struct scenario_sweep_flags {
     // Its type unless that is SCENARIO_FAILURE_COUNT, and its pause unless that is 0.
@@ -218,13 +196,13 @@ int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
                                scenario_importer *importer,
                                const struct scenario_sweep_flags *flags);
 // Checks axes of the form PATH=V1,V2 against a sweep file that has none. It finds the errors that
-// no fix could remove. Only the messages of `sweep` are filled in.
+// no fix could remove. Only the messages and the axes of `sweep` are filled in.
 int scenario_sweep_check_varied(struct scenario_sweep *sweep, const char *file,
                                 const struct results_text *text, scenario_importer *importer,
                                 const struct scenario_sweep_flags *flags);
 // Loads an advised sweep again, from the text that it has read. `plan` is a YAML map that can have
-// the keys `set`, `fixes`, `reasons` and `axes`. Each of those axes replaces the values of the
-// file's axis for its option, or else is added. `flags` are those of the first load.
+// the keys `set`, `fixes` and `axes`. Each of those axes replaces the values of the file's axis for
+// its option. `flags` are those of the first load.
 int scenario_sweep_add_plan(struct scenario_sweep *sweep, const struct scenario_sweep_flags *flags,
                             const char *plan);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep

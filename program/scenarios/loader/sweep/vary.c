@@ -105,6 +105,9 @@ void sweep_check_varied(struct sweep_reader *reader)
     if (loader->errors_total == 0) {
         sweep_type_axes(reader);
     }
+    if (loader->errors_total == 0) {
+        sweep_publish_axes(reader);
+    }
     // Each value is tried with the first values of the other axes.
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         uint32_t values[SCENARIO_SWEEP_AXES_MAX] = {0};

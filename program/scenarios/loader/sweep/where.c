@@ -307,34 +307,10 @@ static bool has_value(const struct scenario_axis *axis, const char *text)
     return false;
 }
 
-// The bundled sweep `profiles` renamed its failures in 0.10.0. Scripts and databases can have
-// either label.
-static const char *stored_label(const struct scenario_axis *axis, const char *text)
-{
-    static const char *const labels[][2] = {{"master", "crash"},
-                                            {"master-twice", "two-crashes"},
-                                            {"master-and-worker", "crash-and-taskmanager-loss"},
-                                            {"eviction", "stop"}};
-
-    if (strcmp(axis->name, "failure") != 0 || strcmp(axis->path, "faults") != 0 ||
-        has_value(axis, text)) {
-        return text;
-    }
-    for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
-        for (size_t side = 0; side < 2; side++) {
-            if (strcmp(labels[i][side], text) == 0 && has_value(axis, labels[i][1 - side])) {
-                return labels[i][1 - side];
-            }
-        }
-    }
-    return text;
-}
-
 // The other side of an axis without numbers is one of its values.
 static bool word_check(struct parser *p, const struct operand *axis, struct operand *word)
 {
     const struct scenario_axis *a = &p->program->axes[axis->axis];
-    word->text = stored_label(a, word->text);
     if (has_value(a, word->text)) {
         return true;
     }

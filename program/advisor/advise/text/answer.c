@@ -1,0 +1,330 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The first lines of the advice: what to do, what that gains and costs, and what still goes wrong.
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#include "advisor/advise/text/text.h"
+#include "flink/hazards/check.h"
+#include "flink/hazards/print.h"
+#include "util/shown.h"
+
+#define NONE SCENARIO_FAILURE_NONE
+#define TYPES_NAMED_MAX 1u
+
+struct share {
+    char text[16];
+};
+
+// A share that is not zero never reads as zero.
+static struct share share_of(double share)
+{
+    struct share words;
+
+    (void)snprintf(words.text, sizeof(words.text), "%.*f%%", share > 0 && share < 0.095 ? 1 : 0,
+                   share > 0 ? fmax(0.1, 100 * share) : 0);
+    return words;
+}
+
+static const struct choice_cell *cell_of(const struct advice *advice, enum advice_row_id id,
+                                         enum scenario_failure_type type)
+{
+    return &advice->rows[id].cells[type];
+}
+
+static double share_in(const struct choice_cell *cell, bool is_wrong)
+{
+    return choice_share(cell, is_wrong ? cell->wrong : cell->failed);
+}
+
+enum tradeoff_status advice_status(const struct advice *advice)
+{
+    return advice->job.status != ADVISE_OK ? TRADEOFF_NONE
+           : advice->plan.n_findings > 0   ? TRADEOFF_CHANGE
+                                           : TRADEOFF_KEEP;
+}
+
+// --- what to do ----------------------------------------------------------------------------------
+
+static void describe_action(const struct advice *advice, struct results_text *text)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    const bool disables =
+        hazard_recovers(&(struct hazard_check){.context = &advice->job.context}) &&
+        !hazard_recovers(&(struct hazard_check){.context = &context});
+    const bool tunes = advice_has_tuning(advice) && advice->plan.n_findings > 0;
+    uint32_t n_fixes = 0;
+
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        const struct hazard_finding *finding = &advice->plan.findings[i];
+
+        n_fixes += finding->hazard != hazard_find("TUNING") &&
+                   hazard_plan_keeps(&advice->plan, &finding->fix);
+    }
+    if (n_fixes > 0) {
+        results_text_format(text, "Apply %" PRIu32 " fix%s", n_fixes, n_fixes == 1 ? "" : "es");
+    }
+    if (disables) {
+        results_text_add(text, n_fixes > 0 ? ", and disable job recovery" : "Disable job recovery");
+    } else if (tunes) {
+        results_text_format(text, "%s %s", n_fixes > 0 ? ", and set" : "Set", advice->tuned_values);
+    }
+    results_text_add(text, advice->plan.n_findings > 0 ? "." : "Keep the current options.");
+}
+
+static double mean_share(const struct advice *advice, enum advice_row_id id)
+{
+    double sum = 0;
+    uint32_t n = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        sum += advice_has_type(advice, type) ? share_in(cell_of(advice, id, type), false) : 0;
+        n += advice_has_type(advice, type);
+    }
+    return n > 0 ? sum / n : 0;
+}
+
+static void describe_gain(const struct advice *advice, const char *subject,
+                          struct results_text *text)
+{
+    const enum results_cost lost = RESULTS_COST_LOST_WORK;
+    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
+    const double before = mean_share(advice, ADVICE_AS_WRITTEN);
+    const double after = mean_share(advice, advice->chosen);
+
+    if (before > after) {
+        results_text_add(text, " Failed runs of ");
+        results_shown(text, subject);
+        results_text_format(text, " then fall from %s to %s.", share_of(before).text,
+                            share_of(after).text);
+    }
+    results_text_format(text, " A JobManager crash %sloses %s of work",
+                        advice->plan.n_findings > 0 && before <= after ? "then " : "",
+                        results_mean(NULL, lost, &crash->recommended.costs[lost]).text);
+    if (crash->change.costs[lost].clear) {
+        results_text_format(text, " instead of %s",
+                            results_mean(NULL, lost, &crash->current.costs[lost]).text);
+    }
+    results_text_char(text, '.');
+}
+
+// A job that fails early seems quick, so only a type without fewer failures counts.
+static void describe_cost(const struct advice *advice, struct results_text *text)
+{
+    enum scenario_failure_type worst = NONE;
+    double worst_ns = 0;
+    char time[RESULTS_UNITS_SIZE];
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_difference *delay =
+            &advice->effects[type].change.costs[RESULTS_COST_EFFECTIVE_DELAY];
+
+        if (advice_has_type(advice, type) && delay->clear && delay->mean > worst_ns &&
+            cell_of(advice, advice->chosen, type)->failed >=
+                cell_of(advice, ADVICE_AS_WRITTEN, type)->failed) {
+            worst = type;
+            worst_ns = delay->mean;
+        }
+    }
+    if (worst != NONE && worst_ns >= NS_PER_S) {
+        results_text_format(text, " The cost is %s more delay %s.",
+                            results_duration(time, llround(worst_ns / NS_PER_S) * NS_PER_S),
+                            scenario_failure_occasion(worst).text);
+    }
+}
+
+// --- what still goes wrong -----------------------------------------------------------------------
+
+// Appends the most frequent known cause whose impact fits, in plain words before its name.
+static void describe_cause(const struct results_outcomes *outcomes, bool is_wrong,
+                           struct results_text *text)
+{
+    const struct hazard *found = NULL;
+    uint32_t most = 0;
+
+    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
+        const struct hazard *hazard = hazard_of_root(root);
+
+        if (hazard != NULL && outcomes->causes.runs[root] > most &&
+            (hazard->impact == HAZARD_WRONG_OUTPUT) == is_wrong) {
+            found = hazard;
+            most = outcomes->causes.runs[root];
+        }
+    }
+    if (found != NULL) {
+        results_text_format(text, ": %s (%s)", found->title, found->name);
+    }
+}
+
+// Names the type with the largest share, and counts the others.
+static void describe_remaining(const struct advice *advice, bool is_wrong,
+                               struct results_text *text)
+{
+    enum scenario_failure_type worst = NONE;
+    double largest = 0;
+    uint32_t n_types = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const double share = share_in(cell_of(advice, advice->chosen, type), is_wrong);
+
+        n_types += advice_has_type(advice, type) && share > 0;
+        if (advice_has_type(advice, type) && share > largest) {
+            worst = type;
+            largest = share;
+        }
+    }
+    if (n_types == 0) {
+        return;
+    }
+    results_text_format(text, "%s%s of the runs still %s %s", text->size > 0 ? " " : "",
+                        share_of(largest).text, is_wrong ? "have wrong output" : "fail",
+                        scenario_failure_occasion(worst).text);
+    if (n_types > TYPES_NAMED_MAX) {
+        results_text_format(text, ", and some after %" PRIu32 " other failure type%s", n_types - 1,
+                            n_types > 2 ? "s" : "");
+    }
+    describe_cause(&advice->effects[worst].recommended.outcomes, is_wrong, text);
+    results_text_char(text, '.');
+}
+
+static void describe_late_runs(const struct advice *advice, struct results_text *text)
+{
+    enum scenario_failure_type worst = NONE;
+    double largest = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_summary *summary = &advice->effects[type].recommended;
+        const double share = summary->deadline_missed / fmax(1, summary->outcomes.runs);
+
+        worst = share > largest ? type : worst;
+        largest = fmax(largest, share);
+    }
+    if (largest > 0) {
+        results_text_format(text, "%s%s of the runs miss the deadline %s.",
+                            text->size > 0 ? " " : "", share_of(largest).text,
+                            scenario_failure_occasion(worst).text);
+    }
+}
+
+static void describe_added_wrong_output(const struct advice *advice, struct results_text *text)
+{
+    const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
+
+    if (type != SCENARIO_FAILURE_COUNT) {
+        results_text_format(text, "These options raise wrong output from %s to %s of the runs %s.",
+                            share_of(share_in(cell_of(advice, ADVICE_AS_WRITTEN, type), true)).text,
+                            share_of(share_in(cell_of(advice, advice->chosen, type), true)).text,
+                            scenario_failure_occasion(type).text);
+    }
+}
+
+// Nothing else matters if the job cannot even finish undisturbed.
+static void describe_unfinished(const struct advice *advice, const char *subject,
+                                struct results_text *text)
+{
+    const struct choice_cell *usual = cell_of(advice, advice->chosen, NONE);
+
+    if (2 * usual->failed > usual->runs) {
+        results_shown(text, subject);
+        results_text_format(text, " fails in %s of its runs %s",
+                            share_of(share_in(usual, false)).text,
+                            scenario_count_kept_faults(&advice->job.scenario) > 0
+                                ? "with its own faults alone, whatever the options"
+                                : "without any failure, whatever the options");
+        describe_cause(&advice->effects[NONE].recommended.outcomes, false, text);
+        results_text_add(text, ". ");
+    }
+}
+
+// --- what must be read first ---------------------------------------------------------------------
+
+static const char *lead_of_blocker(const struct hazard *held_by)
+{
+    if (held_by == NULL) {
+        return "Correct this first; the changes below do not fix it.";
+    }
+    if (held_by->loses_rows) {
+        return "Job recovery stays off, because it can lose rows.";
+    }
+    return held_by->rules_out_recovery && held_by->impact == HAZARD_FAILED_JOB
+               ? "Job recovery stays off, because a recovered job can fail or hang."
+               : "Correct this first, and then repeat the command.";
+}
+
+static void add_warnings(const struct advice *advice, struct document *document)
+{
+    const struct scenario_overrides *overrides = advice->job.input.overrides;
+    struct results_text text = {0};
+    struct results_page page;
+
+    if (overrides != NULL && overrides->text != NULL && advice->job.scenario.cluster == NULL) {
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+                        "Only the Flink options in the recorded job are known. For advice on your "
+                        "cluster's configuration, pass it with --config: a file, or the URL of "
+                        "the JobManager.");
+    }
+    for (uint32_t i = 0; i < advice->plan.n_findings + advice->risks.n_findings; i++) {
+        const struct hazard_finding *finding =
+            i < advice->plan.n_findings ? &advice->plan.findings[i]
+                                        : &advice->risks.findings[i - advice->plan.n_findings];
+
+        hazard_print_refuted(finding, &text);
+        if (finding->warning != NULL) {
+            results_text_format(&text, "%s%s", text.size > 0 ? " " : "", finding->warning);
+        }
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    }
+    results_page_init(&page, &text, &(struct results_style){.width = 80});
+    for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
+        if (advice_is_blocking(advice, &advice->risks.findings[i])) {
+            document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s",
+                            lead_of_blocker(advice->risks.findings[i].held_by));
+            hazard_print_finding(&advice->job.context, &advice->risks.findings[i], &page);
+            advice_add_page(&page, DOCUMENT_SHORTEST, document);
+        }
+    }
+}
+
+static void describe_without_job(const struct advice *advice, struct results_text *text)
+{
+    hazard_print_output_risks(&advice->job.context, text);
+    if (advice->plan.n_findings < advice->proposed.n_findings) {
+        results_text_add(text,
+                         "Fixes are withheld, because they can turn a failed job into one with "
+                         "duplicate rows. With a job, Recoup measures that. To accept duplicates "
+                         "instead, suppress the rule; `recoup help SINK-TWICE` shows how.");
+    } else {
+        results_text_add(text, advice->plan.n_findings > 0
+                                   ? "These changes suit a batch job that takes less than a day."
+                                   : "No change is recommended.");
+    }
+    hazard_print_incomplete(config_missing(advice->job.context.config), text);
+    results_text_add(text, " Nothing was simulated. For advice on your job, name it too: recoup "
+                           "advise JOB --config FILE.");
+}
+
+void advice_add_answer(const struct advice *advice, const char *subject, struct document *document)
+{
+    struct results_text text = {0};
+
+    if (advice->job.input.path == NULL) {
+        describe_without_job(advice, &text);
+    } else if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
+        document_format(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST,
+                        "No recommendation, because the runs were interrupted.");
+        return;
+    } else {
+        describe_unfinished(advice, subject, &text);
+        describe_action(advice, &text);
+        describe_gain(advice, subject, &text);
+        describe_cost(advice, &text);
+    }
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    describe_added_wrong_output(advice, &text);
+    describe_remaining(advice, false, &text);
+    describe_remaining(advice, true, &text);
+    describe_late_runs(advice, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    add_warnings(advice, document);
+}

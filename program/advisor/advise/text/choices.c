@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The table of the advice, as the rows that the user can choose between.
+#include <inttypes.h>
+#include <math.h>
+
+#include "advisor/advise/text/text.h"
+#include "util/shell.h"
+
+#define NONE SCENARIO_FAILURE_NONE
+#define TAB DOCUMENT_CELL
+#define UNIT DOCUMENT_UNIT
+
+// With rates, a row shows the expected totals of a month. Otherwise each type counts the same.
+static bool is_monthly(const struct advice *advice)
+{
+    return advice->month_current.runs > 0 && advice->job.input.rates.types != 0;
+}
+
+struct figures {
+    double failed, wrong, lost_ns, delay_ns;
+};
+
+static struct figures figures_of(const struct advice *advice, enum advice_row_id id, bool by_month)
+{
+    const struct advice_row *row = &advice->rows[id];
+    struct figures sum = {0};
+    uint32_t n_types = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        n_types += advice_has_type(advice, type);
+    }
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct choice_cell *cell = &row->cells[type];
+        const double weight = !advice_has_type(advice, type) ? 0
+                              : by_month ? advice->month_current.failures_of[type]
+                                         : 1.0 / n_types;
+
+        sum.failed += weight * choice_share(cell, cell->failed);
+        sum.wrong += weight * choice_share(cell, cell->wrong);
+        sum.lost_ns += weight * row->lost_ns[type];
+        sum.delay_ns += weight * row->delay_ns[type];
+    }
+    return sum;
+}
+
+static bool has_same_options(const struct advice *advice, enum advice_row_id a,
+                             enum advice_row_id b)
+{
+    return advice->rows[a].trials.of[NONE] == advice->rows[b].trials.of[NONE];
+}
+
+static bool offers_duplicates(const struct advice *advice)
+{
+    return !has_same_options(advice, advice->with_duplicates, advice->chosen);
+}
+
+static bool is_listed(const struct advice *advice, enum advice_row_id id, bool is_verbose)
+{
+    const struct advice_row *row = &advice->rows[id];
+
+    if (id == ADVICE_AS_WRITTEN || id == ADVICE_COMPACTED) {
+        return row->is_measured &&
+               (id == ADVICE_AS_WRITTEN || is_verbose || advice->prefers_compaction);
+    }
+    if (!row->is_measured || row->is_repeated || has_same_options(advice, id, ADVICE_AS_WRITTEN)) {
+        return false;
+    }
+    return is_verbose || id == advice->chosen ||
+           (id == advice->with_duplicates && offers_duplicates(advice));
+}
+
+// --- the screen ----------------------------------------------------------------------------------
+
+static void add_number(double value, struct results_text *text)
+{
+    results_text_format(text, TAB "%.*f",
+                        fabs(value) >= 100  ? 0
+                        : fabs(value) >= 10 ? 1
+                                            : 2,
+                        fabs(value) >= 0.005 ? value : 0);
+}
+
+static void add_count(const struct advice *advice, double value, struct results_text *text)
+{
+    if (is_monthly(advice)) {
+        results_text_format(text, TAB "%.2g", value);
+    } else {
+        results_text_format(text, value > 0 && value < 0.0005 ? TAB "<0.1%%" : TAB "%.1f%%",
+                            100 * value);
+    }
+}
+
+static void describe_step(const struct advice_row *row, struct results_text *text)
+{
+    results_text_add(text, choice_step_reason(row->step));
+    if (choice_rules_out(row->step) && row->step != CHOICE_SLOWS_JOB) {
+        results_text_format(text, " %s", scenario_failure_occasion(row->failure).text);
+    }
+}
+
+static void add_table(const struct advice *advice, bool is_verbose, struct document *document)
+{
+    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN, is_monthly(advice));
+    const struct util_unit work = util_slot_time_unit(largest.lost_ns);
+    const struct util_unit delay = util_time_unit(largest.delay_ns);
+    const uint32_t first = document->n_blocks;
+    struct results_text text = {0};
+
+    results_text_format(&text, "%s" TAB "Failed" TAB "Wrong output" TAB "Lost %s" TAB "Delay %s\n",
+                        is_monthly(advice) ? "Per month, at your rates"
+                                           : "Mean of all failure types",
+                        work.name, delay.name);
+    for (uint32_t i = 0; i < ADVICE_ROWS; i++) {
+        // The job as written comes first.
+        const enum advice_row_id id = i == 0                   ? ADVICE_AS_WRITTEN
+                                      : i <= ADVICE_AS_WRITTEN ? i - 1
+                                                               : i;
+        const struct figures figures = figures_of(advice, id, is_monthly(advice));
+
+        if (!is_listed(advice, id, is_verbose)) {
+            continue;
+        }
+        results_text_add(&text, is_verbose                      ? advice_row_label(id)
+                                : id == advice->chosen          ? "Recommended"
+                                : id == advice->with_duplicates ? "Accepting duplicate rows"
+                                                                : advice_row_label(id));
+        add_count(advice, figures.failed, &text);
+        add_count(advice, figures.wrong, &text);
+        add_number(figures.lost_ns / work.size, &text);
+        add_number(figures.delay_ns / delay.size, &text);
+        results_text_char(&text, '\n');
+    }
+    document_add(document, DOCUMENT_TABLE, is_verbose ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST,
+                 "lrrrr", &text);
+    document_limit(document, first, is_verbose ? DOCUMENT_VERBOSE : DOCUMENT_FULL);
+}
+
+static void add_reasons(const struct advice *advice, struct document *document)
+{
+    for (enum advice_row_id id = 0; id <= ADVICE_CURRENT; id++) {
+        struct results_text text = {0};
+
+        if (is_listed(advice, id, true)) {
+            results_text_format(&text, "%s: ", advice_row_label(id));
+            describe_step(&advice->rows[id], &text);
+            results_text_char(&text, '.');
+        }
+        document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE,
+                     id == advice->chosen ? "Chosen" : "Dropped", &text);
+    }
+}
+
+static void add_pair(uint32_t before, uint32_t after, struct results_text *text)
+{
+    results_text_format(text, TAB "%" PRIu32 " -> %" PRIu32, before, after);
+}
+
+static void add_types(const struct advice *advice, struct document *document)
+{
+    const struct advice_row *before = &advice->rows[ADVICE_AS_WRITTEN];
+    const struct advice_row *after = &advice->rows[advice->chosen];
+    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN, false);
+    const struct util_unit work = util_slot_time_unit(largest.lost_ns);
+    const struct util_unit delay = util_time_unit(largest.delay_ns);
+    struct results_text text = {0};
+
+    results_text_format(&text,
+                        "As written -> recommended" TAB "Runs" TAB "Failed" TAB "Wrong" UNIT
+                        "output" TAB "Lost" UNIT "%s" TAB "Delay" UNIT "%s\n",
+                        work.name, delay.name);
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_has_type(advice, type) || (type == NONE && before->cells[type].bad > 0)) {
+            results_text_format(&text, "%s" TAB "%" PRIu32, scenario_failure_row_label(type),
+                                after->cells[type].runs);
+            add_pair(before->cells[type].failed, after->cells[type].failed, &text);
+            add_pair(before->cells[type].wrong, after->cells[type].wrong, &text);
+            results_text_format(&text, TAB "%.1f -> %.1f" TAB "%.1f -> %.1f\n",
+                                before->lost_ns[type] / work.size, after->lost_ns[type] / work.size,
+                                fmax(0, before->delay_ns[type]) / delay.size,
+                                fmax(0, after->delay_ns[type]) / delay.size);
+        }
+    }
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_VERBOSE, "lrrrrr", &text);
+}
+
+static void add_compaction(const struct advice *advice, struct document *document)
+{
+    struct hazard_overrides sets = {0};
+    struct results_text text = {0};
+
+    advise_add_compaction(&advice->job.scenario.config, &sets);
+    results_text_add(&text, "enableCompact in the job's FileSink is best, but its copying is not "
+                            "simulated. For its options, add");
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        results_text_add(&text, " --set ");
+        results_shell_word(&text, sets.sets[i]);
+    }
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Better", &text);
+    hazard_overrides_release(&sets);
+}
+
+void advice_add_choices(const struct advice *advice, struct document *document)
+{
+    struct results_text text = {0};
+
+    if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
+        return;
+    }
+    add_table(advice, false, document);
+    add_table(advice, true, document);
+    add_reasons(advice, document);
+    if (advice->prefers_compaction) {
+        add_compaction(advice, document);
+    }
+    if (offers_duplicates(advice)) {
+        results_text_add(&text, "If duplicate rows do no harm, add --accept SINK-TWICE.");
+        document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Choice", &text);
+    }
+    add_types(advice, document);
+}
+
+// --- JSON ----------------------------------------------------------------------------------------
+
+static void put_cells(const struct advice *advice, const struct advice_row *row,
+                      struct results_json *json)
+{
+    results_json_put_object(json, "failures");
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice->runs[type] > 0) {
+            results_json_put_object(json, scenario_failure_info(type)->name);
+            results_json_put_u64(json, "runs", row->cells[type].runs);
+            results_json_put_u64(json, "failed", row->cells[type].failed);
+            results_json_put_u64(json, "wrong_output", row->cells[type].wrong);
+            results_json_put_rounded(json, "lost_work_ns", row->lost_ns[type]);
+            results_json_put_rounded(json, "effective_delay_ns", row->delay_ns[type]);
+            results_json_end_object(json);
+        }
+    }
+    results_json_end_object(json);
+}
+
+static void put_row(const struct advice *advice, enum advice_row_id id, struct results_json *json)
+{
+    const struct advice_row *row = &advice->rows[id];
+    const struct figures figures = figures_of(advice, id, false);
+    const bool is_chosen = has_same_options(advice, id, advice->chosen);
+    // The row as written stands for the candidate that has its options.
+    const struct advice_row *judged =
+        id == ADVICE_AS_WRITTEN && has_same_options(advice, id, ADVICE_CURRENT)
+            ? &advice->rows[is_chosen ? advice->chosen : ADVICE_CURRENT]
+            : row;
+    struct results_text reason = {0};
+
+    describe_step(judged, &reason);
+    results_json_object(json);
+    results_json_put_string(json, "row", advice_row_name(id));
+    results_json_put_string(json, "verdict",
+                            is_chosen ? "recommended" : choice_step_name(judged->step));
+    results_json_put_string(json, "reason", results_text_string(&reason));
+    results_json_put_bool(json, "needs_acceptance",
+                          offers_duplicates(advice) && id == advice->with_duplicates);
+    results_json_put_bool(json, "is_better", id == ADVICE_COMPACTED && advice->prefers_compaction);
+    results_json_put_rounded(json, "failed_ppm", 1e6 * figures.failed);
+    results_json_put_rounded(json, "wrong_output_ppm", 1e6 * figures.wrong);
+    results_json_put_rounded(json, "lost_work_ns", figures.lost_ns);
+    results_json_put_rounded(json, "effective_delay_ns", figures.delay_ns);
+    put_cells(advice, row, json);
+    results_json_end_object(json);
+    results_text_release(&reason);
+}
+
+void advice_choices_json(const struct advice *advice, struct results_json *json)
+{
+    const bool has_runs = advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs > 0;
+
+    results_json_put_array(json, "choices");
+    for (enum advice_row_id id = 0; has_runs && id < ADVICE_ROWS; id++) {
+        if (is_listed(advice, id, true)) {
+            put_row(advice, id, json);
+        }
+    }
+    results_json_end_array(json);
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The advice of a sweep as it is stored: as text, so that no reader needs the job's files or the
+// rules that gave it.
+#ifndef RECOUP_RESULTS_RECOMMEND_STORED_ADVICE_H
+#define RECOUP_RESULTS_RECOMMEND_STORED_ADVICE_H
+
+#include "results/recommend/choice/tradeoff.h"
+#include "util/document.h"
+
+struct sweep_advice { // starts zeroed
+    enum tradeoff_status status;
+    char *point; // the stored label of the point with exactly the advised values; or NULL
+    struct document screen;
+    uint32_t n_leading;       // the blocks that come before the tables of the sweep
+    struct results_text json; // an object, whose members belong to the JSON of the sweep
+};
+
+// Replaces the advice of a sweep. NULL removes it. Returns a SQLite code.
+int sweep_advice_store(const struct sweep_advice *advice, const struct survey *survey);
+// Reads it. It stays zeroed unless it was given for the very runs of the survey. Returns a SQLite
+// code.
+int sweep_advice_read(struct sweep_advice *advice, const struct survey *survey);
+// Frees it. Accepts a zeroed one.
+void sweep_advice_release(struct sweep_advice *advice);
+
+#endif

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The words for one point of a sweep.
+#include <math.h>
+
+#include "flink/hazards/heap.h"
+#include "results/recommend/text/text.h"
+#include "util/shown.h"
+
+void table_begin_sentence(struct results_text *text)
+{
+    results_text_add(text, text->size > 0 ? " " : "");
+}
+
+// --- lost work -----------------------------------------------------------------------------------
+
+static enum loss_group group_of(enum model_cause cause)
+{
+    return cause == MODEL_CAUSE_RUNNING_AT_CRASH  ? LOSS_RUNNING
+           : cause == MODEL_CAUSE_NOT_SNAPSHOTTED ? LOSS_AFTER_SNAPSHOT
+           : cause == MODEL_CAUSE_NOT_RECORDED    ? LOSS_NOT_STORED
+                                                  : LOSS_RESTARTS;
+}
+
+double loss_group_ns(const struct survey_point *point, enum loss_group group)
+{
+    double sum_ns = 0;
+
+    for (enum model_cause cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+        sum_ns += group_of(cause) == group ? point->causes[cause] : 0;
+    }
+    return sum_ns;
+}
+
+void loss_describe_groups(const struct survey_point *point, struct results_text *text)
+{
+    static const char *const phrases[LOSS_GROUPS] = {
+        "was still running", "had finished after the last snapshot",
+        "had finished, but was not yet stored", "is due to failures and restarts"};
+    const double all_ns = point->all[SURVEY_LOST_WORK].mean;
+    bool is_first = true;
+
+    for (enum loss_group group = 0; point->n_runs > 0 && all_ns > 0 && group < LOSS_GROUPS;
+         group++) {
+        const double percent = 100 * loss_group_ns(point, group) / all_ns;
+
+        if (percent >= 5) {
+            results_text_format(text, is_first ? "%.0f%% of the lost work %s" : "; %.0f%% %s",
+                                percent, phrases[group]);
+            is_first = false;
+        }
+    }
+    results_text_add(text, is_first ? "" : ".");
+}
+
+// --- verdicts ------------------------------------------------------------------------------------
+
+const char *tradeoff_verdict_name(struct tradeoff_row row, bool is_recommended)
+{
+    return is_recommended ? "recommended" : choice_step_name(row.step);
+}
+
+void tradeoff_describe_reason(const struct survey_point *point, struct tradeoff_row row,
+                              struct results_text *text)
+{
+    if (row.rule == NULL) {
+        results_text_add(text, choice_step_reason(row.step));
+    } else if (row.rule == hazard_find("HEAP")) {
+        results_text_format(
+            text, "it needs %s, which leaves too little to spare (HEAP)",
+            hazard_heap_words(survey_heap_need_bytes(point), point->heap_stated_bytes).text);
+        results_text_add(text, point->heap_stated_bytes == 0
+                                   ? "; jobmanager.memory.heap.size states your heap"
+                                   : "");
+    } else {
+        results_text_format(text, "%s (%s)", row.rule->title, row.rule->name);
+    }
+}
+
+const char *tradeoff_label(const struct tradeoff *t, uint32_t point)
+{
+    return point == t->recommended ? "recommended" : point == t->best ? "best" : NULL;
+}
+
+// --- values and changes --------------------------------------------------------------------------
+
+static bool differs(const struct survey *survey, const struct survey_point *point,
+                    const struct survey_point *from, uint32_t axis)
+{
+    return tradeoff_is_varied(&survey->axes[axis]) && point->values[axis] != SURVEY_NONE &&
+           (from == NULL || from->values[axis] != point->values[axis]);
+}
+
+void tradeoff_describe_values(const struct survey *survey, const struct survey_point *point,
+                              const struct survey_point *from, const char *relation,
+                              struct results_text *text)
+{
+    uint32_t left = 0;
+
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        left += differs(survey, point, from, a);
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        char value[RESULTS_UNITS_SIZE];
+
+        if (differs(survey, point, from, a)) {
+            results_shown(text, survey_axis_title(&survey->axes[a]));
+            results_text_add(text, relation);
+            results_shown(text, survey_value(&survey->axes[a], point->values[a], value));
+            left--;
+            results_text_add(text, left > 1 ? ", " : left == 1 ? " and " : "");
+        }
+    }
+}
+
+// Without a sign for zero, which would suggest a direction.
+static void add_percent(double percent, struct results_text *text)
+{
+    const long long whole = llround(percent);
+
+    results_text_format(text, whole != 0 ? "%+lld" : "%lld", whole);
+}
+
+void tradeoff_describe_change(const struct claim *claim, bool is_brief, struct results_text *text)
+{
+    const struct results_interval *interval = &claim->change.interval;
+
+    if (claim->state == CLAIM_UNKNOWN) {
+        results_text_add(text, "too few runs");
+    } else if (claim->is_identical || (is_brief && claim->state == CLAIM_SAME)) {
+        results_text_add(text, "same");
+    } else if (!isfinite(claim->change.value) || fabs(claim->change.value) >= 1e6) {
+        results_text_add(text, claim->state == CLAIM_WORSE ? "more" : "unclear");
+    } else if (is_brief || !isfinite(interval->low) || !isfinite(interval->high)) {
+        if (claim_is_clear(claim)) {
+            add_percent(claim->change.value, text);
+        }
+        results_text_add(text, claim_is_clear(claim) ? "%" : "unclear");
+    } else {
+        add_percent(interval->low, text);
+        if (llround(interval->low) != llround(interval->high)) {
+            results_text_add(text, " to ");
+            add_percent(interval->high, text);
+        }
+        results_text_char(text, '%');
+    }
+}

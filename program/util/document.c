@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "util/document.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "util/allocate.h"
+#include "util/array.h"
+#include "util/table.h"
+
+#define LABEL_COLUMNS 9u
+
+void document_add(struct document *document, enum document_kind kind, enum document_length from,
+                  const char *label, struct results_text *text)
+{
+    if (text->size > 0) {
+        UTIL_ARRAY_RESERVE(document->blocks, document->capacity, document->n_blocks + 1);
+        document->blocks[document->n_blocks++] =
+            (struct document_block){.kind = kind,
+                                    .from = from,
+                                    .to = DOCUMENT_VERBOSE,
+                                    .label = util_strdup(label != NULL ? label : ""),
+                                    .text = util_strdup(results_text_string(text))};
+    }
+    results_text_release(text);
+}
+
+void document_format(struct document *document, enum document_kind kind, enum document_length from,
+                     const char *format, ...)
+{
+    struct results_text text = {0};
+    va_list arguments;
+
+    va_start(arguments, format);
+    results_text_arguments(&text, format, arguments);
+    va_end(arguments);
+    document_add(document, kind, from, NULL, &text);
+}
+
+void document_limit(struct document *document, uint32_t first, enum document_length to)
+{
+    for (uint32_t i = first; i < document->n_blocks; i++) {
+        document->blocks[i].to = to;
+    }
+}
+
+void document_append(struct document *document, const struct document *other, uint32_t first,
+                     uint32_t end)
+{
+    for (const struct document_block *block = other->blocks + first; first++ < end; block++) {
+        struct results_text text = {0};
+        const uint32_t index = document->n_blocks;
+
+        results_text_add(&text, block->text);
+        document_add(document, block->kind, block->from, block->label, &text);
+        document_limit(document, index, block->to);
+    }
+}
+
+bool document_shows(const struct document_block *block, enum document_length length)
+{
+    return block->from <= length && length <= block->to;
+}
+
+const char *document_kind_name(enum document_kind kind)
+{
+    static const char *const names[DOCUMENT_KINDS] = {
+        "answer", "text", "lead", "warning", "note", "code", "command", "table", "verbatim"};
+
+    return names[kind];
+}
+
+void document_release(struct document *document)
+{
+    for (uint32_t i = 0; i < document->n_blocks; i++) {
+        free(document->blocks[i].label);
+        free(document->blocks[i].text);
+    }
+    free(document->blocks);
+    *document = (struct document){0};
+}
+
+// --- for a terminal ------------------------------------------------------------------------------
+
+// Adds the cells of one line of a table, or else their units.
+static void add_row(struct util_table *table, const char *line, bool are_units)
+{
+    for (size_t column = 0; table->alignment[column] != '\0'; column++) {
+        const size_t size = strcspn(line, DOCUMENT_CELL "\n");
+        const size_t name_size = strcspn(line, DOCUMENT_UNIT DOCUMENT_CELL "\n");
+        const size_t unit_start = name_size < size ? name_size + 1 : size;
+
+        util_table_format(table, "%.*s", (int)(are_units ? size - unit_start : name_size),
+                          are_units ? line + unit_start : line);
+        line += size + (line[size] == DOCUMENT_CELL[0] ? 1 : 0);
+    }
+}
+
+static void print_table(const struct document_block *block, struct results_page *page)
+{
+    struct util_table table;
+
+    util_table_init(&table, block->label);
+    for (const char *line = block->text; *line != '\0';) {
+        const size_t size = strcspn(line, "\n");
+
+        add_row(&table, line, false);
+        if (memchr(line, DOCUMENT_UNIT[0], size) != NULL) {
+            add_row(&table, line, true);
+        }
+        line += size + (line[size] == '\n' ? 1 : 0);
+    }
+    util_table_finish(&table, 0, page->text);
+}
+
+static void print_block(const struct document_block *block, struct results_page *page)
+{
+    switch (block->kind) {
+    case DOCUMENT_ANSWER:
+        results_page_wrap(page, "", 0, RESULTS_BOLD, block->text);
+        break;
+    case DOCUMENT_TEXT:
+    case DOCUMENT_LEAD:
+        results_page_wrap(page, "", 0, RESULTS_PLAIN, block->text);
+        break;
+    case DOCUMENT_WARNING:
+        results_page_wrap(page, "", 0, RESULTS_YELLOW, block->text);
+        break;
+    case DOCUMENT_NOTE:
+        results_page_wrap(page, block->label, LABEL_COLUMNS, RESULTS_PLAIN, block->text);
+        break;
+    case DOCUMENT_CODE:
+        results_page_color(page, RESULTS_GREEN, block->text);
+        break;
+    case DOCUMENT_COMMAND:
+        results_text_format(page->text, "  %s\n", block->text);
+        break;
+    case DOCUMENT_TABLE:
+        print_table(block, page);
+        break;
+    case DOCUMENT_VERBATIM:
+    case DOCUMENT_KINDS:
+        results_text_add(page->text, block->text);
+        break;
+    }
+}
+
+static bool follows_closely(enum document_kind previous, enum document_kind next)
+{
+    return previous == DOCUMENT_LEAD || (previous == DOCUMENT_NOTE && next == DOCUMENT_NOTE) ||
+           (next == DOCUMENT_WARNING && (previous == DOCUMENT_ANSWER || previous == next));
+}
+
+// Returns the number of lines.
+static uint32_t print_length(const struct document *document, enum document_length length,
+                             struct results_page *page)
+{
+    const size_t start = page->text->size;
+    enum document_kind previous = DOCUMENT_LEAD;
+    uint32_t lines = 0;
+
+    for (uint32_t i = 0; i < document->n_blocks; i++) {
+        const struct document_block *block = &document->blocks[i];
+
+        if (document_shows(block, length)) {
+            results_text_add(page->text, follows_closely(previous, block->kind) ? "" : "\n");
+            print_block(block, page);
+            previous = block->kind;
+        }
+    }
+    for (size_t i = start; i < page->text->size; i++) {
+        lines += page->text->data[i] == '\n';
+    }
+    return lines;
+}
+
+void document_print(const struct document *document, uint32_t lines_max, struct results_page *page)
+{
+    const size_t start = page->text->size;
+
+    if (page->style.verbose) {
+        (void)print_length(document, DOCUMENT_VERBOSE, page);
+        return;
+    }
+    for (enum document_length length = DOCUMENT_FULL;
+         print_length(document, length, page) > lines_max && length > DOCUMENT_SHORTEST; length--) {
+        page->text->size = start;
+    }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A screen as a list of blocks. The terminal, reports and stored sweeps show the same document, so
+// they have the same words.
+#ifndef RECOUP_UTIL_DOCUMENT_H
+#define RECOUP_UTIL_DOCUMENT_H
+
+#include "util/page.h"
+
+#define DOCUMENT_SCREEN_LINES 50u
+// A table is text. Its first line has the headings, each of which may have a unit.
+#define DOCUMENT_CELL "\t"
+#define DOCUMENT_UNIT "\v"
+
+enum document_kind {
+    DOCUMENT_ANSWER,   // the paragraph that matters most
+    DOCUMENT_TEXT,     // a paragraph
+    DOCUMENT_LEAD,     // a paragraph that introduces the next block
+    DOCUMENT_WARNING,  // a paragraph
+    DOCUMENT_NOTE,     // a paragraph with a label
+    DOCUMENT_CODE,     // lines to paste
+    DOCUMENT_COMMAND,  // a command to run
+    DOCUMENT_TABLE,    // its label has 'l' or 'r' for each column
+    DOCUMENT_VERBATIM, // lines that have their layout
+    DOCUMENT_KINDS
+};
+
+// A screen has the greatest length up to DOCUMENT_FULL that fits.
+enum document_length {
+    DOCUMENT_SHORTEST,
+    DOCUMENT_SHORT,
+    DOCUMENT_ROWS, // the short one with more rows in its tables
+    DOCUMENT_MEDIUM,
+    DOCUMENT_FULL,
+    DOCUMENT_VERBOSE
+};
+
+struct document_block {
+    enum document_kind kind;
+    enum document_length from, to; // the lengths that have it
+    char *label, *text;
+};
+
+struct document { // starts zeroed
+    struct document_block *blocks;
+    uint32_t n_blocks, capacity;
+};
+
+// Appends a block that every length from `from` on has, and releases `text`. An empty text adds
+// nothing. `label` may be NULL.
+void document_add(struct document *document, enum document_kind kind, enum document_length from,
+                  const char *label, struct results_text *text);
+// The same for a text that is formatted as by printf, without a label.
+void document_format(struct document *document, enum document_kind kind, enum document_length from,
+                     const char *format, ...) __attribute__((format(printf, 4, 5)));
+// Limits the blocks from the index `first` on to the lengths up to `to`.
+void document_limit(struct document *document, uint32_t first, enum document_length to);
+// Appends copies of the blocks of another document, from the index `first` up to `end`.
+void document_append(struct document *document, const struct document *other, uint32_t first,
+                     uint32_t end);
+// Whether a block belongs to a length.
+bool document_shows(const struct document_block *block, enum document_length length);
+// The name under which a kind is stored.
+const char *document_kind_name(enum document_kind kind);
+// Prints all of a document on a verbose page, and otherwise the greatest length that fits.
+void document_print(const struct document *document, uint32_t lines_max, struct results_page *page);
+// Frees the blocks. Accepts a zeroed document.
+void document_release(struct document *document);
+
+#endif
