@@ -45,8 +45,8 @@ def measure_cpu_s(folder: pathlib.Path, *command: str) -> float:
                                stderr=subprocess.DEVNULL)
     _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
-    # A job without its fixes fails in some runs.
-    if process.returncode not in (0, 1):
+    # A job without its fixes fails in some runs, and few runs may not decide.
+    if process.returncode not in (0, 1, 4):
         raise SystemExit(f'{" ".join(command)}: exit code {process.returncode}')
     return float(usage.ru_utime + usage.ru_stime)
 

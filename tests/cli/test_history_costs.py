@@ -69,7 +69,7 @@ class Means(Case):
         distinct_s = sorted(set(times_s))
         period_s = (distinct_s[-1] - distinct_s[0]) * len(distinct_s) // (len(distinct_s) - 1)
         twice_s = times_s + [time_s + period_s for time_s in times_s]
-        self.write('plain.yaml', JOB.format(sink='') + f'faults: [{LOSSES}]')
+        self.write('plain.yaml', JOB.format(sink='') + f'history-start: 0 s\nfaults: [{LOSSES}]')
         delays_s = []
         for number in range(n_starts):
             start_s = times_s[0] + period_s * number // n_starts

@@ -63,13 +63,15 @@ class Case(unittest.TestCase):
 
 
 class WrongOutput(Case):
-    def test_the_job_finishes_and_only_an_expectation_changes_the_exit_code(self):
+    def test_the_job_finishes_and_fails_the_run_unless_that_is_accepted(self):
         for scenario in (SINK, SOURCE):
             bare = self.write('job.yaml', (ROOT / scenario).read_text().split('expect:')[0])
             found = job(bare)
             self.assertEqual((found['state'], found['outcome']), ('FINISHED', 'wrong-output'))
-            self.assertEqual(recoup('run', bare).returncode, 0)
-            expect = ['expect={tasks-duplicated: {equals: 0}}']
+            self.assertEqual(recoup('run', bare).returncode, 1)
+            accepted = ['expect={allow: [wrong-output]}']
+            self.assertEqual(recoup('run', bare, sets=accepted).returncode, 0)
+            expect = ['expect={allow: [wrong-output], tasks-duplicated: {equals: 0}}']
             self.assertEqual(recoup('run', bare, sets=expect).returncode, 1)
 
     def test_a_sink_duplicates_only_writers_that_run_again(self):

@@ -427,6 +427,17 @@ static bool parse_mixture(struct scenario_loader *loader, const struct scenario_
     return good;
 }
 
+bool scenario_law_check(struct scenario_loader *loader, const struct scenario_node *node,
+                        const struct sim_law *law)
+{
+    const char *problem = NULL;
+    if (sim_law_check(law, &problem) != 0) {
+        scenario_error(loader, node->place, "invalid distribution: %s", problem);
+        return false;
+    }
+    return true;
+}
+
 bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_node *node,
                         enum scenario_law_unit unit, struct scenario_law *out)
 {
@@ -438,11 +449,9 @@ bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_no
     const struct scenario_node *mixture = scenario_node_find(node, "mixture");
     bool good = mixture != NULL && node->count == 1 ? parse_mixture(loader, mixture, unit, out)
                                                     : parse_plain(loader, node, unit, out);
-    const char *problem = NULL;
-    if (good && sim_law_check(&out->law, &problem) != 0) {
-        scenario_error(loader, node->place, "invalid distribution: %s", problem);
-        good = false;
-    }
+    // A file's column was checked when it was read.
+    good = good && (scenario_trace_of(loader, node) != NULL ||
+                    scenario_law_check(loader, node, &out->law));
     if (good && out->text == NULL) {
         out->text = scenario_law_text(loader, &out->law, unit);
     }

@@ -408,6 +408,9 @@ struct scenario_law {
     // The first value of a list that is less than its predecessor, or NULL. Not set in a history.
     const struct scenario_place *decrease;
 };
+// Reports a law that the simulation cannot draw from, at `node`.
+bool scenario_law_check(struct scenario_loader *loader, const struct scenario_node *node,
+                        const struct sim_law *law);
 // Types `node` as a law of `unit`. With SCENARIO_LAW_SHARE either a share or a duration may stand
 // there, and `out->unit` says which. False after an error, which is reported.
 bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_node *node,

@@ -267,8 +267,11 @@ static bool read_file(struct scenario_loader *loader, const struct scenario_node
     }
     if (column->count == 0) {
         scenario_error(loader, node->place, "'%s' has no rows", scenario_quote(loader, path));
+        return false;
     }
-    return column->count > 0;
+    const struct sim_law law = {
+        .kind = SIM_LAW_TRACE, .count = column->count, .points = column->points};
+    return scenario_law_check(loader, node, &law);
 }
 
 struct kept_column { // what a command remembers of a column, besides its values
