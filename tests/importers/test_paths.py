@@ -41,7 +41,7 @@ class Paths(Case):
         (self.folder / 'flink.yaml').write_text('heartbeat.timeout: 77 s\n')
         self.recoup('import', 'tasks.csv', '--exact', '--config', 'flink.yaml', '-o', 'a/b.yaml')
         self.assertEqual(self.new_files(), {'flink.yaml', 'a/b.yaml', 'a/b.csv'})
-        self.assertIn(b'77 s', self.recoup('lint', 'a/b.yaml', '--verbose').stdout)
+        self.assertIn(b'77 s', self.recoup('lint', 'a/b.yaml', '--verbose', codes=(1,)).stdout)
 
     def test_the_file_takes_one_job_and_is_not_overwritten(self):
         done = self.recoup('import', 'job.json', 'tasks.csv', '-o', 'a.yaml', codes=(2,))

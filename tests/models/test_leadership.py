@@ -75,6 +75,8 @@ execution.batch.job-recovery.enabled: true
 cluster.registration.initial-timeout: 10 s
 taskmanager.registration.timeout: 1 d
 resourcemanager.taskmanager-registration.timeout: 5 min
+pekko.remote-fork-join-executor.parallelism-max: 1
+pekko.remote-fork-join-executor.parallelism-min: 1
 restart-strategy.type: exponential-delay
 restart-strategy.exponential-delay.attempts-before-reset-backoff: 30
 """

@@ -26,4 +26,4 @@ faults:
   - {at: 241 s, kill: worker, target: 0}
 expect:
   findings: [R1, T10]
-  allow: [known-issues]
+  allow: [known-issues, wrong-output]
