@@ -165,6 +165,29 @@ static int advise_one(struct advise_command *c, const struct advise_input *input
     return write != NULL ? cli_worse(code, complain_write(write)) : code;
 }
 
+// A job that cannot be loaded is reported later.
+static int check_month(const struct cli_arguments *arguments, const struct advise_input *input)
+{
+    const char *option = cli_arguments_value(arguments, "period") != NULL       ? "period"
+                         : cli_arguments_value(arguments, "slot-price") != NULL ? "slot-price"
+                                                                                : NULL;
+    if (option == NULL || input->rates.types != 0) {
+        return CLI_DONE;
+    }
+    struct advise_job *job = util_malloc(sizeof(*job));
+    const bool lacks_month = advise_job_open(job, input) == ADVISE_OK && !advise_has_month(job);
+
+    advise_job_release(job);
+    free(job);
+    if (lacks_month) {
+        cli_complain(
+            "--%s requires a rate, such as --rate 'crash=0.2 a month', or a job with random "
+            "starts in a failure history",
+            option);
+    }
+    return lacks_month ? CLI_USAGE : CLI_DONE;
+}
+
 static int advise_all(struct advise_command *c)
 {
     struct advise_input input = cli_advisor_input(&c->advisor);
@@ -175,6 +198,7 @@ static int advise_all(struct advise_command *c)
     if (code == CLI_DONE && !fleet) {
         code = check_job(c->advisor.shared.arguments, input.path);
     }
+    code = code == CLI_DONE ? check_month(c->advisor.shared.arguments, &input) : code;
     if (code != CLI_DONE) {
         return code;
     }

@@ -147,10 +147,5 @@ int cli_advisor_rates(const struct cli_arguments *arguments, struct advise_rates
                      price);
         return CLI_USAGE;
     }
-    if (rates->types == 0 && (period != NULL || price != NULL)) {
-        cli_complain("--%s requires a rate, for example --rate 'crash=0.2 a month'",
-                     period != NULL ? "period" : "slot-price");
-        return CLI_USAGE;
-    }
     return CLI_DONE;
 }

@@ -117,6 +117,7 @@ static int print(struct many_command *c)
             results_fault_counts_add(&many.faults, c->records[i]);
         }
     }
+    many.faults.hits.needed = results_history_runs(many.scenario);
     results_many_summarize(&many, &summary);
     const int code = util_verdict_exit_code(results_many_judge(&many, &summary, NULL));
     cli_screen_open(&screen, c->shared.arguments);

@@ -36,6 +36,27 @@ bool advice_accepts_duplicates(const struct advice *advice)
            scenario_accepts_duplicates(&advice->job.scenario);
 }
 
+bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum advice_row_id b)
+{
+    return advice->rows[a].trials.of[SCENARIO_FAILURE_NONE] ==
+           advice->rows[b].trials.of[SCENARIO_FAILURE_NONE];
+}
+
+bool advice_offers_duplicates(const struct advice *advice)
+{
+    return !advice_rows_agree(advice, advice->with_duplicates, advice->chosen);
+}
+
+bool advice_offers_row(const struct advice *advice, enum advice_row_id id)
+{
+    if (id == ADVICE_AS_WRITTEN || id == ADVICE_COMPACTED) {
+        return id == ADVICE_AS_WRITTEN || advice->prefers_compaction;
+    }
+    return !advice_rows_agree(advice, id, ADVICE_AS_WRITTEN) &&
+           (id == advice->chosen ||
+            (id == advice->with_duplicates && advice_offers_duplicates(advice)));
+}
+
 enum choice_step advice_find_omission(const struct advice *advice, const struct hazard *hazard,
                                       enum scenario_failure_type *failure)
 {
@@ -121,6 +142,12 @@ int64_t advice_period_ns(const struct advice *advice)
                         : (advice_duration_ns(advice) / ASSUMED_PERIOD_NS + 1) * ASSUMED_PERIOD_NS;
 }
 
+bool advice_lacks_history_runs(const struct advice *advice)
+{
+    return advise_has_history(&advice->job) &&
+           advice->runs[SCENARIO_FAILURE_SCENARIO] < advice->job.history_runs;
+}
+
 struct advise_monthly advice_estimate_month(struct advice *advice,
                                             const struct advise_variant *variant)
 {
@@ -131,8 +158,13 @@ struct advise_monthly advice_estimate_month(struct advice *advice,
     const struct advise_schedule schedule = {advice_period_ns(advice), &duration, &cluster->workers,
                                              &slots};
     struct advise_monthly month = {.runs = 0};
-    if (job->input.rates.types != 0 && duration > 0) {
-        advise_monthly_estimate(job, variant, &schedule, &month);
+    struct advise_variant sampled = *variant;
+
+    sampled.runs = advise_has_history(job) && !variant->lacks_faults
+                       ? advice->runs[SCENARIO_FAILURE_SCENARIO]
+                       : 0;
+    if (advise_has_month(job) && duration > 0 && !advice_lacks_history_runs(advice)) {
+        advise_monthly_estimate(job, &sampled, &schedule, &month);
     }
     return month;
 }
@@ -140,8 +172,12 @@ struct advise_monthly advice_estimate_month(struct advice *advice,
 static double weigh_delay(const struct advice *advice, enum scenario_failure_type type,
                           double delay_ns)
 {
-    const struct advise_monthly *month = &advice->month_recommended;
-    return month->runs > 0 ? month->failures_of[type] * delay_ns : delay_ns;
+    const struct advise_monthly *month = &advice->rows[advice->chosen].month;
+    // The runs with a history have its failures as often as a month does.
+    const double weight =
+        type == SCENARIO_FAILURE_SCENARIO ? month->runs : month->failures_of[type];
+
+    return month->runs > 0 ? weight * delay_ns : delay_ns;
 }
 
 enum scenario_failure_type advice_costliest_type(const struct advice *advice)
@@ -152,7 +188,11 @@ enum scenario_failure_type advice_costliest_type(const struct advice *advice)
         const struct results_summary *summary = &advice->effects[type].recommended;
         double delay_ns =
             weigh_delay(advice, type, summary->costs[RESULTS_COST_EFFECTIVE_DELAY].mean);
-        if (scenario_failure_info(type)->action != NULL && delay_ns > largest_ns) {
+        const bool is_compared = type == SCENARIO_FAILURE_SCENARIO
+                                     ? advice->rows[advice->chosen].month.failures_of[type] > 0
+                                     : scenario_failure_info(type)->action != NULL;
+
+        if (is_compared && delay_ns > largest_ns) {
             costliest = type;
             largest_ns = delay_ns;
         }
@@ -185,8 +225,8 @@ void advice_release(struct advice *advice)
 
 struct claim advice_monthly_claim(const struct advice *advice, enum advise_total total)
 {
-    const struct advise_monthly *before = &advice->month_current;
-    const struct advise_monthly *after = &advice->month_recommended;
+    const struct advise_monthly *before = &advice->rows[ADVICE_AS_WRITTEN].month;
+    const struct advise_monthly *after = &advice->rows[advice->chosen].month;
     return claim_of_estimates(before->totals[total], before->margins[total], after->totals[total],
                               after->margins[total]);
 }

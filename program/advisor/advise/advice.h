@@ -41,6 +41,7 @@ struct advice_row {
     struct choice_cell cells[SCENARIO_FAILURE_COUNT]; // whatever the user accepts
     double lost_ns[SCENARIO_FAILURE_COUNT], delay_ns[SCENARIO_FAILURE_COUNT]; // means
     double slowdown;
+    struct advise_monthly month; // of a row that the user can choose; it has no runs without rates
     enum choice_step step;
     enum scenario_failure_type failure; // under which the step has ruled the row out
 };
@@ -120,7 +121,6 @@ struct advice {
     struct advice_remedy remedies[ADVICE_REMEDIES_MAX]; // by the delay that remains
     uint32_t n_remedies;
     struct advice_loss loss;
-    struct advise_monthly month_current, month_recommended; // if the input has rates
 };
 
 // --- the steps, in order -------------------------------------------------------------------------
@@ -165,6 +165,12 @@ void advice_find_remedies(struct advice *advice);
 // The context in which the plan counts as applied, and that with all proposed fixes.
 struct hazard_context advice_context_with_plan(const struct advice *advice);
 struct hazard_context advice_context_with_all_fixes(const struct advice *advice);
+// Whether two rows have the same options.
+bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum advice_row_id b);
+// Whether accepting duplicate rows would change the options.
+bool advice_offers_duplicates(const struct advice *advice);
+// Whether the screen shows a row without --verbose.
+bool advice_offers_row(const struct advice *advice, enum advice_row_id id);
 // The name of a row on screens, and in JSON.
 const char *advice_row_label(enum advice_row_id id);
 const char *advice_row_name(enum advice_row_id id);
@@ -194,6 +200,8 @@ enum scenario_failure_type advice_worst_type(const struct advice *advice);
 int64_t advice_duration_ns(const struct advice *advice);
 // Whether the job has too many failures in one run for a monthly estimate.
 bool advice_exceeds_exposure(const struct advice *advice);
+// Whether its history needs more runs for one than the user has asked for.
+bool advice_lacks_history_runs(const struct advice *advice);
 // The time in which the job runs once, as given or as assumed.
 int64_t advice_period_ns(const struct advice *advice);
 

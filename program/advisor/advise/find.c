@@ -43,9 +43,13 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
         advice_review_runs(advice);
         advice_find_alternatives(advice);
     }
-    advice->month_current = advice_estimate_month(advice, &(struct advise_variant){0});
-    advice->month_recommended =
-        advice_estimate_month(advice, &(struct advise_variant){.plan = &advice->plan});
+    for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
+        if (id == advice->chosen || advice_offers_row(advice, id)) {
+            advice->rows[id].month = advice_estimate_month(
+                advice, &(struct advise_variant){.plan = &advice->rows[id].plan,
+                                                 .compacts = id == ADVICE_COMPACTED});
+        }
+    }
     advice_find_remedies(advice);
     return advice->job.status;
 }

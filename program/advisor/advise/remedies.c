@@ -78,18 +78,32 @@ static void use_remote_shuffle(struct advice *advice)
               1);
 }
 
+// Whether all faults of the job are recorded losses of TaskManagers.
+static bool has_worker_history(const struct advice *advice)
+{
+    const struct model_config *config = &advice->job.scenario.config;
+    bool is_of_workers = advise_has_history(&advice->job);
+
+    for (const struct model_fault *f = config->faults; f < config->faults + config->n_faults; f++) {
+        is_of_workers = is_of_workers && f->is_recorded && f->process == MODEL_PROCESS_WORKER &&
+                        !model_fault_lasts_for_length(f);
+    }
+    return is_of_workers;
+}
+
 // Both kinds of node are paid for the job's slots, and for the work that is done again.
 static void use_stable_nodes(struct advice *advice)
 {
     const struct model_cluster *cluster = &advice->job.scenario.config.cluster;
-    const struct advise_monthly *now = &advice->month_recommended;
+    const struct advise_monthly *now = &advice->rows[advice->chosen].month;
     const struct advice_remedy remedy = {
         .name = "stable-nodes",
         .title = "On-demand nodes",
         .note = "a higher price",
         .details = "This assumes that every TaskManager loss is a reclaimed node. The price at "
                    "which they pay off counts slot time only, not deadlines."};
-    struct advice_remedy *added = add(advice, &remedy, (struct advise_variant){0}, 0);
+    struct advice_remedy *added = add(
+        advice, &remedy, (struct advise_variant){.lacks_faults = has_worker_history(advice)}, 0);
     double usual_ns =
         now->runs * (double)advice_duration_ns(advice) * cluster->workers * cluster->slots;
     double lost_ns = added->month.totals[ADVISE_TOTAL_LOST_NS];
@@ -166,7 +180,9 @@ void advice_find_remedies(struct advice *advice)
 {
     const struct model_config *config = &advice->job.scenario.config;
     enum scenario_failure_type type = advice_costliest_type(advice);
-    if (advice->month_recommended.runs <= 0 || !scenario_failure_is_of_workers(type)) {
+    if (advice->rows[advice->chosen].month.runs <= 0 ||
+        !(type == SCENARIO_FAILURE_SCENARIO ? has_worker_history(advice)
+                                            : scenario_failure_is_of_workers(type))) {
         return;
     }
     if (model_workers_hold_partitions(config)) {
@@ -174,12 +190,14 @@ void advice_find_remedies(struct advice *advice)
             keep_partitions(advice);
         }
         use_remote_shuffle(advice);
-        if (advice->month_recommended.failures_of[SCENARIO_FAILURE_WORKER_NODE_LOST] > 0) {
+        if (advice->rows[advice->chosen].month.failures_of[SCENARIO_FAILURE_WORKER_NODE_LOST] > 0) {
             shorten_stall(advice);
         }
     }
     use_stable_nodes(advice);
-    if (!resize_workers(advice, type, 2 * config->cluster.slots) &&
+    // A history does not say how often other nodes would be lost.
+    if (!advise_has_history(&advice->job) &&
+        !resize_workers(advice, type, 2 * config->cluster.slots) &&
         config->cluster.slots % 2 == 0) {
         (void)resize_workers(advice, type, config->cluster.slots / 2);
     }

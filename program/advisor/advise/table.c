@@ -292,6 +292,7 @@ static void describe_effects(struct advice *advice)
             .recommended = advise_summarize(job, chosen->trials.of[type]),
             .change = advise_compare(job, current->of[type], chosen->trials.of[type])};
     }
+    advice->faults.hits.needed = job->history_runs;
     for (uint64_t i = 0; own != NULL && own->records != NULL && i < own->jobs[0]->n; i++) {
         results_fault_counts_add(&advice->faults, &own->records[i]);
     }

@@ -90,6 +90,8 @@ static void judge_campaign(struct judgement *j, const struct campaign_many *camp
     struct results_many many = {.scenario = &campaign->cases[0].scenario,
                                 .seeds = campaign->seeds,
                                 .records = records,
+                                .faults.hits.needed =
+                                    results_history_runs(&campaign->cases[0].scenario),
                                 .asked = campaign->n_seeds};
     struct results_many_summary summary;
     struct results_text doubts = {0};

@@ -85,8 +85,11 @@ static void print_month(const struct fleet_answer *a, struct results_page *page)
     if (input->rates.types == 0) {
         return;
     }
-    advise_monthly_print(input, &a->total[FLEET_TODAY],
-                         a->advice->plan.n_findings > 0 ? &a->total[FLEET_LINES] : NULL, page);
+    const struct advise_month_row rows[] = {{"As written", &a->total[FLEET_TODAY]},
+                                            {"Recommended", &a->total[FLEET_LINES]}};
+
+    results_page_line(page);
+    advise_monthly_print(input, rows, a->advice->plan.n_findings > 0 ? 2 : 1, page);
     results_text_format(&text, "Each job runs once in %s%s. ",
                         results_duration(value, a->period_ns),
                         input->rates.period_ns == 0 ? " (see --period)" : "");

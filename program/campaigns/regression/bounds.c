@@ -90,7 +90,9 @@ static void judge_all_starts(struct campaign_bounds *own, const struct campaign_
 static void count_faults(struct campaign_bounds *own, const struct campaign_sample *sample,
                          struct results_json *json)
 {
-    struct results_fault_counts counts = {0};
+    struct results_fault_counts counts = {
+        .hits.needed =
+            results_history_runs(&sample->many.cases[sample->many.n_cases - 1].scenario)};
     struct results_text sentences = {0};
 
     for (uint32_t i = 0; i < sample->request.runs; i++) {

@@ -163,8 +163,10 @@ void results_fault_counts_json(const struct results_fault_counts *counts, struct
         results_json_put_object(json, "history");
         results_json_put_u64(json, "runs", counts->hits.runs);
         results_json_put_u64(json, "met_failure", counts->hits.hit);
-        results_json_put_optional(json, "runs_needed", results_hits_are_few(counts->hits),
-                                  results_hits_runs_needed(counts->hits));
+        results_json_put_optional(json, "runs_needed",
+                                  results_hits_are_few(counts->hits) &&
+                                      counts->hits.needed > counts->hits.runs,
+                                  counts->hits.needed);
         results_json_end_object(json);
     }
 }

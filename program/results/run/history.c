@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "models/faults/history.h"
+#include "flink/hazards/catalogue.h"
 #include "models/strata.h"
 #include "scenarios/loader/times.h"
 #include "sim/assert.h"
@@ -19,20 +20,21 @@ bool results_hits_are_few(struct results_hits hits)
 }
 
 // The margin is two standard deviations of the hits. Whole blocks cover the history evenly.
-uint32_t results_runs_for_share(double share)
+static uint32_t runs_for_share(double share)
 {
     SIM_ASSERT(share > 0);
     const double hits = RESULTS_HITS_MIN + 2 * sqrt(RESULTS_HITS_MIN * fmax(1 - share, 0));
     return MODEL_STRATA * (uint32_t)fmin(ceil(hits / share / MODEL_STRATA), BLOCKS_MAX);
 }
 
-struct results_history_odds results_history_odds(const struct model_config *config,
+struct results_history_odds results_history_odds(const struct scenario *scenario,
                                                  int64_t duration_ns)
 {
+    const struct model_config *config = &scenario->config;
     const double period_ns = (double)model_history_period_ns(&config->history);
     // Even the shortest job meets the failures at its own start.
     const double share = (double)model_history_exposure_ns(config, duration_ns + 1) / period_ns;
-    struct results_history_odds odds = {.share = share, .runs = results_runs_for_share(share)};
+    struct results_history_odds odds = {.share = share, .runs = runs_for_share(share)};
     for (uint32_t i = 0; i < config->n_faults; i++) {
         const struct model_fault *fault = &config->faults[i];
         if (fault->is_recorded) {
@@ -42,10 +44,13 @@ struct results_history_odds results_history_odds(const struct model_config *conf
     return odds;
 }
 
-uint32_t results_hits_runs_needed(struct results_hits hits)
+uint32_t results_history_runs(const struct scenario *scenario)
 {
-    SIM_ASSERT(hits.runs > 0);
-    return results_runs_for_share((hits.hit > 0 ? hits.hit : 1) / (double)hits.runs);
+    return scenario->config.history.is_random
+               ? results_history_odds(scenario,
+                                      hazard_context_of_scenario(scenario).job.min_duration_ns)
+                     .runs
+               : 0;
 }
 
 void results_hits_describe(struct results_hits hits, struct results_text *text)
@@ -59,11 +64,14 @@ void results_hits_describe(struct results_hits hits, struct results_text *text)
 
 void results_hits_describe_lack(struct results_hits hits, struct results_text *text)
 {
-    results_text_format(text,
-                        "%s%" PRIu32 " of %" PRIu32 " run%s met a failure of the history; %s "
-                        "%" PRIu32 " runs are needed",
-                        hits.hit > 0 ? "only " : "", hits.hit, hits.runs, hits.runs == 1 ? "" : "s",
-                        hits.hit > 0 ? "about" : "at least", results_hits_runs_needed(hits));
+    results_text_format(text, "%s%" PRIu32 " of %" PRIu32 " run%s met a failure of the history; ",
+                        hits.hit > 0 ? "only " : "", hits.hit, hits.runs,
+                        hits.runs == 1 ? "" : "s");
+    if (hits.needed > hits.runs) {
+        results_text_format(text, "about %" PRIu32 " runs are needed", hits.needed);
+    } else {
+        results_text_add(text, "more runs are needed");
+    }
 }
 
 // --- the start -----------------------------------------------------------------------------------

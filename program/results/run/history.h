@@ -6,33 +6,34 @@
 #define RECOUP_RESULTS_RUN_HISTORY_H
 
 #include "models/config.h"
+#include "scenarios/loader/loader.h"
 #include "util/text.h"
 
 // With fewer runs that meet a failure, the interval of a mean is too often wrong.
 #define RESULTS_HITS_MIN 20u
 
 struct results_hits {
-    uint32_t runs; // with a random start
-    uint32_t hit;  // that met a failure of the history
+    uint32_t runs;   // with a random start
+    uint32_t hit;    // that met a failure of the history
+    uint32_t needed; // the `runs` of results_history_odds; 0 if unknown
 };
 
 // Whether there are runs with random starts, and too few of them met a failure.
 bool results_hits_are_few(struct results_hits hits);
-// The runs that very probably have enough hits if this share (more than 0) meets a failure.
-uint32_t results_runs_for_share(double share);
 
 // What the lists of a history say about a job that starts anywhere in it. No seed changes that.
 struct results_history_odds {
     double share;            // of the starts that meet a failure or an outage
     double failures_per_run; // the mean number of listed failures during the fault-free job
-    uint32_t runs;           // results_runs_for_share of that share
+    uint32_t runs;           // that very probably have enough hits
 };
-// The config must have `history-start: random`, and `duration_ns` is the fault-free duration.
-struct results_history_odds results_history_odds(const struct model_config *config,
+// The scenario must have `history-start: random`. `duration_ns` is the fault-free duration.
+struct results_history_odds results_history_odds(const struct scenario *scenario,
                                                  int64_t duration_ns);
+// The runs that a scenario needs for its history, by the shortest duration that its job can have.
+// It is 0 without random starts.
+uint32_t results_history_runs(const struct scenario *scenario);
 
-// results_runs_for_share for the share that some runs had. Without a hit, it is a lower bound.
-uint32_t results_hits_runs_needed(struct results_hits hits);
 // Appends "26 of 400 runs (6.5%) met a failure of the history".
 void results_hits_describe(struct results_hits hits, struct results_text *text);
 // Appends "only 5 of 100 runs met a failure of the history; about 600 runs are needed".

@@ -171,7 +171,7 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
         util_calloc((size_t)scenario->n_statistical_bounds + 1, sizeof(*bounds));
     struct results_value *values = util_calloc(2 * (size_t)n + 1, sizeof(*values));
     struct results_value *wholes = values + n;
-    struct results_fault_counts faults = {0};
+    struct results_fault_counts faults = {.hits.needed = results_history_runs(scenario)};
 
     for (uint32_t i = 0; i < n; i++) {
         if (records[i] != NULL) {

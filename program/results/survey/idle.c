@@ -42,8 +42,8 @@ static int load_faults(struct survey *survey)
         count->idle[RESULTS_NO_OPERATION] = (uint32_t)sqlite3_column_int64(s.statement, 5);
         count->has_random_start = sqlite3_column_int(s.statement, 8) != 0;
         if (count->has_random_start) {
-            counts->hits =
-                (struct results_hits){count->runs, (uint32_t)sqlite3_column_int64(s.statement, 7)};
+            counts->hits = (struct results_hits){
+                .runs = count->runs, .hit = (uint32_t)sqlite3_column_int64(s.statement, 7)};
         }
     }
     return results_statement_release(&s);

@@ -8,7 +8,6 @@
 
 #include "advisor/advise/experiments/trial.h"
 #include "flink/hazards/keys.h"
-#include "models/faults/history.h"
 #include "results/run/history.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/storage_profiles.h"
@@ -204,6 +203,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         if (check_loaded(job, load(job, &job->scenario), &job->scenario)) {
             job->context = hazard_context_of_scenario(&job->scenario);
             job->input.rates.workers_per_node = job->scenario.config.cluster.workers_per_node;
+            job->history_runs = results_history_runs(&job->scenario);
             note_storage(job, &original);
             choose_failure(job);
         }
@@ -255,17 +255,10 @@ uint32_t advise_many_runs(const struct advise_job *job)
 // Most starts in a history meet no failure. Beyond a limit, the user has to ask for the runs.
 uint32_t advise_runs_for_history(const struct advise_job *job, uint32_t usual)
 {
-    const struct model_config *config = &job->scenario.config;
-
-    if (!config->history.is_random || job->fleet.simulate != NULL) {
-        return usual;
-    }
-    const int64_t exposure_ns =
-        model_history_exposure_ns(config, job->context.job.min_duration_ns + 1);
-    const uint32_t runs = results_runs_for_share((double)exposure_ns /
-                                                 (double)model_history_period_ns(&config->history));
-
-    return runs > usual && runs <= HISTORY_RUNS_MAX ? runs : usual;
+    return job->fleet.simulate == NULL && job->history_runs > usual &&
+                   job->history_runs <= HISTORY_RUNS_MAX
+               ? job->history_runs
+               : usual;
 }
 
 uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant)
@@ -273,9 +266,14 @@ uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_v
     return variant->runs > 0 ? variant->runs : advise_few_runs(job);
 }
 
+bool advise_has_history(const struct advise_job *job)
+{
+    return job->history_runs > 0 && job->fleet.simulate == NULL;
+}
+
 bool advise_has_month(const struct advise_job *job)
 {
-    return job->input.rates.types != 0;
+    return job->input.rates.types != 0 || advise_has_history(job);
 }
 
 bool advise_can_compact(const struct model_stage *stage, uint32_t input)
@@ -307,6 +305,9 @@ const struct advise_rates *advise_variant_rates(const struct advise_job *job,
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides)
 {
+    if (variant->lacks_faults) {
+        hazard_overrides_add(overrides, "faults=[]");
+    }
     for (uint32_t i = 0; i < job->base.n_sets; i++) {
         hazard_overrides_add(overrides, "%s", job->base.sets[i]);
     }

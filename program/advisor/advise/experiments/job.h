@@ -70,6 +70,7 @@ struct advise_variant {
     const struct hazard *omitted;     // except this one; may be NULL
     const struct hazard_fix *extra;   // and this one; may be NULL
     uint32_t slots;                   // per TaskManager, with the same total; 0: unchanged
+    bool lacks_faults;                // the scenario's own are removed
     bool compacts;                    // each FileSink's committer waits for all its writers
     uint32_t runs;                    // 0: advise_few_runs
     const char *set;                  // a last override; may be NULL
@@ -106,6 +107,7 @@ struct advise_job {
     char note[160]; // where the configuration contradicts the scenario, or ""
     // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.
     bool varies_failure;
+    uint32_t history_runs; // as results_history_runs
     enum advise_status status;
     struct scenario rejected;
     struct advise_fleet fleet;    // n_jobs is 1 and `simulate` is NULL for a single job
@@ -150,7 +152,9 @@ uint32_t advise_many_runs(const struct advise_job *job);
 uint32_t advise_runs_for_history(const struct advise_job *job, uint32_t usual);
 // The runs of a variant's trials.
 uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant);
-// Whether the input has rates, so that the advice estimates the cost of a month.
+// Whether a single job starts at random times of a history, which then counts as a rate.
+bool advise_has_history(const struct advise_job *job);
+// Whether the job has rates or such a history, so that the advice estimates the cost of a month.
 bool advise_has_month(const struct advise_job *job);
 // The rates of failures that apply to a variant.
 const struct advise_rates *advise_variant_rates(const struct advise_job *job,

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "advisor/advise/experiments/sequence.h"
+#include "results/run/history.h"
 #include "sim/det_math.h"
 #include "util/allocate.h"
 
@@ -21,6 +22,7 @@ struct estimation {
     const struct advise_schedule *schedule;
     const struct advise_rates *rates;
     struct advise_trials current, single, sequences;
+    bool has_history; // the runs with the scenario's faults are those without a failure at a rate
 };
 
 struct seed_totals { // of one scheduled run
@@ -35,12 +37,12 @@ static double cost_of(const struct results_observation *run, enum results_cost c
 static void add_run(const struct estimation *e, struct seed_totals *sum, double weight,
                     const struct results_observation *run)
 {
-    struct results_outcomes outcomes = {0};
-    results_outcomes_add(&outcomes, run->outcome, run->cause);
-    uint32_t wrong = outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+    const bool has_failed =
+        run->outcome == MODEL_OUTCOME_FAILED || run->outcome == MODEL_OUTCOME_HUNG;
+
     bool is_late = results_misses_deadline(run, e->job->input.deadline_ns);
-    sum->of[ADVISE_TOTAL_UNFINISHED] += weight * (outcomes.bad - wrong);
-    sum->of[ADVISE_TOTAL_WRONG_OUTPUT] += weight * wrong;
+    sum->of[ADVISE_TOTAL_UNFINISHED] += has_failed ? weight : 0;
+    sum->of[ADVISE_TOTAL_WRONG_OUTPUT] += run->has_wrong_output ? weight : 0;
     sum->of[ADVISE_TOTAL_DEADLINE_MISSED] += is_late ? weight : 0;
     sum->of[ADVISE_TOTAL_LOST_NS] += weight * cost_of(run, RESULTS_COST_LOST_WORK);
     sum->of[ADVISE_TOTAL_DELAY_NS] += weight * cost_of(run, RESULTS_COST_EFFECTIVE_DELAY);
@@ -145,7 +147,14 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
     struct seed_totals *seeds = util_calloc(usual->n + 1, sizeof(*seeds));
     bool is_complete = exposure.total <= ADVISE_SEQUENCE_EXPOSURE_MAX && usual->n > 0;
     for (uint64_t i = 0; i < usual->n; i++) {
-        add_run(e, &seeds[i], spared, &usual->runs[i]);
+        add_run(e, &seeds[i], e->has_history ? spared - 1 : spared, &usual->runs[i]);
+    }
+    const struct advise_runs *own =
+        advise_trial_runs(e->single.of[SCENARIO_FAILURE_SCENARIO], index);
+
+    is_complete = is_complete && (!e->has_history || own->n == usual->n);
+    for (uint64_t i = 0; is_complete && e->has_history && i < own->n; i++) {
+        add_run(e, &seeds[i], 1, &own->runs[i]);
     }
     for (enum scenario_failure_type type = 0; is_complete && type < SCENARIO_FAILURE_COUNT;
          type++) {
@@ -164,6 +173,12 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         month.failures_of[type] = month.runs * exposure.of[type];
     }
+    if (e->has_history) {
+        month.failures_of[SCENARIO_FAILURE_SCENARIO] =
+            month.runs * results_history_odds(&e->job->scenario, e->schedule->durations_ns[index])
+                             .failures_per_run;
+        month.failures += month.failures_of[SCENARIO_FAILURE_SCENARIO];
+    }
     add_slowdown(e, index, &month);
     return is_complete ? month : (struct advise_monthly){.runs = 0};
 }
@@ -172,8 +187,10 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
                              const struct advise_schedule *schedule, struct advise_monthly *by_job)
 {
     const unsigned none = ADVISE_ONLY(SCENARIO_FAILURE_NONE);
-    struct estimation e = {
-        .job = job, .schedule = schedule, .rates = advise_variant_rates(job, variant)};
+    struct estimation e = {.job = job,
+                           .schedule = schedule,
+                           .rates = advise_variant_rates(job, variant),
+                           .has_history = advise_has_history(job) && !variant->lacks_faults};
     struct advise_variant sequences = *variant;
     bool has_sequences = false;
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
@@ -182,8 +199,12 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
     }
     sequences.durations_ns = schedule->durations_ns;
     sequences.singles = &e.single;
-    e.current = advise_simulate(job, &(struct advise_variant){0}, none);
-    e.single = advise_simulate(job, variant, job->input.rates.types | none);
+    e.current = advise_simulate(
+        job, &(struct advise_variant){.runs = variant->runs, .lacks_faults = variant->lacks_faults},
+        none);
+    e.single = advise_simulate(job, variant,
+                               job->input.rates.types | none |
+                                   (e.has_history ? ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) : 0));
     e.sequences = advise_simulate(job, &sequences, has_sequences ? job->input.rates.types : 0);
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         by_job[i] = estimate_job(&e, i);

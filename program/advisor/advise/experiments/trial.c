@@ -40,8 +40,8 @@ static void add_fix_key(const struct hazard_fix *fix, struct results_text *key)
 void advise_variant_key(const struct advise_job *job, const struct advise_variant *variant,
                         struct results_text *key)
 {
-    results_text_format(key, "%" PRIu32 " %" PRIu64 " %d ", advise_variant_runs(job, variant),
-                        job->scenario.config.seed, variant->compacts);
+    results_text_format(key, "%" PRIu32 " %" PRIu64 " %d %d ", advise_variant_runs(job, variant),
+                        job->scenario.config.seed, variant->compacts, variant->lacks_faults);
     results_text_format(key, "%" PRId64 " %" PRIu32 " %s %s", job->input.failure.pause_ns,
                         variant->slots, variant->at != NULL ? variant->at : "",
                         variant->set != NULL ? variant->set : "");

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
 #include "util/shell.h"
 
@@ -11,17 +12,12 @@
 #define TAB DOCUMENT_CELL
 #define UNIT DOCUMENT_UNIT
 
-// With rates, a row shows the expected totals of a month. Otherwise each type counts the same.
-static bool is_monthly(const struct advice *advice)
-{
-    return advice->month_current.runs > 0 && advice->job.input.rates.types != 0;
-}
-
+// Each failure type counts the same.
 struct figures {
     double failed, wrong, lost_ns, delay_ns;
 };
 
-static struct figures figures_of(const struct advice *advice, enum advice_row_id id, bool by_month)
+static struct figures figures_of(const struct advice *advice, enum advice_row_id id)
 {
     const struct advice_row *row = &advice->rows[id];
     struct figures sum = {0};
@@ -32,9 +28,7 @@ static struct figures figures_of(const struct advice *advice, enum advice_row_id
     }
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct choice_cell *cell = &row->cells[type];
-        const double weight = !advice_has_type(advice, type) ? 0
-                              : by_month ? advice->month_current.failures_of[type]
-                                         : 1.0 / n_types;
+        const double weight = advice_has_type(advice, type) ? 1.0 / n_types : 0;
 
         sum.failed += weight * choice_share(cell, cell->failed);
         sum.wrong += weight * choice_share(cell, cell->wrong);
@@ -44,30 +38,12 @@ static struct figures figures_of(const struct advice *advice, enum advice_row_id
     return sum;
 }
 
-static bool has_same_options(const struct advice *advice, enum advice_row_id a,
-                             enum advice_row_id b)
-{
-    return advice->rows[a].trials.of[NONE] == advice->rows[b].trials.of[NONE];
-}
-
-static bool offers_duplicates(const struct advice *advice)
-{
-    return !has_same_options(advice, advice->with_duplicates, advice->chosen);
-}
-
 static bool is_listed(const struct advice *advice, enum advice_row_id id, bool is_verbose)
 {
     const struct advice_row *row = &advice->rows[id];
 
-    if (id == ADVICE_AS_WRITTEN || id == ADVICE_COMPACTED) {
-        return row->is_measured &&
-               (id == ADVICE_AS_WRITTEN || is_verbose || advice->prefers_compaction);
-    }
-    if (!row->is_measured || row->is_repeated || has_same_options(advice, id, ADVICE_AS_WRITTEN)) {
-        return false;
-    }
-    return is_verbose || id == advice->chosen ||
-           (id == advice->with_duplicates && offers_duplicates(advice));
+    return advice_offers_row(advice, id) || (is_verbose && row->is_measured && !row->is_repeated &&
+                                             !advice_rows_agree(advice, id, ADVICE_AS_WRITTEN));
 }
 
 // --- the screen ----------------------------------------------------------------------------------
@@ -81,14 +57,37 @@ static void add_number(double value, struct results_text *text)
                         fabs(value) >= 0.005 ? value : 0);
 }
 
-static void add_count(const struct advice *advice, double value, struct results_text *text)
+static void add_share(double value, struct results_text *text)
 {
-    if (is_monthly(advice)) {
-        results_text_format(text, TAB "%.2g", value);
-    } else {
-        results_text_format(text, value > 0 && value < 0.0005 ? TAB "<0.1%%" : TAB "%.1f%%",
-                            100 * value);
+    results_text_format(text, value > 0 && value < 0.0005 ? TAB "<0.1%%" : TAB "%.1f%%",
+                        100 * value);
+}
+
+// The job as written comes first.
+static enum advice_row_id row_at(uint32_t place)
+{
+    return place == 0 ? ADVICE_AS_WRITTEN : place <= ADVICE_AS_WRITTEN ? place - 1 : place;
+}
+
+static const char *brief_label(const struct advice *advice, enum advice_row_id id)
+{
+    return id == advice->chosen            ? "Recommended"
+           : id == advice->with_duplicates ? "Accepting duplicate rows"
+                                           : advice_row_label(id);
+}
+
+void advice_print_months(const struct advice *advice, struct results_page *page)
+{
+    struct advise_month_row rows[ADVICE_ROWS];
+    int n_rows = 0;
+
+    for (uint32_t i = 0; i < ADVICE_ROWS; i++) {
+        if (advice_offers_row(advice, row_at(i))) {
+            rows[n_rows++] = (struct advise_month_row){brief_label(advice, row_at(i)),
+                                                       &advice->rows[row_at(i)].month};
+        }
     }
+    advise_monthly_print(&advice->job.input, rows, n_rows, page);
 }
 
 static void describe_step(const struct advice_row *row, struct results_text *text)
@@ -101,32 +100,26 @@ static void describe_step(const struct advice_row *row, struct results_text *tex
 
 static void add_table(const struct advice *advice, bool is_verbose, struct document *document)
 {
-    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN, is_monthly(advice));
+    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN);
     const struct util_unit work = util_slot_time_unit(largest.lost_ns);
     const struct util_unit delay = util_time_unit(largest.delay_ns);
     const uint32_t first = document->n_blocks;
     struct results_text text = {0};
 
-    results_text_format(&text, "%s" TAB "Failed" TAB "Wrong output" TAB "Lost %s" TAB "Delay %s\n",
-                        is_monthly(advice) ? "Per month, at your rates"
-                                           : "Mean of all failure types",
+    results_text_format(&text,
+                        "Mean of all failure types" TAB "Failed" TAB "Wrong output" TAB
+                        "Lost %s" TAB "Delay %s\n",
                         work.name, delay.name);
     for (uint32_t i = 0; i < ADVICE_ROWS; i++) {
-        // The job as written comes first.
-        const enum advice_row_id id = i == 0                   ? ADVICE_AS_WRITTEN
-                                      : i <= ADVICE_AS_WRITTEN ? i - 1
-                                                               : i;
-        const struct figures figures = figures_of(advice, id, is_monthly(advice));
+        const enum advice_row_id id = row_at(i);
+        const struct figures figures = figures_of(advice, id);
 
         if (!is_listed(advice, id, is_verbose)) {
             continue;
         }
-        results_text_add(&text, is_verbose                      ? advice_row_label(id)
-                                : id == advice->chosen          ? "Recommended"
-                                : id == advice->with_duplicates ? "Accepting duplicate rows"
-                                                                : advice_row_label(id));
-        add_count(advice, figures.failed, &text);
-        add_count(advice, figures.wrong, &text);
+        results_text_add(&text, is_verbose ? advice_row_label(id) : brief_label(advice, id));
+        add_share(figures.failed, &text);
+        add_share(figures.wrong, &text);
         add_number(figures.lost_ns / work.size, &text);
         add_number(figures.delay_ns / delay.size, &text);
         results_text_char(&text, '\n');
@@ -160,7 +153,7 @@ static void add_types(const struct advice *advice, struct document *document)
 {
     const struct advice_row *before = &advice->rows[ADVICE_AS_WRITTEN];
     const struct advice_row *after = &advice->rows[advice->chosen];
-    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN, false);
+    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN);
     const struct util_unit work = util_slot_time_unit(largest.lost_ns);
     const struct util_unit delay = util_time_unit(largest.delay_ns);
     struct results_text text = {0};
@@ -207,13 +200,16 @@ void advice_add_choices(const struct advice *advice, struct document *document)
     if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
         return;
     }
-    add_table(advice, false, document);
+    // The table of the month has the same rows.
+    if (advice->rows[ADVICE_AS_WRITTEN].month.runs <= 0) {
+        add_table(advice, false, document);
+    }
     add_table(advice, true, document);
     add_reasons(advice, document);
     if (advice->prefers_compaction) {
         add_compaction(advice, document);
     }
-    if (offers_duplicates(advice)) {
+    if (advice_offers_duplicates(advice)) {
         results_text_add(&text, "If duplicate rows do no harm, add --accept SINK-TWICE.");
         document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Choice", &text);
     }
@@ -243,11 +239,11 @@ static void put_cells(const struct advice *advice, const struct advice_row *row,
 static void put_row(const struct advice *advice, enum advice_row_id id, struct results_json *json)
 {
     const struct advice_row *row = &advice->rows[id];
-    const struct figures figures = figures_of(advice, id, false);
-    const bool is_chosen = has_same_options(advice, id, advice->chosen);
+    const struct figures figures = figures_of(advice, id);
+    const bool is_chosen = advice_rows_agree(advice, id, advice->chosen);
     // The row as written stands for the candidate that has its options.
     const struct advice_row *judged =
-        id == ADVICE_AS_WRITTEN && has_same_options(advice, id, ADVICE_CURRENT)
+        id == ADVICE_AS_WRITTEN && advice_rows_agree(advice, id, ADVICE_CURRENT)
             ? &advice->rows[is_chosen ? advice->chosen : ADVICE_CURRENT]
             : row;
     struct results_text reason = {0};
@@ -259,7 +255,7 @@ static void put_row(const struct advice *advice, enum advice_row_id id, struct r
                             is_chosen ? "recommended" : choice_step_name(judged->step));
     results_json_put_string(json, "reason", results_text_string(&reason));
     results_json_put_bool(json, "needs_acceptance",
-                          offers_duplicates(advice) && id == advice->with_duplicates);
+                          advice_offers_duplicates(advice) && id == advice->with_duplicates);
     results_json_put_bool(json, "is_better", id == ADVICE_COMPACTED && advice->prefers_compaction);
     results_json_put_rounded(json, "failed_ppm", 1e6 * figures.failed);
     results_json_put_rounded(json, "wrong_output_ppm", 1e6 * figures.wrong);

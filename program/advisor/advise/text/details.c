@@ -54,10 +54,11 @@ static void describe_month(const struct advice *advice, struct results_text *tex
 {
     char value[RESULTS_UNITS_SIZE];
     results_text_format(
-        text, "The job runs %.2g%% of the time, so your rates give it %s failures per month.",
+        text, "The job runs %.2g%% of the time, so it meets %s failures per month.",
         100 * (double)advice_duration_ns(advice) / (double)advice_period_ns(advice),
-        advise_expected_count(value, advice->month_current.failures));
-    advise_monthly_describe_limits(&advice->job.input, &advice->month_current, text);
+        advise_expected_count(value, advice->rows[ADVICE_AS_WRITTEN].month.failures));
+    advise_monthly_describe_limits(&advice->job.input, &advice->rows[ADVICE_AS_WRITTEN].month,
+                                   text);
     results_text_char(text, ' ');
 }
 
@@ -67,7 +68,7 @@ static void print_method(const struct advice *advice, struct results_page *page)
     const struct model_config *config = &advice->job.scenario.config;
     struct results_text text = {0};
     bool replaces_faults = false;
-    if (advice->month_current.runs > 0) {
+    if (advice->rows[ADVICE_AS_WRITTEN].month.runs > 0) {
         describe_month(advice, &text);
     }
     for (uint32_t i = 0; i < config->n_faults; i++) {

@@ -233,9 +233,10 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
     results_json_put_string(&json, "status", tradeoff_status_name(advice_status(advice)));
     advice_choices_json(advice, &json);
     advice_effects_json(advice, &json);
-    put_optional(&json, "period_ns", job->input.rates.types != 0, (double)advice_period_ns(advice));
-    advise_monthly_json(&job->input, "month_today", &advice->month_current, &json);
-    advise_monthly_json(&job->input, "month_with_lines", &advice->month_recommended, &json);
+    put_optional(&json, "period_ns", advise_has_month(job), (double)advice_period_ns(advice));
+    advise_monthly_json(&job->input, "month_today", &advice->rows[ADVICE_AS_WRITTEN].month, &json);
+    advise_monthly_json(&job->input, "month_with_lines", &advice->rows[advice->chosen].month,
+                        &json);
     put_lines(&json, advice);
     put_alternatives(&json, advice);
     advice_remedies_json(advice, &json);

@@ -48,23 +48,26 @@ static void add_price(const struct advise_input *input, const struct advise_mont
                               .text);
 }
 
-void advise_monthly_print(const struct advise_input *input, const struct advise_monthly *before,
-                          const struct advise_monthly *after, struct results_page *page)
+void advise_monthly_print(const struct advise_input *input, const struct advise_month_row *rows,
+                          int n_rows, struct results_page *page)
 {
-    const struct advise_monthly *months[] = {before, after};
-    const struct advise_monthly *last = after != NULL ? after : before;
+    bool has_wrong_output = false;
+    bool has_added_time = false;
+
+    for (const struct advise_month_row *row = rows; row < rows + n_rows; row++) {
+        has_wrong_output |= row->month->totals[ADVISE_TOTAL_WRONG_OUTPUT] > 0;
+        has_added_time |=
+            row->month->added_slot_ns > 0.01 * row->month->totals[ADVISE_TOTAL_LOST_NS];
+    }
     const struct {
         const char *heading;
         enum advise_total total;
         bool is_shown;
-    } columns[] = {
-        {"Failed runs", ADVISE_TOTAL_UNFINISHED, true},
-        {"Wrong output", ADVISE_TOTAL_WRONG_OUTPUT,
-         before->totals[ADVISE_TOTAL_WRONG_OUTPUT] + last->totals[ADVISE_TOTAL_WRONG_OUTPUT] > 0},
-        {"Missed deadlines", ADVISE_TOTAL_DEADLINE_MISSED, input->deadline_ns > 0},
-        {"Delay (h)", ADVISE_TOTAL_DELAY_NS, true},
-        {"Lost slot-h", ADVISE_TOTAL_LOST_NS, true}};
-    bool has_added_time = last->added_slot_ns > 0.01 * last->totals[ADVISE_TOTAL_LOST_NS];
+    } columns[] = {{"Failed", ADVISE_TOTAL_UNFINISHED, true},
+                   {"Wrong", ADVISE_TOTAL_WRONG_OUTPUT, has_wrong_output},
+                   {"Late", ADVISE_TOTAL_DEADLINE_MISSED, input->deadline_ns > 0},
+                   {"Delay (h)", ADVISE_TOTAL_DELAY_NS, true},
+                   {"Lost slot-h", ADVISE_TOTAL_LOST_NS, true}};
     char alignment[] = "lrrrrrrr";
     size_t n = 1 + (size_t)has_added_time + (size_t)input->rates.has_slot_price;
     char added[RESULTS_UNITS_SIZE];
@@ -74,29 +77,29 @@ void advise_monthly_print(const struct advise_input *input, const struct advise_
     }
     alignment[n] = '\0';
     util_table_init(&table, alignment);
-    for (int row = -1; row < (after != NULL ? 2 : 1); row++) {
-        util_table_add(&table, row < 0 ? "Per month" : row == 0 ? "Now" : "Changed");
+    for (int row = -1; row < n_rows; row++) {
+        util_table_add(&table, row < 0 ? "Per month" : rows[row].label);
         for (size_t c = 0; c < sizeof(columns) / sizeof(columns[0]); c++) {
             if (columns[c].is_shown && row < 0) {
                 util_table_add(&table, columns[c].heading);
             } else if (columns[c].is_shown) {
                 util_table_add(
-                    &table, advise_monthly_total(&page->style, months[row], columns[c].total).text);
+                    &table,
+                    advise_monthly_total(&page->style, rows[row].month, columns[c].total).text);
             }
         }
         if (has_added_time) {
-            util_table_add(&table, row < 0
-                                       ? "Added slot-h"
-                                       : advise_expected_count(added, months[row]->added_slot_ns /
-                                                                          (double)NS_PER_HOUR));
+            util_table_add(&table,
+                           row < 0 ? "Added slot-h"
+                                   : advise_expected_count(added, rows[row].month->added_slot_ns /
+                                                                      (double)NS_PER_HOUR));
         }
         if (input->rates.has_slot_price && row < 0) {
             util_table_add(&table, "USD");
         } else if (input->rates.has_slot_price) {
-            add_price(input, months[row], &page->style, &table);
+            add_price(input, rows[row].month, &page->style, &table);
         }
     }
-    results_page_line(page);
     util_table_finish(&table, 0, page->text);
 }
 
@@ -134,7 +137,7 @@ void advise_monthly_json(const struct advise_input *input, const char *key,
                                [ADVISE_TOTAL_DELAY_NS] = {"delay_ns", 1},
                                [ADVISE_TOTAL_LOG_NANOUSD] = {"io_cost_nanousd", 1}};
     results_json_key(json, key);
-    if (input->rates.types == 0 || month->runs <= 0) {
+    if (month->runs <= 0) {
         results_json_null(json);
         return;
     }

@@ -17,9 +17,13 @@ bool advise_monthly_is_tiny(const struct advise_monthly *month, enum advise_tota
 struct util_estimate advise_monthly_total(const struct results_style *style,
                                           const struct advise_monthly *month,
                                           enum advise_total total);
-// Prints a table of the current configuration and, unless `after` is NULL, of the recommended one.
-void advise_monthly_print(const struct advise_input *input, const struct advise_monthly *before,
-                          const struct advise_monthly *after, struct results_page *page);
+struct advise_month_row {
+    const char *label;
+    const struct advise_monthly *month;
+};
+// Prints a table of some configurations.
+void advise_monthly_print(const struct advise_input *input, const struct advise_month_row *rows,
+                          int n_rows, struct results_page *page);
 // Appends sentences on what the estimate for the current configuration omits.
 void advise_monthly_describe_limits(const struct advise_input *input,
                                     const struct advise_monthly *current,

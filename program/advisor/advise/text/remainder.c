@@ -187,7 +187,7 @@ static void add_assumptions(const struct advice *advice, struct document *docume
                         job->scenario.is_preset_assumed ? "Kubernetes (--set preset=NAME); a" : "A",
                         results_duration(time, scenario_failure_pause_ns(&job->input.failure)),
                         job->input.failure.pause_ns > 0 ? "" : " (--longest-pause)");
-    if (advice->month_current.runs > 0) {
+    if (advice->rows[ADVICE_AS_WRITTEN].month.runs > 0) {
         results_text_format(&text, "; one run in %s%s",
                             results_duration(time, advice_period_ns(advice)),
                             job->input.rates.period_ns > 0 ? "" : " (--period)");

@@ -20,7 +20,7 @@ static const struct {
     enum advise_total total;
 } columns[] = {{"Failed", ADVISE_TOTAL_UNFINISHED},
                {"Wrong", ADVISE_TOTAL_WRONG_OUTPUT},
-               {"Missed", ADVISE_TOTAL_DEADLINE_MISSED},
+               {"Late", ADVISE_TOTAL_DEADLINE_MISSED},
                {"Delay (h)", ADVISE_TOTAL_DELAY_NS},
                {"Lost slot-h", ADVISE_TOTAL_LOST_NS}};
 #define N_COLUMNS (sizeof(columns) / sizeof(columns[0]))

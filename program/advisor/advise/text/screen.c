@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The screen of `recoup advise`: the answer, the choices, the options to paste, and what remains.
+#include <inttypes.h>
 #include <string.h>
 
 #include "advisor/advise/experiments/sequence.h"
@@ -97,10 +98,14 @@ static void add_month(const struct advice *advice, struct results_page *page,
     if (!advise_has_month(&advice->job) || advice->job.status != ADVISE_OK) {
         return;
     }
-    if (advice->month_current.runs > 0) {
-        advise_monthly_print(&advice->job.input, &advice->month_current,
-                             advice->plan.n_findings > 0 ? &advice->month_recommended : NULL, page);
+    if (advice->rows[ADVICE_AS_WRITTEN].month.runs > 0) {
+        advice_print_months(advice, page);
         advice_add_page(page, DOCUMENT_SHORTEST, document);
+    } else if (advice_lacks_history_runs(advice)) {
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+                        "There is no monthly estimate, because few starts meet a failure of the "
+                        "history. It needs --runs %" PRIu32 ".",
+                        advice->job.history_runs);
     } else if (advice_exceeds_exposure(advice)) {
         document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
                         "There is no monthly estimate, because these rates give over %.0f "

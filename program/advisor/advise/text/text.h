@@ -27,6 +27,8 @@ enum tradeoff_status advice_status(const struct advice *advice);
 void advice_add_answer(const struct advice *advice, const char *subject, struct document *document);
 // Appends the rows that the user can choose between, and how to get them.
 void advice_add_choices(const struct advice *advice, struct document *document);
+// Prints the same rows with their monthly totals.
+void advice_print_months(const struct advice *advice, struct results_page *page);
 // Appends the options to paste.
 void advice_add_options(const struct advice *advice, struct document *document);
 // Appends the labelled lines: remaining risks, other effects, and assumptions.
