@@ -33,7 +33,7 @@ def measure(recoup: str, jobs: str, workers: int) -> Dict[str, Any]:
         with open(config, 'w', encoding='ascii') as stream:
             stream.write(CONFIG)
         command = [recoup, 'advise', '--jobs', jobs, '--config', config, '--db',
-                   os.path.join(folder, 'fleet.db'), '--crashes', 'each JobManager 0.2 a month',
+                   os.path.join(folder, 'fleet.db'), '--rate', 'crash=0.2 a month',
                    '-j', str(workers), '--format', 'json']
         before, started = os.times(), time.monotonic()
         done = subprocess.run(command, stdout=subprocess.PIPE, check=True)

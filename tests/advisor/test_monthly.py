@@ -107,7 +107,7 @@ class Monthly(unittest.TestCase):
 
     def test_the_advice_has_a_price_without_any_failure(self):
         self.user.write('config.yaml', CONFIG.replace('hdfs:///', 's3://b/'))
-        advice = self.user.json(*ADVISE, '--crashes', '0', '--slot-price', '1')
+        advice = self.user.json(*ADVISE, '--rate', 'crash=0', '--slot-price', '1')
         usual = advice['no_failure']['with_lines']['means']['io_cost_nanousd']
         self.assertGreater(usual, 0)
         self.assertEqual(advice['month_today']['cost_nanousd'], 0)
@@ -115,18 +115,18 @@ class Monthly(unittest.TestCase):
 
     def test_no_rate_is_invented(self):
         self.assertIsNone(self.user.json(*ADVISE, '--runs', 4)['month_today'])
-        rates = (*ADVISE, '--runs', 4, '--crashes', '1 a month')
+        rates = (*ADVISE, '--runs', 4, '--rate', 'crash=1 a month')
         self.assertIn('--period', self.user.run(*rates).stdout)
         verbose = self.user.run(*rates, '--verbose').stdout
         wording.check('The details say how often the job runs',
                       wording.sentence(verbose, 'of the time'))
         self.assertNotIn('resubmit', verbose)
-        screen = self.user.run(*ADVISE, '--runs', 4, '--crashes', '100 an hour').stdout
+        screen = self.user.run(*ADVISE, '--runs', 4, '--rate', 'crash=100 an hour').stdout
         wording.check('Too many failures leave no monthly estimate', wording.headline(screen))
         for wrong in (('--slot-price', '1'), ('--period', '1 day'), ('--rate', '1'),
                       ('--rate', 'none=1'), ('--rate', 'killed=often'),
-                      ('--rate', 'killed=1', '--crashes', '2'),
-                      ('--crashes', '1', '--slot-price', '1 eur')):
+                      ('--rate', 'killed=1', '--rate', 'crash=2'),
+                      ('--rate', 'crash=1', '--slot-price', '1 eur')):
             self.user.run(*ADVISE, *wrong, codes=(2,))
 
     def test_a_folder_with_one_job_gives_the_same_figures(self):

@@ -278,7 +278,7 @@ class Agreement(unittest.TestCase):
                 'high-availability.type: kubernetes\nhigh-availability.storageDir: s3://b/ha\n')
             advise = ('advise', '--config', 'flink.yaml', '--runs', str(RUNS))
             one = self.json(*advise, 'jobs/job.yaml', '--no-tune')
-            fleet = self.json(*advise, '--jobs', 'jobs', '--crashes', 'each JobManager 1 a day')
+            fleet = self.json(*advise, '--jobs', 'jobs', '--rate', 'crash=1 a day')
             self.assertEqual(*([line['text'] for line in x['lines']] for x in (one, fleet)))
             self.assertEqual(one['suppressions'], fleet['suppressions'])
             for case in ('today', 'with_lines'):

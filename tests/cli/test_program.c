@@ -108,7 +108,7 @@ static void what_was_meant(void **state)
     assert_usage(CALL(path), "not a scenario; use: recoup lint --config ");
     support_write(support_file(path, "jobmanager.log"),
                   "2026-12-18 13:00:00,000 INFO  a.B [] -     -Dheartbeat.timeout=10s\n");
-    assert_usage(CALL("advise", "--job", path), "a log, not a scenario; use: recoup postmortem ");
+    assert_usage(CALL("advise", path), "a log, not a scenario; use: recoup postmortem ");
     assert_usage(CALL("advise", "--config", path), "this is a log, not a configuration");
     assert_usage(CALL("lint", "--config", SUPPORT_SCENARIOS "tiny.yaml"),
                  "a scenario, not a Flink configuration; use: recoup advise ");

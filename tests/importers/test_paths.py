@@ -75,7 +75,7 @@ class Paths(Case):
             results = [json.loads(self.recoup('run', job, '--format', 'json', stdin=text,
                                               codes=(0, 1)).stdout) for job in ('-', name)]
             self.assertEqual(*(result['fingerprint'] for result in results))
-            self.recoup('advise', '--job', '-', '--runs', '2', '--no-tune', stdin=text)
+            self.recoup('advise', '-', '--runs', '2', '--no-tune', stdin=text)
             self.recoup('sweep', '-', '--vary', 'min-pause=1s', '--runs', '2', stdin=text)
         self.assertIn('sweep.db', self.new_files())
         self.recoup('sweep', '-', '--print-sweep', stdin=ARCHIVE, codes=(2,))

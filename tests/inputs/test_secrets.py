@@ -221,7 +221,7 @@ class Secrets(unittest.TestCase):
         config = ('--config', self.write('flink.yaml', as_yaml(OPTIONS, '')))
         self.simulate('job.yaml', *config)
         self.call('advise', '--drill', *config)
-        self.call('advise', '--jobs', '.', *config, *FEW, '--crashes', 'each JobManager 1 a month',
+        self.call('advise', '--jobs', '.', *config, *FEW, '--rate', 'crash=1 a month',
                   '--period', '1 day', '--db', 'fleet.db')
 
     def test_joined_in_every_spelling(self):

@@ -20,10 +20,17 @@
 
 // --- the plan of a choice ------------------------------------------------------------------------
 
-// Anything is better than a job that Flink rejects, or one that loses rows.
+// The table cannot weigh a fix for damage that no run shows: it would see only the fix's cost.
+static bool prevents_unseen_damage(const struct hazard *hazard)
+{
+    return hazard->fix != NULL && hazard->severity != HAZARD_NOTE && !hazard_is_simulated(hazard);
+}
+
+// Anything is better than a job that Flink rejects, or one that a recovery damages.
 static bool is_required(const struct advice *advice, const struct hazard *hazard)
 {
-    return hazard->loses_rows || hazard->prevents_start ||
+    return hazard->loses_rows || hazard->rules_out_recovery || hazard->prevents_start ||
+           prevents_unseen_damage(hazard) ||
            hazard == hazard_of_root(advice->job.scenario.config.rejection);
 }
 
@@ -39,12 +46,21 @@ static bool skips(const struct advice *advice, const struct advice_choice *choic
            (hazard_level(hazard) > choice->level && !is_required(advice, hazard));
 }
 
-// It comes first, because it makes the fixes of a recovery unnecessary.
+// It comes first, because it makes the fixes of a recovery unnecessary. A rule that demands it
+// gives the better reason.
 static void disable_recovery(const struct hazard_context *context, struct hazard_report *plan)
 {
     struct hazard_finding removal = {.hazard = hazard_find("TUNING"), .severity = HAZARD_NOTE};
     struct hazard_check check = {.context = context, .finding = &removal};
 
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        struct hazard_finding demand;
+        if (hazard_at(i)->rules_out_recovery && hazard_test(context, hazard_at(i), &demand) &&
+            hazard_finding_is_open(&demand) && !demand.is_uncertain && demand.fix.n_options > 0) {
+            hazard_report_add(plan, &demand);
+            return;
+        }
+    }
     if (hazard_recovers(&check)) {
         hazard_disable_recovery(&check);
         hazard_cost(&removal.fix, "This job is safer, or loses less work, if it starts over.");

@@ -40,40 +40,39 @@ enum hazard_property {
     JOB_STATED_OVERWRITE,   // by the scenario, and not by a script
     JOB_UNKNOWN_WRITE_MODE, // a sink may overwrite files
     JOB_PUBLICATION,
-    JOB_EQUAL_DURATIONS,   // in every stage, and some stage has several subtasks
-    JOB_UNSTATED_EXCHANGE, // of a committer's input, so the runs hide most duplicate rows
-    JOB_DIRECT_WRITER,     // a sink without transactions
-    JOB_EARLY_COMMITTER,   // it can commit while some writers still run
+    JOB_EQUAL_DURATIONS, // in every stage, and some stage has several subtasks
+    JOB_DIRECT_WRITER,   // a sink without transactions
+    JOB_EARLY_COMMITTER, // it can commit while some writers still run
     JOB_PROPERTY_COUNT
 };
 
 // Plain data: it may be copied between processes.
 struct hazard_job {
-    bool is_known;             // false: only a configuration is examined
-    int64_t min_duration_ns;   // a low estimate of the fault-free duration
-    int64_t max_duration_ns;   // a high estimate
-    int64_t fixed_duration_ns; // a high estimate with auto-parallelism disabled
-    uint32_t auto_parallelism; // the largest that Flink would choose; 0: no stage is `auto`
-    uint32_t max_parallelism;  // of any stage
+    bool is_known;              // false: only a configuration is examined
+    int64_t min_duration_ns;    // a low estimate of the fault-free duration
+    int64_t max_duration_ns;    // a high estimate
+    int64_t fixed_duration_ns;  // a high estimate with auto-parallelism disabled
+    uint32_t auto_parallelism;  // the largest that Flink would choose; 0: no stage is `auto`
+    uint32_t max_parallelism;   // of any stage
     bool has_fixed_parallelism; // a record or the user shows that only `auto` stages are adaptive
-    bool needs_parallelism;    // simulated: a lower parallelism.default slows the job down
-    uint32_t slots;            // of one TaskManager
-    uint64_t properties;       // a bit for each enum hazard_property
-    uint64_t sinks;            // a bit for the index of each connector that it writes with
-    uint32_t adaptive_stages; // whose parallelism Flink decides after the job has started
-    double losses_per_hour;   // of TaskManagers, from the user's rates; 0: not given
-    int64_t needed_restarts;  // simulated: the limit that its own faults need; 0: not known
+    bool needs_parallelism;     // simulated: a lower parallelism.default slows the job down
+    uint32_t slots;             // of one TaskManager
+    uint64_t properties;        // a bit for each enum hazard_property
+    uint64_t sinks;             // a bit for the index of each connector that it writes with
+    uint32_t adaptive_stages;   // whose parallelism Flink decides after the job has started
+    double losses_per_hour;     // of TaskManagers, from the user's rates; 0: not given
+    int64_t needed_restarts;    // simulated: the limit that its own faults need; 0: not known
     bool is_dataset, is_pipelined; // of many jobs: all of them are
-    int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
-    int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register
-    int64_t exit_notice_ns;         // the same until the platform reports its crash; 0: it does not
+    int64_t restart_ns;            // a high estimate of the time until the next JobManager runs
+    int64_t reconnect_ns;   // a high estimate of the time that a TaskManager needs to register
+    int64_t exit_notice_ns; // the same until the platform reports its crash; 0: it does not
     int64_t session_granted_max_ns; // ZooKeeper's maxSessionTimeout; 0: unknown
     uint32_t workers;
     bool incidents[MODEL_INCIDENT_COUNT]; // simulated: those behind its bad outcomes
     int64_t flush_ns;                     // the mean time of an append and its flush
     bool has_backlog;                     // simulated: it lost work to slow storage
-    uint64_t report_bytes;              // an estimate of the largest partition report
-    uint64_t heap_bytes[HAZARD_PAUSES]; // an estimate of the heap for each of the usual pauses
+    uint64_t report_bytes;                // an estimate of the largest partition report
+    uint64_t heap_bytes[HAZARD_PAUSES];   // an estimate of the heap for each of the usual pauses
 };
 
 // Whether the job has a property. An unknown job has none.
