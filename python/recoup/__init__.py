@@ -25,16 +25,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
 from recoup._options import File, file_word, option_words
-from recoup._program import USAGE, InvalidInput, RecoupError, call, program
+from recoup._program import CANNOT_TELL, WITH_RESULT, InvalidInput, RecoupError, call, program
 
 if TYPE_CHECKING:
     import pandas
 
 __all__ = ['InvalidInput', 'RecoupError', 'Sweep', 'advise', 'frame', 'program', 'run', 'settings',
            'sweep']
-
-# The first version of the result database that has all columns of the view v_setting.
-_SETTINGS_VERSION = 11
 
 
 class Sweep(NamedTuple):
@@ -45,7 +42,9 @@ class Sweep(NamedTuple):
 
 
 def _result(words: list[str], progress: bool = False) -> dict[str, Any]:
-    result: dict[str, Any] = json.loads(call([*words, '--format', 'json'], progress))
+    # The JSON of a run says why it cannot tell.
+    codes = (*WITH_RESULT, CANNOT_TELL) if words[0] == 'run' else WITH_RESULT
+    result: dict[str, Any] = json.loads(call([*words, '--format', 'json'], progress, codes))
     return result
 
 
@@ -72,11 +71,11 @@ def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
     seed    replaces the scenario's random seed
 
     Other options are those of `recoup run`: config='deployment.yaml', failure='node-lost',
-    runs=100. With runs or what_if, the result is a summary of many runs.
+    runs=100. With runs, the result is a summary of many runs.
 
-    Times are in ns. Unmet expectations and invariant violations are part of the result
-    ('expectations', 'findings'). Raises InvalidInput, with the program's message, when the scenario
-    or a value is invalid, and RecoupError when it could not be run.
+    Times are in ns. Read 'verdict' first: 'pass', 'fail' or 'cannot-tell'. Raises InvalidInput,
+    with the program's message, when the scenario or a value is invalid, and RecoupError when it
+    could not be run.
     """
     return _result(['run', file_word(scenario),
                     *option_words({'set': set, 'fault': faults, 'seed': seed}),
@@ -99,10 +98,10 @@ def _default_database(sweep: File, words: list[str]) -> Path:
 
 
 def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] = None,
-          where: Optional[str] = None, db: Optional[File] = None, **options: object) -> Sweep:
+          where: Optional[str] = None, **options: object) -> Sweep:
     """Runs a sweep file or tunes a job. Returns the database and, with pandas, its frame().
 
-    database  or db: the SQLite file for the results. The default is the input's name with .db, in
+    database  the SQLite file for the results. The default is the input's name with .db, in
               the working directory, and is numbered if the job or its configuration has changed.
               Repeat the call to resume an interrupted sweep.
     jobs      or j: the number of processes; one per processor by default
@@ -111,14 +110,11 @@ def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] =
     Other options are those of `recoup sweep`: config='deployment.yaml', runs=20,
     vary={'min-pause': ['30 s', '3 min']}.
 
-    Progress goes to standard error. Raises as run() does.
+    Progress goes to standard error. Raises as run() does, and also if the sweep cannot tell.
     """
-    if database is not None and db is not None:
-        raise InvalidInput(USAGE, 'database and db are the same option; specify only one')
     words = ['sweep', file_word(sweep), *option_words({'j': jobs, 'where': where}),
              *option_words(options)]
-    given = database if database is not None else db
-    path = Path(given) if given is not None else _default_database(sweep, words)
+    path = Path(database) if database is not None else _default_database(sweep, words)
     call([*words, '--db', file_word(path)], progress=True)
     try:
         return Sweep(path, frame(path))
@@ -157,28 +153,16 @@ def frame(database: File) -> pandas.DataFrame:
         return pandas.read_sql_query(_runs_query(file), file)
 
 
-def _has_settings(file: sqlite3.Connection) -> bool:
-    # A file that `recoup run --db` migrated has the view, but no marks for its earlier sweeps.
-    ((version,),) = file.execute('PRAGMA user_version')
-    return version >= _SETTINGS_VERSION and not file.execute(
-        "SELECT 1 FROM point JOIN sweep ON sweep.id = sweep_id WHERE kind = 'sweep'"
-        ' AND point.id NOT IN (SELECT point_id FROM point_role WHERE status IS NOT NULL)'
-    ).fetchone()
-
-
 def settings(database: File) -> pandas.DataFrame:
     """The view v_setting: one row per point, with its values and mean results. Needs pandas.
 
-    The database is not changed. One of an earlier release is converted in a temporary folder.
+    The database is not changed, and can be from any release.
     """
     import pandas
 
-    query = 'SELECT * FROM v_setting ORDER BY sweep, point_id'
-    with _open(database) as file:
-        if _has_settings(file):
-            return pandas.read_sql_query(query, file)
+    # The program converts a file of an earlier release in the copy.
     with tempfile.TemporaryDirectory() as folder:
         converted = Path(folder) / 'converted.db'
         call(['merge', file_word(converted), file_word(database)])
         with _open(converted) as file:
-            return pandas.read_sql_query(query, file)
+            return pandas.read_sql_query('SELECT * FROM v_setting ORDER BY sweep, point_id', file)

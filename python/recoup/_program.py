@@ -15,6 +15,7 @@ from typing import IO
 # The exit codes that leave a result: done, an expectation was not met, an invariant was broken.
 WITH_RESULT = (0, 1, 3)
 USAGE = 2
+CANNOT_TELL = 4
 
 
 class RecoupError(Exception):
@@ -76,7 +77,7 @@ def _ended(process: subprocess.Popen[str], progress: bool) -> str:
         raise
 
 
-def call(words: list[str], progress: bool = False) -> str:
+def call(words: list[str], progress: bool = False, codes: tuple[int, ...] = WITH_RESULT) -> str:
     """What the program prints for these words. Raises when it leaves no result."""
     # A session of its own: an interrupt reaches the program once, from here.
     with tempfile.TemporaryFile('w+', encoding='utf-8') as output, subprocess.Popen(
@@ -85,7 +86,7 @@ def call(words: list[str], progress: bool = False) -> str:
             start_new_session=True) as process:
         said = _ended(process, progress)
         code = process.wait()
-        if code not in WITH_RESULT:
+        if code not in codes:
             raise (InvalidInput if code == USAGE else RecoupError)(code, said)
         output.seek(0)
         return output.read()

@@ -8,12 +8,10 @@ FOLDER holds the scenarios and sweep files. It gets finished.db.gz, killed.db.gz
 write-ahead log killed.db-wal.gz, baselines, finished.csv, and facts.json with the hashes that this
 program gives. Samples of a release are made once, with the program as it was released.
 If FOLDER has guarded.yaml, that scenario gets a statistical baseline. If it has tuned.yaml, the
-default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json and its sweep file
-tuned-sweep.yaml. If it has options.yaml, a sweep file of Flink options, that sweep becomes
-options.db.xz, and a default sweep with too few runs for a clear choice unclear.db.xz, each with its
-recommendation. So does conditions.yaml, a sweep file without settings, with its JSON report.
-The sweep files of SPECIAL_SWEEPS are also stored with their recommendations. So is a sweep of
-committer-job.yaml with `--vary`, as committer.db.xz.
+default sweep of that job becomes tuned.db.xz, and its sweep file tuned-sweep.yaml. The sweep files
+of SWEEPS are stored as NAME.db.xz, and a sweep of committer-job.yaml with `--vary` as
+committer.db.xz. from-inputs.tar.xz has the databases and baselines of the files in inputs/, and
+examples.tar.xz what `recoup examples` writes.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -32,19 +30,17 @@ import tempfile
 import time
 
 DONE_BEFORE_THE_KILL = 12
-TUNED_RUNS = '10'  # more than the 8 after which a point could stop early
-UNCLEAR_RUNS = '4'
+TUNED_RUNS = '10'
 TRIALS_KEPT = 8
-SPECIAL_SWEEPS = (
-    'instant',        # all runs crash at one time
-    'filesink',       # all points have a known issue
-    'harmful',        # the chosen value fails the test for harm
-    'withheld',       # the same, in a file without the current value
-    'no-gain',        # the chosen value is no better than the current one, which the file lacks
-    'omitted-axis',   # only one of two axes is advised, so no row has the advised values
-    'open-issue',     # a known issue must be fixed first
-    'cluster-sizes',  # two conditions, and a test for harm that ran under neither
-)
+SWEEPS = ('options', 'conditions', 'instant', 'filesink', 'harmful', 'withheld', 'no-gain',
+          'omitted-axis', 'open-issue', 'cluster-sizes')
+FROM_INPUTS = {
+    **{f'{name}.db': f'sweep {name}.yaml --exit-zero --db {name}.db'
+       for name in ('profiles', 'mixed', 'timeouts', 'until')},
+    'shard.db': 'sweep mixed.yaml --shard 1/2 --db shard.db',
+    'varied.db': 'sweep job.yaml --vary min-pause=0s,1min --runs 8 --exit-zero --db varied.db',
+    'runs.db': 'run job.yaml --runs 8 --db runs.db',
+    'baselines/job.yaml': 'bless job.yaml --seed 1 --why First.'}
 
 
 def runs_in(path: str) -> int:
@@ -85,15 +81,11 @@ def make_logs(job: str, folder: str) -> None:
                            stdout=subprocess.DEVNULL)
 
 
-def make_recommended(recoup: str, source: str, folder: str, name: str, *arguments: str,
-                     reader: str = 'recommend') -> None:
-    """A sweep as NAME.db.xz, and what the command `reader` says of it as NAME.json."""
+def make_sweep(recoup: str, source: str, folder: str, name: str, *arguments: str) -> None:
+    """A sweep as NAME.db.xz."""
     path = os.path.join(folder, name + '.db')
-    subprocess.run([recoup, 'sweep', *arguments, '--db', path], cwd=source, check=True,
-                   stdout=subprocess.DEVNULL)
-    with open(os.path.join(source, name + '.json'), 'wb') as stream:
-        subprocess.run([recoup, reader, path, '--format', 'json'], cwd=source, check=True,
-                       stdout=stream)
+    subprocess.run([recoup, 'sweep', *arguments, '--exit-zero', '--db', path], cwd=source,
+                   check=True, stdout=subprocess.DEVNULL)
     # With gzip, all trials or no VACUUM, it would exceed the repository's size limit for files.
     # No other build can use the trials, so a few of them show that the table is kept.
     connection = sqlite3.connect(path, isolation_level=None)
@@ -105,14 +97,26 @@ def make_recommended(recoup: str, source: str, folder: str, name: str, *argument
 
 
 def make_tuned(recoup: str, source: str, folder: str) -> None:
-    """The default sweep of a job, its sweep file, and what the program recommends from it."""
+    """The default sweep of a job, and its sweep file."""
     arguments = ['tuned.yaml', '--runs', TUNED_RUNS]
-    make_recommended(recoup, source, folder, 'tuned', *arguments)
+    make_sweep(recoup, source, folder, 'tuned', *arguments)
     printed = subprocess.run([recoup, 'sweep', *arguments, '--print-sweep'], cwd=source,
                              check=True, text=True, stdout=subprocess.PIPE).stdout
     with open(os.path.join(source, 'tuned-sweep.yaml'), 'w', encoding='utf-8') as file:
         file.write('# SPDX-License-Identifier: GPL-3.0-or-later\n')
         file.write(re.sub(r'(?m)^scenario: .*', 'scenario: tuned.yaml', printed))
+
+
+def make_archives(recoup: str, source: str, folder: str) -> None:
+    """The files that the program makes from inputs/, and its examples."""
+    inputs, examples = os.path.join(folder, 'inputs'), os.path.join(folder, 'examples')
+    shutil.copytree(os.path.join(os.path.dirname(__file__), 'inputs'), inputs)
+    for command in *FROM_INPUTS.values(), f'examples {examples}':
+        subprocess.run([recoup, *command.split()], cwd=inputs, check=True,
+                       stdout=subprocess.DEVNULL)
+    for archive, root, names in ('from-inputs', inputs, FROM_INPUTS), ('examples', examples, '.'):
+        subprocess.run(['tar', '-cJf', os.path.join(source, archive + '.tar.xz'), '--owner=0',
+                        '--group=0', '-C', root, *names], check=True)
 
 
 def schema_of(path: str) -> int:
@@ -143,7 +147,7 @@ def main() -> None:
     make_killed(options.recoup, source, folder)
     make_logs(options.job, os.path.join(source, 'logs'))
     run('advise', '--config', 'config.yaml', '--jobs', 'jobs', '--runs', '4', '--period', '1 day',
-        '--crashes', 'each JobManager 1 a month', '--db', os.path.join(folder, 'fleet.db'))
+        '--rate', 'crash=1', '--db', os.path.join(folder, 'fleet.db'))
     version = run('--version').split()
     facts = {'recoup': version[1], 'model': int(version[version.index('model') + 1]),
              'schema': schema_of(finished),
@@ -156,24 +160,18 @@ def main() -> None:
     with open(os.path.join(source, 'finished.csv'), 'w', encoding='utf-8') as stream:
         stream.write(run('report', finished, '--format', 'csv', '--sweep', 'flush'))
     os.makedirs(os.path.join(source, 'baselines'), exist_ok=True)
-    run('bless', 'tiny.yaml', '--why', 'The first one.')
+    run('bless', 'tiny.yaml', '--seed', '1', '--why', 'The first one.')
     if os.path.exists(os.path.join(source, 'guarded.yaml')):
         run('bless', 'guarded.yaml', '--runs', '40', '--why', 'The first one.')
     if os.path.exists(os.path.join(source, 'tuned.yaml')):
         make_tuned(options.recoup, source, folder)
-    if os.path.exists(os.path.join(source, 'options.yaml')):
-        make_recommended(options.recoup, source, folder, 'options', 'options.yaml')
-        make_recommended(options.recoup, source, folder, 'unclear', 'tuned.yaml', '--runs',
-                         UNCLEAR_RUNS)
-    if os.path.exists(os.path.join(source, 'conditions.yaml')):
-        make_recommended(options.recoup, source, folder, 'conditions', 'conditions.yaml',
-                         '--exit-zero', reader='report')
-    for name in SPECIAL_SWEEPS:
+    for name in SWEEPS:
         if os.path.exists(os.path.join(source, name + '.yaml')):
-            make_recommended(options.recoup, source, folder, name, name + '.yaml', '--exit-zero')
+            make_sweep(options.recoup, source, folder, name, name + '.yaml')
     if os.path.exists(os.path.join(source, 'committer-job.yaml')):
-        make_recommended(options.recoup, source, folder, 'committer', 'committer-job.yaml',
-                         '--vary', 'min-pause=5s,30s')
+        make_sweep(options.recoup, source, folder, 'committer', 'committer-job.yaml',
+                   '--vary', 'min-pause=5s,30s')
+    make_archives(options.recoup, source, folder)
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value
                    for key, value in facts.items()}, stream, indent=2)

@@ -63,6 +63,12 @@ class Tidy(unittest.TestCase):
         self.finds('models/a.c', LICENCE + 'double f(double x)\n{\n    return exp(x);\n}\n',
                    'calls exp()')
 
+    def test_only_a_migration_knows_versions(self):
+        for test in 'baseline->version < 5', 'survey->selection == 2', 'survey_predates_status(s)':
+            text = LICENCE + f'int x = {test};\n'
+            self.finds('program/results/a.c', text, 'a.c:2: asks for the version of a format')
+            self.assertNotIn('version', tidy({'program/results/database/migrate.c': text})[1])
+
     def test_arrows(self):
         self.finds('sim/a.c', LICENCE + '#include "models/run.h"\n', 'sim/a.c:2: includes')
         self.finds('recovery/a.c', '#include "sim/queue.h"\n', 'recovery/a.c:1: includes')

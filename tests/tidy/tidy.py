@@ -75,7 +75,6 @@ ROOMS = {
     'results/recommend/stored': {'results/run', 'results/database', 'results/survey'},
     'results/recommend/choice': {'results/run', 'results/statistics', 'results/database',
                                  'results/survey', 'results/recommend/stored'},
-    'results/recommend/choice/earlier': {'results/database', 'results/recommend/choice'},
     'results/recommend': {'results/database', 'results/survey', 'results/recommend/stored',
                           'results/recommend/choice', 'results/recommend/text/text.h'},
     'results/recommend/text': {'results/run', 'results/statistics', 'results/database',
@@ -90,7 +89,6 @@ ROOMS = {
     'results/report': {'results/web', 'results/run', 'results/database', 'results/survey',
                        'results/figures', 'results/recommend/stored', 'results/recommend/choice',
                        'results/recommend', 'results/recommend/text'},
-    'results/what_if': {'results/run', 'results/statistics'},
     'results/play': {'results/web', 'results/run'},
     'campaigns/pool': set(),
     'campaigns/fuzz': {'campaigns', 'campaigns/pool'},
@@ -108,6 +106,17 @@ ROOMS = {
 ROOM_FILES_MAX = 40    # C files of a folder; a source and its header count once
 ROOM_PREFIX_MAX = 5    # of them that share a prefix, which then is the name of a folder
 RUNNERS = ('test', 'support')  # prefixes by which CMake finds what to build
+
+# Only these files know the earlier versions of a stored format.
+MIGRATIONS = ('program/results/database/migrate.c', 'program/scenarios/loader/baseline.c',
+              'program/scenarios/loader/old_keys.c', 'recovery/replayer.c', 'recovery/log/')
+# These folders read stored formats. Others ask for versions of Flink and its connectors.
+READERS = ('program/results/', 'program/campaigns/', 'program/cli/', 'program/inspect/',
+           'program/scenarios/loader/', 'recovery/')
+# A comparison with a particular version, or its order against today's.
+VERSION_TEST = re.compile(
+    r'\b(?:\w+_)?(?:version|schema|(?<=[>.])selection)\s*(?:[<>]=?\s*(?:\d|\w+_VERSION\b)|[=!]=\s*[1-9])'
+    r'|PRAGMA user_version"|\b\w*(?:predates|_as_before)\w*\(')
 
 ASSERTION = re.compile(
     r'\b(?:[A-Z][A-Z0-9]*_)*(?:ASSERT|ALWAYS|CHECK)(?:_[A-Z]+)?\s*\('
@@ -340,6 +349,13 @@ def check_assertions(tidy, name, text):
                         'effect; do it in a statement of its own')
 
 
+def check_versions(tidy, name, text):
+    if name.startswith(READERS) and not name.startswith(MIGRATIONS):
+        for match in VERSION_TEST.finditer(text):
+            tidy.report(name, source.line_of(text, match.start()), 'asks for the version of a '
+                        'format; let its migration convert the data to the current one')
+
+
 def check_functions(tidy, name, text):
     tidy.functions[name] = source.functions(text)
     for function in tidy.functions[name]:
@@ -355,6 +371,7 @@ def check_c(tidy, name, text):
     check_rooms(tidy, name, text)
     check_poison(tidy, name, text)
     check_assertions(tidy, name, text)
+    check_versions(tidy, name, text)
     check_functions(tidy, name, text)
     if name.endswith('.h'):
         check_guard(tidy, name, text)
