@@ -132,6 +132,21 @@ static void measure_row(struct advice *advice, enum advice_row_id id)
                                     row->trials.of[NONE]);
 }
 
+// A drain hits two processes, which can give rare wrong output even without a sink.
+static void probe_drains(struct advice *advice, const struct hazard_report *plan)
+{
+    const uint32_t n = 2 * advise_many_runs(&advice->job);
+    const struct advise_trials trials =
+        advise_simulate(&advice->job, &(struct advise_variant){.plan = plan, .runs = n},
+                        ADVISE_ONLY(SCENARIO_FAILURE_DRAINED));
+    struct choice_cell cells[SCENARIO_FAILURE_COUNT];
+
+    count_cells(advice, &trials, false, cells);
+    if (cells[SCENARIO_FAILURE_DRAINED].wrong > 0) {
+        advice->runs[SCENARIO_FAILURE_DRAINED] = n;
+    }
+}
+
 // Wrong output is rare, and so is any bad outcome that only some runs of the first row have.
 static void count_runs(struct advice *advice, enum advice_row_id first)
 {
@@ -159,6 +174,9 @@ static void count_runs(struct advice *advice, enum advice_row_id first)
             advice->runs[type] < advise_many_runs(job)) {
             advice->runs[type] = advise_many_runs(job);
         }
+    }
+    if (!has_sink) {
+        probe_drains(advice, &advice->rows[first].plan);
     }
 }
 

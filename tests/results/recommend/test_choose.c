@@ -91,6 +91,18 @@ static void wrong_output_counts_twice(void **state)
     assert_int_equal(t.rows[0].step, CHOICE_LESS_SAFE);
 }
 
+static void less_lost_work_does_not_pay_for_the_first_wrong_output(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 1, 1);
+    add(&t, 0, 0, 2);
+    add(&t, 50, 0, 3);
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_LESS_SAFE);
+}
+
 static void close_costs_go_by_preference(void **state)
 {
     struct table t = {0};
@@ -188,6 +200,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(one_failure_type_rules_a_row_out),
         cmocka_unit_test(a_slower_job_is_ruled_out),
         cmocka_unit_test(wrong_output_counts_twice),
+        cmocka_unit_test(less_lost_work_does_not_pay_for_the_first_wrong_output),
         cmocka_unit_test(close_costs_go_by_preference),
         cmocka_unit_test(nothing_is_chosen_without_a_harmless_candidate),
         cmocka_unit_test(accepted_duplicates_do_not_excuse_missing_rows),

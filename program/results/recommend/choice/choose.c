@@ -72,6 +72,31 @@ static bool is_left(const struct choice_row *row)
     return row->is_candidate && row->step == CHOICE_EQUALLY_GOOD;
 }
 
+static bool has_wrong_output(const struct choice_row *row, uint32_t n_cells)
+{
+    for (const struct choice_cell *cell = row->cells; cell < row->cells + n_cells; cell++) {
+        if (cell->wrong > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// No saving justifies the first wrong output of a job, which would also fail its checks.
+static void drop_needless_wrong_output(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells)
+{
+    bool has_right_row = false;
+
+    for (const struct choice_row *row = rows; row < rows + n_rows; row++) {
+        has_right_row = has_right_row || (is_left(row) && !has_wrong_output(row, n_cells));
+    }
+    for (struct choice_row *row = rows; has_right_row && row < rows + n_rows; row++) {
+        if (is_left(row) && has_wrong_output(row, n_cells)) {
+            row->step = CHOICE_LESS_SAFE;
+        }
+    }
+}
+
 uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint32_t current)
 {
     double least_risk = HUGE_VAL;
@@ -89,6 +114,11 @@ uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint
         if (is_left(row) && risk_of(row, n_cells) > least_risk + SAME_SHARE + ROUNDING) {
             row->step = CHOICE_LESS_SAFE;
         }
+    }
+    if (current == CHOICE_NONE || !has_wrong_output(&rows[current], n_cells)) {
+        drop_needless_wrong_output(rows, n_rows, n_cells);
+    }
+    for (const struct choice_row *row = rows; row < rows + n_rows; row++) {
         least_cost = is_left(row) ? fmin(least_cost, row->cost) : least_cost;
     }
     for (uint32_t i = 0; i < n_rows; i++) {
