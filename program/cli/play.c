@@ -21,6 +21,7 @@ static const struct cli_option play_options[] = {
     CLI_OVERLAY_OPTION,
     {"o", "FILE", CLI_TEXT, false, "output file (NAME.html; NAME-play.html if that is a report)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    CLI_ACCEPT_OPTION,
     {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
 };
@@ -83,6 +84,7 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
     struct results_play_page page = {
         .settings = settings, .module = module->data, .module_size = module->size};
     struct results_text command = {0};
+    struct results_text sweep = {0};
     struct scenario scenario;
     int code;
 
@@ -98,6 +100,9 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
         results_text_add(&command, "recoup ");
         cli_command_words(&command, arguments);
         page.command = results_text_string(&command);
+        results_text_format(&sweep, "recoup sweep%s%s", page.command + strlen("recoup run"),
+                            cli_arguments_value(arguments, "accept") != NULL ? " --accept SINK-TWICE" : "");
+        page.sweep_command = results_text_string(&sweep);
         page.scenario = &scenario;
         page.n_settings =
             results_play_settings(&scenario, arguments->words[0], &overrides->scenario, settings);
@@ -106,6 +111,7 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
     advice_release(&advice);
     scenario_release(&scenario);
     results_text_release(&command);
+    results_text_release(&sweep);
     return code;
 }
 

@@ -5,14 +5,10 @@ import shutil
 
 from support import copy_sources, expect, main, make_packages, run
 
-SAME = ('CMAKE_BUILD_TYPE', 'CMAKE_C_COMPILER', 'CMAKE_C_FLAGS', 'RECOUP_LTO', 'RECOUP_UPLOT')
+SAME = ('CMAKE_BUILD_TYPE', 'CMAKE_C_COMPILER', 'CMAKE_C_FLAGS', 'RECOUP_LTO')
 
 
 def configure(build, source, folder):
-    # What npm brought is part of the packages; a test asks no network.
-    npm = 'program/results/npm'
-    if (build.folder / npm).exists():
-        shutil.copytree(build.folder / npm, folder / npm)
     commit = (build.folder / 'commit' / 'recoup_commit.h').read_text().split('"')[1]
     options = ['-D%s=%s' % (name, build.variable(name)) for name in SAME]
     run(['cmake', '-S', source, '-B', folder, '-G', build.variable('CMAKE_GENERATOR'), *options,

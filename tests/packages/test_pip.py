@@ -40,8 +40,7 @@ def test(build, folder):
     missing_compiler(build, folder)
     # Other tests cover the optimized build, which takes three times as long.
     run([*pip, f'git+{source.as_uri()}'],
-        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG;RECOUP_LTO=OFF;'
-                                       'RECOUP_UPLOT=OFF'})
+        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG;RECOUP_LTO=OFF'})
     run([programs / 'recoup', 'examples', folder / 'examples'])
     command = ['run', 'my-job.yaml', '--format', 'json']
     expected = json.loads(run([build.folder / 'recoup', *command], cwd=folder / 'examples'))

@@ -41,6 +41,9 @@ spec:
     s3.secret-key: hunter2
     restart-strategy.type: fixed-delay
 '''
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+CLIPPED = '''return [...document.querySelectorAll("html, pre, .scroll")]
+    .filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent)'''
 SHOWN = 'document.getElementById("fingerprints").textContent'
 # Repaints the page and returns every text that is drawn.
 LABELS = '''const labels = [], prototype = CanvasRenderingContext2D.prototype;
@@ -203,9 +206,10 @@ class Play(unittest.TestCase):
                       self.text('lines'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
-        self.assertRegex(self.text('verdict'), f'^{runs["outcomes"]["failed"]} of 40 .*, 0 of 40')
+        self.assertRegex(self.text('verdict'),
+                         f', {runs["outcomes"]["failed"]} of 40 .*With the changes, 0 of 40')
         self.move('heartbeat.timeout', 4)  # 100 s, which exceeds the advised lease
-        self.browser.wait('document.getElementById("lines").childElementCount === 0')
+        self.browser.wait('document.getElementById("lines").textContent.includes("--vary")')
         self.assertIn('error K8S-RACE', self.text('findings'))
         self.move('lease-d', 4)  # 30 s, which is less than the advised renew-deadline
         self.browser.wait('document.getElementById("error").textContent.includes("renew-d")')
@@ -215,13 +219,65 @@ class Play(unittest.TestCase):
         self.browser.wait('document.getElementById("error").hidden')
         self.assertEqual(self.browser.run(LABELS).count('Stages'), 2)
 
-    def test_an_error_that_the_advice_cannot_remove_hides_no_options(self):
-        study = 'tests/records/cases/first-use/study'
-        self.page(f'../{study}/sink', '--config', f'{study}/sink-config.yaml', '--no-tune')
-        self.move('min-pause', 0)
-        self.browser.wait('document.getElementById("lines").textContent.includes("min-pause")')
-        self.assertIn('error REG-TWICE', self.text('findings'))
-        self.assertNotIn('rejects', self.text('verdict'))
+    def change(self, script):
+        """Runs a script that changes a control, and waits for the new runs."""
+        before = self.browser.run('return document.body.dataset.turn')
+        self.browser.run(script)
+        self.browser.wait(f'Number(document.body.dataset.turn) > {before}')
+
+    def sliders(self):
+        """The value beside each slider, and its position."""
+        return self.browser.run("""return Object.fromEntries(
+            [...document.querySelectorAll("input[data-setting]")].map((slider) => [
+                slider.labels[0].textContent,
+                [slider.parentNode.querySelector("output").textContent, slider.value]]))""")
+
+    def assert_controls_match_the_run(self):
+        sets = [f'--set=config.{key}={text.partition(" (")[0]}'
+                for key, (text, _) in self.sliders().items()]
+        words = shlex.split(self.text('command'))[2:]
+        for more in [], sets:
+            self.assertIn(native(words + more)['fingerprint'], self.text('fingerprints'))
+
+    def test_controls_work_in_any_order(self):
+        slide = ('const slider = [...document.querySelectorAll("label")].find((label) => '
+                 'label.textContent.includes("min-pause")).control; slider.value = slider.max;'
+                 'slider.dispatchEvent(new Event("input"))')
+        toggle = 'document.getElementById("advised").click()'
+        self.page('../docs/examples/daily')
+        advised, options = self.sliders(), self.code()
+        self.assertEqual(advised[PAUSE][0], '10 s (recommended)')
+        self.assertIn(f'{PAUSE}: 10 s', options)
+        for width in 390, 1280:
+            self.browser.resize(width, 800)
+            for script, is_advice in ((slide, False), (toggle, True), (toggle, False),
+                                      (slide, False), (toggle, True)):
+                self.change(script)
+                self.assert_controls_match_the_run()
+                self.assertEqual(self.sliders() == advised, is_advice)
+                self.assertEqual(self.code() == options, is_advice)
+                self.assertEqual('Copy the options' in self.text('lines'), is_advice)
+                self.assertEqual(self.browser.run(CLIPPED), [])
+        self.change(slide)
+        (command,) = self.code()
+        self.assertRegex(command, f'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=24 min.$')
+        subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
+                       capture_output=True, cwd=self.source)
+
+    def test_a_seed_is_exact_or_an_error(self):
+        enter = ('const seed = document.querySelector("input[inputmode]"); seed.value = "%s";'
+                 'seed.dispatchEvent(new Event("change"))')
+        shown = self.page('defaults', '--no-tune', '--seed', str(2**63 - 1))
+        self.assertIn(native(['scenarios/defaults.yaml', f'--seed={2**63 - 1}'])['fingerprint'],
+                      shown)
+        for wrong in '-5', '1.5', '', 2**63:
+            self.browser.run(enter % wrong)
+            self.assertIn('whole number', self.text('error'))
+            self.assertIn('no result', self.text('verdict'))
+        self.change(enter % 1339068651053309361)
+        self.assertIn('--seed 1339068651053309361', self.text('command'))
+        self.assertEqual(self.text('error'), '')
+        self.assert_controls_match_the_run()
 
     def test_a_suppressed_rule_is_not_reported_against_the_advice(self):
         self.page('../tests/records/cases/first-use/nightly', '--no-tune')
@@ -251,11 +307,8 @@ class Play(unittest.TestCase):
                          '    high-availability.zookeeper.client.session-timeout: 20 s\n'
                          '    high-availability.storageDir: hdfs:///ha\n')
         self.page('defaults', '--no-tune', '--config', config)
-        self.move('session-timeout', 2)
-        self.browser.wait('document.getElementById("lines").textContent.includes("9,12")')
-        self.assertIn('Replace the options at nightly.yaml:9,12 with', self.text('lines'))
+        self.assertIn('nightly.yaml:9', self.text('lines'))
         self.assertIn('    execution.batch.job-recovery.enabled: "true"', self.code())
-        self.assertIn('    high-availability.zookeeper.client.session-timeout: 10 s', self.code())
 
     def test_zoom(self):
         self.page('defaults', '--no-tune')
@@ -285,7 +338,8 @@ class Play(unittest.TestCase):
             self.browser.run('''document.getElementById("today").dispatchEvent(
                                 new KeyboardEvent("keydown", {key: "ArrowRight"}))''')
             said.append(self.browser.run('return document.getElementById("moment").textContent'))
-        self.assertIn('is injected', said[0])
+        self.assertRegex(said[0], 'is injected.* detects the loss')
+        self.assertRegex(self.text('verdict'), r'loses [\d.]+ slot-hours')
         self.assertEqual(len(set(said)), 3, said)
 
     def test_the_timeline_is_labelled_and_next_to_the_sliders(self):

@@ -3,6 +3,8 @@
 // The page is results/play/play.html with its marks (@@style@@ and so on) filled in.
 #include "results/play/page.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "flink/hazards/print.h"
@@ -13,18 +15,37 @@
 #include "util/json.h"
 #include "util/markup.h"
 
-static void put_settings(struct results_json *json, const struct results_play_page *page)
+// The value that the overrides give a path; or NULL.
+static const char *find_value(const struct hazard_overrides *overrides, const char *path)
+{
+    const size_t size = strlen(path);
+
+    for (uint32_t i = overrides->n_sets; i-- > 0;) {
+        if (strncmp(overrides->sets[i], path, size) == 0 && overrides->sets[i][size] == '=') {
+            return overrides->sets[i] + size + 1;
+        }
+    }
+    return NULL;
+}
+
+static void put_settings(struct results_json *json, const struct results_play_page *page,
+                         const struct hazard_overrides *advice)
 {
     results_json_put_array(json, "settings");
     for (uint32_t i = 0; i < page->n_settings; i++) {
-        const struct results_play_setting *setting = &page->settings[i];
+        struct results_play_setting setting = page->settings[i];
+        const char *advised = find_value(advice, setting.path);
 
+        if (advised != NULL) {
+            results_play_add_advised(&setting, advised);
+        }
         results_json_object(json);
-        results_json_put_string(json, "path", setting->path);
-        results_json_put_u64(json, "now", setting->now);
+        results_json_put_string(json, "path", setting.path);
+        results_json_put_u64(json, "now", setting.now);
+        results_json_put_u64(json, "advised", setting.advised);
         results_json_put_array(json, "steps");
-        for (uint32_t k = 0; k < RESULTS_PLAY_STEPS; k++) {
-            results_json_string(json, setting->steps[k]);
+        for (uint32_t k = 0; k < setting.n_steps; k++) {
+            results_json_string(json, setting.steps[k]);
         }
         results_json_end_array(json);
         results_json_end_object(json);
@@ -32,7 +53,7 @@ static void put_settings(struct results_json *json, const struct results_play_pa
     results_json_end_array(json);
 }
 
-// The recommended options as overrides, and a sentence for each fix.
+// The recommended options as overrides, a sentence for each fix, and the sliders that they move.
 static void put_advice(struct results_json *json, const struct results_play_page *page)
 {
     const struct hazard_context context = hazard_context_of_scenario(page->scenario);
@@ -51,6 +72,7 @@ static void put_advice(struct results_json *json, const struct results_play_page
     }
     results_json_end_array(json);
     results_json_put_strings(json, "advice", overrides.sets, overrides.n_sets);
+    put_settings(json, page, &overrides);
     hazard_overrides_release(&overrides);
     results_text_release(&reason);
 }
@@ -96,13 +118,16 @@ static void put_failures(struct results_json *json, const struct scenario *scena
 static void put_data(const struct results_play_page *page, struct results_text *text)
 {
     struct results_json json;
+    char seed[24];
 
     results_json_begin(&json, text);
     results_json_put_string(&json, "command", page->command);
-    results_json_put_u64(&json, "seed", page->scenario->config.seed);
+    results_json_put_string(&json, "sweep", page->sweep_command);
+    // As a string, because JavaScript's numbers have 53 bits.
+    (void)snprintf(seed, sizeof(seed), "%" PRIu64, page->scenario->config.seed);
+    results_json_put_string(&json, "seed", seed);
     results_json_put_bool(&json, "calm", page->scenario->config.n_faults == 0);
     put_failures(&json, page->scenario);
-    put_settings(&json, page);
     scenario_export(page->scenario, &json);
     put_advice(&json, page);
     put_suppressed(&json, page->context);

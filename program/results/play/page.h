@@ -18,6 +18,7 @@ struct results_play_page { // everything here is borrowed
     const char *module;               // the simulator, text of recoup-play.js
     size_t module_size;
     const char *command; // that runs the scenario: "recoup run nightly.yaml"
+    const char *sweep_command; // that sweeps it
 };
 
 // Appends the page.

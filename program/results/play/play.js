@@ -97,7 +97,10 @@ function decisions(run) {
   }
   const job = run.result.job;
   list.push({at: job.makespan_ns, text: `The job ${OUTCOMES[job.outcome]}.`});
-  return list.sort((a, b) => a.at - b.at);
+  list.sort((a, b) => a.at - b.at);
+  // The buttons step by time, so events of one moment share a stop.
+  return [...new Set(list.map(({at}) => at))].map((at) =>
+    ({at, text: list.filter((event) => event.at === at).map(({text}) => text).join(' ')}));
 }
 
 function shell(word) {
@@ -307,42 +310,31 @@ function describe(canvas, run, shown, event) {
 const ask = makeWorker(), askSecond = makeWorker();
 // A scenario without faults would show nothing, so it opens with a crash halfway through the job.
 const FIRST_CRASH = data.calm ? 50 : null;
-// A step is null until its slider is moved.
-const state = {
-    steps : data.settings.map(() => null),
-    crash : FIRST_CRASH,
-    failure : data.failure,
-    seed : data.seed,
-    runs : {},
-    remaining : [], // the rules that lint reports as errors even with the advice
-    now : Infinity,
-    turn : 0,
-    zoom : null,
-    selection : null
-};
+const SEED_MAX = 2n ** 63n - 1n;
+const initialState = () => ({isAdvised: true, steps: data.settings.map((s) => s.advised),
+  crash: FIRST_CRASH, failure: data.failure, seed: data.seed, now: Infinity, zoom: null});
+const state = {...initialState(), runs: {}, turn: 0, selection: null};
 
 function crashSets() {
   if (state.crash === null) return [];
   const {set} = data.failures.find((failure) => failure.name === state.failure);
   return [set.replace('TIME', `${state.crash}%`)];
 }
-const advice = () => byId('advised').checked ? data.advice : [];
 const pathOf = (set) => set.slice(0, set.indexOf('='));
+// The sliders decide their own options. The advice gives those that have no slider.
 function changes() {
-  const sets = new Map(advice().map((set) => [pathOf(set), set]));
+  const sets = new Map((state.isAdvised ? data.advice : []).map((set) => [pathOf(set), set]));
   data.settings.forEach((s, i) => {
-    if (state.steps[i] === s.now) sets.delete(s.path);
-    else if (state.steps[i] !== null) sets.set(s.path, `${s.path}=${s.steps[state.steps[i]]}`);
+    if (state.steps[i] !== (state.isAdvised ? s.advised : s.now)) {
+      sets.set(s.path, `${s.path}=${s.steps[state.steps[i]]}`);
+    }
   });
   return [...sets.values()];
 }
+const isAdvice = () => state.isAdvised && data.settings.every((s, i) => state.steps[i] === s.advised);
 const listItems = (id, texts) => byId(id).replaceChildren(
   ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
 const findings = (run) => run.findings.filter((f) => !data.suppressed.includes(f.rule));
-const errorRules = (run) => findings(run).filter((f) => f.severity === 'error').map((f) => f.rule);
-// An error that the advice cannot remove is no reason to withhold the advice.
-const rejections = () =>
-  errorRules(state.runs.changed).filter((rule) => !state.remaining.includes(rule));
 const setsOf = (own, seed = state.seed) => [...data.sets, ...crashSets(), ...own, `seed=${seed}`];
 
 function end() {
@@ -441,13 +433,10 @@ function verdict() {
       'simulate a JobManager failure.';
     return;
   }
-  let text = `In the run shown, the job ${a}. ` + (changes().length === 0
-    ? 'Move a slider to compare other settings.'
-    : `With the changes, it ${a === b ? 'also ' : ''}${b}.`);
-  if (rejections().length > 0) {
-    text += ` recoup lint rejects these options (${rejections().join(', ')}).`;
-  }
-  byId('verdict').textContent = text;
+  const lost = (run) => `loses ${slots(run.result.job.lost_work_ns)} of work`;
+  byId('verdict').textContent = `In the run shown, the job ${a} and ${lost(today)}. ` +
+    (changes().length === 0 ? 'Move a slider to compare other settings.'
+      : `With the changes, it ${a === b ? 'also ' : ''}${b} and ${lost(changed)}.`);
 }
 
 function copyOnClick(button, pre) {
@@ -463,45 +452,52 @@ function copyOnClick(button, pre) {
   };
 }
 
-// The changes as instructions and code for the user's own files; see results/play/snippets.h.
-function snippets() {
-  const values = data.settings.map(({path}) =>
-    (changes().find((set) => pathOf(set) === path) || '').slice(path.length + 1));
-  const selection = values.reduce((bits, value, i) => bits | (value ? 2 << i : 0),
-                                  byId('advised').checked ? 1 : 0);
-  const element = (tag, textContent, more) =>
-    Object.assign(document.createElement(tag), {textContent}, more);
-  // The costs were computed for the recommended values.
-  const isMoved = state.steps.some((step) => step !== null);
-  return data.snippets[selection].flatMap(([isCode, whole, isCost]) => {
-    const text = isMoved ? whole.replace(/^ *# (?!recoup:).*\n/gm, '') : whole;
-    if (isMoved && isCost) return [];
-    if (!isCode) return [element('p', text)];
-    const pre = element('pre', text.replace(/987654(\d)( ?)ms/g,
-      (_, i, space) => space ? values[i] : values[i].replace(/ /g, '')), {tabIndex: 0});
-    const button = element('button', 'Copy the options', {type: 'button'});
-    copyOnClick(button, pre);
-    return [pre, button];
-  });
+const element = (tag, textContent, more) =>
+  Object.assign(document.createElement(tag), {textContent}, more);
+function copyable(text, label) {
+  const pre = element('pre', text, {tabIndex: 0});
+  const button = element('button', label, {type: 'button'});
+  copyOnClick(button, pre);
+  return [pre, button];
+}
+
+// Only the advice has met all failure types, so any other value gets a command that checks it.
+function offer() {
+  if (isAdvice()) {
+    return data.snippets.flatMap(([isCode, text]) =>
+      isCode ? copyable(text, 'Copy the options') : [element('p', text)]);
+  }
+  const varied = data.settings.flatMap((s, i) =>
+    state.steps[i] === (state.isAdvised ? s.advised : s.now) ? []
+      : ['--vary', shell(`${s.path}=${s.steps[state.steps[i]]}`)]);
+  if (varied.length === 0) {
+    return data.advice.length ? [element('p', 'Apply the recommended fixes to get their options.')] : [];
+  }
+  return [element('p', 'These values are not the advice, and one failure cannot show that they ' +
+    'are safe. This command checks them under all failure types, and prints the options to paste:'),
+  ...copyable([data.sweep, ...varied].join(' '), 'Copy the command')];
 }
 
 function take() {
   const own = [...changes(), ...crashSets()];
   byId('command').textContent = [data.command,
     ...own.flatMap((set) => ['--set', shell(set)]), '--seed', state.seed].join(' ');
-  byId('lines').replaceChildren(...(rejections().length > 0 ? [] : snippets()));
+  byId('lines').replaceChildren(...offer());
   listItems('findings', findings(state.runs.changed).map(
     (f) => `${f.severity} ${f.rule}: ${f.title}. ${f.message}`));
 }
 
 async function seeds(turn) {
   const list = state.runs.today.seeds, many = list.length, found = {today: [], changed: []};
-  const row = byId('numbers').tBodies[0].insertRow(0), single = byId('verdict').textContent;
-  row.append(Object.assign(document.createElement('th'),
-    {scope: 'row', textContent: 'Failed, hung or wrong output'}));
-  const cells = {today: row.insertCell(), changed: row.insertCell()};
-  const bad = (name) =>
-    `${found[name].filter((job) => job.outcome !== 'finished').length} of ${found[name].length}`;
+  const single = byId('verdict').textContent;
+  const count = (test) => (name) => `${found[name].filter(test).length} of ${found[name].length}`;
+  const failed = count((job) => job.outcome === 'failed' || job.outcome === 'hung');
+  const wrong = count((job) => job.wrong_output);
+  const rows = [['Failed or hung', failed], ['Wrong output', wrong]].map(([title, text], i) => {
+    const row = byId('numbers').tBodies[0].insertRow(i);
+    row.append(element('th', title, {scope: 'row'}));
+    return {text, today: row.insertCell(), changed: row.insertCell()};
+  });
   const faults = state.crash === null ? "the scenario's faults" : 'the selected failure';
   const causes = (name) => {
     const rules = new Set(found[name].filter((job) => job.rule).map((job) => job.rule));
@@ -519,20 +515,23 @@ async function seeds(turn) {
       if (turn !== state.turn || run.errors) return;
       found[name].push({...run.result.job, rule: (run.result.job.cause || {}).name});
     }
-    for (const name in cells) cells[name].textContent = bad(name);
+    for (const row of rows) for (const name in found) row[name].textContent = row.text(name);
     byId('seeds').textContent = `${seed} of ${many} runs are done. They have different random ` +
       `seeds, but all use ${faults}. recoup advise spreads failures ` +
-      'over the whole job. The first row counts these runs; the other rows describe the run ' +
+      'over the whole job. The first two rows count these runs; the other rows describe the run ' +
       `shown. Means per run: ${means('today')}.` +
       (changes().length ? ` With the changes: ${means('changed')}.` : '');
   }
   if (turn !== state.turn) return;
   // The run shown can miss a gain that only some seeds have.
   const delay = (name) => mean(name, 'effective_delay_ns', duration);
-  const comparison = `; with the changes, ${bad('changed')}${causes('changed')}. The mean ` +
-    `effective delay is ${delay('today')}; with the changes, ${delay('changed')}`;
-  byId('verdict').textContent = `${bad('today')} runs failed, hung or had wrong output` +
-    ` with ${faults}${causes('today')}${changes().length ? comparison : ''}. ${single}`;
+  const hasWrong = [...found.today, ...found.changed].some((job) => job.wrong_output);
+  const bad = (name) => `${failed(name)} runs failed or hung` +
+    `${hasWrong ? `, and ${wrong(name)} had wrong output` : ''}${causes(name)}`;
+  const comparison = ` With the changes, ${bad('changed')}. The mean ` +
+    `effective delay is ${delay('today')}; with the changes, ${delay('changed')}.`;
+  byId('verdict').textContent =
+    `With ${faults}, ${bad('today')}.${changes().length ? comparison : ''} ${single}`;
 }
 
 // Removes everything that described the previous settings.
@@ -547,24 +546,31 @@ function showNoResult() {
   paint();
 }
 
+// An empty text removes the error.
+function showError(text) {
+  byId('numbers-part').hidden = byId('take-part').hidden = text !== '';
+  for (const id of ['play', 'back', 'next']) byId(id).disabled = text !== '';
+  say('error', text);
+  if (text !== '') showNoResult();
+}
+
 async function simulate() {
   const turn = ++state.turn;
-  const isAdvice = byId('advised').checked && state.steps.every((step) => step === null);
+  showControls();
+  if (!/^\d+$/.test(state.seed) || BigInt(state.seed) > SEED_MAX) {
+    state.runs = {};
+    showError(`The random seed must be a whole number from 0 to ${SEED_MAX}.`);
+    return;
+  }
   const [today, changed = today] = await Promise.all([ask(setsOf([]), true),
     changes().length ? askSecond(setsOf(changes()), true) : undefined]);
-  if (isAdvice && !changed.errors) state.remaining = errorRules(changed);
   if (turn !== state.turn) return;
   const errors = today.errors || changed.errors;
-  byId('numbers-part').hidden = byId('take-part').hidden = Boolean(errors);
-  for (const id of ['play', 'back', 'next']) byId(id).disabled = Boolean(errors);
-  say('error', errors ? `These settings cannot be simulated: ${errors.join('; ')}` : '');
   state.runs = today.errors ? {} : errors ? {today} : {today, changed};
   for (const run of Object.values(state.runs)) run.bars = stageBars(run);
   state.zoom = state.zoom && state.zoom[1] <= end() ? state.zoom : null;
-  if (errors) {
-    showNoResult();
-    return;
-  }
+  showError(errors ? `These settings cannot be simulated: ${errors.join('; ')}` : '');
+  if (errors) return;
   paint();
   numbers();
   verdict();
@@ -574,15 +580,18 @@ async function simulate() {
   seeds(turn);
 }
 
-function show(slider) {
-  const i = Number(slider.dataset.setting), setting = data.settings[i];
-  const step = state.steps[i] === null ? setting.now : state.steps[i];
-  const advised = state.steps[i] === null && advice().find((set) => pathOf(set) === setting.path);
-  const text = advised ? `${advised.slice(setting.path.length + 1)} (recommended)` : setting.steps[step];
-  slider.value = step;
-  slider.setAttribute('aria-valuetext', text);
-  slider.parentNode.querySelector('output').textContent = text;
-  slider.parentNode.classList.toggle('moved', Boolean(advised) || step !== setting.now);
+function showControls() {
+  byId('advised').checked = isAdvice();
+  byId('advised').indeterminate = state.isAdvised && !isAdvice();
+  document.querySelectorAll('input[data-setting]').forEach((slider) => {
+    const setting = data.settings[slider.dataset.setting], step = state.steps[slider.dataset.setting];
+    const text = setting.steps[step] +
+      (step === setting.now ? ' (current)' : step === setting.advised ? ' (recommended)' : '');
+    slider.value = step;
+    slider.setAttribute('aria-valuetext', text);
+    slider.parentNode.querySelector('output').textContent = text;
+    slider.parentNode.classList.toggle('moved', step !== setting.now);
+  });
 }
 
 function control(label, make) {
@@ -606,7 +615,8 @@ function controls() {
   byId('advice-part').hidden = data.advice.length === 0;
   listItems('reasons', data.reasons);
   byId('advised').onchange = () => {
-    document.querySelectorAll('input[data-setting]').forEach(show);
+    state.isAdvised = byId('advised').checked;
+    state.steps = data.settings.map((s) => state.isAdvised ? s.advised : s.now);
     simulate();
   };
   data.settings.forEach((setting, i) => {
@@ -615,10 +625,8 @@ function controls() {
     input.dataset.setting = i;
     input.oninput = () => {
       state.steps[i] = Number(input.value);
-      show(input);
       simulate();
     };
-    show(input);
   });
   const [moment, said] = control('Failure time', () => range(0, 100, 50));
   moment.id = 'crash';
@@ -648,23 +656,17 @@ function controls() {
   };
   showFailure();
   const [seed] = control('Random seed', () => Object.assign(document.createElement('input'),
-    {type: 'number', min: 0, max: 1e15, step: 1, value: data.seed}));
-  seed.onchange = () => { state.seed = Math.max(0, Math.floor(Number(seed.value) || 0)); simulate(); };
+    {type: 'text', inputMode: 'numeric', value: data.seed}));
+  seed.onchange = () => {
+    state.seed = seed.value.trim().replace(/^0+(?=\d)/, '');
+    simulate();
+  };
   byId('reset').onclick = () => {
-      Object.assign(state, {
-          steps : data.settings.map(() => null),
-          crash : FIRST_CRASH,
-          failure : data.failure,
-          seed : data.seed,
-          now : Infinity,
-          zoom : null
-      });
-      byId('advised').checked = true;
-      seed.value = data.seed;
-      moment.value = 50;
-      showFailure();
-      document.querySelectorAll('input[data-setting]').forEach(show);
-      simulate();
+    Object.assign(state, initialState());
+    seed.value = data.seed;
+    moment.value = 50;
+    showFailure();
+    simulate();
   };
 }
 

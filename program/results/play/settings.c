@@ -6,8 +6,10 @@
 
 #include "models/run.h"
 #include "scenarios/loader/failure.h"
+#include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
 #include "sim/arena.h"
+#include "sim/assert.h"
 #include "util/memory_limit.h"
 
 #define CONFIG "config."
@@ -88,10 +90,11 @@ static bool make_steps(const struct scenario_value *value, struct results_play_s
     }
     memset(setting, 0, sizeof(*setting));
     setting->path = value->path;
+    setting->n_steps = RESULTS_PLAY_STEPS;
     for (uint32_t i = 0; i < RESULTS_PLAY_STEPS; i++) {
         if (times[i] == parts[i]) {
             (void)snprintf(setting->steps[i], SCENARIO_VALUE_TEXT, "%s", value->value);
-            setting->now = i;
+            setting->now = setting->advised = i;
             n++;
         } else if (scenario_value_scale(value->value, times[i], parts[i], setting->steps[i])) {
             n++;
@@ -161,4 +164,37 @@ uint32_t results_play_settings(const struct scenario *scenario, const char *path
     }
     sim_arena_release(&trial.arena);
     return n;
+}
+
+// A slider's values are all durations or all sizes.
+static int64_t amount_of(const struct results_play_setting *setting, const char *value)
+{
+    const struct scenario_option *option =
+        scenario_options_find(SCENARIO_SECTION_CONFIG, setting->path + strlen(CONFIG));
+    int64_t amount = 0;
+    const enum scenario_units result = option->type == SCENARIO_DURATION
+                                           ? scenario_units_duration(value, &amount)
+                                           : scenario_units_size(value, &amount);
+
+    SIM_ASSERT(result == SCENARIO_UNITS_OK);
+    return amount;
+}
+
+void results_play_add_advised(struct results_play_setting *setting, const char *value)
+{
+    const int64_t amount = amount_of(setting, value);
+    uint32_t at = 0;
+
+    while (at < setting->n_steps && amount_of(setting, setting->steps[at]) < amount) {
+        at++;
+    }
+    if (at == setting->n_steps || amount_of(setting, setting->steps[at]) > amount) {
+        SIM_ASSERT(setting->n_steps == RESULTS_PLAY_STEPS);
+        memmove(setting->steps + at + 1, setting->steps + at,
+                (setting->n_steps - at) * sizeof(setting->steps[0]));
+        setting->n_steps++;
+        setting->now += at <= setting->now;
+    }
+    (void)snprintf(setting->steps[at], SCENARIO_VALUE_TEXT, "%s", value);
+    setting->advised = at;
 }

@@ -15,8 +15,11 @@
 
 struct results_play_setting {
     const char *path; // "config.heartbeat.timeout"; belongs to the scenario
-    char steps[RESULTS_PLAY_STEPS][SCENARIO_VALUE_TEXT];
+    // In rising order, with room for the advised value.
+    char steps[RESULTS_PLAY_STEPS + 1][SCENARIO_VALUE_TEXT];
+    uint32_t n_steps;
     uint32_t now;     // the step that holds
+    uint32_t advised; // the same as `now` if the advice keeps the value
     int64_t moves_ns; // by how much it moves the job's end, at most
 };
 
@@ -26,5 +29,7 @@ struct results_play_setting {
 uint32_t results_play_settings(const struct scenario *scenario, const char *path,
                                const struct scenario_overrides *overrides,
                                struct results_play_setting settings[RESULTS_PLAY_SETTINGS_MAX]);
+// Marks the advised step of a setting, and adds it if it is missing. Call it at most once for each.
+void results_play_add_advised(struct results_play_setting *setting, const char *value);
 
 #endif

@@ -8,9 +8,6 @@
 
 #include <gsl/gsl_sort.h>
 
-#define XXH_INLINE_ALL
-#include <xxhash.h>
-
 #include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
 #include "results/survey/parts.h"
@@ -18,6 +15,7 @@
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
+#include "util/hash_table.h"
 #include "util/label.h"
 
 // --- axes ----------------------------------------------------------------------------------------
@@ -73,28 +71,27 @@ static int load_axis_names(struct survey *survey)
     return results_statement_release(&s);
 }
 
-// The values of an axis by their texts: open addressing, twice as large as there may be values.
-struct axis_map {
-    uint32_t *places; // 1 + index into the axis' texts; 0: free
-    uint32_t mask;
+struct axis_entry { // its key is the text of a value
+    uint32_t index; // in the axis' list
+    UT_hash_handle hh;
 };
 
-// The index of the text in the axis' list, which it is added to where it is new.
-static uint32_t axis_add(struct survey_axis *axis, double *numbers, const struct axis_map *map,
-                         const struct axis_value *value)
+// The index of the text in the axis' list. A new text is added, and takes the next of `entries`.
+static uint32_t axis_add(struct survey_axis *axis, double *numbers, struct axis_entry **table,
+                         struct axis_entry *entries, const struct axis_value *value)
 {
-    uint32_t at = (uint32_t)XXH3_64bits(value->text, strlen(value->text)) & map->mask;
+    const unsigned size = (unsigned)strlen(value->text);
+    struct axis_entry *entry;
 
-    while (map->places[at] != 0) {
-        if (strcmp(axis->texts[map->places[at] - 1], value->text) == 0) {
-            return map->places[at] - 1;
-        }
-        at = (at + 1) & map->mask;
+    HASH_FIND(hh, *table, value->text, size, entry);
+    if (entry == NULL) {
+        entry = &entries[axis->n_values];
+        entry->index = axis->n_values++;
+        axis->texts[entry->index] = value->text;
+        numbers[entry->index] = value->number;
+        HASH_ADD_KEYPTR(hh, *table, value->text, size, entry);
     }
-    axis->texts[axis->n_values] = value->text;
-    numbers[axis->n_values] = value->number;
-    map->places[at] = ++axis->n_values;
-    return axis->n_values - 1;
+    return entry->index;
 }
 
 // Puts the values of an axis of numbers in order. rank[i] is where the i-th value stands then.
@@ -194,15 +191,12 @@ static int read_axis_values(struct survey *survey, const struct survey_axis *axi
 static void index_values(struct survey_axis *axis, double *numbers, const struct axis_value *values,
                          uint32_t n, uint32_t index, uint32_t *const *point_values)
 {
-    struct axis_map map = {NULL, 1};
+    struct axis_entry *table = NULL;
+    struct axis_entry *entries = util_calloc((size_t)n + 1, sizeof(*entries));
     uint32_t *rank = util_malloc(((size_t)n + 1) * sizeof(*rank));
 
-    while (map.mask < 2 * (uint64_t)n) {
-        map.mask = map.mask * 2 + 1;
-    }
-    map.places = util_calloc((size_t)map.mask + 1, sizeof(*map.places));
     for (uint32_t i = 0; i < n; i++) {
-        point_values[values[i].point][index] = axis_add(axis, numbers, &map, &values[i]);
+        point_values[values[i].point][index] = axis_add(axis, numbers, &table, entries, &values[i]);
     }
     if (axis->numeric) {
         axis_sort(axis, numbers, rank);
@@ -212,7 +206,8 @@ static void index_values(struct survey_axis *axis, double *numbers, const struct
             *value = rank[*value];
         }
     }
-    free(map.places);
+    HASH_CLEAR(hh, table);
+    free(entries);
     free(rank);
 }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a page carries besides its content: style sheets and scripts, built in. results/web/ holds
-// ours; uPlot is fetched through npm when the program is built, and empty where that was not
-// possible or not wanted (CMake option RECOUP_UPLOT).
+// The style sheets and the script of a page, which are built into the program.
 #ifndef RECOUP_RESULTS_WEB_WEB_H
 #define RECOUP_RESULTS_WEB_WEB_H
 
