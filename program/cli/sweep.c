@@ -194,7 +194,7 @@ static int judge(const struct sweep_command *c)
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
-static void add_closing(const struct sweep_command *c, struct document *document)
+static void add_closing(struct sweep_command *c, struct document *document)
 {
     struct results_text text = {0};
 
@@ -206,7 +206,7 @@ static void add_closing(const struct sweep_command *c, struct document *document
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Next", &text);
     if (c->verdict != UTIL_PASS) {
         results_text_format(&text, "%s: %s.", c->verdict == UTIL_FAIL ? "Fail" : "Cannot tell",
-                            c->reason.data);
+                            results_text_string(&c->reason));
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Generated sweeps with conditions: each condition gets the figures and the choice of a sweep of
-that condition alone, and the recommended value is among the equally good ones.
+that condition alone.
 
     RECOUP=PROGRAM conditions_property.py SWEEPS [FIRST-SEED]
 """
@@ -27,7 +27,7 @@ CONDITIONS = {'workers': ('cluster.workers', ['2', '3', '5']),
               'failure': ('failure', ['crash', 'shutdown', 'taskmanager-loss'])}
 MODES = ('', 'tune: true\n', 'tune: true\none-at-a-time: true\n')
 FIGURES = ('runs, failed, lost_slot_hours, delay_min, bytes_written, requests, is_current,'
-           ' is_recommended, lost_change_percent, lost_change_margin_percent')
+           ' is_recommended, lost_change_percent, lost_change_low_percent, verdict')
 
 
 def draw_settings(draw):
@@ -60,9 +60,9 @@ def write_sweep(user, name, head, settings, conditions, values):
 
 def choice_of(result, settings):
     """What a result says about its settings, without the labels that name the condition."""
-    choice = {key: result[key] for key in ('verdict', 'no_effect', 'equally_good')}
+    choice = {key: result[key] for key in ('status', 'reason')}
     for role in 'current', 'fixed', 'least_lost_work', 'balanced':
-        if role in result:
+        if result[role] is not None:
             values = {name: result[role]['values'][name] for name in settings}
             choice[role] = {**result[role], 'point': None, 'values': values}
     return choice
@@ -87,7 +87,7 @@ def check_sweep(user, seed):
         head += 'fixes: {restart-strategy.type: exponential-delay}\n'
     write_sweep(user, 'whole', head, settings, conditions, None)
     whole = user.json('recommend', 'whole.db')
-    n_ranges = 0
+    n_choices = 0
     for combination in itertools.product(*(each for _, each in conditions.values())):
         values = dict(zip(conditions, combination))
         part, = (each for each in whole['conditions'] if each['values'] == values)
@@ -100,28 +100,17 @@ def check_sweep(user, seed):
         labels = {f'{name}={value.replace(" ", "")}' for name, value in values.items()}
         rows = rows_of(user, 'whole.db', settings, labels)
         assert rows and rows == rows_of(user, 'alone.db', settings, set()), (seed, values, rows)
-        if part['verdict'] == 'harmful':
-            # The axes stay in the JSON for programs that index them, but no value is good.
-            assert not any(part['equally_good'].values()), (seed, part)
-            continue
-        for name, good in part['equally_good'].items():
-            # A current value that stays for lack of evidence is not among the good ones.
-            has_guess = any(row['verdict'] == 'best-guess' for row in selected['rows'])
-            assert has_guess or part['balanced']['values'][name] in good, (seed, values, part)
-            n_ranges += 1
-        recommends = part['verdict'] in ('keep', 'confirmed', 'unconfirmed', 'unclear',
-                                         'known-issue')
-        assert set(part['equally_good']) == (set(settings) if recommends else set()), (seed, part)
-    return n_ranges
+        n_choices += part['recommended'] is not None
+    return n_choices
 
 
 def main():
     first = int(sys.argv[2]) if len(sys.argv) > 2 else 1
     with tempfile.TemporaryDirectory() as folder:
-        n_ranges = sum(check_sweep(User(folder), seed)
+        n_choices = sum(check_sweep(User(folder), seed)
                        for seed in range(first, first + int(sys.argv[1])))
-    assert n_ranges > 0, 'no sweep recommended anything'
-    print(f'{sys.argv[1]} sweeps agree with their conditions; {n_ranges} ranges hold the choice')
+    assert n_choices > 0, 'no sweep recommended anything'
+    print(f'{sys.argv[1]} sweeps agree with their conditions; {n_choices} have a choice')
 
 
 if __name__ == '__main__':

@@ -60,6 +60,11 @@ def pasted(result):
     return {line['key']: line['value'] for line in result['lines']}
 
 
+def without_tuning(options):
+    return {key: value for key, value in options.items()
+            if key not in (PAUSE, FLUSH, 'job-event.store.write-buffer.size')}
+
+
 def verdicts(result):
     return {row['point']: row['verdict'] for row in result['rows']}
 

@@ -1,114 +1,207 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The answer of a sweep is an action and a table, whose numbers are those of the stored runs."""
+"""The screen of a sweep is short, can be followed, and has the numbers of the stored runs."""
 import html
-import random
+import pathlib
 import re
+import shlex
 import unittest
 
-from small_jobs import FIXED, JOB, UNFIXED, Case,  unwrapped
+from paste_jobs import draw_job
+from small_jobs import (FIXED, JOB, PAUSE, SINK_JOB, UNFIXED, Case, pasted, unwrapped,
+                        without_tuning)
 
-COLUMNS = {'Lost work': 'job_lost_work_ns', 'Delay': 'effective_delay_ns',
-           'Written without a failure': 'io_faultless_event_store_bytes',
-           'Requests without a failure': 'io_faultless_server_requests'}
-UNITS = {'': 1, 'B': 1, 'KiB': 2**10, 'MiB': 2**20, 's': 1e9, 'min': 60e9, 'h': 3600e9,
-         'slot-s': 1e9, 'slot-h': 3600e9}
-
-
-def answer_tables(screen):
-    """The rows of each table of the answer, as lists of cells, without the groups of causes."""
-    screen = re.sub(r'(?m)^  .*\n', '', screen)
-    blocks = re.findall(r'(?m)^(.*, \d+ runs  .*\n(?:.+\n){5})', screen)
-    return [[re.split(r'  +', line) for line in block.splitlines()] for block in blocks]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+JOBS = pathlib.Path(__file__).with_name('jobs')
+PER_HOUR = {'h': 1, 'min': 60, 's': 3600}
+BYTES = {'B': 1, 'KiB': 2**10, 'MiB': 2**20}
+KAFKA_JOB = JOB.replace('name: write,', 'name: write, sink: kafka,')
 
 
-def notes(screen):
-    return re.findall(r'(?m)^- (?!For more notes).*', screen)
+def headline(screen):
+    return unwrapped(screen.partition('\n\n')[0])
 
 
-class Answer(Case):
-    def assert_rounds_to(self, value, cell, unit):
-        number, _, own_unit = cell.partition(' ')
-        step = 10**-len(number.partition('.')[2])
-        self.assertAlmostEqual(value / UNITS[own_unit or unit], float(number), delta=step * 0.501)
+def read_table(screen):
+    """The units of the table of min-pause, and its rows by their pause in seconds."""
+    _, units, *lines = re.search(r'(?m)^min-pause  (.+\n)+', screen)[0].splitlines()
+    rows = {}
+    for line in lines:
+        value, *cells = re.split('  +', line.strip())
+        if value[0].isdigit():
+            number, unit, *mark = value.split()
+            rows[int(number) * 3600 // PER_HOUR[unit]] = ''.join(mark), cells
+    return units.split(), rows
 
-    def assert_change(self, before, after, cell):
-        if cell == 'same':
-            self.assertEqual(before, after)
-        elif before > 0:
-            ends = [int(end) for end in re.findall(r'[-+]?\d+', cell)]
-            self.assertTrue(ends[0] - 0.5 <= 100 * (after / before - 1) <= ends[-1] + 0.5, cell)
 
-    def assert_in_sql(self, table, condition=''):
-        points = []
-        for heading in table[0][1:3]:
-            (point,) = self.query(f'SELECT point_id FROM v_setting WHERE is_{heading.lower()}'
-                                  " AND sweep IN ('job', 'study')"
-                                  " AND ifnull(condition_label, '') = ?", condition)
-            points.append(self.query('SELECT * FROM v_run WHERE point_id = ?', point['point_id']))
-        for runs, cell in zip(points, table[1][1:], strict=True):
-            self.assertTrue(table[0][0].endswith(f', {len(runs)} runs'))
-            self.assertEqual(int(cell), sum(run['job_outcome'] != 'finished' for run in runs))
-        for label, *cells in table[2:]:
-            name, _, unit = label.rstrip(')').partition(' (')
-            means = [sum(run[COLUMNS[name]] for run in runs) / len(runs) for runs in points]
-            for mean, cell in zip(means, cells, strict=False):
-                self.assert_rounds_to(mean, cell, unit)
-            if len(means) == 2:
-                self.assert_change(*means, cells[2])
+class Numbers(Case):
+    def assert_rounds_to(self, value, cell):
+        self.assertAlmostEqual(value, float(cell), delta=0.501 * 10**-len(cell.partition('.')[2]))
+
+    def assert_table_is_in_sql(self, screen):
+        units, rows = read_table(screen)
+        work = PER_HOUR[next(unit for unit in units if 'slot-' in unit).removeprefix('slot-')]
+        stored = self.query("SELECT * FROM v_setting JOIN point ON id = point_id"
+                            " WHERE label NOT LIKE '%fixes=none'")
+        self.assertCountEqual(rows, [row['min_pause_s'] for row in stored])
+        for row in stored:
+            mark, (failed, *cells, delay, written, requests) = rows[row['min_pause_s']]
+            (runs,) = self.query(
+                "SELECT sum(job_outcome IN ('failed', 'hung')) AS failed,"
+                ' sum(job_wrong_output) AS wrong, avg(job_lost_work_ns) / 3600e9 AS lost'
+                ' FROM run WHERE point_id = ?', row['point_id'])
+            self.assertEqual((row['failed'], row['wrong_output']), (runs['failed'], runs['wrong']))
+            self.assertAlmostEqual(row['lost_slot_hours'], runs['lost'])
+            self.assertEqual(failed, f'{row["failed"]}/{row["runs"]}')
+            self.assertEqual(int(cells.pop(0)) if 'output' in units else 0, row['wrong_output'])
+            self.assert_rounds_to(work * row['lost_slot_hours'], cells[0])
+            self.assert_rounds_to(PER_HOUR[units[-1]] * row['delay_min'] / 60, delay)
+            number, unit = written.split()
+            self.assert_rounds_to(row['bytes_written'] / BYTES[unit], number)
+            self.assert_rounds_to(row['requests'], requests)
+            self.assertEqual(mark == 'recommended', row['is_recommended'])
+        return stored
 
     def test_each_number_is_in_sql(self):
-        actions = set()
-        for seed in range(8):
-            draw = random.Random(seed)
-            self.user.write('job.yaml', JOB.replace('40 s', f'{draw.randint(10, 90)} s')
-                            .replace('workers: 2', f'workers: {draw.randint(1, 4)}'))
-            self.user.write('flink.yaml', UNFIXED if seed % 2 else FIXED)
-            values = ', '.join(draw.sample(['2 s', '20 s', '1 min', '10 min'], 2))
-            with self.subTest(seed=seed):
-                if seed % 4 < 2:
-                    screen = self.sweep('job.yaml', f'--vary=min-pause={values}', '--runs=20')
-                else:
-                    screen = self.sweep_file({'min-pause': values + ', 3 min'}, runs=20, seed=seed)
-                (table,) = answer_tables(screen)
-                self.assert_in_sql(table)
-                self.assertLessEqual(len(notes(screen)), 3)
-                self.assertEqual('Recommended' in table[0], self.result()['status'] == 'change')
-                actions.add(screen.split()[0])
-        self.assertLessEqual({'Apply', 'Set'}, actions)
+        for config in FIXED, UNFIXED:
+            self.user.write('flink.yaml', config)
+            self.assert_table_is_in_sql(self.sweep('job.yaml', '--vary=min-pause=2s,1min'))
+            self.assert_table_is_in_sql(self.sweep_file({'min-pause': '20 s, 3 min, 10 min'}))
 
-    def test_the_action_counts_the_fixes(self):
+    def test_failures_and_wrong_output_are_apart_everywhere(self):
+        self.user.write('job.yaml', SINK_JOB)
+        rows = self.assert_table_is_in_sql(self.sweep_file({'min-pause': '10 s, 3 min'}))
+        self.assertTrue(all(row['wrong_output'] > row['failed'] for row in rows), rows)
+        chart = self.user.run('report', 'study.db', '--figure=settings').stdout
+        for title, column in ('Failed', 'failed'), ('Wrong output', 'wrong_output'):
+            self.assertEqual(re.findall(rf'\. {title}: (\d+)/40', chart) or ['0', '0'],
+                             [str(row[column]) for row in sorted(rows, key=lambda r: r['n'])])
+
+    def test_the_gain_starts_from_the_job_as_written(self):
+        """On slow storage, the current pause is itself a fault that the advice could fix."""
+        text = (ROOT / 'docs/examples/orders.yaml').read_text()
+        text = text.replace('profile: hdfs,', 'profile: hdfs, bandwidth: 10 kb/s,')
+        text = re.sub('.*hdfs-error.*\n', '', text.replace('min-pause: 3 min', 'min-pause: 1 s'))
+        self.user.write('job.yaml', text)
+        screen = self.sweep('job.yaml', '--vary=min-pause=10s,30s')
+        result = self.result()
+        self.assertEqual(result['fixed']['values']['min-pause'], '1 s')
+        self.assertEqual(result['balanced']['values']['min-pause'], pasted(result)[PAUSE])
+        shown = re.search(r'loses ([\d.]+) slot-(\w+) of work instead of ([\d.]+) slot-(\w+)',
+                          headline(screen))
+        for role, group in ('balanced', 1), ('current', 3):
+            self.assert_rounds_to(result[role]['lost_work_ns'] / 3600e9 * PER_HOUR[shown[group + 1]],
+                                  shown[group])
+
+    def test_the_reports_have_the_words_of_the_screen(self):
         self.user.write('flink.yaml', UNFIXED)
-        screen = self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=20')
-        rules = {line['rule'] for line in self.result()['lines']} - {'TUNING'}
-        self.assertEqual(screen.splitlines()[0],
-                         f'Apply {len(rules)} fixes, and set min-pause to 10 s.')
-
-    def test_the_reports_have_the_same_answer(self):
-        screen = self.sweep_file({'min-pause': '10 s, 3 min'}, runs=20)
-        words = '\n\n'.join(screen.split('\n\n')[:2])
-        self.assertTrue(self.screen().startswith(words))
-        for kind, markup in ('html', r'<[^>]*>'), ('md', r'\|[-|:]*|\*\*'):
+        printed = self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=20')
+        self.assertTrue(printed.startswith(self.screen()))
+        for kind, markup in ('html', r'<[^>]*>'), ('md', r'\*\*|\\'):
             page = self.user.run('report', 'study.db', '--format', kind, '-o', '-').stdout
-            text = html.unescape(re.sub(markup, ' ', page)).replace('\\', '')
-            self.assertIn(unwrapped(words), unwrapped(text))
+            text = unwrapped(html.unescape(re.sub(markup, ' ' * (kind == 'html'), page)))
+            for words in headline(printed), *(line['text'] for line in self.result()['lines']):
+                self.assertIn(words, text)
 
-    def test_each_of_a_few_conditions_has_its_own_rows(self):
-        screen = self.sweep_file({'storage': 's3, hdfs', 'min-pause': '10 s, 3 min'}, runs=20)
-        self.assertEqual(screen.splitlines()[0], 'Set min-pause to 10 s for storage=hdfs.')
-        names = re.findall(r'(?m)^(storage=\w+).*:\nJobManager crash', screen)
-        self.assertEqual(names, ['storage=hdfs', 'storage=s3'])
-        for table, name in zip(answer_tables(screen), names, strict=True):
-            self.assert_in_sql(table, name)
-        self.assertNotRegex(screen, r'(?mi)^all ')
-        self.assertRegex(self.screen('--across', 'storage'), r'(?m)^All conditions, 40 runs')
 
-    def test_further_notes_are_in_verbose(self):
-        self.user.write('job.yaml', JOB + 'master: {standby: true}\n')
-        screen = self.sweep_file({'session-timeout': '5 s, 10 s, 15 s, 20 s, 60 s'}, runs=20)
-        self.assertIn('- For more notes, add --verbose.', screen)
-        self.assertEqual(len(notes(screen)), 3)
-        self.assertGreater(len(notes(self.screen('--verbose'))), 3)
+class Screens(Case):
+    def test_a_filesink_gets_its_choices_in_50_lines(self):
+        self.user.write('clicks.yaml', (JOBS / 'clicks.yaml').read_text())
+        screen = self.user.run('sweep', 'clicks.yaml', '--runs=40', codes=(1,)).stdout
+        self.assertLessEqual(len(screen.splitlines()), 50)
+        self.assertRegex(screen, r'\nResult +Fail: rows can be duplicated')
+        # What still fails comes first, and each rule follows its description.
+        self.assertRegex(headline(screen), r'100% of the runs still fail after a TaskManager loss'
+                                           r'[^.]*: [a-zA-Z ]+ \(NO-RESTART\)')
+        self.assertNotRegex(headline(screen), r'(?<![(\w-])[A-Z]{2,}-[A-Z]+')
+        self.assertRegex(screen, r'Failed +Wrong output +Lost .*\nAs written ')
+        for choice in 'Recommended', 'Accepting duplicate rows', 'All fixes, with enableCompact':
+            self.assertRegex(screen, rf'\n{choice} +[\d.]+% +[\d.]+% ')
+        self.assertIn('--accept SINK-TWICE', screen)
+
+    def test_generated_jobs_fit_in_50_lines(self):
+        for seed in range(1, 7):
+            self.user.write('job.yaml', draw_job(seed).text())
+            screen = self.sweep('job.yaml', '--runs=10')
+            self.assertLessEqual(len(screen.splitlines()), 50, screen)
+
+    def test_a_sink_without_transactions_can_accept_duplicates(self):
+        self.user.write('job.yaml', KAFKA_JOB)
+        self.user.write('flink.yaml', UNFIXED)
+        words = 'job.yaml', '--vary=min-pause=10s', '--runs=20'
+        screen = self.user.run('sweep', *words, codes=(1,)).stdout
+        self.assertRegex(headline(screen), r'still have wrong output .*\(SINK-TWICE\)')
+        accepted = self.user.run('sweep', *words, '--accept=SINK-TWICE', '--db=accepted.db').stdout
+        self.assertIn('# recoup: allow SINK-TWICE', accepted)
+
+    def test_fixed_starts_of_a_history_are_not_called_random(self):
+        self.user.run('examples', 'examples')
+        starts = re.findall(r'(?m)^(\d{4}-\d\d-\d\d)', self.user.read('examples/spot.csv'))
+        vary = f'--vary=history-start={starts[0]}T08:00:00Z,{starts[-1]}T08:00:00Z'
+        screen = self.sweep('examples/spot.yaml', vary, '--runs=4', '--verbose')
+        self.assertNotIn('random', screen)
+        self.assertIn(starts[-1], screen)
+
+    def test_runs_without_a_failure_say_so_at_the_top_of_the_report(self):
+        self.assertIn('no run met a failure',
+                      headline(self.sweep_file({'min-pause': '10 s, 3 min'}, failure=None, runs=2)))
+        page = self.user.run('report', 'study.db', '-o', '-').stdout
+        self.assertRegex(page.partition('<details')[0], 'class="answer">[^<]*no run met a failure')
+
+    def test_an_assumed_heap_is_named_and_no_seed_changes_its_verdict(self):
+        self.user.write('job.yaml', JOB.replace('splits: 64', 'splits: 400, split-state: 300 kb'))
+        rejected = []
+        for seed in 1, 3:
+            screen = self.sweep('job.yaml', '--vary=min-pause=2s,10s,1min', '--runs=4',
+                                f'--seed={seed}')
+            self.assertRegex(unwrapped(screen), r'it needs [^:]*assumed[^:]*\(HEAP\); '
+                                                r'jobmanager\.memory\.heap\.size')
+            rejected.append([row['point'] for row in self.result()['rows']
+                             if row['rule'] == 'HEAP'])
+        self.assertEqual(*rejected)
+
+
+class Routes(Case):
+    def test_the_command_of_a_plain_file_gives_the_options_of_its_best_row(self):
+        self.user.write('flink.yaml', UNFIXED)
+        screen = self.sweep_file({'min-pause': '10 s, 3 min', 'flush-interval': '100 ms'})
+        plain = self.result()
+        self.assertEqual(plain['lines'], [])
+        self.assertIn(f'\n  {plain["command"]}\n', screen)
+        self.assertIn('flush-interval 100 ms', headline(screen))
+        self.assertIn('flush-interval=100 ms', plain['command'])
+
+    def test_the_command_runs(self):
+        self.sweep_file({'min-pause': '10 s, 3 min'})
+        self.assertEqual(self.user.run(*shlex.split(self.result()['command'])[1:]).stderr, '')
+        options = pasted(self.user.json('recommend', 'job.db'))
+        self.assertEqual(options[PAUSE], '10 s')
+        self.assertEqual(without_tuning(options),
+                         without_tuning(pasted(self.user.json('advise', 'job.yaml'))))
+
+    def test_quotes_do_not_change_an_answer(self):
+        self.user.write('job.yaml', draw_job(90018).text())
+        answers = []
+        for value in '{label: x, value: 90s}', '{"label": "x", "value": "90s"}':
+            self.sweep('job.yaml', f'--vary=heartbeat.timeout={value}', '--runs=10')
+            answers.append((self.result(), self.query('SELECT path, text FROM axis_with')))
+        self.assertEqual(*answers)
+
+    def test_a_missed_expectation_fails(self):
+        words = 'sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=10'
+        self.user.write('job.yaml', JOB + 'faults: [{at: 50%, kill: jobmanager}]\n')
+        screen = self.user.run(*words, '--set=expect.lost-work.at-most=1s', codes=(1,)).stdout
+        self.assertRegex(screen, r'\nResult +Fail: ')
+        self.assertNotIn('Result', self.user.run(*words, '--set=expect.lost-work.at-most=9h').stdout)
+        screen = self.user.run(*words, '--set=expect.delay={statistic: p99, at-most: 9 h}',
+                               codes=(4,)).stdout
+        self.assertRegex(screen, r'\nResult +Cannot tell: ')
+
+    def test_a_request_that_cannot_be_met_is_refused(self):
+        self.sweep_file({'min-pause': '10 s, 3 min'}, runs=2)
+        self.user.run('report', 'study.db', '-o', 'x.png', codes=(2,))
+        self.user.run('sweep', 'study.yaml', '--where=min-pause > 1 h', '--db=x.db', codes=(2,))
+        self.assertEqual(list(self.user.folder.glob('x.*')), [])
 
 
 if __name__ == '__main__':

@@ -66,7 +66,7 @@ class Stored(Counted):
     def test_a_repeated_sweep_simulates_nothing(self):
         self.assertGreater(self.count(*VARY), 500)
         first = self.content('job.db')
-        self.assertTrue(first[1]['is_tested_for_harm'])
+        self.assertTrue(first[1]['choices'])
         self.assertEqual(self.count(*VARY), 0)
         self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.databases(), ['job.db'])

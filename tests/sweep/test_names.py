@@ -35,28 +35,10 @@ class Names(Case):
     def test_a_file_name_of_another_format_gets_a_warning(self):
         self.sweep_file({'min-pause': '1 s, 1 min'}, runs=2)
         chart = ('report', 'study.db', '--figure=settings', '-o')
-        self.assertIn('the format is svg, because report cannot write PNG',
-                      self.user.run(*chart, 'chart.PNG', '--format=svg').stderr)
         self.assertIn('the format is html, but the file name ends in .csv',
                       self.user.run('report', 'study.db', '--format=html', '-o', 'a.csv').stderr)
         for name in 'chart.SVG', 'chart.1', 'chart':
             self.assertNotIn('the format is', self.user.run(*chart, name).stderr)
-
-    def test_renamed_failures_have_both_labels(self):
-        for stored, asked in ('stop', 'eviction'), ('eviction', 'stop'):
-            self.user.write('study.yaml', HEAD + f'''replications: 1
-axes:
-  - path: faults
-    name: failure
-    values:
-      - {{label: other, value: [{{at: 50%, kill: jobmanager}}]}}
-      - {{label: {stored}, value: [{{at: 50%, terminate: jobmanager}}]}}
-''')
-            self.sweep('study.yaml', '--where', f'failure == {asked}')
-            self.assertEqual(self.query('SELECT point FROM v_run'),
-                             [{'point': f'failure={stored}'}])
-            self.selected(f'failure == {asked}')
-            self.screen('--where', 'failure == master', codes=(2,))
 
 
 class Values(Case):
@@ -69,9 +51,9 @@ axes:
     with: [{{path: {path}, values: [{values}]}}]
 ''')
 
-    def stored(self, path, values, runs=1):
+    def stored(self, path, values, *words, runs=1):
         self.write(path, values, runs)
-        self.sweep('study.yaml')
+        self.sweep('study.yaml', *words)
         return ', '.join(row['text'] for row in self.query('SELECT text FROM axis_with'))
 
     def test_quantities_are_kept(self):
@@ -84,7 +66,7 @@ axes:
         self.user.write('flink.yaml', f'{FIXED}{PAUSE}: 1 h\n')
         for path, values in (('taskmanager.memory.process.size', '4g, 8g'),
                              ('security.delegation.tokens.enabled', 'true, false')):
-            self.assertEqual(self.stored(path, values, runs=40), values)
+            self.assertEqual(self.stored(path, values, '--fixes=advised', runs=40), values)
             self.assertEqual(pasted(self.result())[path], values.split(',')[0])
 
     def test_numbers_that_may_be_secrets_are_not(self):

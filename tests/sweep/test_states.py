@@ -14,10 +14,7 @@ import unittest
 from intervals import Independent, Paired, Stratified, change_interval, clear_sign
 from small_jobs import JOB, SINK_JOB, Case
 
-COSTS = {'lost_work': 'job_lost_work_ns', 'delay': 'job_effective_delay_ns',
-         'bytes': 'io_faultless_event_store_bytes', 'requests': 'io_faultless_server_requests'}
-RUNS = '''SELECT label, run.*, job_outcome != 'finished' AS bad,
-    job_outcome IN ('hung', 'wrong-output') AS hung, job_outcome = 'wrong-output' AS wrong
+RUNS = '''SELECT label, run.*
     FROM run JOIN point ON point.id = point_id
     ORDER BY (SELECT 1.0 * min(at_ns) FROM failover WHERE run_id = run.id)
         / job_faultless_makespan_ns'''
@@ -65,18 +62,6 @@ class Comparison:
             state = 'unclear'
         return state, (low, high) if math.isfinite(high) else None
 
-    def outcomes(self):
-        samples = [self.sample(column) for column in ('bad', 'hung', 'wrong')]
-        if not any(sample.differs() for sample in samples):
-            return 'same'
-        bad, hung, wrong = (clear_sign(sample, sample.plain_freedom) for sample in samples)
-        if bad > 0 or wrong > 0:
-            return 'worse'
-        if bad < 0 or wrong < 0:
-            adds_wrong = statistics.mean(samples[-1].after) > statistics.mean(samples[-1].before)
-            return 'unclear' if adds_wrong else 'better'
-        return 'worse' if hung > 0 else 'unclear'
-
 
 class States(Case):
     seeds = range(1, 2)
@@ -100,17 +85,11 @@ class States(Case):
         states = []
         for row in result['rows']:
             label = row['point']
-            expected = Comparison(current, runs[label], pairing).cost(COSTS['lost_work'])
+            expected = Comparison(current, runs[label], pairing).cost('job_lost_work_ns')
             self.check_claim(row['lost_change'], expected, label)
             if runs[label]:
                 self.assertEqual(settings[label]['lost_change_state'], expected[0], label)
             states.append(expected[0])
-        for name, claims in result['comparisons'].items():
-            comparison = Comparison(runs[claims['baseline']], runs[claims['point']], pairing)
-            self.assertEqual(claims['outcomes']['state'], comparison.outcomes(), name)
-            for metric, column in COSTS.items():
-                self.check_claim(claims[metric], comparison.cost(column), f'{name} {metric}')
-            states += [claims[metric]['state'] for metric in ('outcomes', *COSTS)]
         return states
 
     def check_sweeps(self, job, *words, pairing=Paired, **options):

@@ -135,7 +135,8 @@ class Incomplete(Case):
         self.sweep('study.yaml')
         self.sweep('study.yaml', database='fewer.db')
         self.assertGreater(self.recommended('fewer.db'), 0)
-        self.fail_on('INSERT ON point_role WHEN new.status IS NOT NULL', 'fewer.db')
+        (runs,), = self.query('SELECT count(*) FROM run', 'fewer.db')
+        self.fail_on(f'INSERT ON point_role WHEN (SELECT count(*) FROM run) > {runs}', 'fewer.db')
         self.recoup('merge', 'fewer.db', 'study.db', code=IO_ERROR)
         self.assertEqual(self.recommended('fewer.db'), 0)
         self.query('DROP TRIGGER full', 'fewer.db')
@@ -181,13 +182,6 @@ INSERT INTO b SELECT x FROM a;
 INSERT OVERWRITE c SELECT x FROM a;
 END;
 '''
-PLACE = {'file', 'place', 'place_line', 'replaces', 'text', 'database'}
-
-
-def without_places(value):
-    if isinstance(value, dict):
-        return {key: without_places(member) for key, member in value.items() if key not in PLACE}
-    return list(map(without_places, value)) if isinstance(value, list) else value
 
 
 class Elsewhere(Case):
@@ -199,11 +193,10 @@ class Elsewhere(Case):
         self.sweep(*words)
         self.recoup('merge', 'merged.db', '../study.db', folder='other')
         for command in ['report'], ['recommend', '--minimize', 'lost-work'], ['recommend']:
-            here = without_places(self.answer(*command, 'study.db'))
+            here = self.answer(*command, 'study.db')
             for database in '../study.db', 'merged.db':
                 there = self.answer(*command, database, folder='other')
-                self.assertEqual(without_places(there), here, command)
-        self.assertEqual({line['file'] for line in there['lines']} - {None}, set())
+                self.assertEqual(there | {'database': None}, here | {'database': None}, command)
         return there
 
     def assert_shown_elsewhere(self, word):
@@ -219,7 +212,7 @@ class Elsewhere(Case):
 
     def test_a_file_without_fixes(self):
         self.write({'study.yaml': PLAIN})
-        self.assertEqual(self.assert_same('study.yaml')['status'], 'fix-first')
+        self.assertEqual(self.assert_same('study.yaml')['status'], 'keep')
 
     def test_a_file_without_the_current_value(self):
         self.write({'study.yaml': PLAIN.replace('3 min', '1 min'), 'flink.yaml': RECOVERY})
@@ -258,7 +251,7 @@ class Elsewhere(Case):
 
     def test_a_sql_script(self):
         self.write({'job.yaml': JOB.replace('flink.yaml', '[flink.yaml, job.sql]'),
-                    'flink.yaml': RECOVERY, 'job.sql': SCRIPT, 'study.yaml': PLAIN})
+                    'flink.yaml': RECOVERY, 'job.sql': SCRIPT})
         self.assert_same('study.yaml')
         self.assert_shown_elsewhere('ICEBERG-OVERWRITE')
         self.assertNotIn(SECRET.encode(), (self.folder / 'study.db').read_bytes())
@@ -268,11 +261,9 @@ class Elsewhere(Case):
         self.sweep('study.yaml')
         self.assertNotIn(SECRET.encode(), (self.folder / 'study.db').read_bytes())
 
-    def test_a_damaged_outline_is_an_error(self):
+    def test_a_damaged_answer_is_an_error(self):
         self.sweep('study.yaml')
-        (self.folder / 'job.yaml').unlink()
-        self.query("UPDATE sweep_advice SET content = json_set(content,"
-                   " '$.config.settings[0].block', 99) WHERE kind = 'outline'")
+        self.query("UPDATE sweep_advice SET content = substr(content, 1, 99) WHERE kind = 'answer'")
         self.recoup('recommend', 'study.db', code=IO_ERROR)
 
 

@@ -17,7 +17,7 @@ import tempfile
 import time
 import unittest
 
-NO_FAILOVER = 'no JobManager failed'
+NO_FAILOVER = 'no run met a failure'
 SCENARIO = """version: 1
 name: tiny
 about: Eight subtasks on two slots, with a master that dies in the middle.
@@ -272,7 +272,7 @@ class Runs(SweepCase):
 
     def test_unmet_expectations_are_findings(self):
         self.write('tiny.yaml', SCENARIO + 'expect:\n  lost-work: {at-most: 0 s}\n')
-        self.sweep(code=1, words=['24 with unexpected results'])
+        self.sweep(code=1, words=["8 of 8 runs miss the scenario's `expect`"])
         self.assertEqual(self.states(), {'finding': 24})
         self.sweep(code=1)
 
@@ -327,7 +327,7 @@ class Growing(SweepCase):
         self.assertEqual(self.states(), {'done': 24})
 
     def test_a_condition_that_fits_nothing_is_told(self):
-        self.sweep('--where', 'flush-interval > 1 d', words=['matches none of the 3 points'])
+        self.sweep('--where', 'flush-interval > 1 d', code=2, words=['matches none of the 3 points'])
         self.assertNotIn('warning', self.sweep('--where', 'flush-interval == 1 s').stderr)
 
     def test_other_points_are_another_sweep(self):

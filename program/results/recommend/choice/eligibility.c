@@ -7,6 +7,7 @@
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/keys.h"
+#include "flink/hazards/timeouts.h"
 #include "results/recommend/choice/tradeoff.h"
 #include "results/survey/review.h"
 #include "util/allocate.h"
@@ -19,6 +20,12 @@ bool tradeoff_is_given(const struct survey_axis *axis)
 bool tradeoff_is_varied(const struct survey_axis *axis)
 {
     return !tradeoff_is_given(axis) && axis->n_values > 1;
+}
+
+bool tradeoff_is_set(const struct survey *survey, const struct survey_point *point, uint32_t axis)
+{
+    return !tradeoff_is_given(&survey->axes[axis]) && point->values[axis] != SURVEY_NONE &&
+           (survey->axes[axis].n_values > 1 || !point->settings[axis].is_current);
 }
 
 bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
@@ -131,6 +138,12 @@ static const struct hazard *rule_against_change(const struct survey *survey,
     }
     if (setting->can_stop_logging) {
         return hazard_find("ZERO-PAUSE");
+    }
+    // The fixes fit these timeouts to every pause up to the longest. The advice simulates only the
+    // longest, which another timeout can dominate.
+    if (survey->is_advised && fixed != NULL && setting->number < fixed->settings[axis].number &&
+        hazard_timeout_sides(key).harmed_if_shorter == SCENARIO_FAILURE_PAUSED) {
+        return hazard_find("TIMEOUTS");
     }
     // A fix has shortened the flush interval against a rare hang.
     const bool undoes_fix =

@@ -89,6 +89,8 @@ const char *tradeoff_gap_name(enum tradeoff_gap gap);
 bool tradeoff_is_given(const struct survey_axis *axis);
 // Whether an axis is a setting with several values.
 bool tradeoff_is_varied(const struct survey_axis *axis);
+// Whether a point's value on an axis is a choice: a setting that is varied, or is not the current.
+bool tradeoff_is_set(const struct survey *survey, const struct survey_point *point, uint32_t axis);
 // Whether two points have the same values on all given axes.
 bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
                              const struct survey_point *b);

@@ -72,6 +72,9 @@ void tradeoff_describe_reason(const struct survey_point *point, struct tradeoff_
         results_text_add(text, point->heap_stated_bytes == 0
                                    ? "; jobmanager.memory.heap.size states your heap"
                                    : "");
+    } else if (row.rule == hazard_find("TIMEOUTS")) {
+        results_text_add(text, "a pause of a process could outlast it (TIMEOUTS); --longest-pause "
+                               "states your longest pause");
     } else {
         results_text_format(text, "%s (%s)", row.rule->title, row.rule->name);
     }
@@ -87,7 +90,7 @@ const char *tradeoff_label(const struct tradeoff *t, uint32_t point)
 static bool differs(const struct survey *survey, const struct survey_point *point,
                     const struct survey_point *from, uint32_t axis)
 {
-    return tradeoff_is_varied(&survey->axes[axis]) && point->values[axis] != SURVEY_NONE &&
+    return tradeoff_is_set(survey, point, axis) &&
            (from == NULL || from->values[axis] != point->values[axis]);
 }
 

@@ -188,7 +188,7 @@ static void add_settings(const struct tradeoff *t, bool has_all, struct results_
         const bool lists_all = has_all && axis->n_values <= COMMAND_VALUES_MAX;
         struct results_text values = {0};
 
-        if (!tradeoff_is_varied(axis) || center->values[a] == SURVEY_NONE ||
+        if (!tradeoff_is_set(survey, center, a) ||
             (!has_all && survey->fixed != SURVEY_NONE &&
              survey->points[survey->fixed].values[a] == center->values[a])) {
             continue;

@@ -382,7 +382,7 @@ static const struct scenario_flink_key rows[] = {
     {NO_EFFECT("high-availability.use-old-ha-services", "Choice between two implementations."),
      .until = FLINK_1_16},
     {NO_EFFECT("high-availability.zookeeper.quorum", "ZooKeeper's addresses."),
-     .old = "recovery.zookeeper.quorum"},
+     .old = "recovery.zookeeper.quorum", .is_advised = true},
     {NO_EFFECT("high-availability.zookeeper.path.root", "Paths in ZooKeeper."),
      .old = "recovery.zookeeper.path.root"},
     {NO_EFFECT("high-availability.zookeeper.path.jobgraphs", "Paths in ZooKeeper."),

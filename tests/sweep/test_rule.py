@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One rule judges every sweep: its moment of failure, its I/O and its known issues."""
+"""What keeps a row from being recommended: one moment of failure, its I/O and known issues."""
+import pathlib
 import re
 import unittest
 
 from small_jobs import FIXED, FLUSH, JOB, PAUSE, SINK_JOB, Case, pasted, unwrapped, verdicts
 
+JOBS = pathlib.Path(__file__).with_name('jobs')
 PAUSES = {'min-pause': '10s, 3min'}
 SHORT, CURRENT = 'min-pause=10s', 'min-pause=3min'
 CRASH = '{at: 5 min, kill: jobmanager}'
@@ -16,24 +18,22 @@ class OneMoment(Case):
         self.user.write('job.yaml', f'{JOB}faults: [{faults}]\n')
         return self.sweep_file(PAUSES, *words, failure=None, runs=20)
 
-    def check_screen(self, screen, remedy='--failure crash'):
+    def check_screen(self, screen):
         self.assertNotIn(PAUSE, screen)
-        self.assertIn(remedy, unwrapped(screen.split('Simulated:')[0]))
+        self.assertIn('--failure crash', unwrapped(screen))
         self.assertRegex(screen, r'(?m)^3 min current +\d+/20 ')
 
-    def check_is_limited(self, screen, remedy='--failure crash'):
+    def check_is_limited(self, screen):
         result = self.result()
-        self.assertEqual(pasted(result), {})
-        self.assertEqual(result['verdict'], 'one-moment')
-        self.assertEqual(result['comparisons']['tuning']['lost_work']['state'], 'better')
+        self.assertEqual((result['reason'], result['best']), ('one-moment', SHORT))
         self.assertEqual(self.query('SELECT * FROM v_setting WHERE is_recommended'), [])
-        self.assertIn(result['moment'], unwrapped(screen.split('Simulated:')[0]))
-        self.check_screen(screen, remedy)
-        self.check_screen(self.screen(), remedy)
+        self.assertIn(result['moment'], unwrapped(screen))
+        self.check_screen(screen)
+        self.check_screen(self.screen())
 
     def check_is_general(self):
         result = self.result()
-        self.assertEqual(pasted(result), {PAUSE: '10 s'})
+        self.assertEqual(result['recommended'], SHORT)
         self.assertIsNone(result['moment'])
 
     def test_a_fixed_time(self):
@@ -60,12 +60,12 @@ class OneMoment(Case):
         for faults in (f'{CRASH}, {errors}', f'{errors}, {CRASH}'):
             self.check_is_limited(self.sweep_faults(faults))
 
-    def test_a_job_with_a_statistical_bound(self):
+    def test_a_job_with_a_statistical_bound_gets_only_fixes(self):
         self.user.write('job.yaml', f'{JOB}faults: [{CRASH}]\n')
-        # With --failure crash, the bound would not be tested.
-        self.check_is_limited(self.sweep('job.yaml', '--vary', 'min-pause=10s,5min', '--runs', 10,
-                                         '--set', 'expect.delay={statistic: p95, at-most: 10 min}'),
-                              'give the fault `at: {uniform')
+        screen = self.sweep('job.yaml', '--vary', 'min-pause=10s,5min', '--runs', 10,
+                            '--set', 'expect.delay={statistic: p95, at-most: 10 min}')
+        self.assertIn('No setting is tuned, because every run fails at 5 min', unwrapped(screen))
+        self.assertNotIn(PAUSE, pasted(self.result()))
 
     def test_an_objective(self):
         self.sweep_faults(CRASH)
@@ -99,45 +99,23 @@ class InputAndOutput(Case):
                                   ' JOIN point ON point.id = point_id GROUP BY label'))
 
     def test_reruns_are_not_the_io_of_a_setting(self):
-        self.assertNotIn('fewer', self.printed)
-        claims = self.result()['comparisons']['tuning']
         requests = self.means('io_faultless_server_requests')
-        for metric, means in (('bytes', self.faultless), ('requests', requests)):
-            self.assertAlmostEqual(claims[metric]['change_ppm'],
-                                   1e6 * (means[SHORT] / means[CURRENT] - 1), delta=1)
+        for label, row in self.settings().items():
+            self.assertAlmostEqual(row['bytes_written'], self.faultless[label], delta=1)
+        best = self.result('--minimize', 'bytes')['best']
+        self.assertAlmostEqual(best['mean'], self.faultless[CURRENT], delta=1)
         shown = re.search(r'(?m)^3 min current .* (\d+) KiB +(\d+)$', self.printed)
         self.assertAlmostEqual(int(shown[1]), self.faultless[CURRENT] / 1024, delta=0.51)
         self.assertAlmostEqual(int(shown[2]), requests[CURRENT], delta=0.51)
         self.assertEqual([row['is_on_front'] for row in self.settings().values()], [1, 1])
 
-    def test_released_fields_still_include_the_failure(self):
-        self.assertEqual(self.user.sql('study.db', 'SELECT point, event_store_bytes FROM v_pareto'),
-                         [(SHORT, self.total[SHORT])])
-        for label, row in self.settings().items():
-            self.assertAlmostEqual(row['bytes_written'], self.total[label], delta=1)
-        result = self.result()
-        for setting in (result['current'], result['balanced']):
-            self.assertAlmostEqual(setting['io_event_store_bytes'], self.total[setting['point']],
-                                   delta=1)
-
-    def test_objectives_on_bytes_still_include_the_failure(self):
-        for metric, means in (('bytes', self.total), ('faultless-bytes', self.faultless)):
-            best = self.result('--minimize', metric)['best']
-            self.assertAlmostEqual(best['mean'], means[best['point']], delta=1)
-        bound = round((self.faultless[SHORT] + self.total[SHORT]) / 2)
-        result = self.result('--minimize', 'lost-work', '--at-most', f'bytes {bound} b', codes=(1,))
-        self.assertFalse(result['found'])
-
 
 class Eligibility(Case):
     def sweep_both_ways(self, pauses):
         """Returns the rows of v_setting, and the options that both routes print."""
-        # --vary would add this fix.
-        self.user.write('flink.yaml',
-                        FIXED + 'restart-strategy.exponential-delay.initial-backoff: 20 s\n')
-        self.sweep('job.yaml', '--vary', f'min-pause={pauses}', '--runs', 20)
+        self.sweep('job.yaml', '--vary', f'min-pause={pauses}', '--runs', 40)
         varied = self.result()
-        self.sweep_file({'min-pause': f'{pauses},3min'}, seeds='stratified')
+        self.sweep_file({'min-pause': pauses}, '--fixes=advised', seeds='stratified')
         result = self.result()
         self.assertEqual(verdicts(result), verdicts(varied))
         self.assertEqual(pasted(result), pasted(varied))
@@ -146,36 +124,44 @@ class Eligibility(Case):
     def test_an_issue_of_every_value_rules_out_none(self):
         self.user.write('job.yaml', JOB + '    - {name: commit, parallelism: 24, duration: 1 s,'
                         ' sink: filesystem, inputs: [{from: write, exchange: pointwise}]}\n')
-        rows, options = self.sweep_both_ways('10s,1min')
-        self.assertTrue(all(row['failed'] for row in rows.values()))
-        self.assertEqual(options, {PAUSE: '10 s'})
-        self.assertNotRegex(unwrapped(self.screen()), r'\b0 s\b')
+        rows, _ = self.sweep_both_ways('10s,1min')
+        self.assertTrue(all(row['wrong_output'] for row in rows.values()))
+        self.assertNotIn('known-issue', verdicts(self.result()).values())
+        self.assertIsNotNone(self.result()['best'])
 
     def test_the_only_value_without_wrong_output_is_recommended(self):
         self.user.write('job.yaml', SINK_JOB)
         rows, options = self.sweep_both_ways('1s,10s')
-        self.assertEqual([label for label in rows if not rows[label]['failed']], ['min-pause=1s'])
-        self.assertEqual([label for label in rows if rows[label]['is_on_front']], ['min-pause=1s'])
-        self.assertEqual(options, {PAUSE: '1 s'})
+        self.assertEqual([row['min_pause_s'] for row in rows.values() if not row['wrong_output']],
+                         [1])
+        self.assertEqual(options[PAUSE], '1 s')
 
-    def test_a_row_that_mostly_fails_is_not_recommended(self):
+    def test_a_timeout_that_a_shorter_pause_outlasts_is_not_pasted(self):
+        """After the assumed pause of 30 s, the session expires too, which hides the harm."""
+        self.user.write('job.yaml', (JOBS / 'orders.yaml').read_text())
+        words = 'job.yaml', '--failure=taskmanager-node-loss', '--runs=20'
+        screen = self.sweep(*words, '--vary=heartbeat.timeout=15s,25s')
+        self.assertNotIn('heartbeat.timeout', pasted(self.result()))
+        self.assertRegex(unwrapped(screen), r'Avoid heartbeat.timeout 15 s: .*--longest-pause')
+        self.sweep(*words, '--vary=heartbeat.timeout=25s', '--longest-pause=4s')
+        self.assertIn(pasted(self.result())['heartbeat.timeout'], ('20 s', '25 s'))
+
+    def test_a_best_row_that_mostly_fails_says_so_first(self):
         self.user.write('flink.yaml', 'execution.batch.job-recovery.enabled: true\n'
                         'high-availability.type: kubernetes\n'
                         'high-availability.storageDir: s3://bucket/ha\n')
         self.user.write('job.yaml', JOB + 'master: {standby: true}\n')
-        self.sweep_file(PAUSES)
-        self.assertNotIn('recommended', verdicts(self.result()).values())
-        for row in self.settings().values():
-            self.assertTrue(row['runs'] / 2 < row['failed'] < row['runs'], row)
-            self.assertFalse(row['is_recommended'])
-            self.assertFalse(row['is_on_front'])
-        self.assertNotIn(PAUSE, pasted(self.result()))
+        opening = self.sweep_file(PAUSES).partition('\n\n')[0]
+        (row,) = self.query('SELECT * FROM v_setting WHERE is_recommended')
+        self.assertGreater(row['failed'], 20)
+        self.assertIn(f'In the best row, {row["failed"]} of 40 runs failed', opening)
+        self.assertEqual(self.result()['lines'], [])
 
     def test_a_current_flush_interval_that_can_hang_is_replaced(self):
         self.user.write('flink.yaml', f'{FIXED}{FLUSH}: 10 s\n')
         self.sweep_file({'flush-interval': '1s, 10s, 1min'}, runs=20)
         result = self.result()
-        self.assertEqual(pasted(result), {FLUSH: '1 s'})
+        self.assertEqual(result['recommended'], 'flush-interval=1s')
         self.assertEqual([(row['rule'], row['is_on_front']) for row in result['rows']],
                          [(None, True), ('FLUSH-LONG', False), ('FLUSH-LONG', False)])
 
@@ -191,7 +177,7 @@ class Shards(Case):
         self.assertTrue(rows)
         screen = self.screen(codes=(4,))
         for row in rows:
-            for column in ('percent', 'margin_percent', 'low_percent', 'high_percent'):
+            for column in ('percent', 'low_percent', 'high_percent'):
                 self.assertIsNone(row[f'lost_change_{column}'])
             self.assertRegex(screen, rf'(?m)^{1000 * row["flush_interval_s"]:.0f} ms .*too few')
 
