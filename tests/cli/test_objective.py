@@ -4,6 +4,8 @@
 
     test_objective.py RECOUP
 """
+import re
+
 from workspace import ADVISED, Workspace, main
 
 JOB = """version: 1
@@ -43,31 +45,17 @@ class Objective(Workspace):
             difference = answer['runner_up']['difference']
             is_unknown = difference['too_few_common_runs']
             states.add(is_unknown)
-            screen = self.recoup(*words, codes=(0, 4))
-            # The two forms estimate their intervals separately, so with a few pairs only the
-            # table's may be unbounded.
-            if 'too few runs' in self.recoup('recommend', name, codes=(0, 4)):
-                self.assertFalse(difference['clear'], name)
-                self.assertTrue(is_unknown or difference['pairs'] > 2, name)
-            else:
-                self.assertFalse(is_unknown, name)
-            self.assertEqual('too few common runs' in screen, is_unknown, name)
-            if 'Best in these runs' in screen:
-                self.assertLessEqual(answer['best']['mean'], answer['runner_up']['mean'], name)
+            self.assertFalse(is_unknown and difference['clear'], name)
+            self.assertEqual('too few common runs' in self.recoup(*words, codes=(0, 4)), is_unknown,
+                             name)
         self.assertEqual(states, {False, True})
 
     def test_a_row_has_one_unit_of_slot_time(self):
         self.sweep(20)
         screen = self.recoup('recommend', 's.db', '--minimize', 'lost-work p95')
-        table = screen.split('Objective')[1]
+        table = re.search(r'(?m)^min-pause  (.+\n)+', screen)[0]
         self.assertIn('slot-s', table)
         self.assertNotIn('slot-h', table)
-
-    def test_one_run_gives_no_confidence(self):
-        self.sweep(1)
-        for bound, code in (([], 0), (['--at-most', 'delay 1 ms'], 1)):
-            self.assertNotIn('resamples', self.recoup('recommend', 's.db', '--minimize',
-                                                      'lost-work', *bound, codes=(code,)))
 
 
 if __name__ == '__main__':

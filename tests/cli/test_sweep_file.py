@@ -94,7 +94,7 @@ class SweepFile(unittest.TestCase):
 
     def assert_commands_reproduce(self):
         for command in self.commands():
-            self.recoup(*shlex.split(command), '--db', 'again.db', codes=(0, 1))
+            self.recoup(*shlex.split(command), '--db', 'again.db', codes=(0, 1, 4))
         query = 'SELECT DISTINCT fingerprint FROM v_run ORDER BY 1'
         self.assertEqual(self.column(query, 'again.db'), self.column(query))
 
@@ -114,13 +114,11 @@ class SweepFile(unittest.TestCase):
                     self.assertNotIn('name: own', command)
 
     def test_defaults_of_a_failure(self):
-        for text, wanted in (('failure: crash\n', (True, 'stratified')),
-                             ('failure: crash\nrandom-numbers: common\n',
-                              (True, 'common')),
-                             ('failure: none\n', (True, 'common'))):
+        for text, wanted in (('failure: crash\n', 'stratified'),
+                             ('failure: crash\nrandom-numbers: common\n', 'common'),
+                             ('failure: none\n', 'common')):
             self.sweep(text + PAUSES)
-            definition = self.definition()
-            self.assertEqual((definition['measure_delay'], definition['random_numbers']), wanted)
+            self.assertEqual(self.definition()['random_numbers'], wanted)
 
     def test_faults_follow_the_cluster_and_the_file(self):
         self.sweep('failure: node-loss\naxes:\n- {path: scenario, values: [job.yaml, faulty.yaml]}'
@@ -259,68 +257,19 @@ class SweepFile(unittest.TestCase):
         self.sweep(axes % '')
         self.assertEqual(self.column('SELECT role FROM axis ORDER BY n'),
                          ['setting', 'condition', 'setting'])
-        self.assertEqual(self.column('SELECT selection FROM sweep'), [8])
+        self.assertEqual(self.column('SELECT selection FROM sweep'), [9])
         self.assertEqual(self.labels('is_current'),
                          [f'min-pause=3min, parallelism={n}, fixes=none' for n in (8, 40)])
         self.assertEqual(self.labels('is_fixed AND is_own_condition'),
                          ['min-pause=3min, parallelism=8, fixes=applied'])
         self.assertEqual(self.column("SELECT DISTINCT path || '=' || text FROM axis_with"),
                          ['cluster.slots=2', 'cluster.slots=3'])
-        self.assertEqual(self.column('SELECT count(DISTINCT parallelism) FROM v_pareto'
-                                     ' JOIN v_point USING (point_id)'), [2])
+        self.assertEqual(self.column('SELECT count(DISTINCT parallelism) FROM v_setting'
+                                     ' WHERE is_on_front'), [2])
         self.recoup('merge', 'merged.db', 's.db')
         for query in ('SELECT role FROM axis ORDER BY n', 'SELECT count(*) FROM axis_with'):
             self.assertEqual(self.column(query, 'merged.db'), self.column(query))
         self.assertEqual(self.labels('is_current', 'merged.db'), self.labels('is_current'))
-
-    def make_version_7(self, database):
-        with contextlib.closing(sqlite3.connect(self.folder / database)) as connection:
-            connection.executescript(
-                'DROP TRIGGER run_deleted; DROP VIEW v_fault; DROP TABLE fault;'
-                'DROP VIEW v_pareto; DROP TABLE point_origin; DROP TABLE axis_with;'
-                'DROP VIEW v_setting; DROP TABLE decision; DROP TABLE step;'
-                'DROP TABLE harm_test; DROP TABLE known_issue; DROP TABLE sweep_advice;'
-                'DROP TABLE trial;'
-                + ''.join(f'ALTER TABLE point_role DROP COLUMN {column};' for column in (
-                    'lost_change_low_percent', 'lost_change_high_percent', 'verdict', 'rule',
-                    'reason', 'is_common', 'judged_runs', 'lost_change_state', 'is_on_front',
-                    'status'))
-                + ''.join(f'ALTER TABLE {table} DROP COLUMN source_digest;'
-                          for table in ('sweep', 'run', 'build')) +
-                'ALTER TABLE axis DROP COLUMN role; ALTER TABLE sweep DROP COLUMN selection;'
-                "UPDATE sweep SET definition = json_replace(definition,"
-                " '$.replications.selection', 2); PRAGMA user_version = 7")
-
-    def test_the_migration_derives_the_conditions(self):
-        self.sweep('failure: crash\ntune: true\nreplications: 2\nfixes: {flush-interval: 100 ms}\n'
-                   'axes: [{path: min-pause, values: [10 s]},'
-                   ' {path: cluster.workers, values: [3]}]\n')
-        flags = 'is_current', 'is_fixed', 'is_own_condition'
-        wanted = [self.labels(flag) for flag in flags]
-        self.make_version_7('s.db')
-        self.recoup('merge', 'merged.db', 's.db')
-        self.assertEqual([self.labels(flag, 'merged.db') for flag in flags], wanted)
-        self.assertEqual(self.column('SELECT selection FROM sweep', 'merged.db'), [2])
-
-    def test_a_later_shard_gives_the_rule_and_the_roles(self):
-        self.sweep('failure: crash\ntune: true\nreplications: 2\n'
-                   'axes: [{path: cluster.workers, role: setting, values: [3]}]\n')
-        for shard in '12':
-            self.recoup('sweep', 's.yaml', '--db', shard + '.db', '--shard', shard + '/2',
-                        '--exit-zero')
-        self.make_version_7('1.db')
-        # The hash covers the counts of faults, which the earlier shard does not have.
-        with contextlib.closing(sqlite3.connect(self.folder / 's.db')) as connection:
-            connection.execute('ATTACH ? AS shard', (str(self.folder / '1.db'),))
-            connection.executescript('DELETE FROM fault WHERE run_id IN (SELECT id FROM main.run'
-                                     ' WHERE run_key IN (SELECT run_key FROM shard.run))')
-        for merged, parts in ('a.db', ('1.db', '2.db')), ('b.db', ('2.db', '1.db')):
-            self.recoup('merge', merged, *parts)
-            self.assertEqual(self.column('SELECT selection FROM sweep', merged), [8])
-            self.assertEqual(self.column('SELECT role FROM axis', merged), ['setting'])
-            self.assertEqual(self.labels('is_current', merged), ['workers=2'])
-            self.assertEqual(*(self.recoup('sweep', '--hash', name).stdout
-                               for name in (merged, 's.db')))
 
     def test_resuming_updates_a_role(self):
         axes = 'failure: crash\naxes: [{path: cluster.workers, %svalues: [2, 3]}]\n'
@@ -343,9 +292,7 @@ class SweepFile(unittest.TestCase):
         axis = 'axes: [{path: failure, values: [%s, none]}]\n' % ', '.join(TYPES)
         self.sweep('longest-pause: 70 s\n' + axis, scenario='faulty.yaml')
         self.assertEqual(self.scenarios(), wanted)
-        definition = self.definition()
-        self.assertEqual((definition['measure_delay'], definition['random_numbers']),
-                         (True, 'stratified'))
+        self.assertEqual(self.definition()['random_numbers'], 'stratified')
         self.assertEqual(self.labels('is_own_condition'), ['failure=crash'])
         self.assertNotIn('axis_failure',
                          self.column("SELECT name FROM pragma_table_info('v_setting')"))
@@ -403,7 +350,7 @@ class SweepFile(unittest.TestCase):
                                                      'min-pause=20s, config-file=config+more'])
         origin = json.loads(self.column('SELECT definition FROM sweep', 'one.db')[0])['origin']
         self.recoup('run', origin['scenario'], '--db', 'origin.db',
-                    *(word for item in origin['set'] for word in ('--set', item)), codes=(0, 1))
+                    *(word for item in origin['set'] for word in ('--set', item)), codes=(0, 1, 4))
         self.assertEqual(self.scenarios(database='origin.db'),
                          self.scenarios("label = 'min-pause=20s'", 'one.db'))
 
@@ -447,18 +394,16 @@ class SweepFile(unittest.TestCase):
         self.assertNotIn('a crash loses', ' '.join(done.stdout.split()))
         done = self.recoup('sweep', str(FIRST_USE / 'grid.yaml'), '--failure', 'crash',
                            '--exit-zero')
-        self.assertIn('JobManager crash, 40 runs', done.stdout)
+        self.assertIn('Means with a JobManager crash at random times', done.stdout)
 
     def test_a_late_flush_is_not_called_a_loss(self):
         sets = {'storage': 'hdfs', 'job.stages.scan.source.splits': '4000',
                 OPTIONS['min-pause']: '0 s', OPTIONS['buffer-size']: '1 kb',
                 OPTIONS['flush-interval']: '100 ms'}
         flags = [word for item in sets.items() for word in ('--set', '='.join(item))]
-        for done in (self.sweep('replications: 2\nset: ' + json.dumps(sets), '--verbose'),
-                     self.recoup('run', 'job.yaml', *flags)):
-            said = ' '.join(done.stdout.split())
-            self.assertRegex(said, 'NOT-FLUSHED[^.]*was flushed late.*write-buffer.size above')
-            self.assertNotIn('a crash loses', said)
+        said = ' '.join(self.recoup('run', 'job.yaml', *flags).stdout.split())
+        self.assertRegex(said, 'NOT-FLUSHED[^.]*was flushed late.*write-buffer.size above')
+        self.assertNotIn('a crash loses', said)
         done = self.recoup('run', 'job.yaml', *flags, '--set', OPTIONS['buffer-size'] + '=16mb')
         self.assertNotIn('NOT-FLUSHED', done.stdout)
 

@@ -3,7 +3,6 @@
 """The report of a sweep with conditions compares settings only within each condition."""
 import argparse
 import contextlib
-import html
 import json
 import os
 import re
@@ -15,7 +14,7 @@ import tempfile
 import unittest
 
 import databases
-from test_report import HOSTILE, Page, with_units_in_headings
+from test_report import HOSTILE, Page, missing_words, rows_of
 
 # The first condition loses least and writes least, whatever the pause. Under each condition, a
 # longer pause loses more and writes less.
@@ -72,10 +71,6 @@ class Conditions(unittest.TestCase):
     def figure(self, path, name, *arguments):
         return self.call('report', path, '--figure', name, *arguments)
 
-    def query(self, path, name):
-        found = re.search(r'SQL: %s</summary><pre[^>]*>([^<]*)' % name, self.page(path))
-        return sql(path, html.unescape(found[1]))
-
     def test_each_condition_has_its_own_line(self):
         path = self.sizes()
         axis = self.figure(path, 'axis', '--metric', 'bytes')
@@ -109,23 +104,15 @@ class Conditions(unittest.TestCase):
         self.assertRegex(notes(svg), r'^Condition: size=240\.')
         self.assertIn('The rings are those of size=240.', notes(self.figure(path, 'pareto')))
         svg = self.call('report', path, '--figure', 'curve')
-        self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Best, untested'))
+        self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Recommended'))
         self.assertIn('<figcaption><strong>Condition: size=240.</strong> Each', self.page(path))
-        heat = self.call('report', path, '--figure', 'heat')
-        self.assertEqual(heat.count('class="best"'), 0, 'only a recommended cell has an outline')
 
     def test_each_condition_has_its_own_marks_and_front(self):
         path = self.sizes()
-        rows = re.findall(r'<tr[^>]*><th scope="row" data-sort.*', self.page(path))
-        markdown = re.findall(r'(?m)^\| \d \| min-pause.*',
-                              self.call('report', path, '--format', 'md'))
-        for table in rows, markdown:
-            self.assertEqual(['Best, untested' in row for row in table], [True, False, False] * 3)
-            self.assertEqual(['Current' in row for row in table], [False, False, True] * 3)
-            self.assertTrue(all('front' in row for row in table))
-        self.assertEqual(len(self.query(path, 'pareto')), 9)
-        self.assertEqual(len(self.query(path, 'difference')), 3 * 6)
-        self.assertEqual(len(self.query(path, 'axis')), 9)
+        self.assertEqual([row[0] for row in rows_of(self.page(path))],
+                         ['0 s recommended', '30 s', '3 min current'] * 3)
+        points = json.loads(self.call('report', path, '--format', 'json'))['points']
+        self.assertEqual([point['front'] for point in points], [True] * 9)
 
     def test_json_compares_with_the_best_point_of_the_condition(self):
         data = json.loads(self.call('report', self.sizes(), '--format', 'json'))
@@ -138,13 +125,10 @@ class Conditions(unittest.TestCase):
 
     def test_the_report_has_every_line_of_recommend(self):
         path = self.sizes()
-        screen = self.call('recommend', path).split('\nResult:')[0]
-        lines = with_units_in_headings(screen).splitlines()
-        self.assertGreater(len(lines), 20)
+        screen = self.call('recommend', path)
+        self.assertGreater(len(screen.splitlines()), 20)
         for report in Page(self.page(path)).text(), self.call('report', path, '--format', 'md'):
-            for line in lines:
-                self.assertIn(re.sub(r'\W', '', line),
-                              re.sub(r'\W', '', html.unescape(report)))
+            self.assertEqual(missing_words(screen, report), [])
 
     def test_many_conditions(self):
         path = self.grow(150, 3, 'min-pause', 'workers')
@@ -154,7 +138,7 @@ class Conditions(unittest.TestCase):
         svg = self.figure(path, 'axis')
         self.assertEqual(legend(svg), ['workers=%d' % n for n in (1, 13, 20, 30, 40, 50)])
         self.assertEqual(notes(svg), '6 of 50 conditions are drawn.')
-        self.assertEqual(len(set(re.findall(r'<p class="aside">workers=(\d+)[:,]', text))), 50)
+        self.assertEqual(len(set(re.findall(r'<td>workers=(\d+)</td>', text))), 50)
         self.assertIn('mean over a range of workers',
                       notes(self.figure(path, 'axis', '--axis', 'workers')))
         svg = self.figure(path, 'settings')

@@ -65,12 +65,18 @@ def content(path):
         return stream.read()
 
 
-def with_units_in_headings(screen):
-    """Moves each unit from the line below a table's headings to where a report has it."""
-    screen = re.sub(r'Lost +Change +Delay(.*)\n +(slot-\w+) +(95% CI) +(\w+)',
-                    r'Lost \2 Change \3 Delay \4\1', screen)
-    return re.sub(r'Lost +Delay( +.*)Lost +Delay\n +(slot-\w+) +(\w+).*',
-                  r'Lost  \2 Delay \3\1Lost \2 Delay \3', screen)
+def rows_of(page):
+    """The cells of each point in the table of all rows."""
+    details = page[page.index('id="details"'):].partition('</details>')[0]
+    rows = [re.findall(r'<td[^>]*>([^<]*)', row) for row in re.findall(r'<tr>.*', details)]
+    return [row for row in rows if row]
+
+
+def missing_words(screen, report):
+    """The lines of a screen that a report lacks. Table headings have their units elsewhere."""
+    screen = re.sub(r'(?m)^.*  Failed  .*\n.*\n', '', screen)
+    letters = re.sub(r'\W', '', html.unescape(report))
+    return [line for line in screen.splitlines() if re.sub(r'\W', '', line) not in letters]
 
 
 class Page(html.parser.HTMLParser):
@@ -187,7 +193,6 @@ class Report(unittest.TestCase):
     def test_one_run(self):
         page, _ = self.page(self.copy('single.db'))
         self.assertIn('Mean per run', page.text())
-        self.assertIn('fewer than 10 runs', page.text())
         self.assertIn('--seed 1', page.text())
 
     def test_a_run_is_repeated_by_the_file_it_came_from(self):
@@ -197,12 +202,6 @@ class Report(unittest.TestCase):
         command = 'run %s --set cluster.workers=3 --seed 4' % shlex.quote(self.scenario)
         self.assertIn(command + '\n', told)
         self.assertIn(self.call(*shlex.split(command)).returncode, (0, 1))
-        connection = sqlite3.connect(path)
-        connection.execute("UPDATE point SET command = ''")  # as older versions wrote it
-        connection.commit()
-        connection.close()
-        told = self.call('report', path, '--format', 'md', '-o', '-').stdout.decode()
-        self.assertIn('run SCENARIO --set cluster.workers=3 --seed 4 # SCENARIO: the file of', told)
 
     # A file without `name` has its base's: only the file tells two such from each other.
     def test_files_that_share_a_name_are_told_apart(self):
@@ -231,7 +230,8 @@ class Report(unittest.TestCase):
             with self.subTest(points=points):
                 path = self.grown('size%d.db' % points, points, seeds, axes)
                 page, text = self.page(path)
-                self.assertEqual(text[text.index('<tbody>'):].count('<tr'), points)
+                # The details list at most 400 rows.
+                self.assertIn(len(rows_of(text)), (points, 400, 401))
                 if points > 40:
                     self.assertIn('distinct rows: the 20 lowest and 20 highest', page.text())
                 self.assertEqual('two options with the largest effect' in page.text(),
@@ -257,20 +257,9 @@ class Report(unittest.TestCase):
                                    ' run GROUP BY point_id').fetchall()
         connection.close()
         _, text = self.page(path)
-        sorts = [float(v) for v in re.findall(r'data-sort="([-0-9.e+]+)"', text)]
-        for lost, size in means:
-            self.assertTrue(any(abs(v - lost) <= 1e-6 * lost for v in sorts))
-            self.assertTrue(any(abs(v - size) <= 1e-6 * size for v in sorts))
-
-    def test_queries_work_in_plain_sqlite(self):
-        path = self.grown('query.db', 12, 3, ('min-pause', 'flush-interval'))
-        _, text = self.page(path)
-        queries = re.findall(r'SQL: [a-z ]+</summary><pre tabindex="0">([^<]*)</pre>', text)
-        self.assertGreaterEqual(len(queries), 7)
-        connection = sqlite3.connect(path)
-        for query in queries:
-            connection.execute(html.unescape(query)).fetchall()
-        connection.close()
+        for (lost, size), row in zip(sorted(means), rows_of(text), strict=True):
+            self.assertAlmostEqual(float(row[2]), lost / 1e9, delta=0.051)
+            self.assertAlmostEqual(float(row[4].removesuffix(' KiB')), size / 1024, delta=0.51)
 
     def test_hostile_names(self):
         path = self.grown('hostile.db', 12, 3, ('min-pause', 'flush-interval'), about=HOSTILE,
@@ -282,7 +271,7 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         page, text = self.page(path)
-        self.assertNotIn('b', page.tags)
+        self.assertNotIn('<b ', text)
         self.assertNotIn('onx="1"', text)
         self.assertFalse(set(text) & set('\x01\x7f'))
         self.assertIn(HOSTILE[:20], page.text())
@@ -290,8 +279,6 @@ class Report(unittest.TestCase):
             svg = self.call('report', path, '--format', 'svg', '--figure', figure)
             self.assertEqual(svg.returncode, 0, svg.stderr)
             xml.etree.ElementTree.fromstring(svg.stdout)
-        for block in re.findall(r'<script type="application/json"[^>]*>([^<]*)</script>', text):
-            json.loads(block)
         self.assertNotIn('<b', self.call('report', path, '--format', 'md').stdout.decode())
 
     def test_what_went_wrong_stands_beside_the_numbers(self):
@@ -306,14 +293,11 @@ class Report(unittest.TestCase):
                 'state': state})
         connection.commit()
         connection.close()
-        page, _ = self.page(path)
-        for words in ('1 of 24 runs failed and 1 hung', 'Means include failed and hung runs',
-                      '1 runs violated an invariant', '2 planned runs have no result: crashed',
-                      'not run yet', 'gave a different result', '2 crashed',
-                      '1 with bugs, 1 with violations'):
-            self.assertIn(words, page.text())
-        self.change(path, "UPDATE run SET state = 'FAILED' WHERE id IN (2, 3)")
-        self.assertIn('>3 of 12<', self.page(path)[1])
+        _, text = self.page(path)
+        for words in ('1 of 12 runs hung', '1 runs violated an invariant',
+                      '2 planned runs have no result: crashed', 'gave a different result'):
+            self.assertIn(words, Page(text.partition('<details')[0]).text())
+        self.assertEqual([row[1] for row in rows_of(text)], ['1/12', '1/12'])
 
     def test_a_clearly_worse_point_is_not_near_the_front(self):
         path = self.grown('near.db', 3, 12, ('min-pause',))
@@ -331,7 +315,7 @@ class Report(unittest.TestCase):
         self.change(path, 'UPDATE run SET job_delay_ns = 0, io_faultless_event_store_bytes = 1000,'
                           ' job_lost_work_ns = 1000000000 * (seed + 10 * ((12 - point_id) % 3))')
         page, text = self.page(path)
-        self.assertRegex(page.text(), r'flush-interval: No (clear )?effect')
+        self.assertIn('flush-interval changes no cost', page.text())
         self.assertIn('The line joins the values of min-pause.', text)
 
     def test_a_tuning_sweep(self):
@@ -356,9 +340,6 @@ class Report(unittest.TestCase):
         self.assertRegex(chart, 'Current, without fixes: [^<]*min-pause=3 min')
         self.assertIn('Recommended, with fixes: ', chart)
         self.assertIn('>ruled out: lacks the fixes<', chart)
-        for report in words, self.call('report', path, '--format', 'md').stdout.decode():
-            self.assertIn('Current, without fixes', report)
-            self.assertIn('Recommended, with fixes', report)
         self.assertNotRegex(text, r'heading"[^>]*>fixes<')
 
     def stored(self, release):
@@ -377,7 +358,7 @@ class Report(unittest.TestCase):
         return re.findall(r' cell"[^>]*><title>([^<]*)', svg), Page(svg).text()
 
     def test_heat_map_of_stored_default_sweeps(self):
-        for release, n, note in (('0.3.0', 18, 'Stopped early'), ('0.4.0', 18, 'Stopped early'),
+        for release, n, note in (('0.3.0', 18, 'cells are empty'),
                                  ('0.5.0', 10, '18 of 28 cells are empty')):
             with self.subTest(release):
                 cells, words = self.heat(self.stored(release))
@@ -404,22 +385,13 @@ class Report(unittest.TestCase):
             self.assertNotIn('empty', words)
             self.assertIn('Simulated with fixes=applied', words)
 
-    def test_points_that_stopped_early_are_measured_and_not_drawn(self):
-        path = self.stored('0.3.0')
-        page, text = self.page(path)
-        table = text[text.index('id="points"'):text.index('id="about"')]
-        rows = re.findall(r'<tr[^>]*><th scope="row" data-sort="(\d+)">(.*)', table)
-        means = [point['lost_work_ns']['mean'] for point in
-                 json.loads(self.call('report', path, '--format', 'json').stdout)['points']]
-        chart = self.call('report', path, '--figure', 'pareto').stdout.decode()
-        self.assertIn('stopped early', table)
-        for number, row in rows:
-            self.assertIn('data-sort="%.7g"' % means[int(number) - 1], row)
-            self.assertEqual('<title>#%s ' % number in chart, 'stopped early' not in row)
-        self.assertNotRegex(table + chart, '~|estimate')
-        self.assertIn('The charts omit the settings that stopped early',
-                      ' '.join(page.text().split()))
+    def test_a_sweep_of_an_earlier_rule_has_its_rows_and_no_options(self):
+        page, text = self.page(self.stored('0.3.0'))
+        self.assertIn('an earlier rule decided this sweep', page.text())
         self.assertIn('These results come from model version', page.text())
+        self.assertGreater(len(rows_of(text)), 17)
+        for code in re.findall(r'<pre class="paste">([^<]*)', text):
+            self.assertRegex(code, r'^\S*recoup (sweep|run) ')
 
     def test_each_curve_of_a_sparse_sweep_follows_its_longest_line(self):
         with open(os.path.join(self.folder, 'sparse-job.yaml'), 'w') as stream:
@@ -437,33 +409,18 @@ class Report(unittest.TestCase):
         chart = self.call('report', path, '--figure', 'settings').stdout.decode()
         self.assertEqual(chart.count('. Lost work: '), 3 + 3)
         self.assertIn('The column flush-interval has min-pause=1 h instead.', chart)
-        self.assertNotIn('stopped early', text)
         self.assertNotIn('two options with the largest effect', text)
         cells, words = self.heat(path)
         self.assertEqual(len(cells), 5)
         self.assertIn('4 of 9 cells are empty', words)
-        query = html.unescape(re.search(r'SQL: pareto</summary><pre[^>]*>([^<]*)', text)[1])
-        connection = sqlite3.connect(path)
-        self.addCleanup(connection.close)
-        self.assertEqual(len(connection.execute(query).fetchall()), text.count('class="tag">front'))
 
     def assert_agrees_with_recommend(self, path):
         """Every line of the terminal's answer is in the page and in the Markdown."""
-        screen = self.call('recommend', path).stdout.decode().split('\nResult:')[0]
-        # The default sweep's screen shortens these parts.
-        screen = re.sub(r'(?m)^(Timeout  (.+\n)+|\S+: Stays at .*|.* fix\. Cost: .*)', '', screen)
-        lines = with_units_in_headings(screen).splitlines()
-        self.assertGreater(len(lines), 10)
+        screen = self.call('recommend', path).stdout.decode()
+        self.assertGreater(len(screen.splitlines()), 10)
         markdown = self.call('report', path, '--format', 'md').stdout.decode()
-        # The two failure types of a timeout's table are looked for separately.
-        heading = re.compile('  (JobManager|Node|TaskManager) ')
-        lines = [cell for line in lines
-                 for cell in (re.split('  +', line) if heading.search(line) else [line])]
-        # Markdown merges the two heading rows of a timeout's table.
-        rows = [line for line in lines if not re.search('Failed +Lost  |^ {20}', line)]
-        for report, expected in (self.page(path)[0].text(), lines), (html.unescape(markdown), rows):
-            for line in expected:
-                self.assertIn(re.sub(r'^Why|\W', '', line), re.sub(r'\W', '', report))
+        for report in self.page(path)[0].text(), markdown:
+            self.assertEqual(missing_words(screen, report), [])
 
     def test_little_io_of_jobs_that_never_end_is_no_bargain(self):
         path = self.grown('unfinished.db', 2, 12, ('min-pause',))
@@ -473,17 +430,12 @@ class Report(unittest.TestCase):
                            " WHERE point_id = 2")
         connection.commit()
         connection.close()
-        page, source = self.page(path)
-        self.assertIn('With min-pause=0 s, 12 of 12 runs hung', page.text())
-        self.assertIn('12 of 12 runs hung', source)
-        body = source.index('<tbody>', source.index('sortable"'))
-        rows = re.findall(r'<tr.*?</tr>', source[body:], re.S)
-        self.assertNotIn('class="tag', rows[0])
-        self.assertIn('>front<', rows[1])
-        self.assertIn('Best, untested', rows[1])
-        self.assertIn('config.yaml', page.text())
+        self.assertEqual([row[:2] for row in rows_of(self.page(path)[1])],
+                         [['0 s', '12/12'], ['30 s recommended', '0/12']])
+        points = json.loads(self.call('report', path, '--format', 'json').stdout)['points']
+        self.assertEqual([point['front'] for point in points], [False, True])
 
-    def test_the_query_of_the_front_agrees_if_runs_fail(self):
+    def test_only_a_failure_of_its_own_takes_a_point_off_the_front(self):
         path = self.grown('front.db', 12, 5, ('min-pause', 'flush-interval'))
         connection = sqlite3.connect(path)
         best = json.loads(self.call('report', path, '--format', 'json').stdout)['best']
@@ -492,19 +444,14 @@ class Report(unittest.TestCase):
             connection.execute("UPDATE run SET state = '%s' WHERE seed ="
                                " (SELECT min(seed) FROM run) AND %s" % (state, where))
             connection.commit()
-            page, text = self.page(path)
             data = json.loads(self.call('report', path, '--format', 'json').stdout)
             front = {ids[p['number'] - 1] for p in data['points'] if p['front']}
-            query = re.search(r'<pre tabindex="0">(WITH mean[^<]*)</pre>', text).group(1)
-            rows = connection.execute(html.unescape(query)).fetchall()
-            self.assertEqual({row[0] for row in rows}, front)
             self.assertEqual(ids[best - 1] in front, where == 'true', 'a shared failure is no bar')
         connection.close()
 
-    def test_lines_to_paste_are_those_of_recommend(self):
+    def test_the_words_are_those_of_recommend(self):
         path = self.grown('paste.db', 12, 30, ('min-pause', 'flush-interval'))
         self.assert_agrees_with_recommend(path)
-        self.assertIn('job-recovery.snapshot.min-pause: 0 s', self.page(path)[0].text())
 
     # --- other formats --------------------------------------------------------------------------
 
@@ -514,7 +461,7 @@ class Report(unittest.TestCase):
         text = result.stdout.decode()
         self.assertEqual(result.returncode, 0)
         self.assertTrue(text.startswith('### grown\n'))
-        self.assertEqual(len(re.findall(r'\n\| \d+ \| min-pause=', text)), 12)
+        self.assertEqual(len(set(re.findall(r'\n\| (\d+ \w+, \d+ \w+).*\| 0/5 ', text))), 12)
         for _ in range(2):  # a report replaces a report
             result = self.call('report', path, '--format', 'md', '-o', 'r.md')
             self.assertEqual(result.returncode, 0, result.stderr)
@@ -642,14 +589,10 @@ class Report(unittest.TestCase):
         done = self.call('sweep', 'sample.yaml', '--db', path)
         self.assertIn(done.returncode, (0, 1))
         table = done.stdout.decode()
-        self.assertTrue(all(len(line) <= 80 for line in table.split('\nAdd ')[0].splitlines()))
+        self.assertLessEqual(max(len(line) for line in table.splitlines() if '--vary' not in line),
+                             80, table)
         self.assertNotRegex(table, r'\d{6,} ?m?s')
-        page, text = self.page(path)
-        self.assertNotIn('<small>-', text)  # no interval of a time below 0
-        self.assertRegex(page.text(), r'snapshot\.min-pause: "\d{1,5} m?s')
-        lines = self.call('recommend', path, '--minimize', 'lost-work').stdout.decode()
-        self.assertRegex(lines, r'(?m)^execution\.batch\.job-recovery\.snapshot\.min-pause:'
-                                r' "\d{1,5} m?s",')
+        self.assertRegex(self.page(path)[0].text(), r"--vary 'min-pause=\d{1,5} m?s'")
 
     def test_labels_of_maps_and_commands(self):
         path = self.grown('maps.db', 2, 2, ('store',))

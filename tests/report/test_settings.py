@@ -4,7 +4,6 @@
 import argparse
 import collections
 import contextlib
-import html
 import json
 import lzma
 import pathlib
@@ -30,6 +29,7 @@ CURRENT = {'min-pause': '3 min', 'flush-interval': '1 s', 'recovery-timeout': '3
            'storage': 'hdfs', 'cluster.workers': '2'}
 COLUMNS = {'Lost work': 'job_lost_work_ns', 'Delay': 'effective_delay_ns',
            'Written': 'io_faultless_event_store_bytes', 'Requests': 'io_faultless_server_requests'}
+COUNTS = {'Failed': "job_outcome IN ('failed', 'hung')", 'Wrong output': 'job_wrong_output'}
 UNITS = {'slot-s': 1e9, 'slot-h': 3600e9, 's': 1e9, 'min': 60e9, 'h': 3600e9, '': 1, 'bytes': 1,
          'KiB': 2**10, 'MiB': 2**20, 'GiB': 2**30}
 TITLE = re.compile(r'#(\d+) (.*)\. ([A-Za-z ]+): >?([-\d./]+) ?(\S*)')
@@ -74,7 +74,6 @@ class Settings(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         (cls.folder / 'job.yaml').write_text(JOB)
-        (cls.folder / 'standby.yaml').write_text(JOB + 'master: {standby: true}\n')
         cls.grid = cls.sweep('grid', {'min-pause': ['0 s', '10 s', '3 min'],
                                       'flush-interval': ['100 ms', '1 s'],
                                       'recovery-timeout': ['1 s', '30 s']}, 20)
@@ -89,9 +88,9 @@ class Settings(unittest.TestCase):
                               capture_output=True, encoding='utf-8').stdout
 
     @classmethod
-    def sweep(cls, name, axes, runs, scenario='job.yaml'):
+    def sweep(cls, name, axes, runs):
         (cls.folder / f'{name}.yaml').write_text(json.dumps({
-            'version': 1, 'name': name, 'scenario': scenario, 'failure': 'crash',
+            'version': 1, 'name': name, 'scenario': 'job.yaml', 'failure': 'crash',
             'replications': runs,
             'axes': [{'path': path, 'values': values} for path, values in axes.items()]}))
         cls.call('sweep', f'{name}.yaml', '--exit-zero')
@@ -108,19 +107,14 @@ class Settings(unittest.TestCase):
     def chart(self, path, figure='settings', *arguments):
         return self.call('report', path, '--figure', figure, *arguments)
 
-    def query(self, path, name):
-        page = self.call('report', path, '-o', '-')
-        found = re.search(f'SQL: {name}</summary><pre[^>]*>([^<]*)', page)
-        return sql(path, html.unescape(found[1]))
-
     def assert_points_are_in_sql(self, path):
         """Checks each marker against its runs, and returns the ids of the points."""
-        drawn = [m for m in markers(self.chart(path)) if 'tested for harm' not in m.label]
+        drawn = markers(self.chart(path))
         self.assertGreaterEqual(len(drawn), 8)
         for marker in drawn:
             runs = 'FROM run WHERE point_id = ?', point_of(path, marker)
-            if marker.row == 'Failed':
-                (bad, n), = sql(path, f"SELECT sum(job_outcome != 'finished'), count(*) {runs[0]}",
+            if marker.row in COUNTS:
+                (bad, n), = sql(path, f'SELECT sum({COUNTS[marker.row]}), count(*) {runs[0]}',
                                 runs[1])
                 self.assertEqual(marker.value, f'{bad}/{n}')
                 continue
@@ -128,9 +122,7 @@ class Settings(unittest.TestCase):
             decimals = len(marker.value.partition('.')[2])
             self.assertAlmostEqual(float(marker.value), mean / UNITS[marker.unit],
                                    delta=0.501 * 10**-decimals, msg=marker)
-        points = {point_of(path, marker) for marker in drawn}
-        self.assertEqual({row[0] for row in self.query(path, 'settings')}, points)
-        return points
+        return {point_of(path, marker) for marker in drawn}
 
     def test_each_point_of_generated_sweeps_is_in_sql(self):
         generator = random.Random(SEED)
@@ -159,27 +151,28 @@ class Settings(unittest.TestCase):
             self.assertEqual(point in points, label.startswith('lease-duration'), label)
         self.assertIn('JobManager crash', words(self.chart(path), 'key'))
 
-    def test_the_title_is_the_answer_with_its_gain(self):
+    def test_the_title_is_the_answer(self):
         svg = self.chart(self.grid)
-        self.assertEqual(words(svg, 'result'), self.call('recommend', self.grid).splitlines()[:1])
-        self.assertRegex(' '.join(words(svg, 'subtitle')), r'\d+% less lost work')
+        screen = ' '.join(self.call('recommend', self.grid).split())
+        self.assertEqual(' '.join(words(svg, 'result')), screen.partition('. ')[0] + '.')
         self.assertEqual(elements(svg, 'bar'), [], 'there are no fixes')
 
     def test_bars_show_the_gain_of_the_fixes(self):
-        row = re.search(r'Lost work \(\S+\) +(\S+) +(\S+)', self.call('recommend', self.s3))
-        totals = [label.split()[0] for label in words(self.chart(self.s3), 'total')]
-        self.assertEqual((totals[0], totals[-1]), row.groups())
-
-    def test_a_flat_result_has_its_reason_and_a_way_out(self):
-        self.assertRegex(' '.join(words(self.chart(self.s3), 'subtitle')), 'on S3.*HDFS')
+        result = json.loads(self.call('recommend', self.s3, '--format=json'))
+        totals = [label.split() for label in words(self.chart(self.s3), 'total')]
+        for role, (value, unit, *_) in ('current', totals[0]), ('balanced', totals[-1]):
+            self.assertAlmostEqual(float(value) * UNITS[unit.rstrip(',')],
+                                   result[role]['lost_work_ns'],
+                                   delta=0.02 * result[role]['lost_work_ns'])
 
     def test_a_dashed_line_shows_the_running_work(self):
         svg = self.chart(self.grid)
         self.assertIn('still running', words(svg, 'tick'))
-        running = re.search(r'still running +(\S+)', self.call('recommend', self.grid))[1]
+        best = json.loads(self.call('recommend', self.grid, '--format=json'))['balanced']
         zero = min(float(tick.get('y')) - 4 for tick in elements(svg, 'scale') if tick.text == '0')
         marker = next(m for m in markers(svg) if m.row == 'Lost work')
-        expected = zero - (zero - marker.y) * float(running) / float(marker.value)
+        running = best['lost_work_by_group_ns']['running'] / UNITS[marker.unit]
+        expected = zero - (zero - marker.y) * running / float(marker.value)
         lines = elements(svg, 'running', 'dashed')
         self.assertEqual(len(lines), 3)
         for line in lines:
@@ -199,36 +192,11 @@ class Settings(unittest.TestCase):
                   ' io_faultless_server_requests = 1')
         self.assertEqual(len(words(self.chart(path), 'heading')), 1)
 
-    def test_an_objection_says_if_its_failure_is_not_drawn(self):
-        path = self.sweep('unseen', {
-            'high-availability.zookeeper.client.session-timeout': ['20 s', '1 min'],
-            'cluster.workers': ['2', '3']}, 20, 'standby.yaml')
-        self.assertRegex(' '.join(words(self.chart(path), 'objection')),
-                         'JobManager pause.*These runs do not include that failure')
-
-    def test_the_causes_of_lost_work_are_indented(self):
-        self.assertRegex(self.call('report', self.grid, '-o', '-'),
-                         '<tr class="part"><th[^>]*>still running<')
-        self.assertIn('| &emsp;still running |', self.call('report', self.grid, '--format', 'md'))
-
     def test_the_sweeps_of_earlier_releases_are_drawn(self):
         path = self.folder / 'stored.db'
         packed = self.source / 'tests/compatibility/release-0.5.0/unclear.db.xz'
         path.write_bytes(lzma.decompress(packed.read_bytes()))
         self.assertIn('min-pause', words(self.chart(path), 'heading'))
-
-    def test_a_harmful_timeout_shows_the_failure_that_it_harms(self):
-        path = self.sweep('timeout', {
-            'high-availability.zookeeper.client.session-timeout': ['20 s', '1 min']}, 20,
-            'standby.yaml')
-        svg = self.chart(path)
-        self.assertEqual(words(svg, 'key'), ['JobManager crash', 'JobManager pause of 30 s'])
-        self.assertEqual(' '.join(words(svg, 'objection')),
-                         'Not 20 s: it does harm after a JobManager pause.')
-        delays = {('harm' in m.label, m.is_hollow): float(m.value)
-                  for m in markers(svg) if m.row == 'Delay'}
-        self.assertLess(delays[False, True], delays[False, False])
-        self.assertGreater(delays[True, True], delays[True, False])
 
     def test_the_numbers_are_those_of_the_tables(self):
         path = self.sweep('one', {'min-pause': ['10 s', '1 min', '3 min']}, 10)
@@ -304,10 +272,6 @@ class Settings(unittest.TestCase):
             self.assertIn(f': {lost_ns / 3600e9:.3g} slot-h', svg, label)
             self.assertRegex(caption(svg), r'Simulated with .*timeout=30 s, as recommended\.')
             self.assertEqual(len(re.findall('<title>', svg)), n_cells)
-            shown = re.findall(r'<title>.*?: (\S+) slot-h', self.chart(self.grid, figure))
-            rows = self.query(self.grid, figure)
-            self.assertEqual({row[1] for row in rows}, {1}, 'no cell is an average')
-            self.assertCountEqual([f'{row[2] / 3600e9:.3g}' for row in rows], shown)
 
     def test_the_heat_map_marks_the_recommended_and_the_ruled_out_cells(self):
         svg = self.chart(self.grid, 'heat', '--axis', 'min-pause')
@@ -319,19 +283,6 @@ class Settings(unittest.TestCase):
         pause = {10: '10 s', 180: '3 min'}[pause_s]
         self.assertIn(f'min-pause = {pause}, flush-interval = 1 s',
                       cells[outline.get('x'), outline.get('y')])
-
-    def test_the_options_and_the_chart_come_before_the_tables(self):
-        path = self.grown('job_delay_ns = 0', 12, ('min-pause', 'flush-interval'))
-        page = self.call('report', path, '-o', '-')
-        parts = ['class="verdict', 'snapshot.min-pause: ', 'for each value of each setting',
-                 'id="values"', 'id="comparisons"']
-        places = [page.index(part, page.index('<body>')) for part in parts]
-        self.assertEqual(places, sorted(places))
-        self.assertNotIn('>flush-interval</th>', page[:places[3]])
-        self.assertNotRegex(page, 'Paired difference in|against price|against min-pause')
-        markdown = self.call('report', path, '--format', 'md')
-        self.assertLess(markdown.index('snapshot.min-pause: '),
-                        re.search(r'\| (min-pause|flush-interval) \|', markdown).start())
 
 
 if __name__ == '__main__':

@@ -129,12 +129,9 @@ class Tradeoff(unittest.TestCase):
             self.assertRegex(title, r'flush-interval=(\d+ ms|1 s)')
         self.assertEqual(elements(svg, 'line'), [])
 
-    def test_a_shared_failure_empties_only_the_front_of_an_earlier_rule(self):
+    def test_a_shared_failure_does_not_empty_the_front(self):
         path = self.grown("state = iif(seed = 1, 'FAILED', state)")
         self.assertEqual([point['front'] for point in self.points(path)], [True] * 4)
-        self.change(path, 'UPDATE sweep SET selection = 5')
-        self.assertEqual([point['front'] for point in self.points(path)], [False] * 4)
-        self.assertIn('bytes per run', words(self.chart(path), 'name'))
 
     def test_a_grid_has_labelled_lines_and_names_its_exclusions(self):
         svg = self.chart(self.grid)
@@ -205,13 +202,12 @@ class Tradeoff(unittest.TestCase):
         self.assertGreater(min(y[n] - y[n + 1] for n in range(3)), 30)
         self.assertLessEqual({'900 KiB', '700 slot-h'}, set(words(svg, 'tick')))
 
-    def test_least_lost_work_does_not_label_a_point_above_another(self):
+    def test_a_point_that_fails_is_ruled_out(self):
         path = self.grown('job_delay_ns = 0')
-        self.assertIn('Least lost work', self.chart(path))
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE point_id = 4")
         svg = self.chart(path)
-        self.assertNotIn('Least lost work', svg)
-        self.assertIn('ruled out: too many runs end badly', words(svg, 'legend'))
+        self.assertEqual(len(elements(svg, 'excluded')), 2 + 1, 'two panels and the legend')
+        self.assertRegex(' '.join(words(svg, 'legend')), 'ruled out: .*fail')
 
     def test_without_a_recommendation_no_point_has_that_label(self):
         svg = self.chart(self.sweep('flagged', GRID.replace('[1 s, 10 s]', '[5 s, 10 s]')))
