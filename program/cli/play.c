@@ -100,8 +100,9 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
         results_text_add(&command, "recoup ");
         cli_command_words(&command, arguments);
         page.command = results_text_string(&command);
-        results_text_format(&sweep, "recoup sweep%s%s", page.command + strlen("recoup run"),
-                            cli_arguments_value(arguments, "accept") != NULL ? " --accept SINK-TWICE" : "");
+        results_text_format(
+            &sweep, "recoup sweep%s%s", page.command + strlen("recoup run"),
+            cli_arguments_value(arguments, "accept") != NULL ? " --accept SINK-TWICE" : "");
         page.sweep_command = results_text_string(&sweep);
         page.scenario = &scenario;
         page.n_settings =

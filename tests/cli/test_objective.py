@@ -42,6 +42,8 @@ class Objective(Workspace):
             self.sweep(20, '--shard', f'{shard}/{count}', database=name)
             words = ('recommend', name, '--minimize', 'lost-work')
             answer = self.json(*words, codes=(0, 4))
+            if answer['runner_up'] is None:  # the shard has the runs of only one point
+                continue
             difference = answer['runner_up']['difference']
             is_unknown = difference['too_few_common_runs']
             states.add(is_unknown)
@@ -52,7 +54,7 @@ class Objective(Workspace):
 
     def test_a_row_has_one_unit_of_slot_time(self):
         self.sweep(20)
-        screen = self.recoup('recommend', 's.db', '--minimize', 'lost-work p95')
+        screen = self.output('recommend', 's.db', '--minimize', 'lost-work p95')
         table = re.search(r'(?m)^min-pause  (.+\n)+', screen)[0]
         self.assertIn('slot-s', table)
         self.assertNotIn('slot-h', table)

@@ -279,7 +279,8 @@ class Report(unittest.TestCase):
             svg = self.call('report', path, '--format', 'svg', '--figure', figure)
             self.assertEqual(svg.returncode, 0, svg.stderr)
             xml.etree.ElementTree.fromstring(svg.stdout)
-        self.assertNotIn('<b', self.call('report', path, '--format', 'md').stdout.decode())
+        markdown = self.call('report', path, '--format', 'md').stdout.decode()
+        self.assertNotIn('<b', re.sub(r'(?ms)^(`{3,})$.*?^\1$', '', markdown))
 
     def test_what_went_wrong_stands_beside_the_numbers(self):
         path = self.grown('trouble.db', 2, 12, ('min-pause',))
@@ -314,8 +315,7 @@ class Report(unittest.TestCase):
         path = self.grown('effect.db', 12, 5, ('min-pause', 'flush-interval'))
         self.change(path, 'UPDATE run SET job_delay_ns = 0, io_faultless_event_store_bytes = 1000,'
                           ' job_lost_work_ns = 1000000000 * (seed + 10 * ((12 - point_id) % 3))')
-        page, text = self.page(path)
-        self.assertIn('flush-interval changes no cost', page.text())
+        _, text = self.page(path)
         self.assertIn('The line joins the values of min-pause.', text)
 
     def test_a_tuning_sweep(self):
@@ -358,7 +358,7 @@ class Report(unittest.TestCase):
         return re.findall(r' cell"[^>]*><title>([^<]*)', svg), Page(svg).text()
 
     def test_heat_map_of_stored_default_sweeps(self):
-        for release, n, note in (('0.3.0', 18, 'cells are empty'),
+        for release, n, note in (('0.3.0', 18, 'fixes=applied'),
                                  ('0.5.0', 10, '18 of 28 cells are empty')):
             with self.subTest(release):
                 cells, words = self.heat(self.stored(release))

@@ -207,7 +207,7 @@ class Tradeoff(unittest.TestCase):
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE point_id = 4")
         svg = self.chart(path)
         self.assertEqual(len(elements(svg, 'excluded')), 2 + 1, 'two panels and the legend')
-        self.assertRegex(' '.join(words(svg, 'legend')), 'ruled out: .*fail')
+        self.assertIn('ruled out: more runs end badly', words(svg, 'legend'))
 
     def test_without_a_recommendation_no_point_has_that_label(self):
         svg = self.chart(self.sweep('flagged', GRID.replace('[1 s, 10 s]', '[5 s, 10 s]')))

@@ -86,12 +86,13 @@ class Numbers(Case):
         screen = self.sweep('job.yaml', '--vary=min-pause=10s,30s')
         result = self.result()
         self.assertEqual(result['fixed']['values']['min-pause'], '1 s')
-        self.assertEqual(result['balanced']['values']['min-pause'], pasted(result)[PAUSE])
-        shown = re.search(r'loses ([\d.]+) slot-(\w+) of work instead of ([\d.]+) slot-(\w+)',
-                          headline(screen))
-        for role, group in ('balanced', 1), ('current', 3):
-            self.assert_rounds_to(result[role]['lost_work_ns'] / 3600e9 * PER_HOUR[shown[group + 1]],
-                                  shown[group])
+        rows = {row['min_pause_s']: row for row in self.assert_table_is_in_sql(screen)}
+        self.assertEqual(rows[1]['lost_change_percent'] or 0, 0)
+        self.assertAlmostEqual(rows[30]['lost_change_percent'], 100 * (
+            3600e9 * rows[30]['lost_slot_hours'] / result['current']['lost_work_ns'] - 1), delta=1)
+        (advised,) = (row for row in rows.values() if row['is_recommended'])
+        value, unit = re.search(r'loses ([\d.]+) slot-(\w+)', headline(screen)).groups()
+        self.assert_rounds_to(advised['lost_slot_hours'] * PER_HOUR[unit], value)
 
     def test_the_reports_have_the_words_of_the_screen(self):
         self.user.write('flink.yaml', UNFIXED)
@@ -131,16 +132,26 @@ class Screens(Case):
         words = 'job.yaml', '--vary=min-pause=10s', '--runs=20'
         screen = self.user.run('sweep', *words, codes=(1,)).stdout
         self.assertRegex(headline(screen), r'still have wrong output .*\(SINK-TWICE\)')
-        accepted = self.user.run('sweep', *words, '--accept=SINK-TWICE', '--db=accepted.db').stdout
-        self.assertIn('# recoup: allow SINK-TWICE', accepted)
+        accepted = self.sweep(*words, '--accept=SINK-TWICE')
+        comment = re.search('# recoup: allow SINK-TWICE.*', accepted)[0]
+        self.user.write('flink.yaml', f'{UNFIXED}{comment}\n')
+        self.user.run('sweep', *words, '--db=accepted.db')
 
-    def test_fixed_starts_of_a_history_are_not_called_random(self):
+    def test_fixed_starts_of_a_history_are_named_once(self):
         self.user.run('examples', 'examples')
-        starts = re.findall(r'(?m)^(\d{4}-\d\d-\d\d)', self.user.read('examples/spot.csv'))
-        vary = f'--vary=history-start={starts[0]}T08:00:00Z,{starts[-1]}T08:00:00Z'
-        screen = self.sweep('examples/spot.yaml', vary, '--runs=4', '--verbose')
-        self.assertNotIn('random', screen)
-        self.assertIn(starts[-1], screen)
+        starts = '2026-12-07T08:00:00Z', '2026-12-08T08:00:00Z'
+        screen = self.sweep('examples/spot.yaml', '--vary=history-start=' + ','.join(starts),
+                            '--runs=4', '--verbose')
+        self.assertNotIn('random starts', screen)
+        self.assertEqual([screen.count(start) for start in starts], [1, 1])
+
+    def test_a_history_needs_the_same_runs_with_every_seed(self):
+        self.user.run('examples', 'examples')
+        self.user.write('job.yaml', 'version: 1\nname: job\nbase: examples/spot.yaml\n')
+        screens = (self.sweep_file({'min-pause': '10 s, 3 min'}, failure=None, runs=4, seed=seed)
+                   for seed in (1, 2))
+        self.assertEqual(*(re.search(r'about \d+ runs are needed', headline(screen))[0]
+                           for screen in screens))
 
     def test_runs_without_a_failure_say_so_at_the_top_of_the_report(self):
         self.assertIn('no run met a failure',
@@ -149,7 +160,7 @@ class Screens(Case):
         self.assertRegex(page.partition('<details')[0], 'class="answer">[^<]*no run met a failure')
 
     def test_an_assumed_heap_is_named_and_no_seed_changes_its_verdict(self):
-        self.user.write('job.yaml', JOB.replace('splits: 64', 'splits: 400, split-state: 300 kb'))
+        self.user.write('job.yaml', JOB.replace('splits: 64', 'splits: 400, split-state: 100 kb'))
         rejected = []
         for seed in 1, 3:
             screen = self.sweep('job.yaml', '--vary=min-pause=2s,10s,1min', '--runs=4',

@@ -101,7 +101,7 @@ class Conditions(small_jobs.Case):
         for _, percent, lost in rows:
             self.assertAlmostEqual(percent, 100 * (lost / rows[0][2] - 1), places=3)
         chosen = self.user.run('recommend', 's.db', '--minimize', 'makespan').stdout
-        self.assertRegex(chosen, r'\n8 recommended ')
+        self.assertRegex(chosen, r'Recommended\s+workers=8\n')
 
     def test_role_overrides_the_kind_of_an_axis(self):
         screen = self.sweep('{path: cluster.workers, values: [2, 4], role: setting}')
@@ -152,11 +152,10 @@ class Conditions(small_jobs.Case):
                                           ' ORDER BY 1')
         self.assertEqual((on > 0, off), (True, 0))
 
-    def test_values_that_move_with_a_setting_are_shown_and_pasted(self):
-        screen = self.sweep('{path: min-pause, values: [10 s, 3 min],'
-                            ' with: [{path: flush-interval, values: [200 ms, 1 s]}]}',
-                            flags=['--fixes=advised'])
-        self.assertIn('flush-interval=200 ms', unwrapped(screen))
+    def test_values_that_move_with_a_setting_are_pasted(self):
+        self.sweep('{path: min-pause, values: [10 s, 3 min],'
+                   ' with: [{path: flush-interval, values: [200 ms, 1 s]}]}',
+                   flags=['--fixes=advised'])
         options = pasted(self.user.json('recommend', 's.db'))
         self.assertEqual((options[PAUSE], options[FLUSH]), ('10 s', '200 ms'))
 

@@ -47,7 +47,7 @@ class Guards(Case):
                         'role: condition, values: [5 min, 2 d]}\n')
         done = self.user.run('lint', '--strict', 'grid.yaml')
         self.assertIn('error WORKER-TIMER', done.stderr)
-        self.assertIn('--strict passes, because these findings are for 1 of 2',
+        self.assertIn('passes, because these findings are for 1 of 2',
                       unwrapped(done.stderr))
 
     def test_a_database_that_ends_within_a_page_stays_as_it_is(self):
@@ -144,7 +144,8 @@ class Screens(unittest.TestCase):
                          [int(n) * (60 if unit == 'min' else 1) for n, unit, _ in shown])
         scale = PER_HOUR[re.search(r'slot-(\w+)', table)[1]]
         for row, (_, _, lost) in zip(rows, shown):
-            self.assertAlmostEqual(scale * row[2], float(lost), delta=0.02 * float(lost))
+            self.assertAlmostEqual(scale * row[2], float(lost),
+                                   delta=0.501 * 10**-len(lost.partition('.')[2]))
 
     def test_the_extension_selects_the_format(self):
         for name, start in (('a.csv', 'point'), ('a.json', '{'), ('a.HTML', '<!doctype'),

@@ -103,7 +103,7 @@ class Screen(Case):
         self.user.write('flink.yaml', allowance + re.sub(r'restart-strategy.*\n', '', FIXED))
         for words in ('--vary=min-pause=10s',), ('--set=storage=s3',):
             self.assertRegex(unwrapped(self.sweep('job.yaml', '--runs=10', *words)),
-                             '100% of the runs still fail after a TaskManager loss')
+                             r'100% of the runs still fail after [^.]*\(NO-RESTART\)')
 
 
 if __name__ == '__main__':

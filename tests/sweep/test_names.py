@@ -32,11 +32,12 @@ class Names(Case):
         self.assertEqual(self.user.run(*chart).stdout,
                          self.user.run(*chart, '--sweep', name).stdout)
 
-    def test_a_file_name_of_another_format_gets_a_warning(self):
+    def test_a_file_name_of_another_format_is_refused(self):
         self.sweep_file({'min-pause': '1 s, 1 min'}, runs=2)
         chart = ('report', 'study.db', '--figure=settings', '-o')
         self.assertIn('the format is html, but the file name ends in .csv',
-                      self.user.run('report', 'study.db', '--format=html', '-o', 'a.csv').stderr)
+                      self.user.run('report', 'study.db', '--format=html', '-o', 'a.csv',
+                                    codes=(2,)).stderr)
         for name in 'chart.SVG', 'chart.1', 'chart':
             self.assertNotIn('the format is', self.user.run(*chart, name).stderr)
 

@@ -187,7 +187,8 @@ class Latency(Runs):
         screen = unwrapped(self.sweep('job.yaml', '--vary=flush-interval=250ms,1s'))
         self.assertIn('a longer interval helps', screen)
         self.assertEqual(pasted(self.result())[FLUSH], '1 s')
-        fixed, longer, longest = self.query('SELECT * FROM v_setting ORDER BY flush_interval_s')
+        fixed, longer, longest = self.query("SELECT * FROM v_setting WHERE fixes = 'applied'"
+                                            ' ORDER BY flush_interval_s')
         self.assertLess(longer['lost_slot_hours'], 0.8 * fixed['lost_slot_hours'])
         self.assertLess(longest['lost_slot_hours'], 0.4 * fixed['lost_slot_hours'])
 

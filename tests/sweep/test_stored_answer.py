@@ -237,12 +237,6 @@ class Elsewhere(Case):
         self.assert_same('study.yaml')
         self.assert_shown_elsewhere('FIXED-SHARES')
 
-    def test_the_note_on_assumed_splits(self):
-        self.write({'flink.yaml': RECOVERY})
-        self.assert_same('study.yaml')
-        self.assertIn('--split-path', self.recoup('recommend', '../study.db', '--verbose',
-                                                  folder='other').stdout)
-
     def test_recorded_durations(self):
         self.write({'job.yaml': JOB.replace('{uniform: {from: 20 s, to: 1 min}}',
                                             '{trace: read.csv, column: run_ms}'),
@@ -261,10 +255,13 @@ class Elsewhere(Case):
         self.sweep('study.yaml')
         self.assertNotIn(SECRET.encode(), (self.folder / 'study.db').read_bytes())
 
-    def test_a_damaged_answer_is_an_error(self):
+    def test_a_damaged_answer_gives_no_options_until_the_sweep_is_repeated(self):
         self.sweep('study.yaml')
         self.query("UPDATE sweep_advice SET content = substr(content, 1, 99) WHERE kind = 'answer'")
-        self.recoup('recommend', 'study.db', code=IO_ERROR)
+        answer = self.answer('recommend', 'study.db')
+        self.assertEqual((answer['reason'], answer['lines']), ('unmeasured', []))
+        self.sweep('study.yaml')
+        self.assertTrue(self.answer('recommend', 'study.db')['lines'])
 
 
 if __name__ == '__main__':

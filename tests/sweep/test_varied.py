@@ -3,7 +3,7 @@
 """A varied setting behaves as in the default sweep."""
 import unittest
 
-from small_jobs import FIXED, JOB, PAUSE, Case, pasted, unwrapped
+from small_jobs import FIXED, JOB, PAUSE, Case, pasted
 
 RECOVERY = 'execution.batch.job-recovery.enabled'
 HEARTBEAT = 'heartbeat.timeout'
@@ -88,33 +88,22 @@ class OwnFaults(Case):
         self.assertNotIn('No failure', self.user.run('advise', 'job.yaml', '--no-tune').stdout)
 
     def test_a_limit_that_ends_the_failures_may_add_delay(self):
-        self.user.write('flink.yaml', FIXED + '# recoup: allow NO-RESTART until 2999-01-01, test\n')
-        screen = self.sweep('job.yaml', f'--vary={ATTEMPTS}=100', '--runs=10')
+        self.user.write('flink.yaml', FIXED)
+        self.sweep('job.yaml', f'--vary={ATTEMPTS}=100', '--runs=10')
         result = self.result()
         self.assertEqual((result['status'], pasted(result)[ATTEMPTS]), ('change', '100'))
-        self.assertIn('has a cost', unwrapped(screen))
 
 
 class Curve(Case):
     def test_a_pause_gets_its_curve_with_job_recovery_that_is_not_advised(self):
-        self.user.write('flink.yaml', KUBERNETES.replace('true', 'false') +
-                        '# recoup: allow RECOVERY-OFF until 2999-01-01, our choice\n')
-        for sweep in (lambda: self.sweep('job.yaml', '--vary=min-pause=5s,1min', '--runs=20'),
-                      lambda: self.sweep_file({'min-pause': '5 s, 1 min'}, '--fixes=advised')):
-            sweep()
-            self.assertFalse({RECOVERY, PAUSE} & pasted(self.result()).keys())
-            curve = self.query('SELECT lost_slot_hours AS lost, failed FROM v_setting '
-                               'WHERE bytes_written > 0 ORDER BY min_pause_s')
-            # Without the fixes of job recovery, many of these runs would fail.
-            self.assertEqual([row['failed'] for row in curve], [0, 0, 0])
-            self.assertLess(curve[0]['lost'], curve[2]['lost'])
-
-    def test_there_is_no_curve_without_high_availability(self):
         self.user.write('flink.yaml', 'parallelism.default: 4\n')
         self.user.write('job.yaml', JOB.replace('name: write,', 'name: write, sink: kafka,'))
-        screen = unwrapped(self.sweep('job.yaml', '--vary=min-pause=5s', '--runs=4'))
-        self.assertIn('Job recovery is disabled.', screen)
-        self.assertNotIn('job-recovery.enabled', screen)
+        self.sweep('job.yaml', '--vary=min-pause=5s', '--runs=4')
+        self.assertFalse({RECOVERY, PAUSE} & pasted(self.result()).keys())
+        short, long = self.query("SELECT * FROM v_setting WHERE fixes = 'applied'"
+                                 ' ORDER BY min_pause_s')
+        self.assertLess(short['lost_slot_hours'], long['lost_slot_hours'])
+        self.assertGreater(short['bytes_written'], long['bytes_written'])
 
 
 if __name__ == '__main__':

@@ -424,9 +424,9 @@ int advice_load_sweep(struct advice *advice, const struct results_text *text,
     if (!advise_job_varies(&advice->job, SCENARIO_SWEEP_CONFIG_AXIS)) {
         advice_write_fixes(advice, varied, &plan);
     }
-    const int status = scenario_or_exit(
-        scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, text, plan.size > 0 ? results_text_string(&plan) : NULL,
-                              importer, advice->job.input.overrides->held));
+    const int status = scenario_or_exit(scenario_sweep_import(
+        sweep, ADVICE_SWEEP_NAME, text, plan.size > 0 ? results_text_string(&plan) : NULL, importer,
+        advice->job.input.overrides->held));
 
     sweep->accepts_duplicates = advice_accepts_duplicates(advice);
     results_text_release(&plan);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "results/run/history.h"
 #include "scenarios/loader/flink_keys.h"
 #include "util/json.h"
 
@@ -56,8 +57,25 @@ static const char *label_of(const struct scenario_sweep *sweep, uint32_t point)
     return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].label : NULL;
 }
 
+// A database has only the digest of a failure history, so no reader can derive this count. A point
+// that no longer loads is reported when it runs.
+static uint32_t count_history_runs(const struct scenario_sweep *sweep)
+{
+    const uint32_t point = sweep->fixed_point != SCENARIO_SWEEP_NO_POINT ? sweep->fixed_point : 0;
+    struct scenario scenario;
+    const uint32_t runs =
+        scenario_point_load(sweep, &sweep->points[point], 1, &scenario) == SCENARIO_OK
+            ? results_history_runs(&scenario)
+            : 0;
+
+    scenario_release(&scenario);
+    return runs;
+}
+
 static void define_origin(const struct scenario_sweep *sweep, struct results_json *json)
 {
+    const uint32_t history_runs = sweep->n_points > 0 ? count_history_runs(sweep) : 0;
+
     results_json_object(json);
     results_json_put_string(json, "scenario", sweep->scenario);
     results_json_put_strings(json, "set", sweep->sets, sweep->n_sets);
@@ -70,6 +88,9 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
     }
     if (sweep->is_advised) {
         results_json_put_bool(json, "advised", true);
+    }
+    if (history_runs > 0) {
+        results_json_put_u64(json, "history_runs", history_runs);
     }
     if (sweep->changes_faults) {
         results_json_put_u64(json, "replaced_faults", sweep->n_replaced_faults);

@@ -9,6 +9,7 @@
 #include "results/figures/distinct.h"
 #include "results/figures/figures.h"
 #include "results/run/report_parts.h"
+#include "results/run/loss_causes.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/sort.h"
@@ -210,7 +211,7 @@ bool figure_causes(struct drawing *drawing, const struct survey *survey)
     _Static_assert(MODEL_CAUSE_COUNT <= PARTS_MAX, "every cause has a place");
     for (uint32_t i = 0; i < survey->n_causes; i++) {
         b.parts[i] = survey->causes[i];
-        b.names[i] = model_cause_name((enum model_cause)survey->causes[i]);
+        b.names[i] = results_loss_label((enum model_cause)survey->causes[i]);
     }
     return bars_draw(&b);
 }

@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "results/figures/drawing.h"
+#include "results/run/loss_causes.h"
 
 #define LEFT 74.0
 #define RIGHT 18.0
@@ -57,7 +58,7 @@ static void draw_legend(struct picture *p)
         drawing_legend_add(&p->drawing, &legend, 0, drawing_class(class, i, "bar"),
                            i == OTHER && p->n_causes > OTHER + 1
                                ? "other causes"
-                               : model_cause_name((enum model_cause)p->causes[i]));
+                               : results_loss_label((enum model_cause)p->causes[i]));
     }
 }
 
@@ -128,7 +129,7 @@ static void draw_crash(struct picture *p, uint32_t i, double width)
         }
         (void)snprintf(
             title, sizeof(title), "failure at %s: %s %s", results_duration(at, p->curve->at_ns[i]),
-            model_cause_name((enum model_cause)p->causes[c]), results_duration(amount, ns));
+            results_loss_label((enum model_cause)p->causes[c]), results_duration(amount, ns));
         drawing_box(&p->drawing, drawing_class(class, c < OTHER ? c : OTHER, "bar"),
                     middle - width / 2, high, width, low - high, title);
         from += (double)ns;
@@ -167,7 +168,7 @@ static double lay_out(struct picture *p)
 
     p->n_causes = results_crash_curve_causes(p->curve, p->causes);
     for (uint32_t i = 0; i < p->n_causes && i <= OTHER; i++) {
-        words[i] = model_cause_name((enum model_cause)p->causes[i]);
+        words[i] = results_loss_label((enum model_cause)p->causes[i]);
     }
     double legend =
         drawing_legend_height(width, words, p->n_causes < OTHER + 1 ? p->n_causes : OTHER + 1);

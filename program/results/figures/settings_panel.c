@@ -60,7 +60,7 @@ static double value_at(const struct plot *plot, uint32_t line, uint32_t place)
 // Failed runs stand out even if every value has as many.
 static bool is_grey(const struct plot *plot, uint32_t line)
 {
-    for (uint32_t i = 0; plot->row->cost == SETTINGS_FAILED && i < plot->column->n_values; i++) {
+    for (uint32_t i = 0; settings_counts_runs(plot->row->cost) && i < plot->column->n_values; i++) {
         if (value_at(plot, line, i) > 0) {
             return false;
         }
@@ -75,7 +75,7 @@ static const char *class_of(const struct plot *plot, uint32_t line, const char *
     const struct settings_line *own = &plot->column->lines[line];
     const bool is_stroke = strncmp(kind, "line", strlen("line")) == 0;
     const bool is_flat = is_grey(plot, line) && (own->name == NULL || is_stroke);
-    if (is_flat || (own->name == NULL && plot->row->cost == SETTINGS_FAILED)) {
+    if (is_flat || (own->name == NULL && settings_counts_runs(plot->row->cost))) {
         (void)snprintf(class, DRAWING_CLASS_SIZE, "%s %s", is_flat ? "flat" : "failed", kind);
         return class;
     }
@@ -123,7 +123,7 @@ static void describe(const struct plot *plot, const struct settings_cell *cell,
                      struct results_text *title)
 {
     const struct settings_row *row = plot->row;
-    const bool has_unit = row->cost != SETTINGS_FAILED && row->unit.name[0] != '\0';
+    const bool has_unit = !settings_counts_runs(row->cost) && row->unit.name[0] != '\0';
     results_text_format(title, "%s %s. %s: %s%s%s", cell->point->short_name, cell->point->label,
                         row->title, settings_format(row, cell).text, has_unit ? " " : "",
                         has_unit ? row->unit.name : "");

@@ -10,7 +10,8 @@
 #define SETTINGS_TEXT_ROW 14.0 // the distance between two rows of text
 
 enum settings_cost {
-    SETTINGS_FAILED,
+    SETTINGS_FAILED, // or hung
+    SETTINGS_WRONG_OUTPUT,
     SETTINGS_LOST_WORK,
     SETTINGS_DELAY,
     SETTINGS_BYTES,
@@ -38,7 +39,9 @@ struct settings_panel {
 struct settings_row settings_row_of(const struct settings_chart *chart,
                                     const struct settings_column *columns, uint32_t n,
                                     enum settings_cost cost);
-// The metric of a cost other than SETTINGS_FAILED.
+// Whether a cost counts runs.
+bool settings_counts_runs(enum settings_cost cost);
+// The metric of any other cost.
 enum survey_metric settings_metric(enum settings_cost cost);
 // The mean cost of a cell, or its share of bad runs. NAN if it is not known.
 double settings_value(const struct settings_cell *cell, enum settings_cost cost);

@@ -11,6 +11,19 @@
 #define EXTREME_RATIO_MIN 4.0 // of a value to the next lower one, from which it leaves the scale
 #define KIB 1024.0
 
+bool settings_counts_runs(enum settings_cost cost)
+{
+    return cost == SETTINGS_FAILED || cost == SETTINGS_WRONG_OUTPUT;
+}
+
+static uint32_t count_runs(const struct results_outcomes *outcomes, enum settings_cost cost)
+{
+    const uint32_t finished_wrong = outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT];
+
+    return cost == SETTINGS_FAILED ? outcomes->bad - finished_wrong
+                                   : finished_wrong + outcomes->left_rows;
+}
+
 enum survey_metric settings_metric(enum settings_cost cost)
 {
     static const enum survey_metric metrics[SETTINGS_COSTS] = {
@@ -26,8 +39,8 @@ double settings_value(const struct settings_cell *cell, enum settings_cost cost)
     if (cell->point == NULL) {
         return (double)NAN;
     }
-    if (cost == SETTINGS_FAILED) {
-        return results_outcomes_bad_share(&cell->point->outcomes);
+    if (settings_counts_runs(cost)) {
+        return count_runs(&cell->point->outcomes, cost) / fmax(1, cell->point->outcomes.runs);
     }
     const struct survey_estimate *estimate = &cell->point->all[settings_metric(cost)];
     return estimate->n > 0 ? estimate->mean : (double)NAN;
@@ -39,9 +52,9 @@ struct util_estimate settings_format(const struct settings_row *row,
     const struct results_outcomes *outcomes = &cell->point->outcomes;
     const double value = settings_value(cell, row->cost);
     struct util_estimate words = {""};
-    if (row->cost == SETTINGS_FAILED) {
-        (void)snprintf(words.text, sizeof(words.text), "%" PRIu32 "/%" PRIu32, outcomes->bad,
-                       outcomes->runs);
+    if (settings_counts_runs(row->cost)) {
+        (void)snprintf(words.text, sizeof(words.text), "%" PRIu32 "/%" PRIu32,
+                       count_runs(outcomes, row->cost), outcomes->runs);
     } else if (row->cost == SETTINGS_REQUESTS && row->unit.size <= 1) {
         (void)snprintf(words.text, sizeof(words.text), "%.0f", round(value));
     } else {
@@ -86,7 +99,7 @@ static double find_scale_end(const struct settings_column *columns, uint32_t n,
         }
     }
     const bool is_extreme = n_known > 2 && second > 0 && first >= EXTREME_RATIO_MIN * second;
-    return is_extreme && cost != SETTINGS_FAILED ? second : first;
+    return is_extreme && !settings_counts_runs(cost) ? second : first;
 }
 
 static struct util_unit choose_unit(const struct settings_chart *chart, enum settings_cost cost,
@@ -97,6 +110,7 @@ static struct util_unit choose_unit(const struct settings_chart *chart, enum set
     size_t size = 0;
     switch (cost) {
     case SETTINGS_FAILED:
+    case SETTINGS_WRONG_OUTPUT:
         return (struct util_unit){0.01, "% of runs"};
     case SETTINGS_LOST_WORK:
         return chart->work_unit;
@@ -140,13 +154,13 @@ struct settings_row settings_row_of(const struct settings_chart *chart,
                                     const struct settings_column *columns, uint32_t n,
                                     enum settings_cost cost)
 {
-    static const char *const titles[SETTINGS_COSTS] = {"Failed", "Lost work", "Delay", "Written",
-                                                       "Requests"};
+    static const char *const titles[SETTINGS_COSTS] = {"Failed", "Wrong output", "Lost work",
+                                                       "Delay",  "Written",      "Requests"};
     const double high = find_scale_end(columns, n, cost);
     struct settings_row row = {.cost = cost,
                                .title = titles[cost],
                                .unit = choose_unit(chart, cost, high),
-                               .is_shown = cost == SETTINGS_FAILED ? high > 0 : !isnan(high)};
+                               .is_shown = settings_counts_runs(cost) ? high > 0 : !isnan(high)};
     row.high = high > 0 ? high : row.unit.size;
     // As in their tables, timeouts have no rows for the I/O that they do not change.
     if (columns->is_sensitivity && cost >= SETTINGS_BYTES && are_all_flat(columns, n, cost)) {

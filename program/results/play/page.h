@@ -13,11 +13,11 @@ struct results_play_page { // everything here is borrowed
     const struct scenario *scenario;
     const struct results_play_setting *settings;
     uint32_t n_settings;
-    const struct hazard_report *plan; // what `recoup advise` recommends; may be NULL
+    const struct hazard_report *plan;     // what `recoup advise` recommends; may be NULL
     const struct hazard_context *context; // of the plan, with a scenario; NULL without a plan
-    const char *module;               // the simulator, text of recoup-play.js
+    const char *module;                   // the simulator, text of recoup-play.js
     size_t module_size;
-    const char *command; // that runs the scenario: "recoup run nightly.yaml"
+    const char *command;       // that runs the scenario: "recoup run nightly.yaml"
     const char *sweep_command; // that sweeps it
 };
 

@@ -128,8 +128,18 @@ void overview_blocks(const struct overview *overview, uint32_t first, uint32_t e
 {
     const struct document_block *blocks = overview->screen.blocks;
     const struct writer w = {markup, text};
+    const struct document_block *caption = NULL; // of the tables that follow
 
     for (uint32_t i = first; i < end; i++) {
+        if (blocks[i].kind != DOCUMENT_TABLE && blocks[i].kind != DOCUMENT_TEXT) {
+            caption = blocks[i].kind == DOCUMENT_LEAD ? &blocks[i] : NULL;
+        }
+        // The long form of a table shares its caption with the short one.
+        if (are_details && caption != NULL && caption->from != DOCUMENT_VERBOSE &&
+            blocks[i].kind == DOCUMENT_TABLE && blocks[i].from == DOCUMENT_VERBOSE) {
+            add_block(&w, caption);
+            caption = NULL;
+        }
         if (are_details ? blocks[i].from == DOCUMENT_VERBOSE
                         : document_shows(&blocks[i], DOCUMENT_FULL)) {
             add_block(&w, &blocks[i]);

@@ -37,6 +37,30 @@ const char *results_loss_phrase(enum model_cause cause)
     return causes[cause].phrase;
 }
 
+const char *results_loss_label(enum model_cause cause)
+{
+    static const char *const labels[MODEL_CAUSE_COUNT] = {
+        [MODEL_CAUSE_SPECULATION] = "speculative attempts",
+        [MODEL_CAUSE_TASK_FAILURE] = "failed subtask",
+        [MODEL_CAUSE_WORKER_FAILURE] = "failed TaskManager",
+        [MODEL_CAUSE_RUNNING_AT_CRASH] = "still running",
+        [MODEL_CAUSE_RECOVERY_DISABLED] = "no job recovery",
+        [MODEL_CAUSE_RECOVERY_FAILED] = "recovery failed",
+        [MODEL_CAUSE_RECORDING_STOPPED] = "logging had stopped",
+        [MODEL_CAUSE_NOT_RECORDED] = "not yet stored",
+        [MODEL_CAUSE_LOG_DAMAGED] = "damaged event log",
+        [MODEL_CAUSE_NOT_SNAPSHOTTED] = "after the last snapshot",
+        [MODEL_CAUSE_COORDINATOR_UNSUPPORTED] = "operator without snapshots",
+        [MODEL_CAUSE_WORKER_LATE] = "late TaskManager",
+        [MODEL_CAUSE_PARTITION_RELEASED] = "released partition",
+        [MODEL_CAUSE_PARTITION_LOST] = "lost partition",
+        [MODEL_CAUSE_DOWNSTREAM_OF_RESET] = "input was rerun",
+        [MODEL_CAUSE_JOB_FAILED] = "failed job"};
+
+    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT && labels[cause] != NULL);
+    return labels[cause];
+}
+
 // Several options deactivate recovery; lint knows which one is set.
 static const struct hazard *deactivating_rule(const struct hazard_report *lint)
 {

@@ -9,6 +9,8 @@
 
 // Returns a phrase that fits one attempt or many, such as "finished after the last snapshot".
 const char *results_loss_phrase(enum model_cause cause);
+// The same in a few words, for the legend of a chart.
+const char *results_loss_label(enum model_cause cause);
 // Returns the rule of results_loss_rule as a root cause; MODEL_ROOT_UNKNOWN if it is not one.
 enum model_root_cause results_loss_root(const struct model_config *config,
                                         const struct model_result *result, enum model_cause cause);

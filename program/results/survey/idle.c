@@ -4,6 +4,7 @@
 // does not use.
 #include <stdio.h>
 
+#include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 
@@ -11,7 +12,19 @@
 #define IS_RANDOM_SQL "instr(point.scenario, char(10) || 'history-start = random')"
 #define LISTS_SQL(fault) "point.scenario GLOB '*faults.' || " fault " || '.at = {[tv]*'"
 
-static int load_faults(struct survey *survey)
+static int read_history_runs(const struct survey *survey, uint32_t *runs)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+                           ", '$.origin.history_runs') FROM sweep WHERE sweep_key = ?");
+    results_statement_text(&s, survey->key);
+    *runs = results_statement_row(&s) ? (uint32_t)sqlite3_column_int64(s.statement, 0) : 0;
+    return results_statement_release(&s);
+}
+
+static int load_faults(struct survey *survey, uint32_t history_runs)
 {
     struct results_statement s;
     survey_statement(
@@ -42,8 +55,10 @@ static int load_faults(struct survey *survey)
         count->idle[RESULTS_NO_OPERATION] = (uint32_t)sqlite3_column_int64(s.statement, 5);
         count->has_random_start = sqlite3_column_int(s.statement, 8) != 0;
         if (count->has_random_start) {
-            counts->hits = (struct results_hits){
-                .runs = count->runs, .hit = (uint32_t)sqlite3_column_int64(s.statement, 7)};
+            counts->hits =
+                (struct results_hits){.runs = count->runs,
+                                      .hit = (uint32_t)sqlite3_column_int64(s.statement, 7),
+                                      .needed = history_runs};
         }
     }
     return results_statement_release(&s);
@@ -73,7 +88,10 @@ static int find_unused(struct survey *survey, struct survey_axis *axis)
 
 int survey_load_idle(struct survey *survey)
 {
-    int code = load_faults(survey);
+    uint32_t history_runs;
+    int code = read_history_runs(survey, &history_runs);
+
+    code = code == SQLITE_OK ? load_faults(survey, history_runs) : code;
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code = find_unused(survey, &survey->axes[a]);
     }

@@ -335,7 +335,8 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     struct results_text command = {0};
 
     study_describe_command(&r->study, &command);
-    results_json_put_string(&w.json, "command", command.size > 0 ? results_text_string(&command) : NULL);
+    results_json_put_string(&w.json, "command",
+                            command.size > 0 ? results_text_string(&command) : NULL);
     results_text_release(&command);
     put_conditions(&w);
     study_validity_json(r->survey, &w.json);

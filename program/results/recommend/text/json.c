@@ -127,7 +127,8 @@ static void put_advice(struct results_json *json, const struct study *study)
     struct results_text command = {0};
 
     study_describe_command(study, &command);
-    results_json_put_string(json, "command", command.size > 0 ? results_text_string(&command) : NULL);
+    results_json_put_string(json, "command",
+                            command.size > 0 ? results_text_string(&command) : NULL);
     results_text_release(&command);
     size_t size = members->size;
 

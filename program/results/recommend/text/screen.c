@@ -315,8 +315,8 @@ static void add_notes(const struct study *study, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Common", &text);
     loss_describe_groups(center, &text);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_FULL, "Lost", &text);
-    for (uint32_t i = 0; text.size == 0 && i < study->survey->n_points; i++) {
-        const struct survey_point *point = i == 0 ? center : &study->survey->points[i];
+    for (uint32_t i = 0; text.size == 0 && i <= study->survey->n_points; i++) {
+        const struct survey_point *point = i == 0 ? center : &study->survey->points[i - 1];
 
         if (results_backlog_matters(&point->backlog)) {
             results_backlog_describe(&point->backlog, i == 0 ? "" : " for some rows", &text);

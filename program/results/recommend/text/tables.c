@@ -204,8 +204,12 @@ static uint32_t add_points(struct table *table, uint32_t rows_max)
     uint32_t n_omitted = 0;
 
     for (uint32_t i = 0; i < survey->n_points; i++) {
+        // Each condition can have a row without the fixes.
+        const struct survey *part =
+            table->t != NULL ? survey : survey->conditions[survey->points[i].condition].survey;
+
         order[n] = i;
-        n += tradeoff_is_in_grid(survey, i);
+        n += tradeoff_is_in_grid(part, survey_point_index(part, survey->points[i].id));
     }
     if (n > rows_max) {
         util_sort(order, n, sizeof(*order), loses_less, survey);
