@@ -8,7 +8,7 @@
 include(GNUInstallDirs)
 
 # The version that last broke programs linked against the shared libraries.
-set(RECOUP_ABI 0.1)
+set(RECOUP_ABI 0.2)
 
 # Found here for the whole build: what links the targets lies in other folders, or other projects.
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET GLOBAL libxxhash)

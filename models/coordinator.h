@@ -21,9 +21,9 @@ struct model_world;
 
 struct model_coordinator_state {
     uint32_t stage;
-    uint32_t splits;          // 0: a coordinator with state only
-    uint64_t snapshot_bytes;  // nominal size of a snapshot
-    struct model_bitset pool; // splits that no subtask holds
+    uint32_t splits;           // 0: a coordinator with state only
+    uint64_t snapshot_bytes;   // nominal size of a snapshot
+    struct model_bitset pool;  // splits that no subtask holds
     struct sim_chunks history; // struct model_assignment_change
     uint32_t history_start;    // the changes from here on lead from a full pool to its state
     uint32_t *held;            // per subtask: the last change that assigned it splits, MODEL_NONE
@@ -79,7 +79,7 @@ int coordinators_init(struct model_world *w);
 void coordinators_fresh(
     struct model_world *w); // a new master: every coordinator starts with all splits
 // TAKE_SNAPSHOT: captures the state now and schedules its delivery; it fails when a split that is
-// on its way can never be acknowledged, because its worker died unnoticed (flink-recovery.md 2.5).
+// on its way can never be acknowledged, because its worker died unnoticed.
 void coordinator_snapshot(struct model_world *w, uint32_t snapshot, uint32_t coordinator);
 // The state of a coordinator as it is now, with all reserved splits counting as handed out.
 struct model_snapshot coordinator_state(const struct model_world *w, uint32_t coordinator);

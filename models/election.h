@@ -3,15 +3,14 @@
 // Leadership: who notices a master's death, when the claim is gone, when the next one leads.
 //
 //   kind        claim gone after the death              next leader
-//   fixed       law `detect` (contract.md "Failover")   at once
+//   fixed       law `detect`   at once
 //   zookeeper   session timeout (what the server grants) at once
 //               since the last ping; pings are sent
 //               every third of it
 //   kubernetes  lease duration since the last renewal,  the contender's next poll, every
 //               every retry period                      retry period
 //   none        the job fails
-//
-// (flink-recovery.md 4.14; formula LE of parameters.md 7.4.) The phases of pings, renewals and
+// The phases of pings, renewals and
 // polls are uniform draws. A leader that ends in order gives its claim up at that instant. Without
 // a standby the next leader exists from death + master.restart on. ZooKeeper and `fixed` tell the
 // workers of the loss, one latency later; Kubernetes has no such phase.
@@ -24,28 +23,28 @@
 struct model_world;
 
 struct model_election {
-    uint32_t incarnation;       // that leads or was last to lead, from 1
-    bool leading;               // leadership granted and the process alive
-    int64_t died_ns;            // of the last death
-    int64_t granted_ns;         // of the last grant; the first leader has led for ever
-    bool graceful;              // the last leader gave its claim up itself
-    int64_t held_until_ns;      // its claim cannot be taken before, though it has stepped down
-    int64_t back_ns; // a leader that has stepped down contends again from then on; 0: none
-    bool is_stranded;           // no process contends, although the last leader's is alive
-    bool is_last_attempt;       // the platform starts no further process
-    int64_t down_until_ns;      // the service is down: nobody is given leadership, no claim expires
-    bool suspended;             // the last leader and the workers lost the service together
-    bool node_lost;             // the last leader died with its node
-    bool got_sigterm;           // the last leader shuts down because it was told to
-    bool is_evicted;            // together with its node's workers
-    bool stops_workers;         // the last leader stops the workers as it shuts down
-    int64_t *deaths_ns;         // when processes of masters died; grows
+    uint32_t incarnation;  // that leads or was last to lead, from 1
+    bool leading;          // leadership granted and the process alive
+    int64_t died_ns;       // of the last death
+    int64_t granted_ns;    // of the last grant; the first leader has led for ever
+    bool graceful;         // the last leader gave its claim up itself
+    int64_t held_until_ns; // its claim cannot be taken before, though it has stepped down
+    int64_t back_ns;       // a leader that has stepped down contends again from then on; 0: none
+    bool is_stranded;      // no process contends, although the last leader's is alive
+    bool is_last_attempt;  // the platform starts no further process
+    int64_t down_until_ns; // the service is down: nobody is given leadership, no claim expires
+    bool suspended;        // the last leader and the workers lost the service together
+    bool node_lost;        // the last leader died with its node
+    bool got_sigterm;      // the last leader shuts down because it was told to
+    bool is_evicted;       // together with its node's workers
+    bool stops_workers;    // the last leader stops the workers as it shuts down
+    int64_t *deaths_ns;    // when processes of masters died; grows
     uint32_t deaths, deaths_capacity;
-    int64_t backoff_ns;         // the platform's pause before it starts the next process
-    uint64_t handle;            // of the next LEADERSHIP_LOST or LEADERSHIP_GRANTED
-    uint64_t start;             // of the next MASTER_START
-    int64_t start_ns;           // its time, unless a storage fault delays it
-    uint32_t exits;             // of masters after a storage error, since one last started
+    int64_t backoff_ns; // the platform's pause before it starts the next process
+    uint64_t handle;    // of the next LEADERSHIP_LOST or LEADERSHIP_GRANTED
+    uint64_t start;     // of the next MASTER_START
+    int64_t start_ns;   // its time, unless a storage fault delays it
+    uint32_t exits;     // of masters after a storage error, since one last started
 };
 
 // The process of a master ended now, and the platform decides whether that counts as a failure.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Faults: triggers (time, share of the makespan, law, progress, store operation) and targets
-// (contract.md section 2, "Faults").
+// Faults: triggers (time, share of the makespan, law, progress, store operation) and targets.
 //
 // A fault strikes a process that is alive: a master from leadership granted to its death, a worker
 // from its start to its death. One that finds its target dead does not fire. Whatever triggers a
@@ -20,40 +19,40 @@ struct model_world;
 
 struct model_fault_state {
     bool fired;
-    bool spent;          // progress: it has been triggered, whether or not it found its target
-    int64_t at_ns;       // when it first struck; until then when it first missed
+    bool spent;    // progress: it has been triggered, whether or not it found its target
+    int64_t at_ns; // when it first struck; until then when it first missed
     uint64_t times;
-    uint64_t misses;     // how often its moment came while its target was not alive
-    uint64_t steps;      // of librecoup, in the activity that it waits for
-    uint32_t worker;     // that it first struck; RECOUP_NONE: the master
-    uint64_t draws;      // n of the next draw of its law (random target)
-    uint64_t rows;       // values of its list that have been scheduled (AT_TIMES, each worker)
-    int64_t shift_ns;    // from the times of that list to those of the job
-    int64_t rest_ns;     // of the scheduled row, if that began before the job; otherwise 0
-    uint64_t targets;    // n of the next draw of a random target
-    uint64_t handle;     // pending FAULT event of an `every` fault on a single target
-    uint64_t *handles;   // per worker, of an `every` fault on each; else NULL
-    bool owed;           // asleep, it was triggered by the last event, and has not struck
-    uint64_t number;     // that its strike then has in the queue
-    int64_t until_ns;    // a storage fault is active before this time
+    uint64_t misses;   // how often its moment came while its target was not alive
+    uint64_t steps;    // of librecoup, in the activity that it waits for
+    uint32_t worker;   // that it first struck; RECOUP_NONE: the master
+    uint64_t draws;    // n of the next draw of its law (random target)
+    uint64_t rows;     // values of its list that have been scheduled (AT_TIMES, each worker)
+    int64_t shift_ns;  // from the times of that list to those of the job
+    int64_t rest_ns;   // of the scheduled row, if that began before the job; otherwise 0
+    uint64_t targets;  // n of the next draw of a random target
+    uint64_t handle;   // pending FAULT event of an `every` fault on a single target
+    uint64_t *handles; // per worker, of an `every` fault on each; else NULL
+    bool owed;         // asleep, it was triggered by the last event, and has not struck
+    uint64_t number;   // that its strike then has in the queue
+    int64_t until_ns;  // a storage fault is active before this time
     struct model_storage_hits hits[MODEL_USES];
 };
 
 struct model_faults {
-    struct model_fault_state *state;         // per fault of the config
-    uint64_t op_count[MODEL_STORAGE_OPS];    // store operations issued so far in the run
-    bool op_armed[MODEL_STORAGE_OPS];        // some fault waits for an operation of the kind
-    bool progress_armed;                     // some fault waits for progress
-    bool steps_armed;                        // some fault waits for an activity of librecoup
+    struct model_fault_state *state;      // per fault of the config
+    uint64_t op_count[MODEL_STORAGE_OPS]; // store operations issued so far in the run
+    bool op_armed[MODEL_STORAGE_OPS];     // some fault waits for an operation of the kind
+    bool progress_armed;                  // some fault waits for progress
+    bool steps_armed;                     // some fault waits for an activity of librecoup
     // The run without faults goes through the same steps, with faults that sleep: they are armed,
     // draw, and take their numbers, but never strike. So both runs are one up to the first fault,
     // and the run with faults can go on from there (models/prefix.h).
     bool asleep;
-    bool waking;             // their events are scheduled now, under the numbers taken then
-    bool is_triggered;       // an event has triggered a sleeping fault
-    uint64_t number;         // waking: of the next event
-    uint64_t first_number;   // taken when the run was set up
-    uint64_t master_number;  // taken when its first master became alive
+    bool waking;            // their events are scheduled now, under the numbers taken then
+    bool is_triggered;      // an event has triggered a sleeping fault
+    uint64_t number;        // waking: of the next event
+    uint64_t first_number;  // taken when the run was set up
+    uint64_t master_number; // taken when its first master became alive
 };
 
 // Wakes the faults of a run without faults that is gone on with as one with faults: the world's
@@ -69,7 +68,7 @@ int faults_plan(struct model_world *w);
 // should have refused (a share of an unknown makespan, a missing TaskManager).
 int faults_init(struct model_world *w);
 
-void faults_event(struct model_world *w, uint32_t fault, uint64_t arg);   // MODEL_EVENT_FAULT
+void faults_event(struct model_world *w, uint32_t fault, uint64_t arg); // MODEL_EVENT_FAULT
 // The entity of MODEL_EVENT_GRACE_END.
 enum {
     MODEL_GRACE_SHUTDOWN, // the master is shutting down
@@ -96,10 +95,10 @@ void faults_library_step(struct model_world *w);
 
 // A store operation is about to be issued: counts it, and says what its faults do to it. Those that
 // strike before or in its midst strike as the next event of this instant, after everything that the
-// present event causes (contract.md section 2).
+// present event causes.
 struct model_op_fault {
-    uint64_t nth;  // of its kind in the run, from 1
-    int error;     // RECOUP_E... code that it is to report, without any effect; 0: none
+    uint64_t nth; // of its kind in the run, from 1
+    int error;    // RECOUP_E... code that it is to report, without any effect; 0: none
 };
 struct model_op_fault faults_store_op(struct model_world *w, enum model_storage_op op);
 // The operation took effect: faults of moment after strike now, before its client learns of it.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The ledger of work: busy = useful + lost, and every lost attempt has exactly one cause
-// (contract.md section 3).
+// The ledger of work: busy = useful + lost, and every lost attempt has exactly one cause.
 //
 // An attempt costs time from ledger_started on; one that is cancelled while it deploys is counted,
 // and that is all. Its life here: started, stopped (once), then perhaps lost (once, unless it is

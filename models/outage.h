@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The outage ledger: every outage is partitioned into its phases, to the nanosecond (contract.md
-// section 3). And the ledger of protection: time with a started leader is recording or unprotected.
+// The outage ledger: every outage is partitioned into its phases, to the nanosecond. And the ledger
+// of protection: time with a started leader is recording or unprotected.
 //
 // A failover whose new master dies before RECOVERED settles nothing: it recovered 0 and forgot 0
 // subtasks, and what the first dead master held is what the next failover is measured against.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What one run leaves: the integers of contract.md section 3, ready to be printed or stored.
+// What one run leaves: integers, ready to be printed or stored.
 // Definitions of the metrics stand there. All memory belongs to the result (model_result_release
 // frees it).
 #ifndef RECOUP_MODELS_RESULT_H
@@ -20,7 +20,7 @@ enum model_job_state {
     MODEL_JOB_TIMEOUT
 };
 
-// Causes of lost work, in the order in which they are judged (contract.md section 3).
+// Causes of lost work, in the order in which they are judged.
 #define MODEL_CAUSES(X)                                                                            \
     X(MODEL_CAUSE_SPECULATION, "speculation")                                                      \
     X(MODEL_CAUSE_TASK_FAILURE, "task-failure")                                                    \
@@ -111,11 +111,11 @@ struct model_fired {
 };
 
 struct model_finding {
-    const char *invariant; // "R2", static
-    const char *hazard;    // "H19", static; NULL unless the run shows that mechanism
+    const char *invariant;      // "R2", static
+    const char *hazard;         // "H19", static; NULL unless the run shows that mechanism
     enum model_root_cause root; // its rule; several rules can share an H-number
     int64_t at_ns;
-    uint64_t event; // sequence number of the simulation event
+    uint64_t event;      // sequence number of the simulation event
     bool without_faults; // event and time are of the run without faults beside this one
     char message[192];
 };
@@ -189,11 +189,11 @@ struct model_result {
     } io;
     struct model_storage_hits over_capacity;
     struct model_usual_io faultless_io; // no part of the fingerprint
-    struct {                        // no part of the fingerprint; all 0 unless model_heap_applies
-        uint64_t heap_peak_bytes;   // the most that this run held, or tried to
-        uint64_t heap_needed_bytes; // the same after a crash at the worst time
+    struct {                          // no part of the fingerprint; all 0 unless model_heap_applies
+        uint64_t heap_peak_bytes;     // the most that this run held, or tried to
+        uint64_t heap_needed_bytes;   // the same after a crash at the worst time
         uint64_t heap_replayed_bytes; // in use after the last replay; 0: there was none
-        uint64_t heap_limit_bytes;  // 0: not stated
+        uint64_t heap_limit_bytes;    // 0: not stated
         uint64_t partition_report_bytes; // the largest of one worker
     } jobmanager;
     uint64_t shuffle_peak_bytes; // the most that one worker held; no part of the fingerprint
@@ -212,7 +212,7 @@ struct model_result {
     uint32_t n_findings; // kept
     uint64_t findings_total;
 
-    uint32_t used_options;       // the tracked ones (tracked.h); no part of the fingerprint
+    uint32_t used_options; // the tracked ones (tracked.h); no part of the fingerprint
     // Every recovery timeout above this gives the same run. INT64_MAX if that is not known.
     int64_t sufficient_wait_ns;
     uint64_t memory_bytes;       // of the run's arena

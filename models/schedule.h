@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Readiness and placement (contract.md section 2, "Placement"): ready subtasks in order of stage
+// Readiness and placement: ready subtasks in order of stage
 // and index on the lowest-numbered worker with a free slot, lowest slot first. Both sets are 64-way
 // bit tries: O(log n) a step.
 #ifndef RECOUP_MODELS_SCHEDULE_H

@@ -4,7 +4,7 @@
 // what a death of its client takes away, how long an operation takes and what it costs. One
 // directory, one client at a time.
 //
-// What survives the kill of the client (parameters.md 1.1, faults-and-invariants.md 3), by kind and
+// What survives the kill of the client, by kind and
 // by `durable_at`; a new client finds just that:
 //
 //   ideal, hdfs   durable_at flush: what was flushed; sync: synced; close: closed files
@@ -41,8 +41,7 @@ int storage_init(struct model_world *w);
 // The master of `incarnation` issues the I/O operation `action`, none other being under way. Draws
 // its latency (base + bytes / bandwidth) and schedules IO_DONE. Faults by operation are counted
 // here; those of moment before and mid strike as the next event of this instant.
-void storage_issue(struct model_world *w, const struct recoup_action *action,
-                   uint32_t incarnation);
+void storage_issue(struct model_world *w, const struct recoup_action *action, uint32_t incarnation);
 
 // IO_DONE: applies the operation's effect, lets faults of moment after strike, and steps the IO
 // event into the master, unless its incarnation is gone. Stale events are ignored.
@@ -90,7 +89,7 @@ uint64_t storage_durable_event(const struct model_world *w, uint32_t incarnation
 // pieces. storage_file_read returns how many bytes there were, less than `size` only at the end.
 uint32_t storage_file_count(const struct model_world *w);
 const char *storage_file_name(const struct model_world *w, uint32_t file);
-uint64_t storage_file_size(const struct model_world *w, uint32_t file);  // visible bytes
+uint64_t storage_file_size(const struct model_world *w, uint32_t file); // visible bytes
 // The incarnation that wrote the file.
 uint32_t storage_file_writer(const struct model_world *w, uint32_t file);
 // Makes the functions around here show what this leading master found when it listed and read the

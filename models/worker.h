@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Workers: processes with slots that run attempts and hold the partitions of finished ones. How a
-// worker learns that its master is gone decides what it keeps (flink-recovery.md 5).
+// worker learns that its master is gone decides what it keeps.
 //
 //   learns by                              its partitions
 //   being told (leader lost), heartbeats   are kept, if worker_policy.recovery_enabled (H37), until
@@ -33,37 +33,37 @@ struct model_world;
 
 struct model_worker {
     bool alive;
-    bool connected;             // believes to be connected to `leader`
-    bool in_cleanup;            // H36: orphaned, and not asked since
-    bool forgot_job;            // it had no slot and no partition left when its master came
-    bool frozen;                // it does nothing until it thaws
-    bool told;                  // while frozen: there is news of the leader for it
-    bool dropping; // it has met a new leader: all that it holds goes once it is reported
-    bool clearing; // H36: all that it holds goes once the tasks before `clears_from` have ended
-    bool awaits_request;        // it is dead, and no master has requested its replacement yet
-    bool usable;                // the master may place on its slots
-    uint32_t leader;            // incarnation it is, or was last, connected to; 0: none yet
-    uint32_t registered;        // incarnation that counts it as registered; 0: none
-    uint32_t connection;        // serial of the connection, grows at each connect and disconnect
+    bool connected;  // believes to be connected to `leader`
+    bool in_cleanup; // H36: orphaned, and not asked since
+    bool forgot_job; // it had no slot and no partition left when its master came
+    bool frozen;     // it does nothing until it thaws
+    bool told;       // while frozen: there is news of the leader for it
+    bool dropping;   // it has met a new leader: all that it holds goes once it is reported
+    bool clearing;   // H36: all that it holds goes once the tasks before `clears_from` have ended
+    bool awaits_request; // it is dead, and no master has requested its replacement yet
+    bool usable;         // the master may place on its slots
+    uint32_t leader;     // incarnation it is, or was last, connected to; 0: none yet
+    uint32_t registered; // incarnation that counts it as registered; 0: none
+    uint32_t connection; // serial of the connection, grows at each connect and disconnect
     uint32_t deaths;
-    uint32_t clears_from;       // the first attempt that began after its timer had ended
+    uint32_t clears_from;        // the first attempt that began after its timer had ended
     uint32_t messages_to_master; // n of the next latency draw
     uint32_t messages_to_worker;
-    uint32_t registrations;     // with any master; time 0 counts as the first
-    uint32_t reconnects;        // n of the next draw of cluster.reconnect
-    uint32_t listed;            // entries of its list of partitions
-    struct model_held held;     // the list's first block
-    int64_t thaws_ns;           // while frozen
-    int64_t awake_ns;           // when its process started, or last thawed
-    int64_t connected_ns;       // since when; anchors its heartbeats
-    int64_t seen_ns;            // when it first tried to register with the leader it knows of
-    uint64_t refused_by;        // leader that refused it while it hung, and that it asks later
-    int64_t reported_ns;        // its last answer to the question for its partitions; -1: none
+    uint32_t registrations; // with any master; time 0 counts as the first
+    uint32_t reconnects;    // n of the next draw of cluster.reconnect
+    uint32_t listed;        // entries of its list of partitions
+    struct model_held held; // the list's first block
+    int64_t thaws_ns;       // while frozen
+    int64_t awake_ns;       // when its process started, or last thawed
+    int64_t connected_ns;   // since when; anchors its heartbeats
+    int64_t seen_ns;        // when it first tried to register with the leader it knows of
+    uint64_t refused_by;    // leader that refused it while it hung, and that it asks later
+    int64_t reported_ns;    // its last answer to the question for its partitions; -1: none
     int64_t disconnected_ns;
-    int64_t expired_ns;         // when it last dropped all after its full retention time; -1: never
-    uint64_t held_bytes;        // of its partitions
-    bool has_read;              // this process has connections to the other workers,
-    int64_t first_read_ns;      // since then
+    int64_t expired_ns;    // when it last dropped all after its full retention time; -1: never
+    uint64_t held_bytes;   // of its partitions
+    bool has_read;         // this process has connections to the other workers,
+    int64_t first_read_ns; // since then
     int64_t connection_tried_ns, connection_fails_ns; // its last connection to a vanished host
     struct model_diagnosis disruption; // why it last died, or it and its master gave each other up
 };
@@ -76,27 +76,27 @@ static inline bool worker_was_stopped(const struct model_worker *worker)
 }
 
 struct model_workers {
-    struct model_worker *list;      // config->cluster.workers
+    struct model_worker *list; // config->cluster.workers
     // worker * slots + slot: the attempt that occupies it, MODEL_NONE. Those of a dead worker stay
     // until its death is noticed: the master's view.
     uint32_t *slot_attempt;
     uint32_t n_alive;
     struct {
         uint64_t restart, reconnect, exit_notice;
-    } rows;                         // the next value, if that key of the cluster is a list
-    uint32_t freezes;               // so far
-    int64_t last_thaw_ns;           // no worker is frozen after that
-    uint64_t peak_held_bytes;       // of any one worker
-    uint32_t published;             // incarnation whose address is published, 0: none
-    uint32_t telling;               // WORKERS_TOLD events under way (counted by election.c)
-    struct sim_chunks held_blocks;    // struct model_held
-    uint32_t held_free;               // first free one, MODEL_NONE: none
-    struct recoup_partition *report;  // scratch: the report being delivered, or what is dropped
+    } rows;                          // the next value, if that key of the cluster is a list
+    uint32_t freezes;                // so far
+    int64_t last_thaw_ns;            // no worker is frozen after that
+    uint64_t peak_held_bytes;        // of any one worker
+    uint32_t published;              // incarnation whose address is published, 0: none
+    uint32_t telling;                // WORKERS_TOLD events under way (counted by election.c)
+    struct sim_chunks held_blocks;   // struct model_held
+    uint32_t held_free;              // first free one, MODEL_NONE: none
+    struct recoup_partition *report; // scratch: the report being delivered, or what is dropped
     uint32_t *report_attempts;
     uint32_t report_capacity;
 };
 
-int workers_init(struct model_world *w);   // all alive, connected to incarnation 1, slots free
+int workers_init(struct model_world *w); // all alive, connected to incarnation 1, slots free
 
 // --- the process (worker.c)
 enum model_worker_end {
@@ -110,11 +110,11 @@ void worker_kill(struct model_world *w, uint32_t worker, enum model_worker_end e
                  enum model_root_cause root);
 // The master has finished its recovery, and requests the workers that were lost without a master.
 void workers_request_missing(struct model_world *w);
-void worker_back(struct model_world *w, uint32_t worker);  // event: a new process, without data
+void worker_back(struct model_world *w, uint32_t worker); // event: a new process, without data
 // The process does nothing for so long (a long collection, a stopped host): what it runs takes that
 // much longer, and what reaches it waits.
 void worker_freeze(struct model_world *w, uint32_t worker, int64_t lasts_ns);
-void worker_thaw(struct model_world *w, uint32_t worker);  // it goes on
+void worker_thaw(struct model_world *w, uint32_t worker); // it goes on
 // An event for a frozen worker: true if it was put off until the worker goes on.
 bool worker_puts_off(struct model_world *w, const struct sim_event *event);
 
@@ -123,7 +123,7 @@ bool worker_puts_off(struct model_world *w, const struct sim_event *event);
 void worker_occupy(struct model_world *w, uint32_t attempt);
 // Its slot is free again, also for the master if it may use it. No-op when it has none (any more).
 void worker_vacate(struct model_world *w, uint32_t attempt);
-void worker_hold(struct model_world *w, uint32_t attempt);     // its output is complete and kept
+void worker_hold(struct model_world *w, uint32_t attempt); // its output is complete and kept
 // Ordered by a master; at once. `why` is zeroed if the partition is no longer needed.
 void worker_release(struct model_world *w, uint32_t attempt, struct model_diagnosis why);
 // Event: the order to cancel arrived. An attempt that did not finish in the eyes of its master is
@@ -138,7 +138,7 @@ void workers_discard_finishes(struct model_world *w, uint32_t worker);
 // Ends what the worker runs for a master that is gone (orphans), and drops or keeps what it holds.
 void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions,
                        struct model_diagnosis why);
-void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t life);  // event
+void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t life); // event
 void worker_task_ended(struct model_world *w, uint32_t worker); // one that had begun to run
 // A worker that has met a new leader lets go of what it holds.
 void worker_drop(struct model_world *w, uint32_t worker);
@@ -155,7 +155,7 @@ void workers_master_disconnects(struct model_world *w);
 void workers_master_frozen(struct model_world *w);
 // Event: such a timeout. The worker fails its tasks and disconnects.
 void worker_master_silent(struct model_world *w, uint32_t worker, uint64_t life);
-void workers_told(struct model_world *w);  // event: they learn that leadership is lost
+void workers_told(struct model_world *w); // event: they learn that leadership is lost
 // Event: the good-bye arrives.
 void worker_master_goodbye(struct model_world *w, uint32_t worker, uint64_t life);
 // The present master's address is published now: schedules each worker's registration.
@@ -172,7 +172,7 @@ void worker_notice(struct model_world *w, uint32_t worker, uint64_t life);
 void worker_leader_seen(struct model_world *w, uint32_t worker, uint64_t incarnation);
 // Event: the registration of one of its lives (high half of arg) reaches an incarnation (low half).
 void worker_register(struct model_world *w, uint32_t worker, uint64_t arg);
-void worker_slots_ready(struct model_world *w, uint32_t worker, uint64_t life);  // event
+void worker_slots_ready(struct model_world *w, uint32_t worker, uint64_t life); // event
 // When a registration comes about that a hanging master, or a hanging worker, holds up now.
 int64_t worker_finds_master_ns(struct model_world *w, uint32_t worker, int64_t thaws_ns);
 int64_t worker_takes_refusal_ns(struct model_world *w, uint32_t worker);
@@ -195,7 +195,7 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life);
 // Makes room for n entries in the scratch of reports; false sets w->error.
 bool worker_reserve_report(struct model_world *w, uint32_t n);
 
-int64_t worker_latency_to_master(struct model_world *w, uint32_t worker);  // draws
+int64_t worker_latency_to_master(struct model_world *w, uint32_t worker); // draws
 int64_t worker_latency_to_worker(struct model_world *w, uint32_t worker);
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the records mean (flink-recovery.md 4.3 to 4.5, faults H19, H20, H22).
+// What the records mean.
 //
 // Every finish has a place, from 1. In the order first-finish (an insertion-ordered map, as Flink
 // has it) a second finish of a subtask keeps the place of the first; a reset removes the entry, and

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The restart strategies (flink-recovery.md 6.2), one state per master, as that of a JobMaster.
+// The restart strategies, one state per master, as that of a JobMaster.
 // Each task that fails is one failure, also of several that fail together; only exponential-delay
 // takes those for one that come before the restart is due (seen on Flink 1.20.1).
 #include "models/master.h"
@@ -51,8 +51,8 @@ static bool allowed_by_rate(struct model_world *w, const struct model_restart *r
 
 static int64_t next_backoff_ns(const struct model_master_state *m, const struct model_restart *rule)
 {
-    uint64_t next = wide_muldiv((uint64_t)m->backoff_ns, (uint64_t)rule->backoff_multiplier_nano,
-                                SIM_LAW_NANO);
+    uint64_t next =
+        wide_muldiv((uint64_t)m->backoff_ns, (uint64_t)rule->backoff_multiplier_nano, SIM_LAW_NANO);
 
     SIM_ASSERT(m->backoff_ns > 0);
     SIM_ASSERT(rule->delay_max_ns > 0);

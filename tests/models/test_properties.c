@@ -3,7 +3,7 @@
 // Properties of random small worlds, in both profiles and with single policies turned: two runs are
 // equal, the ledgers close, under the hardened profile nothing is ever broken and the job comes to
 // an end that its faults explain, under Flink's every finding has a hazard; and what follows
-// without knowing any result (faults-and-invariants.md, M): recovery changes no fault-free result,
+// without knowing any result: recovery changes no fault-free result,
 // k times all durations is k times all times, and neither a worker that is never used nor a fault
 // that never fires changes anything.
 //
@@ -198,7 +198,7 @@ static void build_constant(const struct drawn *d, struct model_test *t)
         for (uint32_t s = 0; s < c->n_stages; s++)
             t->stages[s].coordinator.failures_nano = 0;
     }
-    c->storage.capacity_bytes = 0; // like any error, it starts librecoup's back-off
+    c->storage.capacity_bytes = 0;          // like any error, it starts librecoup's back-off
     c->storage.client.stall_timeout_ns = 0; // so does a timeout
     c->master.cpu_factor_nano = 0;
     c->options.policy[RECOUP_POLICY_COMPACTION] = 0;

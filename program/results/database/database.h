@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The result database (contract.md section 4): a SQLite file of STRICT tables with integers, to
+// The result database: a SQLite file of STRICT tables with integers, to
 // which a run is appended. Identity is content: the same run again changes nothing. Every change
 // is one transaction, so a file is never half-written.
 #ifndef RECOUP_RESULTS_DATABASE_DATABASE_H

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A run as JSON: one object in the fixed order of contract.md section 3, integers only, schema 1.
+// A run as JSON: one object in a fixed order, integers only, schema 1.
 #ifndef RECOUP_RESULTS_RUN_RESULT_JSON_H
 #define RECOUP_RESULTS_RUN_RESULT_JSON_H
 

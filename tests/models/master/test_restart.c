@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The restart strategies (flink-recovery.md 6.2), as Flink 1.20 has them: how many failures a job
+// The restart strategies, as Flink 1.20 has them: how many failures a job
 // survives, and how long it pauses after each. A killed worker is back at once and its master
 // learns of it at once, so that each kill of a busy worker is one failure.
 #include "models/support_model.h"
@@ -68,20 +68,23 @@ static void EachTaskThatFailsCounts(void **state)
         enum model_restart_kind kind;
         uint32_t attempts;
         bool goes_on;
-    } rows[] = {{MODEL_RESTART_FIXED_DELAY, 1, false},      {MODEL_RESTART_FIXED_DELAY, 3, false},
-                {MODEL_RESTART_FIXED_DELAY, 4, true},       {MODEL_RESTART_FAILURE_RATE, 3, false},
+    } rows[] = {{MODEL_RESTART_FIXED_DELAY, 1, false},
+                {MODEL_RESTART_FIXED_DELAY, 3, false},
+                {MODEL_RESTART_FIXED_DELAY, 4, true},
+                {MODEL_RESTART_FAILURE_RATE, 3, false},
                 {MODEL_RESTART_EXPONENTIAL_DELAY, 1, true}};
     struct model_test t;
 
     (void)state;
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-        busy_world(&t, 4, (struct model_restart){.kind = rows[i].kind,
-                                                 .attempts = rows[i].attempts,
-                                                 .interval_ns = 60 * SECOND,
-                                                 .delay_ns = SECOND,
-                                                 .delay_max_ns = SECOND,
-                                                 .backoff_multiplier_nano = 1500000000,
-                                                 .reset_threshold_ns = 3600 * SECOND});
+        busy_world(&t, 4,
+                   (struct model_restart){.kind = rows[i].kind,
+                                          .attempts = rows[i].attempts,
+                                          .interval_ns = 60 * SECOND,
+                                          .delay_ns = SECOND,
+                                          .delay_max_ns = SECOND,
+                                          .backoff_multiplier_nano = 1500000000,
+                                          .reset_threshold_ns = 3600 * SECOND});
         t.config.cluster.workers = 1;
         t.config.cluster.slots = 4;
         kill_worker_at(&t, 0, 10 * SECOND);

@@ -70,7 +70,7 @@ static void assert_keys(json_t *object, const char *path, const char *expected)
     assert_text(found, expected);
 }
 
-// Every key of contract.md section 3, in its order.
+// Every key, in its order.
 static void every_key_of_the_contract_is_there(void **state)
 {
     struct support_run s;
