@@ -210,6 +210,45 @@ struct choices {
     struct choice_cell cells[ADVICE_ROWS][SCENARIO_FAILURE_COUNT];
 };
 
+static bool has_finished(const struct results_observation *run)
+{
+    return run->outcome != MODEL_OUTCOME_FAILED && run->outcome != MODEL_OUTCOME_HUNG;
+}
+
+// The mean slot time of the finished runs; 0 if there is none.
+static double busy_ns_of(const struct advise_runs *runs)
+{
+    double sum_ns = 0;
+    uint32_t n = 0;
+
+    for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n; run++) {
+        sum_ns += has_finished(run) ? (double)run->busy_ns : 0;
+        n += has_finished(run);
+    }
+    return n > 0 ? sum_ns / n : 0;
+}
+
+// A failure can also cause work that no attempt has done before, as when a recovered source no
+// longer skips partitions. Lost work omits that, but the slot time of the whole run shows it.
+static double wasted_ns_of(const struct advice *advice, const struct advice_row *row,
+                           enum scenario_failure_type type)
+{
+    double sum_ns = 0;
+    uint32_t n = 0;
+
+    for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
+        const struct advise_runs *runs = advise_trial_runs(row->trials.of[type], job);
+        const double usual_ns = busy_ns_of(advise_trial_runs(row->trials.of[NONE], job));
+
+        for (uint32_t i = 0; i < runs->n; i++, n++) {
+            const struct results_observation *run = &runs->runs[i];
+
+            sum_ns += has_finished(run) && usual_ns > 0 ? (double)run->busy_ns - usual_ns : 0;
+        }
+    }
+    return fmax(row->lost_ns[type], n > 0 ? sum_ns / n : 0);
+}
+
 static void fill_choices(const struct advice *advice, bool accepts_duplicates,
                          struct choices *choices)
 {
@@ -219,7 +258,7 @@ static void fill_choices(const struct advice *advice, bool accepts_duplicates,
         double lost_ns = 1;
 
         for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-            lost_ns += advice_has_type(advice, type) ? row->lost_ns[type] : 0;
+            lost_ns += advice_has_type(advice, type) ? wasted_ns_of(advice, row, type) : 0;
         }
         count_cells(advice, &row->trials, accepts_duplicates, choices->cells[id]);
         choices->rows[id] = (struct choice_row){.cells = choices->cells[id],

@@ -17,7 +17,18 @@
 #include "util/array.h"
 
 // The 64-bit words of a run. They are stored least significant byte first, and compressed.
-enum { SEED, POSITION, OUTCOME, CAUSE, IS_CUT_EARLY, FIRST_COMMIT, HAS_COSTS, FIRST_COST };
+enum {
+    SEED,
+    POSITION,
+    OUTCOME,
+    CAUSE,
+    IS_CUT_EARLY,
+    IS_WRONG,
+    LACKS_ROWS,
+    BUSY,
+    HAS_COSTS,
+    FIRST_COST
+};
 #define WORDS ((size_t)FIRST_COST + RESULTS_COST_COUNT)
 #define RUN_BYTES (WORDS * sizeof(uint64_t))
 
@@ -46,7 +57,9 @@ static void encode_run(const struct results_observation *run, unsigned char *byt
                              [OUTCOME] = run->outcome,
                              [CAUSE] = run->cause,
                              [IS_CUT_EARLY] = run->is_cut_early,
-                             [FIRST_COMMIT] = (uint64_t)run->first_commit_ns};
+                             [IS_WRONG] = run->has_wrong_output,
+                             [LACKS_ROWS] = run->lacks_rows,
+                             [BUSY] = (uint64_t)run->busy_ns};
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         words[HAS_COSTS] |= (uint64_t)run->has_cost[cost] << cost;
         words[FIRST_COST + cost] = (uint64_t)run->costs[cost];
@@ -71,7 +84,9 @@ static bool decode_run(const unsigned char *bytes, struct results_observation *r
                                         .outcome = (enum model_outcome)words[OUTCOME],
                                         .cause = (enum model_root_cause)words[CAUSE],
                                         .is_cut_early = words[IS_CUT_EARLY] != 0,
-                                        .first_commit_ns = (int64_t)words[FIRST_COMMIT]};
+                                        .has_wrong_output = words[IS_WRONG] != 0,
+                                        .lacks_rows = words[LACKS_ROWS] != 0,
+                                        .busy_ns = (int64_t)words[BUSY]};
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run->has_cost[cost] = (words[HAS_COSTS] >> cost & 1) != 0;
         run->costs[cost] = (int64_t)words[FIRST_COST + cost];

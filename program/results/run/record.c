@@ -96,7 +96,6 @@ void results_record_write(const struct results_run *run, struct results_text *by
     memcpy(facts.fingerprint, r->fingerprint, sizeof(facts.fingerprint));
     memcpy(facts.layers, r->layers, sizeof(facts.layers));
     facts.findings_total = r->findings_total;
-    facts.first_commit_ns = r->first_commit_ns;
     results_columns_fill(run, facts.values);
     facts.memory_bytes = r->memory_bytes;
     facts.system_allocations = r->system_allocations;

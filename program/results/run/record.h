@@ -53,7 +53,6 @@ struct results_record_facts {
     uint8_t fingerprint[16];
     uint8_t layers[6][16];
     uint64_t findings_total;
-    int64_t first_commit_ns; // as in struct model_result; not stored in the database
     struct results_value values[RESULTS_COLUMN_COUNT];
     uint64_t memory_bytes; // wall-clock facts, so to speak: no part of the result
     uint64_t system_allocations;

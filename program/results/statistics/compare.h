@@ -22,7 +22,7 @@ struct results_observation {
     bool is_cut_early;           // see results_is_cut_early
     bool has_wrong_output;       // also of a failed or hung run; see model_has_wrong_output
     bool lacks_rows;             // otherwise wrong output consists of duplicates
-    int64_t first_commit_ns;     // 0: nothing was committed
+    int64_t busy_ns;             // the slot time of all attempts
     bool has_cost[RESULTS_COST_COUNT];
     int64_t costs[RESULTS_COST_COUNT];
 };
@@ -57,8 +57,8 @@ struct results_difference {
     double median;                    // of paired differences; otherwise 0
     struct results_interval interval; // 95%; NAN with fewer than two pairs
     struct results_change_percent percent;
-    bool any;                         // at least one pair differs
-    bool clear;                       // see RESULTS_CLEAR_SHARE
+    bool any;   // at least one pair differs
+    bool clear; // see RESULTS_CLEAR_SHARE
 };
 
 // Returns whether a difference with this 95% interval is clear.

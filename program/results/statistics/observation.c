@@ -9,9 +9,9 @@ struct results_observation results_observe(const struct results_record *record, 
     struct results_observation run = {.seed = seed,
                                       .position = record->position,
                                       .outcome = results_record_outcome(record),
-                                      .cause = record->facts.diagnosis.root,
-                                      .first_commit_ns = record->facts.first_commit_ns};
+                                      .cause = record->facts.diagnosis.root};
 
+    run.busy_ns = record->facts.values[RESULTS_COLUMN_job_busy_ns].value;
     run.has_wrong_output = record->facts.values[RESULTS_COLUMN_job_wrong_output].value > 0;
     run.lacks_rows = record->facts.values[RESULTS_COLUMN_job_splits_missing].value > 0;
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
