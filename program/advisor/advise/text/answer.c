@@ -11,6 +11,7 @@
 #include "util/shown.h"
 
 #define NONE SCENARIO_FAILURE_NONE
+#define DELAY RESULTS_COST_EFFECTIVE_DELAY
 #define TYPES_NAMED_MAX 1u
 
 struct share {
@@ -92,6 +93,12 @@ static void describe_gain(const struct advice *advice, const char *subject,
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
     const double before = mean_share(advice, ADVICE_AS_WRITTEN);
     const double after = mean_share(advice, advice->chosen);
+    const struct results_difference *delay = &crash->change.costs[DELAY];
+    // A job that never finishes loses little work only because it does little.
+    const bool compares = crash->change.costs[lost].clear && advice_duration_ns(advice) > 0;
+    const double old_ns = crash->current.costs[lost].mean;
+    const double new_ns = crash->recommended.costs[lost].mean;
+    const struct util_unit unit = results_cost_unit(lost, fmax(new_ns, compares ? old_ns : 0));
 
     if (before > after) {
         results_text_add(text, " Failed runs of ");
@@ -101,10 +108,16 @@ static void describe_gain(const struct advice *advice, const char *subject,
     }
     results_text_format(text, " A JobManager crash %sloses %s of work",
                         advice->plan.n_findings > 0 && before <= after ? "then " : "",
-                        results_mean(NULL, lost, &crash->recommended.costs[lost]).text);
-    if (crash->change.costs[lost].clear) {
+                        util_estimate_in(NULL, unit, new_ns, (double)NAN).text);
+    if (compares) {
         results_text_format(text, " instead of %s",
-                            results_mean(NULL, lost, &crash->current.costs[lost]).text);
+                            util_estimate_in(NULL, unit, old_ns, (double)NAN).text);
+    }
+    // More lost work needs its reason.
+    if (compares && new_ns > old_ns && delay->clear && delay->mean < 0) {
+        results_text_format(text, ", but delays the job by %s instead of %s",
+                            results_mean(NULL, DELAY, &crash->recommended.costs[DELAY]).text,
+                            results_mean(NULL, DELAY, &crash->current.costs[DELAY]).text);
     }
     results_text_char(text, '.');
 }
@@ -117,8 +130,7 @@ static void describe_cost(const struct advice *advice, struct results_text *text
     char time[RESULTS_UNITS_SIZE];
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const struct results_difference *delay =
-            &advice->effects[type].change.costs[RESULTS_COST_EFFECTIVE_DELAY];
+        const struct results_difference *delay = &advice->effects[type].change.costs[DELAY];
 
         if (advice_has_type(advice, type) && delay->clear && delay->mean > worst_ns &&
             cell_of(advice, advice->chosen, type)->failed >=
@@ -252,6 +264,37 @@ static const char *lead_of_blocker(const struct hazard *held_by)
                : "Correct this first, and then repeat the command.";
 }
 
+// No figure shows these reasons for the changes, or these limits of the answer.
+static void add_unmeasured(const struct advice *advice, struct document *document)
+{
+    const struct hazard_context *context = &advice->job.context;
+    const struct hazard *rejection = hazard_of_root(advice->job.scenario.config.rejection);
+    struct results_text text = {0};
+
+    if (rejection != NULL) {
+        results_text_format(&text, "With the current settings, Flink rejects the job: %s (%s). ",
+                            rejection->title, rejection->name);
+    }
+    hazard_print_output_risks(context, &text);
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        const struct hazard *hazard = advice->plan.findings[i].hazard;
+
+        if (hazard->rules_out_recovery && hazard->impact != HAZARD_WRONG_OUTPUT) {
+            results_text_format(&text, "The runs do not show that %s (%s). ", hazard->title,
+                                hazard->name);
+        }
+    }
+    for (uint32_t i = 0; i < advice->changes.n_findings; i++) {
+        if (advice_is_held_back(&advice->changes.findings[i].fix)) {
+            results_text_add(&text, "The figures include changes that were not written. ");
+            break;
+        }
+    }
+    text.size -= text.size > 0; // the last space
+    hazard_print_incomplete(config_missing(context->config), &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+}
+
 static void add_warnings(const struct advice *advice, struct document *document)
 {
     const struct scenario_overrides *overrides = advice->job.input.overrides;
@@ -326,5 +369,8 @@ void advice_add_answer(const struct advice *advice, const char *subject, struct 
     describe_remaining(advice, true, &text);
     describe_late_runs(advice, &text);
     document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    if (advice->job.input.path != NULL) {
+        add_unmeasured(advice, document);
+    }
     add_warnings(advice, document);
 }

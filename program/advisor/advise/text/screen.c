@@ -171,6 +171,9 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     if (write == NULL || write->status != ADVICE_WRITE_OK) {
         advice_add_options(advice, &document);
     }
+    if (write != NULL && write->status == ADVICE_WRITE_OK) {
+        hazard_print_assumed_version(&advice->job.context, &advice->plan, &part);
+    }
     if (write != NULL) {
         advice_print_written(advice, write, &part);
     }
