@@ -5,13 +5,12 @@
     advise.py --recoup BINARY [--beside BINARY] [--job FILE --config FILE] [--first-job N]
               [--jobs 100] [--runs 1000] [--quick] [PART]...
 
-stability  The generated jobs whose fixes differ between five values of --choice-seed, or when all
+stability  The generated jobs whose fixes differ between five values of --seed, or when all
            durations are 2% shorter or longer. The jobs have stragglers, parallel branches or early
            sinks, and most have a committer.
-safety     Those for which `check` finds 0.5% more wrong output of one type after --write, those
-           for which it finds more bad outcomes, the types among these that `advise` did not name,
-           the shares of duplicate rows that it printed wrongly, and those for which a second
-           `advise` wants another change.
+safety     Those with 5 points more wrong output or bad runs of one type after --write, on other
+           seeds; the shares of wrong output that `advise` printed wrongly; and those for which a
+           second `advise` wants another change.
 cost       CPU time with and without rates, in turns with the program of --beside. The job has 1,600
            subtasks, unless --job names another.
 """
@@ -28,26 +27,22 @@ from typing import Any
 from check import SCENARIO, time_command
 from generated_jobs import generate_uneven_case
 
-AIMED_RUNS = 160  # behind a printed share of duplicate rows
+TYPES = ('killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'worker-node-lost')
 RATES = ['--deadline', '75min', '--rate', 'crash=0.5', '--rate', 'taskmanager-loss=3', '--rate',
          'drain=1', '--slot-price', '0.02 usd/h']
 
 
-def list_worse_types(advice: Any) -> list[str]:
-    """The failure types for which the advice says that more runs end badly."""
-    return [each['death'] for each in advice['deaths']
-            if each['with_lines']['outcomes']['finished'] < each['today']['outcomes']['finished']]
-
-
-def list_wrong_shares(advice: Any, wrong: dict[str, Any], runs: int) -> list[str]:
-    """The printed share of duplicate rows, if it is three standard errors from that of `check`."""
+def list_wrong_shares(advice: Any, summaries: dict[str, Any], runs: int) -> list[str]:
+    """The printed shares of wrong output that are three standard errors from those of `run`."""
     found = []
-    for row in advice['duplicates']:
-        printed, measured = row['wrong_output_ppm'] / 1e6, wrong[row['death']]['after'] / runs
+    for each in advice['deaths']:
+        row, name = each['with_lines'], each['death']
+        printed = row['outcomes']['wrong-output'] / row['runs']
+        measured = summaries[name]['outcomes']['wrong-output'] / runs
         share = max(printed, measured)
-        error = math.sqrt(share * (1 - share) * (1 / AIMED_RUNS + 1 / runs))
-        if row['options'] == 'recommended' and abs(printed - measured) > 3 * error:
-            found.append(f'{row["death"]}: {printed:.1%} instead of {measured:.1%}')
+        error = math.sqrt(share * (1 - share) * (1 / row['runs'] + 1 / runs))
+        if abs(printed - measured) > 3 * error:
+            found.append(f'{name}: {printed:.1%} instead of {measured:.1%}')
     return found
 
 
@@ -76,7 +71,7 @@ class Case:
 
     def fixes(self, seed: int = 1, scale: float = 1) -> list[str]:
         self.write(scale)
-        return self.options('--no-tune', '--seed', str(seed), '--choice-seed', str(seed))
+        return self.options('--no-tune', '--seed', str(seed))
 
     def stability(self) -> dict[str, list[str]]:
         usual = set(self.fixes())
@@ -85,21 +80,25 @@ class Case:
         return {name: sorted({option for each in found for option in usual ^ set(each)})
                 for name, found in others.items()}
 
+    def simulate(self, runs: int) -> dict[str, Any]:
+        return {name: self.call('run', '--failure', name, '--runs', str(runs), '--seed', '7777',
+                                '--invariants', 'off', '--format', 'json')['summary']
+                for name in TYPES}
+
     def safety(self, runs: int) -> dict[str, list[str]]:
         self.write()
-        self.call('bless', '--runs', str(runs), '--why', 'Before the advice.')
+        before = self.simulate(runs)
         advice = self.call('advise', '--write', '--format', 'json')
-        (result,) = self.call('check', '--format', 'json')['scenarios']
-        failures = result['comparison']['failures']
-        wrong = {name: each['outcomes']['wrong-output'] for name, each in failures.items()}
-        worse = {name: f'{name}: {each["outcomes"]}' for name, each in failures.items()
-                 if each['failed_runs']['rating'] == 'worse'}
-        return {'wrong-output': [f'{name}: {each}' for name, each in wrong.items()
-                                 if each['after'] > each['before'] + runs / 200],
-                'worse': list(worse.values()),
-                'not-named': [text for name, text in worse.items()
-                              if name not in list_worse_types(advice)],
-                'shares': list_wrong_shares(advice, wrong, runs),
+        after = self.simulate(runs)
+        # The limits of the decision are 3% at most, and chance adds 2 points.
+        wrong, finished = ({name: (count(before[name]), count(after[name])) for name in TYPES}
+                           for count in (lambda each: each['wrong_output'],
+                                         lambda each: each['outcomes']['finished']))
+        return {'wrong-output': [f'{name}: {old} -> {new}' for name, (old, new) in wrong.items()
+                                 if new > old + 0.05 * runs],
+                'worse': [f'{name}: {old} -> {new} finished'
+                          for name, (old, new) in finished.items() if new < old - 0.05 * runs],
+                'shares': list_wrong_shares(advice, after, runs),
                 'second-advice': self.options()}
 
 

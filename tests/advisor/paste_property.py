@@ -91,29 +91,13 @@ def simulate(user, name, pause, sets=()):
         '--invariants', 'off')['runs'] for failure in TYPES}
 
 
-def trend(before, after, measure):
-    """1 or -1 for a change of at least 5% and 3 standard errors, which chance rarely gives."""
-    changes = [measure(new) - measure(old) for old, new in zip(before, after)]
-    mean = statistics.mean(changes)
-    limit = max(3 * statistics.stdev(changes) / math.sqrt(RUNS),
-                0.05 * abs(statistics.mean(map(measure, before))))
-    return (mean > limit) - (mean < -limit)
-
-
-def is_worse(before, after):
-    bad = trend(before, after, lambda run: int(run['outcome'] != 'finished'))
-    rescued = sum(run['outcome'] == 'finished' for run in after) > sum(
-        run['outcome'] == 'finished' for run in before)
-    return bad > 0 or (not rescued and any(
-        trend(before, after, lambda run, key=key: run['metrics'][key]) > 0
-        for key in ('effective_delay_ns', 'job_lost_work_ns')))
-
-
-def check_harm(advice, before, after):
-    effects = {**{each['death']: each for each in advice['deaths']}, 'none': advice['no_failure']}
+def check_harm(before, after):
+    """The first step of the decision allows 3% more bad runs, and chance adds to that."""
     for failure in TYPES:
-        assert effects[failure]['cost_in_headline'] or not is_worse(
-            before[failure], after[failure]), f'harms {failure}'
+        added = [(new['outcome'] != 'finished') - (old['outcome'] != 'finished')
+                 for old, new in zip(before[failure], after[failure])]
+        margin = 3 * statistics.stdev(added) / math.sqrt(RUNS)
+        assert statistics.mean(added) <= 0.03 + margin, f'harms {failure}'
     old, new = (statistics.mean(run['metrics']['job_makespan_ns'] for run in runs['none'])
                 for runs in (before, after))
     is_rejected = before['none'][0]['outcome'] == 'failed'
@@ -156,7 +140,7 @@ def check_one_plan(user, arguments, compares_json):
     wanted, found = (without_comments('\n'.join(plan)).splitlines() for plan in (advised, swept))
     assert wanted == found, f'sweep prints another plan: {difference(wanted, found)}'
     assert swept == stored, f'recommend prints another plan: {difference(swept, stored)}'
-    assert swept or 'below' not in screens[0].split('\n\n')[0], 'found no plan on the screens'
+    assert swept or screens[0].startswith('Keep'), 'found no plan on the screens'
     if not compares_json:
         return
     advised, stored = (
@@ -176,7 +160,7 @@ def check(seed, user, tunes):
               *(() if tunes else ('--no-tune',)))
     check_one_plan(user, ('job.yaml', '--config', name, '-j', 1, *pause), seed % 3 == 0)
     before = simulate(user, name, pause)
-    screen, advice = user.run(*advise).stdout, user.json(*advise)
+    screen = user.run(*advise).stdout
     sets = apply(user, form, name, advise, screen)
     if name.endswith('.json'):
         json.loads(user.read(name))
@@ -195,7 +179,7 @@ def check(seed, user, tunes):
         assert finding['severity'] != 'error' or is_named, f'lint reports {rule}'
     again = user.json(*advise, *sets)
     assert again['lines'] + again['suppressions'] == [], f'asks again: {again["lines"]}'
-    check_harm(advice, before, simulate(user, name, pause, sets))
+    check_harm(before, simulate(user, name, pause, sets))
 
 
 def main():

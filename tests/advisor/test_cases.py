@@ -88,7 +88,7 @@ class Cases(unittest.TestCase):
         # The suppression must not hide the hang from a job that it does affect.
         self.assertIn(AUTO, values(self.advice(name, *ADAPTIVE)['lines']))
         wording.check('A suppression that does not hold for the job comes first',
-                      wording.headline(self.screen(name, *ADAPTIVE)))
+                      wording.opening(self.screen(name, *ADAPTIVE)))
 
     def test_the_timer_outlasts_the_job(self):
         for options in (ON, {**ON, TIMER: '1 d'}):
@@ -117,7 +117,7 @@ class Cases(unittest.TestCase):
 
     def test_lint_of_a_scenario_reports_the_catalogue(self):
         lint = ('lint', 'job.yaml', '--set', f'{RECOVERY}=true')
-        self.assertIn('error K8S-RACE', self.user.run(*lint).stderr)
+        self.assertIn('error K8S-RACE', self.user.run(*lint, codes=(1,)).stderr)
         for more, rules in ((), 'K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART'), (
                 ('--set', 'profile=hardened', '--set', 'master.restart=never'),
                 'NO-SUCCESSOR NO-RESTART'):
@@ -131,7 +131,7 @@ class Cases(unittest.TestCase):
             self.assertEqual(line['elsewhere'], where)
             self.assertEqual('adaptive joins' in line['cost'], bool(where))
         screen = self.screen('flink.yaml', '--set', 'job.stages.join.adaptive-join=true')
-        self.assertTrue(screen.startswith('This job has an adaptive join.'))
+        self.assertIn('This job has an adaptive join.', unwrapped(wording.opening(screen)))
         self.assertIn('adaptive joins', self.user.run('list', 'profiles').stdout)
         finding = self.user.lint(self.config(ON, formats.compose, '2.3'))['CLIENT-OFF']
         self.assertEqual(finding['lines'][0]['place'], 'services.cli.FLINK_PROPERTIES')
@@ -163,7 +163,8 @@ class Cases(unittest.TestCase):
         name = self.config({**ON, 'heartbeat.timeout': '10 min'})
         screen = unwrapped(self.screen(name))
         self.assertIn('each failover takes about 10 min 10 s longer', screen)
-        self.assertLess(screen.index('heartbeat.timeout: 50 s'), screen.index(f'{LEASE}: 625 s'))
+        self.assertIn(f'{LEASE}: 625 s', screen)
+        self.assertIn('heartbeat.timeout: 50 s', unwrapped(self.screen(name, '--verbose')))
         self.assertNotIn('heartbeat.timeout', values(self.advice(name)['lines']))
 
     def test_restart_strategies(self):
@@ -201,16 +202,10 @@ class Cases(unittest.TestCase):
             self.assertEqual(values(self.advice(self.config(options, form))['lines']), expected)
             self.assertIn('STREAMING', self.user.lint('flink.yaml'))
 
-    def test_a_template_variable_is_reported_first(self):
-        screen = self.screen(self.config({**ON, 'heartbeat.timeout': '${TIMEOUT}'}))
-        self.assertIn('TEMPLATE', screen.splitlines()[1])
-
-    def test_what_if_offers_the_fixes_only_together(self):
-        text = self.user.run('run', 'job.yaml', '--set', f'config-file={self.config(ON)}',
-                             '--fault', '{at: 1%, kill: master}', '--what-if', '--runs', 4,
-                             '--set', 'estimates.address-removed=100%', codes=(0, 1)).stdout
-        self.user.paste(text, 'flink.yaml')
-        self.user.run('lint', '--config', 'flink.yaml')
+    def test_a_template_variable_is_rejected(self):
+        name = self.config({**ON, 'heartbeat.timeout': '${TIMEOUT}'})
+        done = self.user.run('advise', 'job.yaml', '--config', name, codes=(2,))
+        self.assertIn('TEMPLATE', done.stderr)
 
     def test_options_that_are_not_modelled_are_named(self):
         key = 'execution.batch.speculative.enabled'
@@ -223,7 +218,7 @@ class Cases(unittest.TestCase):
         self.user.run('import', runs / 'skew-2.3/job.json.gz', '-o', 'imported')
         screen = self.user.run('advise', 'imported/job.yaml', '--config',
                                runs / 'skew-2.3/free/config.yaml').stdout
-        self.assertTrue(screen.startswith('This job has an adaptive join.'))
+        self.assertIn('This job has an adaptive join.', unwrapped(wording.opening(screen)))
 
     def test_postmortem_without_a_snapshot_pause(self):
         runs = recorded('sql', logs=True)

@@ -119,8 +119,9 @@ class Commands(Case):
                        f'f() {{ ON=false; }}\nON=true\nf\n{submit}',
                        f'ON=true\nfor i in 1 2; do\n  {submit}\n  ON=false\ndone'):
             with self.subTest(script):
-                self.assertNotIn(RECOVERY, self.options(script))
-                self.assertIn('is a template', self.warnings('s.sh'))
+                self.user.write('s.sh', f'#!/bin/bash\n{script}\n')
+                done = self.user.run('run', 'job.yaml', '--config=s.sh', codes=(2,))
+                self.assertIn(f'the value of {RECOVERY} is unknown', done.stderr)
 
     def test_other_syntaxes_get_advice_for_config_yaml(self):
         options = {**HA, RECOVERY: 'true', 'taskmanager.registration.timeout': '1min',
@@ -194,7 +195,7 @@ class Commands(Case):
                 (f'psql -c "SELECT 1"\nQ="{insert}"\nflink run a.jar "$Q"', ('note', 3)),
                 (f'cat >q.sql <<EOF\n{insert}\nEOF\nsql-client.sh -f q.sql', ('warning', 3)),
                 (f'Q="{insert}"\nsql-client.sh -e "$Q"', ('warning', 2)),
-                ('sql-client.sh -f job.sql', ('note', 2)),
+                ('sql-client.sh -f job.sql', ('warning', 2)),
                 (f'psql <<EOF\n{insert}\nEOF\nflink run a.jar', ('note', 3)),
                 (f'# {insert}\necho "Create table"\nflink run a.jar', None)):
             with self.subTest(text):
@@ -205,7 +206,8 @@ class Commands(Case):
                                  ('note', expected[1]) if has_statements else None)
                 run = self.user.run('run', 'job.yaml', '--config', config, '--overlay', 's.sh',
                                     codes=(0, 1))
-                self.assertEqual('does not read SQL' in unwrapped(run.stderr), has_statements)
+                self.assertEqual('does not read SQL' in unwrapped(run.stderr),
+                                 has_statements or 'job.sql' in text)
 
     def test_without_a_job_no_fix_lets_a_sink_duplicate_rows(self):
         config = ('high-availability.type: zookeeper\nhigh-availability.storageDir: hdfs:///ha\n'
@@ -235,7 +237,7 @@ class Commands(Case):
                              (is_withheld, not is_withheld), screen)
             findings = self.user.run('lint', '--config=config.yaml', '--overlay=job.sql',
                                      codes=(1,)).stdout
-            self.assertEqual('your decision' in unwrapped(findings), is_withheld, findings)
+            self.assertEqual('run `recoup advise`' in unwrapped(findings), is_withheld, findings)
 
     def test_without_a_job_nothing_is_withheld_if_no_fix_is_left(self):
         self.user.write('config.yaml', 'high-availability.type: zookeeper\n'
@@ -254,33 +256,15 @@ class Commands(Case):
                                    'INSERT INTO f VALUES (1);\nINSERT INTO k VALUES (1);\n')
         first = '{name: a, parallelism: 2, duration: 60 s%s}'
         early = '{name: b, parallelism: 2, duration: 1 s, sink: kafka}'
-        # Only the stage `a` runs when the TaskManager is lost.
-        for stages, is_assumed in ((first % '', True),
-                                   (first % ', sink: sql-filesystem', False),
+        for stages, is_unknown in ((first % '', True), (first % ', sink: sql-filesystem', False),
                                    (f'{first % ""}, {early}', False)):
             self.user.write('two.yaml', 'version: 1\nname: two\nprofile: flink-1.20\n'
                                         f'job: {{stages: [{stages}]}}\n'
-                                        'cluster: {workers: 1, slots: 4}\n'
-                                        'faults: [{at: 40 s, kill: taskmanager}]\n')
-            run = self.user.run('run', 'two.yaml', '--config=config.yaml', '--overlay=job.sql',
-                                codes=(0, 1))
-            self.assertEqual(('several kinds of sink' in unwrapped(run.stderr),
-                              'WRONG OUTPUT' in unwrapped(run.stdout)),
-                             (is_assumed, is_assumed), run.stdout)
-            screen = self.user.run('advise', 'two.yaml', '--config=config.yaml', '--runs=4',
-                                   '--overlay=job.sql', '--no-tune').stdout
-            self.assertEqual('several kinds of sink' in unwrapped(screen), is_assumed, screen)
-
-    def test_sql_of_another_program_does_not_fail_a_script_with_the_sql_client(self):
-        self.user.write('config.yaml', 'execution.runtime-mode: BATCH\n')
-        for other in ('psql -c "CREATE TABLE done (day date)"',
-                      'echo "SELECT day FROM done" | athena',
-                      'mysql <<EOF\nINSERT INTO done VALUES (1);\nEOF'):
-            self.user.write('s.sh', f'#!/bin/bash\nsql-client.sh -f daily.sql\n{other}\n')
-            result = self.user.json('lint', '--config', 'config.yaml', '--overlay', 's.sh')
-            self.assertIn(('SQL-UNREAD', 'note', 2),
-                          [(each['rule'], each['severity'], each['line'])
-                           for each in result['configurations'][0]['findings']])
+                                        'cluster: {workers: 1, slots: 4}\n')
+            done = self.user.run('advise', 'two.yaml', '--config=config.yaml', '--runs=4',
+                                 '--overlay=job.sql', '--no-tune', codes=(0, 2))
+            self.assertEqual((done.returncode == 2, 'several kinds of sink' in done.stderr),
+                             (is_unknown, is_unknown), stages)
 
 
 if __name__ == '__main__':

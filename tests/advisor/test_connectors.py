@@ -93,7 +93,8 @@ class Connectors(Case):
             advice = self.advice('imported.yaml')
             self.assertEqual('NO-RESTART' in [line['rule'] for line in advice['lines']],
                              sink != FILE_SINK, sink)
-            self.assertEqual(bool(advice['duplicates']), sink == FILE_SINK)
+            self.assertEqual(any(row['needs_acceptance'] for row in advice['choices']),
+                             sink == FILE_SINK)
 
     def test_the_source_of_a_scenario(self):
         legacy = '--set=config.table.exec.iceberg.use-flip27-source=false'
@@ -147,7 +148,7 @@ class Connectors(Case):
                                '--overlay=job.sql').stdout
         self.assertIn(f'{RECOVERY}: false', screen)
         wording.check('Disabling job recovery prevents duplicates, and is not held back',
-                      wording.headline(screen))
+                      wording.opening(screen))
 
     def test_the_key_sink(self):
         def run(value, codes):

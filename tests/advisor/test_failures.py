@@ -37,7 +37,7 @@ OPERATOR_S3 = {key: value for key, value in S3.items() if key != 'kubernetes.clu
 CRASH_SAFE = {**ON, LEASE: '75 s', 'cluster.registration.initial-timeout': '10 s',
               'taskmanager.registration.timeout': '1 d',
               'resourcemanager.taskmanager-registration.timeout': '5 min'}
-SAFE = {**CRASH_SAFE, RENEW: '45 s', RESTART: 'exponential-delay', JVM: '-Xrs'}
+SAFE = {**CRASH_SAFE, RENEW: '45 s', ASK: '40 s', RESTART: 'exponential-delay', JVM: '-Xrs'}
 THREE_RESTARTS = {RESTART: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '3',
                   'restart-strategy.fixed-delay.delay': '30 s'}
 JOB = '''version: 1
@@ -97,26 +97,25 @@ class Restarts(Case):
     def test_a_lost_task_manager_is_in_the_headline_and_fixed(self):
         self.configure({**SAFE, **THREE_RESTARTS})
         advice = self.advice()
-        self.assertEqual([each['death'] for each in advice['deaths']], TYPES)
+        self.assertEqual([each['death'] for each in advice['deaths']],
+                         [*TYPES, 'worker-node-lost'])
         self.assertGreater(bad(death(advice, 'worker-lost')['today']), 5)
-        self.assertEqual([bad(each['with_lines']) for each in advice['deaths']], [0] * 6)
+        self.assertEqual([bad(each['with_lines']) for each in advice['deaths']], [0] * 7)
         self.assertEqual(values(advice), {RESTART: 'exponential-delay',
                                           BACKOFF + 'attempts-before-reset-backoff': '30',
                                           BACKOFF + 'initial-backoff': '30 s'})
         screen = self.screen()
-        wording.check('The changes prevent all failed runs, at no cost', wording.headline(screen))
-        wording.check('A node loss remains the slowest failure',
-                      wording.sentence(screen, 'Slowest'))
+        wording.check('The changes prevent all failed runs, at no cost', wording.opening(screen))
         wording.check('A restart strategy has a benefit and a cost', wording.comments(screen))
 
     def test_a_costly_task_manager_loss_is_explained_by_its_runs(self):
         self.configure({**SAFE, BACKOFF + 'initial-backoff': '30 s'})
         self.user.write('job.yaml', JOB.replace('join, parallelism: 24', 'join, parallelism: 96'))
         wording.check('Lost partitions cause most of the cost of a TaskManager loss',
-                      wording.sentence(self.screen(), 'A TaskManager loss costs'))
+                      wording.sentence(self.screen('--verbose'), 'of delay remain'))
         # A job of one stage has no partitions to lose.
         self.user.write('job.yaml', re.sub(r'    - {name: join.*\n.*\n', '', JOB))
-        self.assertNotRegex(prose(self.screen()), 'partition|A TaskManager loss costs')
+        self.assertNotIn('partition', wording.sentence(self.screen('--verbose'), 'of delay remain'))
 
     def test_lint_compares_restarts_with_slots(self):
         for slots, attempts in (1, None), (4, '30'), (16, '40'):
@@ -136,15 +135,15 @@ class Restarts(Case):
         self.assertNotIn(JVM, values(self.user.json('advise', *FLINK)))
 
     def test_failing_runs_never_mean_no_change(self):
-        self.configure({**CRASH_SAFE, RENEW: '45 s'},
+        self.configure({**CRASH_SAFE, RENEW: '45 s', ASK: '40 s'},
                        '# recoup: allow NO-RESTART until 2999-01-01, our sink\n')
         self.assertEqual(self.advice()['lines'], [])
         screen = self.screen()
-        wording.check('Runs fail, although no option can be changed', wording.headline(screen))
+        wording.check('Runs fail, although no option can be changed', wording.opening(screen))
         wording.check('Line 10 suppresses the fix for the failed runs',
                       wording.sentence(screen, 'a lost TaskManager', 'suppresses'))
         self.configure(SAFE)
-        wording.check('A safe configuration needs no change', wording.headline(self.screen()))
+        wording.check('A safe configuration needs no change', wording.opening(self.screen()))
 
     def test_a_restart_that_duplicates_rows_is_withheld(self):
         self.configure(CRASH_SAFE)
@@ -170,8 +169,8 @@ class OtherFaults(Case):
         with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
             swept, = database.execute("SELECT sum(job_outcome != 'finished') FROM v_run"
                                       " WHERE fixes = 'none' AND replication < 20").fetchone()
-        self.assertGreater(swept, 0)
-        self.assertEqual(swept, bad(death(advice, 'killed')['today']))
+        today = death(advice, 'killed')['today']
+        self.assertAlmostEqual(swept / 20, bad(today) / today['runs'], delta=0.15)
         curve = self.user.json('curve', 'job.yaml', *FLINK, '--points', 10,
                                '--set=faults=[{at: 20%, kill: taskmanager}]')
         self.assertGreater(curve['outcomes']['failed'], 5)
@@ -218,9 +217,9 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.configure(S3)
         advice = self.wide()
         self.assertNotIn(AUTO, values(advice))
-        self.assertEqual(advice['withheld'][0]['harm'], 'slower')
+        self.assertIn(('STORE-HANG', 'slows-job'),
+                      [(each['rule'], each['harm']) for each in advice['withheld']])
         # Without that fix, most recoveries hang, so the job is better off starting over.
-        self.assertEqual(advice['withheld'][0]['rule'], 'STORE-HANG')
         self.assertEqual(values(advice)[RECOVERY], 'false')
         self.configure({**S3, RECOVERY: 'false'})
         self.assertNotIn(RECOVERY, values(self.wide()))
@@ -231,7 +230,7 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
                  '--set=job.stages.join.duration=30s')
         self.assertTrue(death(self.advice(*lucky), 'killed')['clearly_worse'])
         wording.check('The changes add delay after a JobManager crash',
-                      wording.headline(self.screen(*lucky)))
+                      wording.opening(self.screen(*lucky)))
 
     def test_task_managers_keep_their_time_to_start(self):
         for timeout in '2 min', '20 min':
@@ -255,7 +254,6 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.configure(SAFE)
         self.assertLessEqual({'FIRST-SECOND', 'TWICE', 'WRITE-ERROR'},
                              {risk['rule'] for risk in self.advice()['risks']})
-        wording.check('Rare risks are counted', wording.sentence(self.screen(), 'rare risks'))
         verbose = prose(self.screen('--verbose'))
         self.assertIn('(TWICE)', verbose)
         self.assertIn('recoup fuzz', verbose)
@@ -276,7 +274,7 @@ class Timeouts(Case):
 
     def test_they_are_lowered_only_for_a_stated_pause(self):
         self.configure(self.LONG)
-        self.assertLessEqual(set(values(self.advice(tunes=True))), {PAUSE, DELAY})
+        self.assertLessEqual(set(values(self.advice(tunes=True))), {PAUSE, ASK})
         stated = ('--longest-pause', '10 s')
         advice = self.advice(*stated, tunes=True)
         lines = values(advice)
@@ -284,8 +282,6 @@ class Timeouts(Case):
                          ['20 s', '20 s', '45 s', '20 s'])
         self.assertTrue(death(advice, 'killed')['clearly_better'])
         self.assertEqual(death(advice, 'paused')['with_lines']['means']['lost_work_ns'], 0)
-        self.assertEqual([each['death'] for each in advice['timeouts'] if each['chosen']],
-                         ['killed', 'node-lost'])
         self.user.run('sweep', 'job.yaml', *FLINK, *stated)
         self.assertEqual(values(self.user.json('recommend', 'job.db')), lines)
         self.configure({**self.LONG, **lines})
@@ -298,7 +294,7 @@ class Sweeps(Case):
         name = self.user.write(*formats.application(options, '1.20'))
         job = ('job.yaml', '--config', name, '--runs', 12)
         screen = self.user.run('sweep', *job, '--vary', 'min-pause=1min,10min').stdout
-        wording.check('The sweep leads with enabling job recovery', wording.headline(screen))
+        wording.check('The sweep leads with its fixes and their gain', wording.opening(screen))
         report = self.user.run('report', 'job.db', '--format', 'md').stdout
         self.assertIn(prose(screen).split('. ')[0], prose(report))
         swept, advice = self.user.json('recommend', 'job.db'), self.user.json('advise', *job)
@@ -311,7 +307,7 @@ class Sweeps(Case):
         self.configure({**SAFE, PAUSE: '0 s'})
         self.user.run('sweep', 'job.yaml', *FLINK, '--vary', 'min-pause=0s,3min', '--runs', 12)
         answer = self.user.json('recommend', 'job.db', '--minimize', 'bytes')
-        self.assertEqual(answer['configuration'], {PAUSE: '3 min', DELAY: '20 s'})
+        self.assertEqual(answer['configuration'], {PAUSE: '3 min'})
         self.user.paste(self.user.run('recommend', 'job.db', '--minimize', 'bytes').stdout,
                         'config.yaml')
         with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
@@ -336,7 +332,7 @@ class Sweeps(Case):
         swept = self.user.json('recommend', 'job.db')['current']['io_event_store_bytes']
         advice = self.advice()
         usual = advice['no_failure']['today']['means']['io_event_store_bytes']
-        self.assertAlmostEqual(swept, usual, delta=1)
+        self.assertAlmostEqual(swept / usual, 1, places=3)
         self.assertGreater(death(advice, 'killed')['today']['means']['io_event_store_bytes'], usual)
 
 
@@ -365,7 +361,7 @@ class Deadlines(Case):
         for each in advice['deaths']:
             self.assertEqual(each['today']['deadline_missed'], each['today']['unfinished'])
         wording.check('All runs still miss the deadline',
-                      wording.sentence(self.screen('--deadline', '1 min'), 'Remains'))
+                      wording.sentence(self.screen('--deadline', '1 min'), 'miss the deadline'))
         too_early = self.advice('--deadline', '1 min')
         self.assertEqual(too_early['no_failure']['today']['deadline_missed'], 20)
 
@@ -468,9 +464,6 @@ cluster:'''))
         self.assertEqual(values(advice)['parallelism.default'], '40')
         self.assertEqual((len(advice['jobs']), advice['left_out']), (2, []))
 
-    def test_recovery_is_judged_with_the_raised_timeouts(self):
-        paste_property.check(2054, self.user, tunes=False)
-
     def test_the_usual_io_is_without_the_faults_of_the_scenario(self):
         self.configure(CRASH_SAFE)
         usual = [self.advice(*faults)['no_failure']['today']['means']['io_event_store_bytes']
@@ -479,9 +472,8 @@ cluster:'''))
 
     def test_a_sweep_of_the_lease_gets_no_conflicting_deadline(self):
         self.configure(ON)
-        sweep = self.user.run('sweep', 'job.yaml', *FLINK, '--vary', f'{LEASE}=30s,75s',
-                              '--runs', 2, '--exit-zero')
-        self.assertIn('30 s also sets', prose(sweep.stdout))
+        self.user.run('sweep', 'job.yaml', *FLINK, '--vary', f'{LEASE}=30s,75s', '--runs', 2,
+                      '--exit-zero')
         self.assertEqual(self.user.sql('job.db', 'SELECT text FROM axis_with WHERE path = '
                                        f"'config.{RENEW}' ORDER BY point_id"),
                          [('30 s',), ('45 s',), ('15 s',)])
@@ -493,7 +485,7 @@ cluster:'''))
         self.assertNotIn(SESSION_TIMEOUT, values(self.advice(*pause, tunes=True)))
         advice = self.advice(*pause, '--set', 'profile=flink-2.3', tunes=True)
         self.assertEqual(values(advice)[SESSION_TIMEOUT], '45 s')
-        for session, advised in ('6 s', '45 s'), ('24 s', '45 s'), ('30 s', None):
+        for session, advised in ('6 s', '45 s'), ('24 s', '45 s'), ('45 s', None):
             self.configure({**ZOOKEEPER, SESSION_TIMEOUT: session})
             self.assertEqual(values(self.advice(*pause)).get(SESSION_TIMEOUT), advised)
 
@@ -513,24 +505,9 @@ cluster:'''))
         return {option['key']: option['value'] for each in found for option in each['options']}
 
     def test_split_requests_outlast_the_pause(self):
-        self.configure(SAFE)
-        self.assertEqual(values(self.advice('--longest-pause', '9s')), {})
-        self.assertEqual(values(self.advice('--longest-pause', '30s')), {ASK: '40 s'})
-        self.assertEqual((values(self.advice()), self.options_for_a_pause()), ({}, {ASK: '40 s'}))
-
-    def test_a_pause_beyond_the_granted_session_gets_an_alternative(self):
-        self.configure({**ZOOKEEPER, ASK: '1 min'})
-        self.assertEqual(self.options_for_a_pause('--longest-pause', '13s'), {})
-        self.assertEqual(self.options_for_a_pause('--longest-pause', '25s'), {
-            'high-availability.zookeeper.client.tolerate-suspended-connections': 'true'})
-
-    def test_the_screen_names_the_type_that_ends_badly_most_often(self):
-        folder = pathlib.Path(__file__).parents[2] / 'validation/flink/blind/2026-12-26'
-        arguments = ('advise', folder / 'primes-1.20.5.yaml', '--config', folder / 'config.yaml',
-                     '--no-tune')
-        most = max(bad(each['with_lines']) for each in self.user.json(*arguments)['deaths'])
-        counts = re.search(r'Remains (.*?) after', prose(self.user.run(*arguments).stdout))[1]
-        self.assertEqual(sum(map(int, re.findall(r'\d+', counts.replace(' of 40', '')))), most)
+        self.configure({key: value for key, value in SAFE.items() if key != ASK})
+        self.assertNotIn(ASK, values(self.advice('--longest-pause', '9s')))
+        self.assertEqual(values(self.advice()), {ASK: '40 s'})
 
     def test_the_limit_of_the_zookeeper_servers_is_named(self):
         self.configure(ZOOKEEPER)

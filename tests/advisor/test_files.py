@@ -120,8 +120,9 @@ class Scripts(Case):
         self.assertEqual((names, self.warnings('s.sh')), (['a', 'a-2', 'a-3'], ''))
 
     def test_the_installation_shows_the_version(self):
-        self.assertEqual(self.script(f'FLINK_HOME=/opt/flink-1.18.1\n$FLINK_HOME/bin/{RUN} {ALL} '
-                                     'a.jar'), 0)
+        self.user.write('s.sh', f'FLINK_HOME=/opt/flink-1.18.1\n$FLINK_HOME/bin/{RUN} {ALL} a.jar')
+        done = self.user.run('run', 'job.yaml', '--config', 's.sh', codes=(4,))
+        self.assertIn('it needs 1.20 or later', done.stderr)
 
     def test_each_sql_job_has_its_own_options(self):
         self.user.write('a.sql', "SET 'parallelism.default' = '2';\nINSERT INTO a SELECT 1;\n"
@@ -330,7 +331,7 @@ class Versions(Case):
         self.user.run('check', '--strict', 'named.yaml')
         self.user.write(*formats.session(SAFE, '2.2'))
         done = self.user.run('check', '--strict', 'named.yaml', codes=range(1, 8))
-        self.assertIn('the scenario has changed', done.stdout)
+        self.assertIn('changed: profile: flink-2.2', done.stdout)
 
     def test_an_old_version_recovers_nothing(self):
         self.user.write(*formats.session(HA, '1.19'))

@@ -23,7 +23,7 @@ CONFIG = """execution.batch.job-recovery.enabled: %s
 high-availability.type: kubernetes
 high-availability.storageDir: hdfs:///flink
 """
-RATE = 'each JobManager 0.2 a month'
+RATE = '0.2 a month'
 SCENARIO = """version: 1
 name: typed
 job: {stages: [{name: work, parallelism: 8, duration: 1 min}]}
@@ -44,7 +44,7 @@ class Unreadable(unittest.TestCase):
             os.mkdir(os.path.join(folder, 'closed'), 0)
             done = subprocess.run(
                 [*as_user, RECOUP, 'advise', '--config', os.path.join(examples, 'deployment.yaml'),
-                 '--jobs', '.', '--runs', '2', '--crashes', RATE, '--period', '1 day'],
+                 '--jobs', '.', '--runs', '2', '--rate', f'crash={RATE}', '--period', '1 day'],
                 cwd=folder, text=True, capture_output=True)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn('the folder cannot be read', done.stdout + done.stderr)
@@ -61,7 +61,7 @@ class Piped(unittest.TestCase):
                 stream.write(CONFIG % 'false')
             answers = []
             for name in (path, '-', '/dev/stdin'):
-                done = subprocess.run([RECOUP, 'advise', '--config', name, '--job', job, '--runs',
+                done = subprocess.run([RECOUP, 'advise', '--config', name, job, '--runs',
                                        '5', '--format', 'json'], text=True, capture_output=True,
                                       input=CONFIG % 'false', env={**os.environ, 'TMPDIR': folder})
                 self.assertEqual(done.returncode, 0, done.stderr)
@@ -86,7 +86,8 @@ class Fleet(unittest.TestCase):
             stream.write(text)
 
     def command(self, *options, rate=RATE):
-        return [RECOUP, 'advise', '--jobs', 'jobs', '--config', 'flink.yaml', '--crashes', rate,
+        return [RECOUP, 'advise', '--jobs', 'jobs', '--config', 'flink.yaml',
+                '--rate', f'crash={rate}',
                 '--runs', '5', *options]
 
     def ask(self, database, sql):
@@ -267,11 +268,11 @@ class Fleet(unittest.TestCase):
                      'each JobManager 1 a moon', 'each JobManager 1 a month or so', ''):
             self.assertIn("as in '0.2 a month'", self.call(rate=rate, code=2).stderr)
         self.assertIn('--period', self.call('--period', '7', code=2).stderr)
-        self.assertIn('remove one of them', self.call('--job', 'x.yaml', code=2).stderr)
+        self.assertIn('remove one of them', self.call('x.yaml', code=2).stderr)
         self.assertIn('cannot be combined with --jobs', self.call('--drill', code=2).stderr)
-        alone = subprocess.run([RECOUP, 'advise', '--config', 'flink.yaml', '--crashes', RATE],
+        alone = subprocess.run([RECOUP, 'advise', '--config', 'flink.yaml', '--rate', 'crash=1'],
                                cwd=self.folder, text=True, capture_output=True)
-        self.assertIn('--crashes requires a job', alone.stderr)
+        self.assertIn('--rate requires a job', alone.stderr)
         self.write('notes.db', 'my notes')
         self.call('--db', 'notes.db', code=2)
         with open(self.path('notes.db'), encoding='utf-8') as stream:

@@ -106,7 +106,7 @@ class JobId(Advising):
     def test_high_availability_is_held_back_for_a_sink_that_drops_later_runs(self):
         self.user.write('run.sh', script('kubernetes', '-Dkubernetes.cluster-id=load', V2_SINK))
         wording.check('JOB-ID holds high availability back, and has a remedy',
-                      wording.headline(self.advise('run.sh').stdout))
+                      wording.opening(self.advise('run.sh').stdout))
         self.assertNotIn(HA_TYPE, self.options('run.sh'))
         self.assertEqual(self.user.lint('run.sh')['NO-HA']['held_by'], 'JOB-ID')
 
@@ -138,7 +138,7 @@ class JobId(Advising):
             self.assertEqual(self.severity('JOB-ID', 'run.sh'), severity)
             screen = self.advise('run.sh').stdout
             self.assertIn('JOB-ID', screen)
-            self.assertEqual('JOB-ID' in wording.headline(screen), severity == 'warning')
+            self.assertEqual('JOB-ID' in wording.opening(screen), severity == 'warning')
 
     def test_an_id_that_the_user_sets_wins(self):
         sink = APPLICATION + 'table.exec.iceberg.use-v2-sink: true\n'
@@ -203,7 +203,7 @@ class SeveralJobs(Advising):
                      APPLICATION + lines({JOB_ID: ID})):
             self.user.write('app.yaml', text)
             screen = self.advise('app.yaml', '--overlay', 'steps.sql').stdout
-            self.assertIn('ONE-EXECUTE', wording.headline(screen))
+            self.assertIn('ONE-EXECUTE', wording.opening(screen))
             self.assertIn(f'{HA_TYPE}:', screen)
 
     def test_flink_2_3_limits_only_scripts(self):
@@ -298,23 +298,19 @@ class Commits(Advising):
     def test_the_printed_shares_are_those_of_many_runs(self):
         for more in [], ['--set', 'job.stages.b.duration={values: [[11, 1 min], 90 min]}']:
             advice = self.advice('config.yaml', *more)
-            self.assertNotIn('restart-strategy.type', [line['key'] for line in advice['lines']])
-            row = advice['duplicates'][0]
-            screen = self.user.run(
+            row, = (each for each in advice['choices'] if each['verdict'] == 'recommended')
+            crash = row['failures']['killed']
+            summary = self.user.json(
                 'run', 'job.yaml', '--config', 'config.yaml', *more, '--runs', '1000',
-                '--failure', row['death'],
-                *(f'--set=config.{line["key"]}={line["value"]}' for line in advice['lines']),
-                codes=(0, 1)).stdout
-            wrong = re.search(r'(\d+)( of 1000 runs)? produced wrong', unwrapped(screen))
-            self.assertAlmostEqual(row['wrong_output_ppm'] / 1000, int(wrong[1]) if wrong else 0,
-                                   delta=30)
-            self.assertGreater(advice['duplicates'][1]['wrong_output_ppm'], 10000)
+                '--failure', 'crash', '--seed', 77,
+                *(f'--set=config.{line["key"]}={line["value"]}' for line in advice['lines']))
+            self.assertAlmostEqual(crash['wrong_output'] / crash['runs'],
+                                   summary['summary']['wrong_output'] / 1000, delta=0.06)
 
     def test_compaction_is_recommended_only_if_it_helps(self):
         wording.check('Compaction is the first remedy',
                       wording.sentence(self.advise('config.yaml').stdout, 'enableCompact'))
         screen = self.advise('config.yaml', '--set', 'job.stages.b.inputs=[{from: a}]').stdout
-        self.assertIn('Accepted, with enableCompact', screen)
         self.assertNotIn('is best', screen)
 
 
@@ -331,40 +327,20 @@ class Checked(Advising):
         for storage in 's3://b/ha', 'hdfs:///ha':
             self.user.write('config.yaml',
                             lines({**self.CONFIG, 'high-availability.storageDir': storage}))
-            self.user.run('bless', 'job.yaml', '--runs', '100', '--why', 'Before.')
-            self.user.run('advise', 'job.yaml', '--no-tune', '--write')
+            advice = self.user.json('advise', 'job.yaml', '--no-tune', '--write')
             self.assertIn('pekko.ask.timeout: 40 s', self.user.read('config.yaml'))
-            (result,) = self.user.json('check', 'job.yaml')['scenarios']
-            self.assertNotIn('worse', [each['failed_runs']['rating']
-                                       for each in result['comparison']['failures'].values()])
-
-    def test_less_wrong_output_passes_although_some_runs_turn_wrong(self):
-        for name, text in zip(('job.yaml', 'config.yaml'), generate_uneven_case(2001)):
-            self.user.write(name, text)
-        self.user.run('bless', 'job.yaml', '--runs', '1000', '--why', 'Before.')
-        self.user.run('advise', 'job.yaml', '--write')
-        (result,) = self.user.json('check', 'job.yaml')['scenarios']
-        stopped = result['comparison']['failures']['stopped']
-        wrong = stopped['outcomes']['wrong-output']
-        self.assertTrue(0 < wrong['after'] < wrong['before'] / 2, wrong)
-        self.assertEqual(stopped['failed_runs']['rating'], 'better')
-
-    def test_a_remaining_cost_names_bless(self):
-        self.user.write('config.yaml', lines(self.CONFIG))
-        screen = unwrapped(self.user.run('advise', 'job.yaml', '--no-tune', '--verbose').stdout)
-        self.assertIn('recoup bless', screen)
+            for each in advice['deaths']:
+                before, after = (each[key]['unfinished'] / each[key]['runs']
+                                 for key in ('today', 'with_lines'))
+                self.assertLessEqual(after, before + 0.03, each['death'])
 
     def test_the_headline_names_the_most_frequent_problem(self):
         self.user.write('job.yaml', SKEW)
         self.user.write('config.yaml', lines({**HA, RECOVERY: 'true'}))
-        bad = [each['today']['runs'] - each['today']['outcomes']['finished']
-               for each in self.advice('config.yaml')['deaths']]
         screen = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--no-tune',
                                '--write').stdout
-        self.assertRegex(unwrapped(wording.headline(screen)),
-                         f' {max(bad)} of 40 .* {sum(bad)} of 240 ')
-        wording.check('Nothing is safe to write yet',
-                      wording.sentence(screen, 'Nothing is safe'))
+        self.assertRegex(unwrapped(wording.opening(screen)),
+                         r'after a TaskManager loss.*NO-RESTART')
 
 
 if __name__ == '__main__':

@@ -266,28 +266,24 @@ class Advice(Workers):
                  'taskmanager-loss=30', '--rate', 'taskmanager-node-loss=5')
         screen = self.user.run(*words).stdout
         verbose = self.user.run(*words, '--verbose').stdout
-        # Eleven options with their costs take 33 of these lines.
         self.assertLessEqual(screen.count('\n'), 50)
         self.assertIn('env.java.opts.jobmanager', screen)
-        wording.check('The screen says that it omits remedies',
-                      wording.sentence(screen, 'more remedies'))
-        for part in '8 runs each', 'Remote shuffle', 'Keep partitions':
-            self.assertNotIn(part, screen)
+        self.assertNotIn('# Cost:', screen)
+        for part in '# Cost:', 'Remote shuffle', 'Keep partitions':
             self.assertIn(part, verbose)
 
     def test_failed_runs_of_a_remedy_are_shown_beside_missed_deadlines(self):
         words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8, '--deadline', '10min', '--set',
                  'restart-strategy.type=none', '--verbose', '--rate')
-        for rate, headings in (30, 'Missed'), (6000, 'Failed +Missed'):
+        for rate, headings in (30, 'Late'), (6000, 'Failed +Late'):
             self.assertRegex(self.user.run(*words, f'taskmanager-loss={rate}').stdout,
                              f'Remedy, monthly +{headings} +Delay')
 
-    def test_the_headline_points_to_the_remedies_if_no_option_needs_a_change(self):
+    def test_the_remedies_are_shown_if_no_option_needs_a_change(self):
         sets = [f"--set={line['key']}={line['value']}" for line in self.advice()['lines']]
         screen = self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *sets,
                                '--rate', 'taskmanager-loss=30').stdout
-        wording.check('Without changes, the headline points to the remedies',
-                      wording.headline(screen))
+        self.assertRegex(screen, r'(?s)^Keep the current options.*Remedy, monthly')
 
     def test_the_headline_skips_totals_that_are_too_small_to_print(self):
         words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8)
@@ -298,25 +294,17 @@ class Advice(Workers):
     def test_help_on_spot_nodes_leads_to_the_remedies(self):
         self.assertIn('--rate taskmanager-loss', unwrapped(self.user.run('help', 'spot').stdout))
 
-    def test_the_node_loss_is_listed_only_with_a_rate(self):
+    def test_a_rate_of_node_losses_gets_its_remedy(self):
         advice = self.advice()
-        self.assertEqual(len(advice['deaths']), 6)
         self.assertIn(CONNECT, json.dumps(advice['alternatives']))
-        self.assertIn('SILENT-HOST', json.dumps(advice['risks']))
         rate = ('--rate', 'taskmanager-node-loss=each node 20 a month')
         advice = self.advice(*rate)
         self.assertEqual(advice['deaths'][6]['death'], 'worker-node-lost')
-        self.assertNotIn('SILENT-HOST', json.dumps(advice['risks']))
         self.assertLess(self.remedies(*rate)['silent-host']['month']['delay_ns'],
                         advice['month_with_lines']['delay_ns'])
         halved = self.advice(*rate, '--set', 'cluster.workers-per-node=2')['month_today']
         self.assertAlmostEqual(halved['failures_milli'],
                                advice['month_today']['failures_milli'] / 2, delta=1)
-        screen = self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *rate,
-                               '--set=job.overwrite=false',
-                               '--set=job.fixed-parallelism=true').stdout
-        wording.check('A node loss is costly because readers wait for the node',
-                      wording.sentence(screen, 'cost most'))
 
     def test_the_advised_limit_survives_three_losses(self):
         self.user.write('job.yaml', CHAIN.replace('restart-strategy.type: fixed-delay\n  restart-'

@@ -71,7 +71,7 @@ class Monthly(unittest.TestCase):
         # About one failure in ten runs, and two failures in every run.
         for crashes, losses, runs in (20, 4, 1500), (400, 60, 400):
             self.user.write('config.yaml', CONFIG)
-            rates = ('--crashes', f'{crashes} a month', '--rate', f'worker-lost={losses}')
+            rates = ('--rate', f'crash={crashes} a month', '--rate', f'worker-lost={losses}')
             advice = self.user.json(*ADVISE, *rates)
             self.assert_agrees(advice['month_today'], crashes, losses, runs)
             self.user.paste(self.user.run(*ADVISE).stdout, 'config.yaml')
@@ -81,7 +81,7 @@ class Monthly(unittest.TestCase):
         self.user.paste(self.user.run(*ADVISE).stdout, 'config.yaml')
         # About 0.02, 0.2 and 2 failures in a run.
         for rate in 2, 20, 200:
-            months = [self.user.json(*ADVISE, '--crashes', 2 * rate, '--seed', seed,
+            months = [self.user.json(*ADVISE, '--rate', f'crash={2 * rate}', '--seed', seed,
                                      '--rate', f'drained={rate}')['month_with_lines']
                       for seed in range(1, 13)]
             for key in 'delay_ns', 'lost_work_ns':
@@ -122,7 +122,7 @@ class Monthly(unittest.TestCase):
                       wording.sentence(verbose, 'of the time'))
         self.assertNotIn('resubmit', verbose)
         screen = self.user.run(*ADVISE, '--runs', 4, '--rate', 'crash=100 an hour').stdout
-        wording.check('Too many failures leave no monthly estimate', wording.headline(screen))
+        wording.check('Too many failures leave no monthly estimate', wording.opening(screen))
         for wrong in (('--slot-price', '1'), ('--period', '1 day'), ('--rate', '1'),
                       ('--rate', 'none=1'), ('--rate', 'killed=often'),
                       ('--rate', 'killed=1', '--rate', 'crash=2'),

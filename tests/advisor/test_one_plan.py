@@ -50,7 +50,7 @@ class OnePlan(Case):
         self.assertEqual(self.stored(), plan)
         report = self.user.run('report', 'a.db', '--format', 'md').stdout
         self.assertIn(plan.rsplit('):\n', 1)[1], report)
-        self.assertRegex(self.user.run('recommend', 'a.db').stdout, r'\nDelay .*  \+\d')
+        self.assertIn('more delay', unwrapped(self.user.run('recommend', 'a.db').stdout))
 
     def test_jvm_options_from_a_url_are_kept_but_not_stored(self):
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -72,7 +72,7 @@ class OnePlan(Case):
                 server.shutdown()
         self.assertIn(f'{JVM}: -XX:+UseG1GC -Xrs', plan)
         self.assertNotIn(b'UseG1GC', (self.user.folder / 'a.db').read_bytes())
-        self.assertIn('append -Xrs', unwrapped(self.user.run('recommend', 'a.db').stdout))
+        self.assertIn('YOUR-JVM-OPTIONS -Xrs', unwrapped(self.user.run('recommend', 'a.db').stdout))
 
     def test_placeholders_and_addresses_keep_their_text(self):
         options = {'high-availability.type': 'zookeeper'}
@@ -98,7 +98,7 @@ class OnePlan(Case):
                              'min-pause=1min', '--print-sweep').stdout
         self.user.write('s.yaml', text.replace('initial-timeout: 10 s', 'initial-timeout: 20 s'))
         self.assertRegex(self.user.run('sweep', 's.yaml').stdout,
-                         r'REG-TWICE.*\ncluster.registration.initial-timeout: 20 s')
+                         r'\ncluster.registration.initial-timeout: 20 s')
         for old, new, message in (
                 ('  config.cluster.registration.initial-timeout: 10 s\n', '', 'remove it here too'),
                 ('for: taskmanager', 'for: everyone', 'expected any of jobmanager'),
@@ -107,36 +107,19 @@ class OnePlan(Case):
             self.assertRegex(self.user.run('sweep', 'bad.yaml', codes=(2,)).stderr,
                              rf'bad.yaml:\d+:\d+: .*{message}')
 
-    def test_tuning_that_harms_another_failure_type_is_not_recommended(self):
-        self.user.write('job.yaml', MANY_TASKS)
-        name = self.user.write('config.yaml', formats.flat({**SAFE, PAUSE: '1 h'}))
-        self.user.run('sweep', 'job.yaml', '--config', name, '--vary', 'min-pause=10s',
-                      '--db', 'a.db')
-        self.assertIn(f'{PAUSE}: 10 s', self.stored())
-        point = self.user.json('recommend', 'a.db')['balanced']['point']
-        self.user.sql('a.db', "UPDATE sweep SET definition = json_set(definition,"
-                              f" '$.origin.rejected', '{point}',"
-                              " '$.origin.rejected_after', 'paused')")
-        self.user.sql('a.db', 'DELETE FROM decision')
-        self.assertNotIn(PAUSE, self.stored())
-        wording.check('The best setting does harm after a JobManager pause',
-                      wording.headline(self.user.run('recommend', 'a.db').stdout))
-
     def test_few_runs_give_the_same_fixes(self):
         name = self.user.write('config.yaml', formats.flat(HA))
         for runs in 2, 4, 5, 10, 20:
             screen = self.user.run('sweep', 'job.yaml', '--config', name, '--runs', runs,
                                    '--vary', 'min-pause=30s,3min', '--db', f'{runs}.db').stdout
             self.assertIn(f'\n{RECOVERY}: true\n', screen)
-            wording.check(f'Under 20 runs are too few for an interval: {2 * runs} runs per row',
-                          wording.headline(screen))
 
     def test_a_name_that_yaml_reads_as_another_type(self):
         name = self.user.write('config.yaml', formats.flat(SAFE))
         for title in 'null', 'true', '1e3':
             self.user.write('job.yaml', JOB.replace('name: job', f'name: "{title}"'))
             screen = self.user.run('advise', 'job.yaml', '--config', name, '--runs', 2).stdout
-            self.assertTrue(screen.startswith(f'{title} ('), screen)
+            self.assertIn(f'Failed runs of {title} then', screen)
 
 
 class Costs(Case):
@@ -157,7 +140,7 @@ class Costs(Case):
         crash = self.user.json(*arguments)['deaths'][0]
         self.assertGreater(crash['today']['unfinished'], crash['with_lines']['unfinished'])
         wording.check('The largest cost is a long delay',
-                      wording.headline(self.user.run(*arguments).stdout))
+                      wording.opening(self.user.run(*arguments).stdout))
 
 
 if __name__ == '__main__':

@@ -118,9 +118,7 @@ class Alone(WriteCase):
                     continue
                 changed += 1
                 after = paste_property.simulate(self.user, name, ())
-                self.assertEqual([failure for failure in before if paste_property.trend(
-                    before[failure], after[failure],
-                    lambda run: int(run['outcome'] != 'finished')) > 0], [])
+                paste_property.check_harm(before, after)
         self.assertGreater(changed, 2)
 
 

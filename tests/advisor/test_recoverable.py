@@ -52,7 +52,7 @@ class Successor(Case):
                 self.assertEqual(self.recovered(name, text), 'SUSPENDED')
                 self.assertEqual(self.errors(name), {'NO-SUCCESSOR'})
         wording.check('A missing successor must be corrected first',
-                      wording.headline(self.screen(name)))
+                      wording.opening(self.screen(name)))
         advice = self.user.json('advise', 'job.yaml', '--config', name, '--no-tune')
         self.assertEqual(advice['deaths'][0]['with_lines']['outcomes']['finished'], 0)
 
@@ -117,7 +117,7 @@ class Support(Case):
                 run = self.user.run('run', 'a.json', '--config', 'config.yaml').stdout
                 self.assertIn(reason, run.split('\n\n')[0])
                 advice = self.user.run('advise', 'a.json', '--config', 'config.yaml', '--no-tune')
-                self.assertIn(f'error {rule}', advice.stdout.split('\n\n')[0])
+                self.assertIn(f'error {rule}', wording.opening(advice.stdout))
 
     def test_few_runs_are_no_evidence_against_recovery(self):
         self.user.write('config.yaml', formats.flat(HA))

@@ -39,7 +39,8 @@ job:
   stages:
     - {name: scan, parallelism: 48, duration: {uniform: {from: 1 min, to: 5 min}}, output: 1 mb,
        source: {connector: hive, splits: 10000, assignment: fixed}}
-    - {name: sink, parallelism: 4, duration: 1 min, commits: true, inputs: [{from: scan}]}
+    - {name: sink, parallelism: 4, duration: 1 min,
+       commits: true, inputs: [{from: scan, exchange: all-to-all}]}
 cluster: {workers: 2, slots: 8}
 faults: [{at: 96%, kill: jobmanager}]
 '''
@@ -112,7 +113,8 @@ class Heap(Case):
         for options, fits in ((['heap.size=4g', 'process.size=1g'], False),
                               (['heap.size=2g', 'flink.size=1g'], False),
                               (['heap.size=1g', 'process.size=1600m'], True)):
-            done = self.user.run('run', 'job.yaml', *sets(*(MEMORY + one for one in options)))
+            done = self.user.run('run', 'job.yaml', *sets(*(MEMORY + one for one in options)),
+                                 codes=(0,) if fits else (2,))
             self.assertEqual('does not fit into' in done.stderr, not fits, options)
 
     def test_a_heap_without_room_for_the_splits_fails_the_job(self):
@@ -121,6 +123,7 @@ class Heap(Case):
         self.assertRegex(words(done), 'FAILED.*ran out of heap')
 
     def test_the_advised_pause_fits_a_job_with_stragglers(self):
+        self.user.write('job.yaml', JOB.replace('commits: true, ', ''))
         skewed = '{mixture: [[0.98, 1 min], [0.02, {uniform: {from: 10 min, to: 60 min}}]]}'
         scan = '--set=job.stages.scan.'
         for assignment, workers in ('pull', 250), ('fixed', 10):
@@ -133,8 +136,7 @@ class Heap(Case):
             needed = self.heap(*job, *sets(f'{PAUSE}={pause}'))['heap_needed_bytes']
             self.assertTrue(256 * MIB < needed < 1024 * MIB, (assignment, pause, needed))
 
-    def test_memory_that_flink_rejects_warns_and_leaves_the_heap_unstated(self):
-        unstated = self.heap()
+    def test_memory_that_flink_rejects_is_an_error(self):
         for line, warning in ((MEMORY + 'process.size: 512m', 'leaves no heap'),
                               (MEMORY + 'process.size: lots', 'write a size'),
                               (MEMORY + 'process.size: ""', 'write a size'),
@@ -144,9 +146,8 @@ class Heap(Case):
                               ('jobmanager.heap.size: big', 'write a size')):
             with self.subTest(line):
                 self.user.write('flink.yaml', OPTIONS + line + '\n')
-                self.assertRegex(self.user.run('run', 'job.yaml').stderr,
-                                 r'flink.yaml:8:\d+: warning: .*' + warning)
-                self.assertEqual(self.heap(), unstated)
+                self.assertRegex(self.user.run('run', 'job.yaml', codes=(2,)).stderr,
+                                 r'flink.yaml:8:\d+: .*' + warning)
 
     def test_a_run_warns_unless_the_heap_is_stated(self):
         self.assertIn("Flink's default heap of 1 GiB would run out",
@@ -176,7 +177,7 @@ class Heap(Case):
             rules = self.user.sql(name, 'SELECT rule FROM point_role JOIN v_setting'
                                         ' USING (point_id) WHERE min_pause_s < 1')
             self.assertEqual(rules, [('ZERO-PAUSE' if fits else 'HEAP',)])
-            self.assertLess(result['least_lost_work']['heap_needed_bytes'], 1024 * MIB)
+            self.assertLess(result['balanced']['heap_needed_bytes'], 1024 * MIB)
         wording.check('A snapshot pause of 1 ms needs more than the assumed heap',
                       wording.sentence(self.user.run('recommend', 'a.db').stdout, 'heap'))
         self.assertNotIn(PAUSE + ': 1 ms', words(self.user.run('recommend', 'a.db', '--minimize',
@@ -186,7 +187,7 @@ class Heap(Case):
         self.user.write('job.yaml', JOB.replace('commits: true, ', ''))
         reason = self.user.json('advise', 'job.yaml', '--runs', 2)['ruled_out']
         wording.check('Short snapshot pauses need too much heap to be simulated', reason)
-        self.assertIn(reason, words(self.user.run('sweep', 'job.yaml', '--runs', 2)))
+        self.assertIn(reason, words(self.user.run('sweep', 'job.yaml', '--runs', 2, '--verbose')))
         # That profile writes real bytes. Many small snapshots reach its limit only at 0 s.
         hardened = ['--set=profile=hardened', '--set=job.stages.scan.parallelism=400',
                     '--set=job.stages.scan.duration=1s', '--set=job.stages.scan.source.splits=900']
@@ -255,7 +256,8 @@ class Reports(Case):
     def test_the_frame_size_has_pekkos_units(self):
         self.user.write('flink.yaml', OPTIONS + 'pekko.framesize: 20 mb\n')
         self.assertIn('BAD-VALUE', self.user.lint('flink.yaml'))
-        self.assertRegex(self.user.run('run', 'job.yaml').stderr, r'flink.yaml:8:1: .*20971520b')
+        self.assertRegex(self.user.run('run', 'job.yaml', codes=(2,)).stderr,
+                         r'flink.yaml:8:1: .*20971520b')
 
 
 class Defaults(Case):

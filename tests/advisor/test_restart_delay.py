@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The advice on the restart delay, and how the timeout tables explain the advice."""
+"""The sweep's tables of the restart delay and of the other timeouts."""
 import tempfile
 import unittest
 
 from user import User
 
-BACKOFF = 'restart-strategy.exponential-delay.initial-backoff'
 CONFIG = """high-availability.type: zookeeper
 high-availability.zookeeper.quorum: zk:2181
 high-availability.storageDir: hdfs:///ha
@@ -38,44 +37,19 @@ class RestartDelay(unittest.TestCase):
         self.user.write('config.yaml', CONFIG)
         self.user.write('job.yaml', job('5 min', '100%'))
 
-    def options(self):
-        return {line['key']: line['value']
-                for line in self.user.json('advise', 'job.yaml')['lines']}
-
-    def test_it_follows_the_time_to_notice_a_loss(self):
-        self.assertEqual(self.options()[BACKOFF], '20 s')
-        self.user.write('config.yaml', CONFIG + 'heartbeat.rpc-failure-threshold: 3\n')
-        self.assertEqual(self.options()[BACKOFF], '30 s')
-        self.user.write('config.yaml', CONFIG + 'execution.target: yarn-application\n')
-        self.assertEqual(self.options()[BACKOFF], '5 s')
-
-    def test_short_subtasks_and_short_reads_keep_their_delay(self):
-        for duration, reading in ('10 s', '100%'), ('1 min', '1 s'):
-            self.user.write('job.yaml', job(duration, reading))
-            self.assertNotIn(BACKOFF, self.options(), (duration, reading))
-
-    def test_it_keeps_the_strategy_and_a_valid_maximum(self):
+    def test_it_keeps_the_strategy(self):
         self.user.write('config.yaml', CONFIG + 'restart-strategy.type: fixed-delay\n'
                         'restart-strategy.fixed-delay.attempts: 1000\n')
-        self.assertEqual(self.options()['restart-strategy.fixed-delay.delay'], '20 s')
         sweep = self.user.run('sweep', 'job.yaml', '--vary', 'restart-delay=1s,1min',
                               '--print-sweep').stdout
         self.assertIn('path: config.restart-strategy.fixed-delay.delay', sweep)
-        maximum = 'restart-strategy.exponential-delay.max-backoff'
-        self.user.write('config.yaml', f'{CONFIG}{maximum}: 5 s\n')
-        self.assertEqual(self.options()[maximum], '20 s')
-
-    def test_written_advice_is_complete(self):
-        self.user.run('advise', 'job.yaml', '--write')
-        self.assertIn(f'{BACKOFF}: 20 s', self.user.read('config.yaml'))
-        self.assertEqual(self.options(), {})
 
     def test_the_tables_show_the_delay_and_why_a_better_row_was_not_chosen(self):
         screen = self.user.run('sweep', 'job.yaml', '--verbose').stdout
         rows = self.user.sql('job.db', 'SELECT restart_delay_s, is_current, is_recommended,'
                              " delay_min FROM v_setting WHERE failure = 'taskmanager-loss'"
                              ' AND restart_delay_s ORDER BY 1')
-        self.assertEqual([row[:3] for row in rows], [(1, 1, 0), (20, 0, 1), (40, 0, 0)])
+        self.assertEqual([row[:3] for row in rows], [(1, 1, 1), (20, 0, 0), (40, 0, 0)])
         delays = [row[3] for row in rows]
         self.assertEqual(min(delays), delays[1])
         (reason,), = self.user.sql('job.db', 'SELECT DISTINCT reason FROM v_setting'

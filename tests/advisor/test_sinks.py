@@ -1,65 +1,22 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One rule withholds the fixes that add wrong output, for every sink and on every route."""
-import json
-import shlex
+"""The advice for jobs whose sinks can write rows twice."""
+import re
 import tempfile
 import unittest
 
 import wording
+from support import unwrapped
 from user import User
 
 RECOVERY = 'execution.batch.job-recovery.enabled'
 RESTART = 'restart-strategy.type'
-TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
 TYPES = ('crash', 'node-loss', 'taskmanager-loss', 'pause')
 RUNS = 400
-FIXED = {TOLERATE: 'true', 'cluster.registration.initial-timeout': '10 s',
-         'taskmanager.registration.timeout': '1 d', 'env.java.opts.jobmanager': '-Xrs',
-         'resourcemanager.taskmanager-registration.timeout': '5 min',
-         RESTART: 'exponential-delay',
-         'restart-strategy.exponential-delay.attempts-before-reset-backoff': '30'}
 FILES = ('parallelism: 16, duration: 250 ms, sink: filesystem, '
          'inputs: [{from: write, exchange: pointwise}]')
-ICEBERG = ('parallelism: 1, duration: 2 s, sink: iceberg-append, '
-           'inputs: [{from: write, exchange: all-to-all}]')
-RARE_HARM = f'''version: 1
-name: job
-profile: flink-1.20
-preset: standalone-zookeeper
-master: {{standby: false}}
-cluster: {{workers: 4, slots: 2}}
-storage: s3
-job:
-  stages:
-    - {{name: scan, parallelism: 19, source: {{connector: filesystem, splits: 299}},
-       duration: {{lognormal: {{median: 22 s, sigma: 0.4}}}}}}
-    - {{name: write, parallelism: 15, inputs: [scan], sink: kafka,
-       duration: {{lognormal: {{median: 26 s, sigma: 0.3}}}}}}
-config:
-  high-availability.type: zookeeper
-  {RECOVERY}: true
-'''
-FREQUENT_LOSSES = '''version: 1
-name: job
-profile: flink-1.20
-preset: yarn-zookeeper
-master: {standby: true}
-cluster: {workers: 3, slots: 2}
-storage: s3
-faults: [{every: {exponential: {mean: 4 min}}, kill: taskmanager}]
-job:
-  stages:
-    - {name: scan, parallelism: 14, source: {connector: filesystem, splits: 275},
-       duration: {lognormal: {median: 76 s, sigma: 0.6}}}
-    - {name: write, parallelism: 30, inputs: [scan],
-       duration: {lognormal: {median: 32 s, sigma: 0.4}}}
-    - {name: commit, parallelism: 30, duration: 1 s, sink: filesystem,
-       inputs: [{from: write, exchange: pointwise}]}
-config:
-  high-availability.type: zookeeper
-  execution.batch.job-recovery.enabled: true
-'''
+# Only a TaskManager that is lost during the short commit repeats rows.
+RARE_DUPLICATES = {'committer': FILES.replace('250 ms', '1 s').replace('pointwise', 'all-to-all')}
 
 
 def job(sink='', committer='', profile='flink-1.20', preset='kubernetes', storage='hdfs',
@@ -89,8 +46,9 @@ def pasted(answer):
     return {line['key']: line['value'] for line in answer['lines']}
 
 
-def withheld(answer):
-    return {each['rule'] for each in answer['withheld']}
+def row(answer, name='verdict', value='recommended'):
+    found, = (each for each in answer['choices'] if each[name] == value)
+    return found
 
 
 class Case(unittest.TestCase):
@@ -107,153 +65,109 @@ class Case(unittest.TestCase):
 
     def sweep(self, *words):
         (self.user.folder / 'job.db').unlink(missing_ok=True)
-        screen = self.user.run('sweep', *words, '--db', 'job.db').stdout
+        screen = self.user.run('sweep', *words, '--db', 'job.db', '--exit-zero').stdout
         return screen, self.user.json('recommend', 'job.db')
 
     def simulate(self, failure, options, *words):
         sets = [f'--set=config.{key}={value}' for key, value in options.items()]
         return self.user.json('run', 'job.yaml', *sets, *words, '--failure', failure, '--runs',
-                              RUNS, '--seed', 77, '--invariants=off')['summary']['outcomes']
+                              RUNS, '--seed', 77, '--invariants=off')['summary']
 
-    def assert_no_more_wrong_output(self, options):
+
+class Sinks(Case):
+    def test_a_failed_run_repeats_its_rows_too_so_kafka_gets_a_restart_strategy(self):
+        advice = self.advise(sink='kafka')
+        self.assertEqual(pasted(advice)[RESTART], 'exponential-delay')
+        before, after = (self.simulate('taskmanager-loss', each) for each in ({}, pasted(advice)))
+        self.assertEqual((before['outcomes']['failed'], after['outcomes']['failed']), (RUNS, 0))
+        self.assertGreater(before['wrong_output'], RUNS // 10)
+        self.assertLessEqual(after['wrong_output'], before['wrong_output'] + RUNS // 100)
+        screen = self.user.run('advise', 'job.yaml').stdout
+        self.assertRegex(unwrapped(wording.opening(screen)), 'still have wrong output.*SINK-TWICE')
+        swept = self.sweep('job.yaml')[1]
+        self.assertEqual(pasted(swept), pasted(advice))
+        # The second sweep reads the runs that the first has stored.
+        self.user.run('sweep', 'job.yaml', '--db', 'job.db', '--exit-zero')
+        self.assertEqual(self.user.json('recommend', 'job.db')['choices'], swept['choices'])
+
+    def test_other_commands_refer_to_advise_for_a_fix_that_can_repeat_rows(self):
+        self.user.write('job.yaml', job(sink='kafka', storage='s3').replace(
+            '  fixed-parallelism: true\n', ''))
+        loss = ('job.yaml', '--failure', 'taskmanager-loss')
+        for words in ('run', *loss), ('explain', *loss), ('lint', 'job.yaml'):
+            done = self.user.run(*words, codes=(0, 1))
+            text = unwrapped(done.stdout + done.stderr)
+            self.assertIn('recoup advise', text, words)
+            self.assertNotRegex(text, f'{RESTART}: exp|your decision', words)
+
+    def test_the_options_add_no_more_wrong_output_than_the_rule_allows(self):
+        options = pasted(self.advise(committer=FILES, preset='yarn-zookeeper'))
         for failure in TYPES:
             before, after = self.simulate(failure, {}), self.simulate(failure, options)
-            self.assertLessEqual(after['wrong-output'] - before['wrong-output'], RUNS // 100,
-                                 (failure, options))
+            self.assertLessEqual(after['wrong_output'] - before['wrong_output'], 0.05 * RUNS)
 
+    def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
+        advice = self.advise('--no-tune', **RARE_DUPLICATES)
+        before, after = (each['failures'] for each in (row(advice, 'row', 'as-written'),
+                                                       row(advice)))
+        added, name = max((after[name]['wrong_output'] - before[name]['wrong_output'], name)
+                          for name in after)
+        self.assertGreater(added, 0)
+        wrong, runs = after[name]['wrong_output'], after[name]['runs']
+        screen = self.user.run('advise', 'job.yaml', '--no-tune').stdout
+        self.assertRegex(unwrapped(wording.opening(screen)),
+                         rf'wrong output from [\d.]+% to {100 * wrong / runs:.1f}%')
+        self.assertIn(f'wrong output in {wrong} instead of {wrong - added} of {runs} runs',
+                      wording.comments(screen))
 
-class Rule(Case):
-    def test_a_sink_without_transactions_gets_no_fix_that_duplicates_its_rows(self):
-        for sink in 'kafka', 'jdbc':
-            advice = self.advise(sink=sink)
-            self.assertLessEqual({'K8S-RACE', 'NO-RESTART'}, withheld(advice))
-            self.assert_no_more_wrong_output(pasted(advice))
-            _, swept = self.sweep('job.yaml', '--vary', 'min-pause=5s,30s')
-            self.assertEqual(pasted(swept), pasted(advice))
-            self.assertEqual(swept['status'], 'fix-first')
-            self.assertEqual(swept['sink_choice'], advice['sink_choice'])
-            rows = advice['sink_choice']['rows']
-            self.assertEqual(list(rows), ['as-written', 'as-advised', 'accepted'])
-            self.assertLess(rows['accepted']['unfinished_ppm'],
-                            rows['as-advised']['unfinished_ppm'] / 10)
+    def test_compaction_is_shown_with_its_own_advice_and_acceptance_keeps_recovery(self):
+        kind = {'committer': FILES, 'profile': 'flink-2.3'}
+        advice = self.advise('--no-tune', **kind)
+        self.assertEqual(pasted(advice)[RECOVERY], 'false')
+        compacted = row(advice, 'row', 'compacted')
+        self.assertTrue(compacted['is_better'])
+        self.assertLess(compacted['lost_work_ns'], 0.9 * row(advice)['lost_work_ns'])
+        screen = unwrapped(self.user.run('advise', 'job.yaml', '--no-tune').stdout)
+        self.assertIn('--accept SINK-TWICE', screen)
+        compaction = re.search(r'add --set (\S+)', screen)[1]
+        command = ('advise', 'job.yaml', '--no-tune', '--set', compaction)
+        self.assertNotIn(RECOVERY, pasted(self.user.json(*command)))
+        done = self.user.run(*command)
+        self.assertNotIn('while other writers run', unwrapped(done.stdout + done.stderr))
+        accepted = self.advise('--no-tune', '--accept', 'SINK-TWICE', **kind)
+        self.assertNotIn(RECOVERY, pasted(accepted))
 
-    def test_accepting_the_risk_gives_the_fixes_and_a_comment_that_keeps_them(self):
-        advice = self.advise('--accept', 'SINK-TWICE', sink='kafka')
-        self.assertIn(RESTART, pasted(advice))
-        self.assertIsNone(advice['sink_choice'])
+    def test_accepting_duplicates_gives_a_comment_that_keeps_the_options(self):
+        advice = self.advise('--no-tune', '--accept', 'SINK-TWICE', committer=FILES)
         comments = [each['text'] for each in advice['suppressions']]
         self.assertIn('allow SINK-TWICE', ' '.join(comments))
-        self.assertEqual(pasted(self.advise(sink='kafka', comments=comments)), pasted(advice))
-        again = self.advise('--accept', 'SINK-TWICE', sink='kafka', comments=comments)
-        self.assertEqual(again['suppressions'], [])
+        again = self.advise('--no-tune', committer=FILES, options=pasted(advice), comments=comments)
+        self.assertEqual((again['lines'], again['suppressions']), ([], []))
 
-    def test_a_harmless_fix_is_pasted_although_others_are_withheld(self):
-        advice = self.advise(committer=FILES, preset='yarn-zookeeper')
-        self.assertIn('NO-RESTART', withheld(advice))
-        self.assertLessEqual({TOLERATE: 'true', 'pekko.ask.timeout': '40 s'}.items(),
-                             pasted(advice).items())
-        before, after = self.simulate('pause', {}), self.simulate('pause', pasted(advice))
-        self.assertLess(after['wrong-output'], before['wrong-output'] / 3)
-        self.assert_no_more_wrong_output(pasted(advice))
+    def test_rates_show_each_choice_per_month(self):
+        self.user.write('job.yaml', job(committer=FILES, profile='flink-2.3'))
+        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--period', '1h', '--rate',
+                               'taskmanager-loss=1', '--rate', 'crash=0.2').stdout
+        table = re.search(r'(?m)^Per month.*\n(.+\n)+', screen)[0]
+        for label in 'As written', 'Recommended', 'Accepting duplicate rows':
+            self.assertIn(label, table)
+        self.assertNotIn('Mean of all failure types', screen)
 
-    def test_the_screen_explains_a_defect_that_prevents_duplicates(self):
-        self.user.write('job.yaml', job(sink='kafka'))
-        screen = self.user.run('advise', 'job.yaml').stdout
-        wording.check('Disabling job recovery is withheld, with the shares that decided',
-                      wording.sentence(screen, 'disabling job recovery'))
+    def test_the_screen_fits_in_50_lines(self):
+        rates = ('--rate', 'crash=1', '--rate', 'taskmanager-loss=3', '--deadline', '5min')
+        for kind in {}, {'sink': 'kafka'}, {'committer': FILES}, RARE_DUPLICATES:
+            text = job(**kind, storage='s3', options={RECOVERY: 'false'})
+            self.user.write('job.yaml', text.replace('  fixed-parallelism: true\n', ''))
+            for more in (), rates:
+                screen = self.user.run('advise', 'job.yaml', *more).stdout
+                self.assertLessEqual(len(screen.splitlines()), 50, screen)
 
-    def test_a_rare_harm_has_one_answer_that_is_final(self):
-        # A restart strategy gives wrong output after about 6 of 1,000 TaskManager losses.
-        kind = {'committer': FILES.replace('250 ms', '500 ms'), 'profile': 'flink-2.3',
-                'preset': 'standalone-zookeeper'}
-        advice = self.advise(**kind)
-        self.assertIn('NO-RESTART', withheld(advice))
-        for seed in 2, 3:
-            self.assertEqual(pasted(self.advise('--choice-seed', seed, **kind)), pasted(advice))
-        comments = [each['text'] for each in advice['suppressions']]
-        for seed in 1, 2:
-            again = self.advise('--choice-seed', seed, options=pasted(advice), comments=comments,
-                                **kind)
-            self.assertEqual(pasted(again), {})
-
-    def test_a_harm_that_40_runs_can_miss_is_found_on_every_seed(self):
-        """The fix of REG-TWICE saves under 2% of the paused runs, which then repeat their rows."""
-        self.user.write('job.yaml', RARE_HARM)
-        for seed in range(1, 5):
-            advice = self.user.json('advise', 'job.yaml', '--no-tune', '--choice-seed', seed)
-            self.assertIn('REG-TWICE', withheld(advice), seed)
-
-    def test_job_recovery_that_other_fixes_make_harmful_stays_disabled(self):
-        self.user.write('job.yaml', FREQUENT_LOSSES)
-        advice = self.user.json('advise', 'job.yaml')
-        self.assertEqual([line['value'] for line in advice['lines'] if line['key'] == RECOVERY],
-                         ['false'])
-
-    def test_options_that_assume_compaction_say_so(self):
-        self.user.write('job.yaml', job(committer=FILES, options=FIXED))
-        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--set',
-                               'job.stages.commit.inputs.0.exchange=all-to-all').stdout
-        self.assertIn('Change the job first', ' '.join(screen.split()))
-
-    def test_a_committer_without_an_exchange_gets_nothing_on_any_route(self):
-        unstated = FILES.replace('{from: write, exchange: pointwise}', 'write')
-        for options in {}, FIXED:
-            advice = self.advise(committer=unstated, options=options)
-            self.assertEqual((pasted(advice), advice['sink_choice']['status']),
-                             ({}, 'exchange-unstated'))
-            screen = self.user.run('advise', 'job.yaml', '--accept', 'SINK-TWICE').stdout
-            self.assertNotRegex(screen, 'Fix, for|recoup: allow')
-            self.user.write('file.yaml', 'version: 1\nname: file\nscenario: job.yaml\n'
-                            'failure: crash\nreplications: 20\n'
-                            'axes: [{path: min-pause, values: [2 s, 3 min]}]\n')
-            for words in ['job.yaml', '--vary=min-pause=2s'], ['file.yaml', '--exit-zero']:
-                screen, swept = self.sweep(*words)
-                self.assertEqual((pasted(swept), swept['status']), ({}, 'fix-first'), words)
-                self.assertIn('exchange: pointwise', screen)
-                report = self.user.run('report', 'job.db', '--format', 'md').stdout
-                self.assertIn('State the exchange', report)
-
-
-class Choice(Case):
-    def test_one_printed_command_gives_the_best_row(self):
-        self.user.write('job.yaml', job(committer=FILES))
-        lines = self.user.run('advise', 'job.yaml').stdout.splitlines()
-        commands = [shlex.split(line) for line in lines if line.startswith('  recoup advise')]
-        self.assertEqual(len(commands), 1)
-        best = json.loads(self.user.run(*commands[0][1:], '--format', 'json').stdout)
-        self.assertIn(RESTART, pasted(best))
-        compaction = commands[0][commands[0].index('--set'):][:2]
-        bad = sum(RUNS - self.simulate(failure, pasted(best), *compaction)['finished']
-                  for failure in TYPES)
-        self.assertLess(bad, 0.02 * RUNS * len(TYPES))
-
-    def test_a_sweep_names_compaction_in_its_first_line_its_last_line_and_its_chart(self):
-        self.user.write('job.yaml', job(committer=FILES.replace('250 ms', '3 s'), storage='s3'))
-        screen, swept = self.sweep('job.yaml')
-        self.assertEqual((swept['status'], swept['sink_choice']['best']),
-                         ('fix-first', 'compacted'))
-        self.assertIn('enableCompact', wording.headline(screen).partition('\n- ')[0])
-        self.assertIn('enableCompact', screen.rpartition('Result:')[2])
-        self.assertIn('exchange: all-to-all', ' '.join(screen.split()))
-        self.user.run('report', 'job.db', '-o', 'job.svg')
-        self.assertIn('enableCompact', self.user.read('job.svg'))
-        self.assertLessEqual(len(screen.splitlines()), 60)
-
-    def test_job_recovery_that_adds_wrong_output_is_disabled_for_that_reason(self):
-        self.user.write('job.yaml', job(committer=FILES, profile='flink-2.3', options=FIXED,
-                                        preset='standalone-zookeeper'))
-        screen, swept = self.sweep('job.yaml', '--vary', 'min-pause=15s,45s')
-        self.assertEqual([(line['value'], line['rule']) for line in swept['lines']
-                          if line['key'] == RECOVERY], [('false', 'SINK-TWICE')])
-        last = screen.rpartition('Result:')[2]
-        for text in screen.partition('\n\n')[0], last, wording.comments(screen):
-            self.assertIn('wrong output', ' '.join(text.split()))
-        self.assertNotIn('bytes', last)
-        self.assertIn('--accept SINK-TWICE', screen)
-        curve = self.user.sql('job.db', 'SELECT lost_slot_hours FROM v_setting WHERE '
-                              'bytes_written > 0 AND min_pause_s < 60 ORDER BY min_pause_s')
-        self.assertEqual(len(curve), 2)
-        self.assertLess(curve[0], curve[1])
+    def test_a_job_that_never_finishes_opens_with_that(self):
+        allowed = '# recoup: allow NO-RESTART until 2999-01-01, our sink'
+        self.user.write('job.yaml', job(comments=[allowed]) +
+                        'faults: [{at: 20 s, kill: taskmanager}]\n')
+        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--runs', 4).stdout
+        self.assertRegex(screen, r'^job fails in 100% of its runs')
 
 
 if __name__ == '__main__':

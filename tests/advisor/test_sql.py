@@ -230,7 +230,7 @@ class Scripts(Case):
         done = self.user.run('advise', 'job.yaml', '--config', 'bare.yaml', '--overlay', 'job.sql',
                              '--no-tune', '--runs', 4)
         wording.check('The changes prevent both duplicates and failed runs',
-                      wording.headline(done.stdout))
+                      wording.opening(done.stdout))
 
     def test_lint_refuses_the_arguments_of_a_scenario_with_a_configuration(self):
         for words, warning in ((['--set', f'{RECOVERY}=false'], 'not to --config'),

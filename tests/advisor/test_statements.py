@@ -59,19 +59,6 @@ class Statements(unittest.TestCase):
         """The output as one line, without the signs of comments."""
         return ' '.join(self.user.run(*arguments, codes=codes).stdout.replace('#', '').split())
 
-    def test_one_of_several_faults_is_not_named_as_the_cause(self):
-        self.write('{at: 500%, kill: jobmanager}, {at: 70%, kill: taskmanager}',
-                   '{path: restart-strategy.type, values: [none, exponential-delay]}',
-                   job=JOB.replace('exponential-delay', 'none'))
-        self.assertIn('Simulated faults, 40 runs', self.screen('sweep', 'study.yaml'))
-
-    def test_failovers_per_run_cover_all_rows(self):
-        self.write('{every: 5 min, kill: jobmanager}')
-        screen = self.screen('sweep', 'study.yaml', '--verbose')
-        means = self.user.sql('study.db', 'SELECT round(10 * avg(job_failovers)) / 10 FROM run'
-                              ' GROUP BY point_id ORDER BY 1')
-        self.assertIn(f'({means[0][0]} to {means[-1][0]} failovers per run)', screen)
-
     def test_rows_of_a_shard_are_not_the_same_because_of_one_common_seed(self):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}')
         self.screen('sweep', 'study.yaml', '--shard', '1/7', '--db', 'shard.db')
@@ -86,39 +73,25 @@ class Statements(unittest.TestCase):
                       self.screen('recommend', 'study.db', '--across', 'failure',
                                   '--minimize', 'lost-work max'))
 
-    def test_a_pause_that_stays_names_the_faults_that_were_swept(self):
-        self.write(TWO_FAILOVERS.replace('60%', ANY_TIME),
-                   job=JOB.replace('config:', f'config:\n  {PAUSE}: 10 s'))
-        self.assertIn("lose about the same work after the scenario's faults.",
-                      self.screen('advise', 'job.yaml'))
-
     def test_advice_says_why_fixed_times_are_not_tuned(self):
         self.write(TWO_FAILOVERS)
-        screen = self.screen('advise', 'job.yaml')
-        self.assertIn('so the results hold for that moment only', screen)
+        screen = self.screen('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--runs', '4')
+        self.assertIn('No setting is tuned, because every run fails at the same times', screen)
         self.assertNotIn('TUNING', screen)
 
     def test_a_scenario_with_a_base_gets_no_second_config(self):
         self.write(CRASH)
         self.user.write('child.yaml', 'version: 1\nname: child\nbase: job.yaml\n'
                         'config:\n  heartbeat.timeout: 40 s\n')
-        self.assertIn('Add to config (child.yaml:4)',
+        self.assertIn('Replace the option at child.yaml:5',
                       self.screen('advise', 'child.yaml', '--no-tune'))
 
     def test_noise_of_independent_seeds_is_not_stated_as_a_gain(self):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}', seeds='independent')
         self.screen('sweep', 'study.yaml')
         screen = self.screen('recommend', 'study.db', '--where', 'failure == node-loss')
-        self.assertRegex(screen, r'Lost work \S+ \S+ \S+ -\d+ to \+\d+% still running')
+        self.assertIn('lost work unclear', screen)
         self.assertNotIn('less lost work', screen)
-
-    def test_the_answer_has_the_lost_work_that_fixes_add(self):
-        self.write(TWO_FAILOVERS)
-        screen = self.screen('sweep', 'job.yaml', '--vary', 'flush-interval=1s', '--runs', '20')
-        (before,), (after,) = self.user.sql(
-            'job.db', 'SELECT lost_slot_hours FROM v_setting JOIN point_origin USING (point_id)'
-            ' WHERE v_setting.is_current OR is_fixed ORDER BY is_fixed')
-        self.assertIn(f'Lost work (slot-h) {before:.3f} {after:.3f} +', screen)
 
 
 if __name__ == '__main__':

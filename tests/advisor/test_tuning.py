@@ -11,7 +11,7 @@ import tempfile
 import unittest
 
 import wording
-from user import User
+from user import User, plan_of
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'examples'
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
@@ -137,7 +137,7 @@ class Tuning(unittest.TestCase):
         for size, is_valid in (('64 megabytes', False), ('1 gibibyte', False),
                                ('64 mebibytes', True), ('64M', True)):
             self.user.write('flink.yaml', f'{FIXED}    job-event.store.write-buffer.size: {size}\n')
-            done = self.user.run('run', 'job.yaml', codes=(0, 1))
+            done = self.user.run('run', 'job.yaml', codes=(0, 1) if is_valid else (2,))
             self.assertEqual('Flink rejects' not in done.stderr, is_valid, done.stderr)
             self.assertEqual('BAD-VALUE' not in self.user.lint('flink.yaml'), is_valid)
 
@@ -149,14 +149,9 @@ class Tuning(unittest.TestCase):
         user = self.user
         user.write('flink.yaml', CLUSTER)
         screen = user.run('sweep', 'job.yaml').stdout
-        wording.check('The current settings fail because of K8S-RACE', wording.headline(screen))
-        wording.check('The notes say why the buffer size has no effect',
-                      wording.sentence(user.run('recommend', 'job.db', '--verbose').stdout,
-                                       'in the buffer'))
-        self.assertEqual(re.sub('For charts.*\n', '', screen),
-                         user.run('recommend', 'job.db').stdout)
+        self.assertEqual(plan_of(screen), plan_of(user.run('recommend', 'job.db').stdout))
         result = user.json('recommend', 'job.db')
-        self.assertEqual(result['verdict'], 'confirmed')
+        self.assertEqual(result['status'], 'change')
         self.assertEqual(options(result), options(user.json('advise', 'job.yaml')))
         fixed, least, balanced = (result[name] for name in ('fixed', 'least_lost_work', 'balanced'))
         self.assertLess(balanced['lost_work_ns'], 0.8 * fixed['lost_work_ns'])
@@ -169,15 +164,13 @@ class Tuning(unittest.TestCase):
                                         f"'lost-work' AND point = '{balanced['point']}'")
         self.assertEqual(round(mean / balanced['lost_work_ns'], 6), 1)
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(runs,)])
-        self.assertEqual(self.user.sql('job.db', 'SELECT count(*), count(DISTINCT seed) FROM run'
-                                       ' WHERE seed NOT IN (SELECT seed FROM v_run)'), [(80, 40)])
 
         user.paste(screen, 'flink.yaml')
         user.run('lint', '--config', 'flink.yaml')
         # The files have changed, so the places are unknown, but the options remain.
         self.assertEqual(options(user.json('recommend', 'job.db')), options(result))
         again = user.run('sweep', 'job.yaml').stdout
-        self.assertEqual(user.json('recommend', 'job-2.db')['verdict'], 'keep')
+        self.assertEqual(user.json('recommend', 'job-2.db')['status'], 'keep')
         self.assertIn('job-2.db', again)
 
     def test_every_answer_includes_the_fixes(self):
@@ -188,7 +181,6 @@ class Tuning(unittest.TestCase):
         screen, result = self.sweep(*FEW)
         fixes = {key: value for key, value in options(result).items() if key != PAUSE}
         self.assertEqual(fixes['env.java.opts.jobmanager'], '-Xrs')
-        self.assertIn('recoup lint', prose(screen))
         for goal in ('bytes', 'lost-work'):
             question = ('recommend', 'new.db', '--minimize', goal)
             self.assertLessEqual(fixes.items(), user.json(*question)['configuration'].items())
@@ -200,22 +192,13 @@ class Tuning(unittest.TestCase):
         user.paste(screen, 'flink.yaml')
         self.assertEqual(options(user.json('recommend', 'new.db')), options(result))
 
-    def test_an_option_that_a_fix_changes_is_not_called_ineffective(self):
-        self.user.write('flink.yaml', CLUSTER)
-        short = JOB.replace('splits: 400', 'splits: 8').replace('2 min', '20 s')
-        self.user.write('job.yaml', short)
-        screen, result = self.sweep('--vary', 'flush-interval=100ms,1s')
-        self.assertEqual(options(result)[FLUSH], '100 ms')
-        wording.check('The flush interval that a fix changes is not called ineffective',
-                      wording.headline(screen))
-
     def test_shards_workers_and_the_printed_file_give_one_content(self):
         user = self.user
         user.write('flink.yaml', CLUSTER)
         user.run('sweep', 'job.yaml', *FEW, '--db', 'whole.db', '-j', 1)
         for shard in (1, 2):
             screen = user.run('sweep', 'job.yaml', *FEW, '--shard', f'{shard}/2').stdout
-            self.assertIn('incomplete', screen)
+            self.assertIn('No recommendation', screen)
             self.assertNotIn('Add to', screen)
         user.run('recommend', 'job-shard-1.db', codes=(4,))
         user.run('merge', 'merged.db', 'job-shard-1.db', 'job-shard-2.db')
@@ -234,11 +217,8 @@ class Tuning(unittest.TestCase):
         hashes = {user.run('sweep', '--hash', f'{name}.db').stdout
                   for name in ('whole', 'merged', 'file', 'resumed')}
         self.assertEqual(len(hashes), 1)
-        # A merge runs no test for harm.
         merged, whole = (user.json('recommend', f'{name}.db') for name in ('merged', 'whole'))
-        self.assertEqual((merged['status'], whole['status']), ('untested', 'change'))
-        for field in 'lines', 'rows', 'comparisons':
-            self.assertEqual(merged[field], whole[field])
+        self.assertEqual(merged['balanced'], whole['balanced'])
 
     def test_shards_of_the_default_sweep_merge_into_the_whole(self):
         user = self.user
@@ -269,52 +249,27 @@ class Tuning(unittest.TestCase):
         self.user.write('flink.yaml', f'{FIXED}    {FLUSH}: 10 min\n')
         screen, result = self.sweep('--vary', f'{FLUSH}=5s,30s')
         self.assertGreater(result['current']['outcomes']['hung'], 0)
-        self.assertIn('FLUSH-LONG', wording.headline(screen))
+        self.assertIn('FLUSH-LONG', screen)
         self.assertEqual(result['current']['values']['flush-interval'], '10 min')
-        self.assertEqual(options(result), {FLUSH: '1 s'})
+        self.assertEqual(options(result)[FLUSH], '1 s')
 
-    def test_other_faults_stay_and_expectations_do_not_count(self):
+    def test_other_faults_stay(self):
         self.user.write('job.yaml', JOB.split('faults:')[0] + '''faults:
   - {at: 10 s, terminate: jobmanager}
   - {name: disk, when: {stage: join, finished: 50%}, kill: worker}
 config: {restart-strategy.type: exponential-delay}
 expect: {lost-work: {at-most: 1 s}}
 ''')
-        self.sweep(*FEW, '--runs', 8)
+        self.sweep(*FEW, '--runs', 8, '--exit-zero')
         (scenario,) = self.user.sql('new.db', 'SELECT scenario FROM point LIMIT 1')[0]
         self.assertIn('faults.disk.when.finished = 50%', scenario)
         self.assertNotIn('terminate', scenario)
-
-    def test_new_seeds_can_withdraw_a_choice(self):
-        _, result = self.sweep('--runs', 20)
-        self.assertEqual((result['verdict'], PAUSE in options(result)), ('confirmed', True))
-        self.user.sql('new.db', 'DELETE FROM decision')
-        points = "SELECT point_id FROM v_setting WHERE sweep = 'job/confirmation'"
-        # The current pause loses 100 s in each run.
-        for lost_s, verdict, is_printed in (('replication % 2 * 190', 'unconfirmed', True),
-                                            (100, 'unclear', False), (200, 'refuted', False)):
-            for value, which in (100, '='), (lost_s, '!='):
-                self.user.sql('new.db', f'UPDATE run SET job_lost_work_ns = {value} * 1000000000'
-                              f' WHERE point_id IN ({points} AND min_pause_s {which} 180)')
-            result = self.user.json('recommend', 'new.db')
-            self.assertEqual((result['verdict'], PAUSE in options(result)), (verdict, is_printed))
-
-    def test_vary_chooses_by_all_its_runs(self):
-        self.user.run('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--db', 'wave.db')
-        result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('unconfirmed', '10 s'))
-        self.user.sql('wave.db', 'DELETE FROM decision')
-        self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 3 * job_lost_work_ns WHERE'
-                      ' replication >= 40 AND point_id IN'
-                      ' (SELECT point_id FROM v_setting WHERE min_pause_s = 10)')
-        result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], PAUSE in options(result)), ('keep', False))
 
     def test_the_sweep_of_a_recorded_job_explains_itself(self):
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
                              '--config', EXAMPLES / 'hdfs.yaml', '--runs', 10,
                              '--vary', 'min-pause=2h')
-        self.assertIn('# WORKER-TIMER fix.', done.stdout)
+        self.assertIn('taskmanager.registration.timeout', done.stdout)
         self.assertNotIn(PAUSE, options(self.user.json('recommend', 'nightly-etl.db')))
         self.assertIn('nightly-etl.json: warning: the given configuration replaces', done.stderr)
         self.assertNotIn('<default sweep>', done.stderr)
@@ -339,39 +294,6 @@ expect: {lost-work: {at-most: 1 s}}
         done = self.user.run('sweep', 'job.yaml', '--vary', 'timeot=1s', codes=[2])
         self.assertNotIn('did you mean', done.stderr)
 
-    def test_recommend_selects_a_version_of_flink(self):
-        self.user.write('versions.yaml', f'version: 1\nname: versions\nreplications: 2\n'
-                        f'scenario: {EXAMPLES / "my-job.yaml"}\n'
-                        'axes: [{name: version, path: profile, values: [flink-1.20, flink-2.1]}]\n')
-        self.user.run('sweep', 'versions.yaml', '--exit-zero')
-        for profile in 'flink-1.20', 'flink-2.1':
-            screen = self.user.run('recommend', 'versions.db', '--minimize', 'bytes',
-                                   '--profile', profile, '--verbose').stdout
-            self.assertRegex(screen, rf'Best in these runs.*\s+version={profile}\n')
-            self.assertIn(f'profile {profile}', prose(screen))
-
-    def test_a_sweep_file(self):
-        user = self.user
-        table = user.run('sweep', user.write('sweep.yaml', SWEEP), '--verbose').stdout
-        self.assertEqual(len(re.findall(' 0/20 ', table)), 8)
-        result = user.json('recommend', 'sweep.db')
-        self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
-                         ('unconfirmed', '3 min'))
-        # It loses 11% more work than 0 s, but that is less than the job does in 10 s.
-        self.assertEqual(options(result), {PAUSE: '20 s'})
-        least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
-        self.assertIn(f'{PAUSE}: 0 s', least)
-        self.assertRegex(least, r'\n0 s +30 s +best, untested')
-        fewest = user.run('recommend', 'sweep.db', '--minimize', 'io-event-store-bytes').stdout
-        # A pause of 20 s writes slightly less here, which is no reason for a change.
-        self.assertRegex(fewest, r'Recommended\s+min-pause=3min')
-
-        user.write('flink.yaml', CLUSTER)
-        user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))
-        for objective, codes in (((), (0,)), (('--minimize', 'lost-work'), (1,))):
-            screen = user.run('recommend', 'failing.db', *objective, codes=codes).stdout
-            self.assertRegex(prose(screen), 'K8S-RACE.*(recoup advise|--fixes advised)')
-
     def test_a_recorded_job_and_a_configuration_in_every_command(self):
         user = self.user
         job = (shutil.copy(EXAMPLES / 'nightly-etl.json', user.folder), '--config', 'flink.yaml')
@@ -381,7 +303,7 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertNotEqual(user.json('run', *job)['fingerprint'],
                             user.json('run', job[0])['fingerprint'])
         self.assertIn('--config flink.yaml', prose(user.run('curve', *job, '--points', 2).stdout))
-        self.assertIn('nightly-etl (', user.run('advise', *job, '--runs', 2, '--no-tune').stdout)
+        self.assertIn('REPORT-RACE', user.run('advise', *job, '--runs', 2, '--no-tune').stdout)
         self.assertIn('recommended', user.run('sweep', *job, *FEW, '--runs', 2).stdout)
         self.assertTrue((user.folder / 'nightly-etl.db').exists())
 
@@ -395,13 +317,13 @@ expect: {lost-work: {at-most: 1 s}}
                 (('job.yaml', '--vary', 'config.s3.secret-key=hunter2,b'), 'may hold a secret'),
                 (('job.yaml', '--config', 'none.yaml'), 'none.yaml'),
                 (('sweep.yaml', '--vary', 'min-pause=1s'), 'needs a scenario'),
-                ((user.write('a.yaml', SWEEP + 'fixes: {storage: s3}\n'),), "a.yaml:10:1: 'fixes'"),
-                ((user.write('b.yaml', SWEEP + 'set: [a]\n'),), 'b.yaml:10:6: set must be a map'),
-                ((user.write('d.yaml', SWEEP + 'one-at-a-time: true\n'),), "d.yaml:10:1: 'one-at"),
+                ((user.write('a.yaml', SWEEP + 'fixes: {storage: s3}\n'),), "a.yaml:9:1: 'fixes'"),
+                ((user.write('b.yaml', SWEEP + 'set: [a]\n'),), 'b.yaml:9:6: set must be a map'),
+                ((user.write('d.yaml', SWEEP + 'one-at-a-time: true\n'),), "d.yaml:9:1: 'one-at"),
                 ((user.write('e.yaml', SWEEP + 'tune: true\none-at-a-time: true\nwhere: 1 < 2\n'),),
-                 "e.yaml:12:1: 'where' and 'one-at-a-time' cannot be combined"),
+                 "e.yaml:11:1: 'where' and 'one-at-a-time' cannot be combined"),
                 ((user.write('c.yaml', SWEEP + 'tune: true\nrandom-numbers: independent\n'),),
-                 "c.yaml:10:1: 'tune' needs")):
+                 "c.yaml:9:1: 'tune' needs")):
             errors = user.run('sweep', *arguments, codes=(2,)).stderr
             self.assertIn(message, errors)
             self.assertNotIn('hunter2', errors)

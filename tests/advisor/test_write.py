@@ -28,7 +28,7 @@ ATTEMPTS = 'restart-strategy.exponential-delay.attempts-before-reset-backoff'
 JVM = 'env.java.opts.jobmanager'
 RESTART = {TYPE: 'exponential-delay', ATTEMPTS: '30'}
 # The advice for GOOD is empty. That for OLD has a change, a removal and an addition.
-REST = {**SAFE, JVM: '-Xrs'}
+REST = {**SAFE, JVM: '-Xrs', 'pekko.ask.timeout': '40s'}
 GOOD = {**REST, **RESTART}
 OLD = {**REST, TYPE: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '1'}
 HEAD = formats.flat(REST)
@@ -212,7 +212,7 @@ class Forms(WriteCase):
     def test_the_config_file_of_a_scenario(self):
         (self.user.folder / 'jobs').mkdir()
         scenario = JOB + f'config-file: ../config.yaml\nconfig: {{{TYPE}: none, ' \
-                         'heartbeat.timeout: 40 s}\n'
+                         'heartbeat.timeout: 55 s}\n'
         self.user.write('jobs/job.yaml', scenario)
         self.put('config.yaml', formats.flat(OLD))
         for _ in range(2):
@@ -352,7 +352,7 @@ class Refusals(WriteCase):
     def test_templates(self):
         self.refused('flink.yaml', manifest(OLD, '{{- if .Values.job }}\n{{- end }}\n'), 'template')
         self.refused('flink.yaml', manifest(OLD, '  image: "{{ .Values.image }}"\n'),
-                     'flink.yaml:18: not written: the file is a template')
+                     'flink.yaml:19: not written: the file is a template')
         self.refused('config.yaml', formats.flat({**OLD, 'rest.port': '${PORT}'}), 'template')
 
     def test_layouts_that_cannot_be_edited_safely(self):

@@ -33,6 +33,12 @@ def headline(screen):
     return '\n'.join([first, *(item for item in items if 'FIXED-SHARES' not in item)])
 
 
+def opening(screen):
+    """What the advice says before its first table or its options."""
+    return re.split(r'(?m)^(?:Mean of all failure|Per month|(?:Add|Replace|Change|Wrote) )',
+                    screen)[0]
+
+
 def notes(screen):
     """What follows the headline, except for tables and the options to paste.
 

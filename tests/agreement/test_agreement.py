@@ -74,14 +74,12 @@ class Agreement(unittest.TestCase):
         (cls.folder / 'sweep.yaml').write_text(SWEEP)
         cls.run_many = ('run', 'job.yaml', '--runs', str(RUNS))
         cls.many = cls.json(*cls.run_many, '--db', 'runs.db')
-        cls.what_if = cls.json(*cls.run_many, '--what-if')
         cls.table = cls.call('sweep', 'sweep.yaml', '--db', 'sweep.db')
         cls.screens = {
             'run --runs': cls.text(*cls.run_many, '--verbose'),
             'report md': cls.text('report', 'runs.db', '--format', 'md'),
             'report html': cls.text('report', 'runs.db', '-o', '-'),
-            'recommend': cls.text('recommend', 'runs.db', '--minimize', 'delay'),
-            'what-if': cls.text(*cls.run_many, '--what-if')}
+            'recommend': cls.text('recommend', 'runs.db', '--minimize', 'delay')}
 
     @classmethod
     def call(cls, *arguments):
@@ -124,7 +122,7 @@ class Agreement(unittest.TestCase):
     def test_outcomes(self):
         expected = collections.Counter(OUTCOMES[run['state']] for run in self.many['runs'])
         self.assertEqual(set(expected), {'finished', 'failed', 'hung'})
-        for answer in (self.many['summary'], self.what_if,
+        for answer in (self.many['summary'],
                        self.json('report', 'runs.db')['points'][0],
                        self.json('recommend', 'runs.db', '--minimize', 'delay')['nearest']):
             self.assertEqual(+collections.Counter(answer['outcomes']), expected)
@@ -165,19 +163,6 @@ class Agreement(unittest.TestCase):
             for (shown, unit), mean in zip(MEAN.findall(costs), means):
                 decimals = len(shown.partition('.')[2])
                 self.assertEqual(shown, f'{mean / UNITS[unit]:.{decimals}f}', name)
-
-    def test_the_best_what_if_gives_what_it_promises(self):
-        best = self.what_if['changes'][0]
-        self.assertTrue(best['best'])
-        before = self.many['summary']
-        after = self.json(*self.run_many, *('--set=' + one for one in best['sets']))['summary']
-        gained = after['outcomes']['finished'] - before['outcomes']['finished']
-        self.assertGreater(gained, 0)
-        self.assertEqual(best['rescued'] - best['unfinished'], gained)
-        for key in ('effective_delay_ns', 'lost_work_ns', 'io_event_store_bytes'):
-            self.assertAlmostEqual(best['differences'][key]['mean'],
-                                   after['metrics'][key]['mean'] - before['metrics'][key]['mean'],
-                                   delta=2)
 
     def test_sweep_table_and_report_show_the_same_rows(self):
         rows = [re.split(r'  +', line.strip()) for line in self.table.splitlines()
@@ -225,15 +210,6 @@ class Agreement(unittest.TestCase):
                 self.assertIn(finding['rule'], screen, name)
                 for line in finding['lines']:
                     self.assertIn('{key}: {value}'.format(**line), screen.replace('"', ''), name)
-
-    def test_what_if_tries_the_remedies_and_flags_half_measures(self):
-        changes = {change['what']: change for change in self.what_if['changes']}
-        self.assertNotIn('The fix for WORKER-TIMER', changes)
-        self.assertEqual(changes[LEASE + ': 15 s -> 30 s']['flagged'], 'K8S-RACE')
-        self.assertEqual(changes['storage: s3 -> posix']['flagged'], 'LOCAL-DISK')
-        best = self.what_if['changes'][0]
-        self.assertRegex(best['what'], r'^The fix for .* \+ ')
-        self.assertEqual(best['rescued'], RUNS - self.what_if['outcomes']['finished'])
 
     def recommend_without_a_crash(self, name, key, values, config=''):
         """No run can fail, so only the catalogue tells the values apart."""

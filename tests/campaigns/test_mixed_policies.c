@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `run --what-if` and users change single policies of a profile. Every violation must then still
+// Users change single policies of a profile. Every violation must then still
 // have its evidence. `campaigns_test_mixed_policies RUNS SEED` tries other runs.
 #include "check.h"
 

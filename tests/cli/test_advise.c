@@ -124,7 +124,7 @@ static void the_lines_save_what_it_says(void **state)
     (void)state;
     support_write(support_file(job, "night.yaml"), night);
     json_t *answer = call_json(CALL("advise", "--no-tune", "--config", write_manifest(path, "true"),
-                                    "--job", job, "--format", "json"));
+                                    job, "--format", "json"));
     json_t *lines = json_object_get(answer, "lines");
     assert_in_range(json_array_size(lines), 2, 10);
     assert_non_null(line_of(answer, LEASE));
@@ -150,7 +150,7 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
 
     (void)state;
     support_program_call(
-        &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), "--job", JOB));
+        &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), JOB));
     assert_code(&p, 0);
     assert_has(p.out, "Add to spec.flinkConfiguration (");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
@@ -166,9 +166,8 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
 static void recovery_is_switched_on_with_all_that_it_needs(void **state)
 {
     char path[512];
-    json_t *answer =
-        call_json(CALL("advise", "--no-tune", "--config", write_manifest(path, "false"), "--job",
-                       JOB, "--format", "json"));
+    json_t *answer = call_json(CALL("advise", "--no-tune", "--config",
+                                    write_manifest(path, "false"), JOB, "--format", "json"));
     json_t *line = line_of(answer, ENABLED);
 
     (void)state;
@@ -267,7 +266,7 @@ static void workers_have_a_configuration_of_their_own(void **state)
                                                       "    environment:\n"
                                                       "      FLINK_PROPERTIES: |\n"
                                                       "        taskmanager.numberOfTaskSlots: 4\n");
-    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, JOB));
     assert_code(&p, 0);
     assert_has(p.out, "high-availability.storageDir: ");
     const char *workers = strstr(p.out, "Add to services.taskmanager.");
@@ -287,7 +286,7 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
     support_write(support_file(path, "flink-conf.yaml"),
                   "yarn.application-attempts: 1\nhigh-availability.type: zookeeper\n"
                   "high-availability.storageDir: hdfs:///ha\n" ENABLED ": true\n");
-    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, JOB));
     assert_code(&p, 0);
     assert_has(p.out, " 40 -> 0 ");
     assert_has(p.out, "flink-conf.yaml:1 with:\n");
@@ -300,7 +299,7 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
                   "    high-availability.storageDir: hdfs:///ha\n"
                   "    " ENABLED ": true\n"
                   "    execution.batch-shuffle-mode: ALL_EXCHANGES_HYBRID_FULL\n");
-    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, JOB));
     assert_code(&p, 0);
     assert_has(p.out, "execution.batch-shuffle-mode: ALL_EXCHANGES_BLOCKING");
     support_program_release(&p);
@@ -316,7 +315,7 @@ static void without_a_job_there_are_findings_and_no_minutes(void **state)
     support_program_call(&p, CALL("advise", "--config", write_manifest(path, "true")));
     assert_code(&p, 0);
     assert_has(p.out, "K8S-RACE");
-    assert_has(p.out, "add --job SCENARIO.yaml");
+    assert_has(p.out, "Nothing was simulated");
     assert_null(strstr(p.out, "mean delay"));
     support_program_release(&p);
     answer = call_json(CALL("advise", "--config", path, "--format", "json"));
@@ -388,7 +387,7 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
                   "job: {stages: [{name: only, parallelism: 1, duration: 20 s}]}\n"
                   "cluster: {workers: 1, slots: 1}\n");
     json_t *answer =
-        call_json(CALL("advise", "--no-tune", "--config", path, "--job", job, "--format", "json"));
+        call_json(CALL("advise", "--no-tune", "--config", path, job, "--format", "json"));
     assert_int_equal(json_array_size(json_object_get(answer, "lines")), 0);
     json_decref(answer);
 }
@@ -404,7 +403,7 @@ static void an_election_comes_with_what_it_needs(void **state)
                   "state.checkpoints.dir: gs://lake/checkpoints\nkubernetes.cluster-id: night\n");
     support_write(support_file(job, "night.yaml"), night);
     json_t *answer =
-        call_json(CALL("advise", "--no-tune", "--config", path, "--job", job, "--format", "json"));
+        call_json(CALL("advise", "--no-tune", "--config", path, job, "--format", "json"));
     assert_text(
         json_string_value(json_object_get(line_of(answer, "high-availability.type"), "value")),
         "kubernetes");
@@ -421,7 +420,7 @@ static void what_cannot_be_advised_on(void **state)
 
     (void)state;
     assert_usage(CALL("advise"), "specify a job, a configuration or both");
-    assert_usage(CALL("advise", "--no-tune", JOB, "--job", JOB), "name a job; specify only one");
+    assert_usage(CALL("advise", "--no-tune", JOB, JOB), "unexpected argument");
     assert_usage(CALL("advise", "."), "is a folder; to rank the jobs in it, use --jobs .");
     assert_usage(CALL("advise", SUPPORT_SCENARIOS "broken.yaml"), "unknown key 'paralelism'");
     assert_usage(CALL("advise", "--config", "no-such.yaml"), "no-such.yaml");

@@ -31,7 +31,6 @@ class CutOff(Workspace):
     def test_simulations(self):
         self.assert_marked('run', 'job.yaml')
         self.assert_marked(*MANY)
-        self.assert_marked(*MANY, '--what-if')
         self.assert_marked('curve', 'job.yaml')
         self.assert_marked('advise', 'job.yaml', '--no-tune', '--runs', 4)
 

@@ -89,10 +89,6 @@ class FirstScenario(unittest.TestCase):
     def test_lost_work_names_its_rule(self):
         self.assertIn('in the event log (OPEN-FILE)', self.prose('run my-job.yaml'))
 
-    def test_what_if_lists_savings_of_work(self):
-        text = self.prose('run my-job.yaml --what-if --no-tune --runs 10')
-        self.assertRegex(text, r' -[\d.]+ \S+ [\d.]+ storage: s3 -> hdfs')
-
     def test_help_says_that_lint_omits_a_rule(self):
         self.assertIn('never reports', self.prose('help STOP'))
         self.assertNotIn('To suppress', self.prose('help STOP'))

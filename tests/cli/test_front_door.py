@@ -74,7 +74,7 @@ class Case(unittest.TestCase):
 
 class FailureNames(Case):
     def test_every_name_of_a_type_selects_the_same_failure(self):
-        screen = self.text('advise', 'job.yaml', '--no-tune', '--runs', 4)
+        screen = self.text('advise', 'job.yaml', '--no-tune', '--runs', 4, '--verbose')
         for word, label, stored in TYPES:
             self.assertIn(label, screen)
             for name in (word, label, label.upper().replace(' ', '-'), stored):
@@ -115,7 +115,7 @@ class ManyRuns(Case):
     def test_run_gives_the_numbers_of_advise(self):
         advice = self.json('advise', 'job.yaml', '--no-tune', '--runs', 12, '--deadline', '20min')
         for death in advice['deaths']:
-            run = ('run', 'job.yaml', '--failure', death['death'], '--runs', 12)
+            run = ('run', 'job.yaml', '--failure', death['death'], '--runs', death['today']['runs'])
             summary = self.json(*run, '--deadline', '20min')['summary']
             for key in 'outcomes', 'deadline_missed':
                 self.assertEqual(summary[key], death['today'][key], death['death'])
@@ -128,8 +128,6 @@ class ManyRuns(Case):
         self.assertEqual(plain['runs'][0]['seed'], 7)
         crash = ('run', 'job.yaml', '--failure', 'crash')
         runs = self.json(*crash, '--runs', 2)['runs']
-        self.assertEqual(self.json(*crash, '--runs', 2, '--what-if')['seeds'],
-                         [run['seed'] for run in runs])
         self.assertEqual(self.json(*crash, '--seed', runs[1]['seed'])['fingerprint'],
                          runs[1]['fingerprint'])
 
@@ -148,36 +146,6 @@ class ManyRuns(Case):
         for detail in 'heap needed', 'Fix:':
             self.assertNotIn(detail, screen)
             self.assertIn(detail, self.text(*run, '--verbose'))
-
-
-class WhatIf(Case):
-    def best(self, *arguments):
-        changes = self.json('run', *arguments, '--what-if')['changes']
-        return [change for change in changes if change['best']]
-
-    def test_it_prints_the_plan_of_advise(self):
-        self.write('flink.yaml', MANIFEST)
-        job = ('job.yaml', '--config', 'flink.yaml')
-        options = re.compile(r'^ {4}(?:[a-z][\w.-]+: |# recoup).*', re.MULTILINE)
-        expected = options.findall(self.text('advise', *job).split('Alternatives')[0])
-        self.assertGreater(len(expected), 4)
-        for failure in 'taskmanager-loss', 'none':
-            screen = self.text('run', *job, '--failure', failure, '--what-if', '--runs', 2)
-            self.assertEqual(options.findall(screen), expected, failure)
-
-    def test_the_table_is_short_and_has_only_what_flink_has(self):
-        run = ('run', 'job.yaml', '--failure', 'crash', '--what-if', '--runs', 6)
-        screen = self.text(*run)
-        self.assertLessEqual(len(screen[:screen.index('`recoup advise`')].splitlines()), 30)
-        self.assertNotRegex(screen, r'recoup\.|hardened|\d [um]s\b.*±')
-        self.assertIn('hardened (not available in Flink)', prose(self.text(*run, '--verbose')))
-
-    def test_a_change_that_only_hides_duplicate_rows_is_not_the_best(self):
-        best, = self.best('input-format-source', '--runs', 4)
-        self.assertIn('config.execution.batch.job-recovery.enabled=false', best['sets'])
-        self.assertIn('hdfs -> s3 (INPUT-TWICE remains)',
-                      prose(self.text('run', 'input-format-source', '--what-if', '--runs', 4,
-                                      '--set', 'job.fixed-parallelism=true')))
 
 
 class SmallFaults(Case):

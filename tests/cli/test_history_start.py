@@ -221,10 +221,8 @@ class Answers(Case):
                          [('few-hits', 'none')])
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
         self.assertIn('runs are needed', self.errors)
-        self.output(*words, '--runs', 10, '--db', 'strict.db', '--strict', '--set',
+        self.output(*words, '--runs', 10, '--db', 'strict.db', '--set',
                     'expect.delay.at-most=1h', codes=(1,))
-        self.assertIn('The sample is too small',
-                      self.recoup('run', 'job.yaml', '--what-if', '--no-tune', '--runs', 3))
         self.output(*words, '--runs', re.search(r'--runs (\d+)', screen)[1], '--db', 'more.db')
         self.output(*words, '--db', 'default.db')
         for database in 'more.db', 'default.db':

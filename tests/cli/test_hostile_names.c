@@ -71,7 +71,6 @@ static void commands_about_one_scenario(void **state)
     assert_call(CALL("run", scenario));
     assert_call(CALL("run", scenario, "--format", "json"));
     assert_call(CALL("run", scenario, "--runs", "2"));
-    assert_call(CALL("run", scenario, "--runs", "1", "--what-if"));
     assert_call(CALL("run", broken));
     assert_call(CALL("run", missing));
     assert_call(CALL("run", scenario, "--trace", scenario));

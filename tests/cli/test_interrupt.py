@@ -139,27 +139,6 @@ class Interrupted(unittest.TestCase):
         self.assertIn('heavy (flink-1.20): 0 of %s runs failed or hung' % found[1],
                       ' '.join(out.split()))
 
-    def test_what_if_has_no_result_before_its_plan_is_chosen(self):
-        self.assertEqual(self.interrupt('run', 'heavy.yaml', '--what-if', '-j', '1'), (130, ''))
-        self.assertIn(b'there is no result', self.said)
-
-    def test_changes_that_were_not_run_are_told_apart(self):
-        code, out = self.interrupt('run', 'heavy.yaml', '--what-if', '--runs', '1000', '-j', '1',
-                                   '--set', 'profile=hardened', '--format', 'json')
-        self.assertEqual(code, 130)
-        result = json.loads(out)
-        changes = result['changes']
-        self.assertTrue(0 < result['made'] < result['asked'])
-        # Seed by seed, the scenario itself first: every change has as many pairs, or one fewer.
-        cases = result['asked'] // 1000
-        rounds = result['made'] // cases
-        for change in changes:
-            if change['effect'] != 'refused':
-                self.assertEqual(change['effect'] == 'not-run', change['pairs'] < 2)
-                self.assertIn(change['pairs'], (rounds, rounds + 1))
-        self.assertEqual(sum(change.get('pairs', 0) for change in changes) + rounds +
-                         (1 if result['made'] % cases > 0 else 0), result['made'])
-
     def test_a_curve_of_some_crashes(self):
         code, out = self.interrupt('curve', 'heavy.yaml', '--points', '1000', '-j', '1',
                                    '--format', 'json', '--set',

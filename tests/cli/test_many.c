@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup run --runs`, `--what-if` and `recoup curve`: many runs of one scenario.
+// `recoup run --runs` and `recoup curve`: many runs of one scenario.
 #define _XOPEN_SOURCE 700
 #include "check.h"
 
@@ -53,7 +53,7 @@ static void wrong_numbers_are_exit_code_2(void **state)
     assert_usage(CALL("run", TINY, "--runs", "many"), "--runs: expected a number");
     assert_usage(CALL("run", TINY, "--runs", "2", "-j", "0"),
                  "-j: expected a number from 1 to 1024, found '0'");
-    assert_usage(CALL("run", TINY, "-j", "2"), "-j requires --runs N or --what-if");
+    assert_usage(CALL("run", TINY, "-j", "2"), "-j requires --runs N");
     assert_usage(CALL("run", TINY, "--runs", "2", "--trace", "x"),
                  "--trace applies to a single run and cannot be combined with --runs");
     assert_usage(CALL("run", TINY, "--runs", "2", "--db", ""), "--db: the file name is");
@@ -204,169 +204,6 @@ static void interrupted_before_a_run_there_is_no_result(void **state)
     support_program_release(&p);
 }
 
-// --- --what-if -----------------------------------------------------------------------------------
-
-static json_t *change_of(json_t *json, const char *set)
-{
-    json_t *changes = at(json, "changes");
-
-    for (size_t i = 0; i < json_array_size(changes); i++) {
-        json_t *change = json_array_get(changes, i);
-
-        if (strcmp(json_string_value(at(change, "set")), set) == 0) {
-            return change;
-        }
-    }
-    fail_msg("no change %s", set);
-    return NULL;
-}
-
-static void assert_effect(json_t *json, const char *set, const char *effect, const char *owner)
-{
-    json_t *change = change_of(json, set);
-
-    if (strcmp(json_string_value(at(change, "effect")), effect) != 0) {
-        fail_msg("%s: %s", set, json_string_value(at(change, "effect")));
-    }
-    assert_text(json_string_value(at(change, "owner")), owner);
-}
-
-// A change is what the same scenario with that --set is; the same seeds, run by run.
-static void a_change_is_the_difference_of_two_runs(void **state)
-{
-    json_t *json = call_json(
-        CALL("run", TINY, "--what-if", "--no-tune", "--runs", "1", "--format", "json"), 0);
-    json_t *as_is = call_json(CALL("run", TINY, "--format", "json"), 0);
-    static const char *const sets[] = {"config.execution.batch.job-recovery.enabled=false",
-                                       "config.job-event.store.write-buffer.flush-interval=500 ms",
-                                       "profile=hardened", "storage=s3"};
-
-    (void)state;
-    for (size_t i = 0; i < sizeof(sets) / sizeof(sets[0]); i++) {
-        json_t *changed = call_json(CALL("run", TINY, "--set", sets[i], "--set",
-                                         "expect={state: "
-                                         "FINISHED}",
-                                         "--format", "json"),
-                                    0);
-        json_t *differences = at(change_of(json, sets[i]), "differences");
-
-        assert_i64(number(at(differences, "delay_ns"), "mean"),
-                   number(at(changed, "job"), "delay_ns") - number(at(as_is, "job"), "delay_ns"));
-        assert_i64(number(at(differences, "lost_work_ns"), "mean"),
-                   number(at(changed, "job"), "lost_work_ns") -
-                       number(at(as_is, "job"), "lost_work_ns"));
-        json_decref(changed);
-    }
-    json_decref(as_is);
-    json_decref(json);
-}
-
-static void effects_are_told_apart(void **state)
-{
-    struct support_program one;
-    struct support_program two;
-    json_t *json;
-
-    (void)state;
-    support_program_call(&one, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "-j", "1",
-                                    "--format", "json"));
-    support_program_call(&two, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "-j", "2",
-                                    "--format", "json"));
-    assert_code(&one, 0);
-    assert_text(one.out, two.out);
-    json = json_loads(one.out, JSON_REJECT_DUPLICATES, NULL);
-    assert_non_null(json);
-    assert_u64(json_array_size(at(json, "seeds")), 2);
-    assert_effect(json, "profile=hardened", "sooner", "only hardened");
-    assert_effect(json, "master.standby=false", "later", "cluster");
-    assert_effect(json, "config.heartbeat.interval=5 s", "none", "Flink");
-    assert_effect(json, "config.recoup.event-store.checksum=true", "unclear", "only hardened");
-    assert_effect(json, "config.restart-strategy.exponential-delay.backoff-multiplier=0.75",
-                  "refused", "Flink");
-    assert_text(json_string_value(at(json_array_get(at(json, "changes"), 0), "effect")), "sooner");
-    json_decref(json);
-    support_program_release(&one);
-    support_program_release(&two);
-    json = call_json(
-        CALL("run", SHIPPED, "--what-if", "--no-tune", "--runs", "1", "--format", "json"), 0);
-    assert_effect(json, "master.standby=false", "unfinished", "cluster");
-    json_decref(json);
-}
-
-static void the_page_of_what_if(void **state)
-{
-    struct support_program p;
-
-    (void)state;
-    support_program_call(&p, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2"));
-    assert_code(&p, 0);
-    assert_has(p.out, "tiny (flink-1.20): 0 of 2 runs failed or hung.");
-    assert_has(p.out, "master.standby: true -> false");
-    assert_null(strstr(p.out, "No effect ("));
-    support_program_release(&p);
-    support_program_call(&p,
-                         CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "--verbose"));
-    assert_has(p.out, "profile: flink-1.20 -> hardened");
-    assert_has(p.out, "No effect (");
-    assert_has(p.out, "heartbeat.interval (5 s");
-    assert_null(strstr(p.out, " \n"));
-    assert_null(strstr(p.out, "failed, so these runs say nothing"));
-    // Only JSON lists a change that is invalid, such as this multiplier below 1.
-    assert_null(strstr(p.out, "0.75"));
-    support_program_release(&p);
-    support_program_call(
-        &p, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "--format", "json"));
-    assert_has(p.out, "backoff-multiplier: 1.5 -> 0.75");
-    support_program_release(&p);
-    support_program_call(
-        &p, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "--set", "faults=[]"));
-    assert_has(p.out, "no recommended change clearly reduces failures or delay.");
-    assert_has(p.out, "failed, so these runs say nothing about recovery.\n");
-    support_program_release(&p);
-    // What only the hardened profile has is not named first, however much it helps.
-    support_program_call(&p, CALL("run", TINY, "--what-if", "--no-tune", "--runs", "2", "--set",
-                                  "master.standby=false"));
-    assert_code(&p, 0);
-    assert_has(p.out, "master.standby: false -> true helps most: effective delay -");
-    assert_has(p.out, "--set master.standby=true\n");
-    support_program_release(&p);
-    assert_usage(CALL("run", TINY, "--no-tune"), "--no-tune requires --what-if");
-    assert_usage(CALL("run", TINY, "--what-if", "--db", "x.db"),
-                 "cannot be combined with --what-if");
-    assert_usage(CALL("run", TINY, "--what-if", "--trail", "x"), "--trail applies to a single run");
-}
-
-// The line to paste is one of the file that the configuration came from.
-static void what_if_writes_as_the_file_does(void **state)
-{
-    static const struct {
-        const char *name, *text, *line;
-    } cases[] = {
-        {"submit.sh",
-         "flink run-application -t yarn-application -Dhigh-availability.type=zookeeper"
-         " -Dhigh-availability.storageDir=hdfs:///ha job.jar\n",
-         "-Dexecution.batch.job-recovery.enabled=true"},
-        {"config.yaml",
-         "high-availability: {type: zookeeper, storageDir: 'hdfs:///ha'}\n"
-         "execution:\n  batch:\n    job-recovery.enabled: false\n",
-         " job-recovery.enabled: true\n"},
-    };
-
-    (void)state;
-    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        struct support_program p;
-        char path[512];
-        char set[600];
-
-        support_write(support_file(path, cases[i].name), cases[i].text);
-        (void)snprintf(set, sizeof(set), "config-file=%s", path);
-        support_program_call(&p, CALL("run", RECOUP_SOURCE_DIR "/scenarios/recovery-off.yaml",
-                                      "--what-if", "--no-tune", "--runs", "3", "--set", set));
-        assert_has(p.out, cases[i].line);
-        support_program_release(&p);
-    }
-}
-
 // --- curve ---------------------------------------------------------------------------------------
 
 // A point of the curve is the run with that one crash, and the crashes are spread over the job.
@@ -489,10 +326,6 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(unmet_expectations_are_exit_code_1),
     cmocka_unit_test(all_runs_enter_the_database),
     cmocka_unit_test(interrupted_before_a_run_there_is_no_result),
-    cmocka_unit_test(a_change_is_the_difference_of_two_runs),
-    cmocka_unit_test(effects_are_told_apart),
-    cmocka_unit_test(the_page_of_what_if),
-    cmocka_unit_test(what_if_writes_as_the_file_does),
     cmocka_unit_test(a_point_of_the_curve_is_a_run),
     cmocka_unit_test(the_curve_keeps_the_kind_of_death),
     cmocka_unit_test(the_curve_in_every_format),

@@ -19,7 +19,7 @@ SWEEP = 'sweep job.yaml --vary min-pause=30s,3min --runs 4 -j 2 --db'
 WRITE = 'advise job.yaml --runs 2 --no-tune --config out/deployment.yaml --write'
 COMMANDS = (
     'run job.yaml --trace out/trace.json --trail out/trail', 'run job.yaml --config -',
-    'run job.yaml --runs 3 -j 2', 'run job.yaml --what-if --runs 2', 'curve job.yaml --points 3',
+    'run job.yaml --runs 3 -j 2', 'curve job.yaml --points 3',
     'import revenue.json.gz -o out/job.yaml', 'lint .', 'lint --config deployment.yaml',
     WRITE, 'advise job.yaml --drill --runs 2 --config hdfs.yaml',
     'advise --jobs jobs --config hdfs.yaml --runs 2',

@@ -241,8 +241,6 @@ class Bounds(Case):
         said = self.sweep('job.yaml', '--failure', 'crash', '--vary', 'faults.0.at=10%,90%',
                           '--runs', 2)
         self.assertRegex(said, r"At (\d) of \1 points, .* not tested.* in place of the scenario's")
-        self.recoup('run', 'job.yaml', '--what-if', '--runs', 2, '--no-tune', codes=ANY)
-        self.assertIn('does not test the bounds', self.errors)
 
     def test_a_sweep_marks_the_points_that_miss(self):
         self.job(CRASH)

@@ -102,7 +102,7 @@ class Secrets(unittest.TestCase):
     def simulate(self, *job):
         self.call('run', *job, '--db', 'runs.db', '--trace', 'trace.json', '--trail', 'a.trail')
         self.call('run', *job, *FEW, '--format', 'json')
-        self.call('run', *job, *FEW, '--what-if', '--no-tune', '--verbose')
+        self.call('run', *job, *FEW, '--verbose')
         self.call('curve', *job, '--points', 2)
         if len(job) == 1:
             self.call('fuzz', *job, '--runs', 8, codes=(0, 1, 3))

@@ -17,6 +17,7 @@ Files = dict[str, str]
 OBSERVATIONS = pathlib.Path(__file__).resolve().parent / 'syntax.jsonl.gz'
 STATES = ('input', 'pasted', 'written')
 ATTEMPTS = 'restart-strategy.fixed-delay.attempts'
+ASK, SLOT = 'pekko.ask.timeout', 'taskmanager.slot.timeout'
 XRS = 'the JVM has -Xrs'
 JOB = '''version: 1
 name: job
@@ -169,6 +170,9 @@ def simulated(before: dict[str, str], after: dict[str, str],
     kept = {key: value for key, value in before.items() if key in after or not (
         key.startswith('restart-strategy.') and 'restart-strategy.type' in advice)}
     has_xrs = any('-Xrs' in advice.get(key, '') for key in (JVM, *JVM_KEYS))
+    # Flink takes the slot timeout from the ask timeout, unless it has a value of its own.
+    if ASK in advice and SLOT in after and before.get(SLOT) == before.get(ASK):
+        kept[SLOT] = normal(advice[ASK])
     return (kept | {key: normal(value) for key, value in advice.items() if key not in JVM_KEYS} |
             ({XRS: 'True'} if has_xrs else {}))
 
