@@ -31,7 +31,7 @@ RANDOM = '{at: {uniform: {from: 0%, to: 100%}}, kill: jobmanager}'
 LENIENT = 'lost-work: {at-most: 10 h}'
 HEAP = 'heap-peak: {at-most: 100 gb}'
 PERCENTILE = 'lost-work: {statistic: p99, at-most: 10 h}'
-SWEEP = ('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--runs', 2, '--strict')
+SWEEP = ('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--runs', 2)
 SWEEP_FILE = """version: 1
 name: s
 scenario: job.yaml
@@ -90,22 +90,20 @@ class Guards(workspace.Workspace):
         self.assert_run_cannot_tell("'late' was")
         checks = self.json('run', 'job.yaml', codes=(4,))['expectations']
         self.assertEqual([(one['ok'], one['not_tested']) for one in checks], [(False, True)] * 2)
-        self.output(*SWEEP, codes=(1,))
-        self.assertIn("the fault 'late' was injected in 0 of 4 runs", self.errors)
+        self.assertIn("'late' was injected in 0 of", self.recoup(*SWEEP, codes=(4,)))
         self.assert_check_has_gap("'late' was not injected")
         self.assert_lint_claims_nothing()
 
     def test_one_of_two_faults_never_occurs(self):
         self.scenario(f'{CRASH}, {LATE}')
         self.assert_run_cannot_tell("'late' was")
-        self.output(*SWEEP, codes=(1,))
-        self.assertIn("'late'", self.errors)
+        self.assertIn("'late'", self.recoup(*SWEEP, codes=(4,)))
         self.assert_check_has_gap("'late' was")
 
     def test_a_fault_that_stays_away_by_chance(self):
         self.scenario(RARE)
         self.assert_run_cannot_tell("'rare' was")
-        self.output(*SWEEP, codes=(1,))
+        self.output(*SWEEP, codes=(4,))
         self.assert_check_has_gap("'rare' was")
 
     def test_a_random_time_after_the_job(self):
@@ -142,36 +140,29 @@ class Guards(workspace.Workspace):
         self.scenario(CRASH, HEAP, recovers='false')
         self.assert_run_cannot_tell('heap-peak')
         self.write('sweep.yaml', SWEEP_FILE)
-        self.output('sweep', 'sweep.yaml', '--strict', codes=(1,))
-        self.assertIn('a bound is not tested', self.errors)
+        self.assertIn('Cannot tell', self.recoup('sweep', 'sweep.yaml', codes=(4,)))
         self.assert_check_has_gap('heap-peak')
         self.assert_lint_claims_nothing()
 
     def test_a_percentile_of_too_few_runs(self):
         self.scenario(RANDOM, PERCENTILE)
         self.assert_run_cannot_tell('p99')
-        self.output(*SWEEP, codes=(1,))
-        self.assertIn('a bound is not tested', self.errors)
+        self.assertIn('Cannot tell', self.recoup(*SWEEP, codes=(4,)))
         self.assert_check_has_gap('p99')
 
-    def test_a_sweep_without_a_failure(self):
+    def test_a_sweep_without_a_failure_says_so(self):
         self.scenario('')
-        self.write('sweep.yaml', SWEEP_FILE)
-        self.output('sweep', 'sweep.yaml', '--strict', codes=(1,))
-        self.assertIn('the runs have no failure', self.errors)
-        self.output('sweep', 'sweep.yaml', '--strict', '--failure', 'none', '--db', 'none.db')
+        self.write('sweep.yaml', SWEEP_FILE.replace('[3 min]', '[10 s, 3 min]'))
+        self.assertIn('no run met a failure', self.recoup('sweep', 'sweep.yaml'))
 
-    def test_a_strict_sweep_keeps_the_fault(self):
+    def test_a_sweep_is_judged_under_the_fault_of_the_scenario(self):
         self.scenario('{at: 70%, freeze: jobmanager, for: 20 min}', 'delay: {at-most: 15 min}')
-        self.assertIn("miss the scenario's `expect`", self.recoup(*SWEEP, codes=(1,)))
-        self.output(*SWEEP, '--failure', 'crash', '--db', 'crash.db')
+        self.assertIn("Fail: under the scenario's own faults", self.recoup(*SWEEP, codes=(1,)))
 
-    def test_both_hints_show_a_random_time(self):
-        self.scenario(CRASH, 'lost-work: {statistic: mean, at-most: 10 h}')
-        hint = 'at: {uniform: {from: 0%, to: 100%}}'
-        self.assertIn(hint, self.recoup(*SWEEP))
-        self.output(*SWEEP, '--failure', 'crash', '--db', 'crash.db', codes=(1,))
-        self.assertIn(hint, self.errors)
+    def test_a_plain_sweep_file_cannot_tell_without_its_fault(self):
+        self.scenario(LATE)
+        self.write('sweep.yaml', SWEEP_FILE)
+        self.assertIn('Cannot tell', self.recoup('sweep', 'sweep.yaml', codes=(4,)))
 
     def test_a_sweep_file_has_no_baseline(self):
         self.scenario(CRASH)

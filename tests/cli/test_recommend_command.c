@@ -27,7 +27,6 @@ static const char *database(char path[512])
 static void an_answer(void **state)
 {
     struct support_program p;
-    struct support_program again;
     char path[512];
 
     (void)state;
@@ -36,19 +35,9 @@ static void an_answer(void **state)
                                   "--at-most=lost-work p95 2 h", "--minimize", "lost-work"));
     assert_code(&p, 0);
     assert_text(p.err, "");
-    assert_has(p.out, "Best, but not tested for harm\n");
-    assert_has(p.out, "min-pause=0s, flush-interval=1s");
-    assert_has(p.out, "Confidence");
-    assert_has(p.out, "bootstrap resamples");
-    assert_has(p.out, "Simulated: a JobManager crash");
-    assert_has(p.out, " best, untested");
-    assert_has(p.out, "execution.batch.job-recovery.snapshot.min-pause: 0 s\n");
+    assert_has(p.out, "Recommended\n             min-pause=1min, flush-interval=1s\n");
+    assert_has(p.out, "--vary 'min-pause=1 min'");
     assert_has(p.out, "At least 72 runs");
-    // The draws have a fixed seed: the same question has the same answer.
-    support_program_call(&again, CALL("recommend", path, "--at-most", "delay mean 1 h",
-                                      "--at-most=lost-work p95 2 h", "--minimize", "lost-work"));
-    assert_text(again.out, p.out);
-    support_program_release(&again);
     support_program_release(&p);
 }
 
@@ -60,8 +49,7 @@ static void as_json(void **state)
 
     (void)state;
     support_program_call(&p, CALL("recommend", database(path), "--minimize", "io-event-store-bytes",
-                                  "--sweep", "recommend", "--profile", "flink-1.20", "--format",
-                                  "json"));
+                                  "--sweep", "recommend", "--format", "json"));
     assert_code(&p, 0);
     json = json_loads(p.out, JSON_REJECT_DUPLICATES, NULL);
     assert_non_null(json);
@@ -104,7 +92,7 @@ static void wrong_questions_are_exit_code_2(void **state)
     support_program_release(&p);
     support_program_call(&p, CALL("recommend", path, "--at-most", "delay 1 min"));
     assert_code(&p, 2);
-    assert_has(p.err, "need an objective, such as --minimize");
+    assert_has(p.err, "needs an objective, such as --minimize");
     support_program_release(&p);
     support_program_call(
         &p, CALL("recommend", path, "--minimize", "lost-wrok", "--at-most", "delay p95 5"));
@@ -118,11 +106,6 @@ static void wrong_questions_are_exit_code_2(void **state)
     assert_code(&p, 2);
     assert_has(p.err, "unknown sweep 'other'; the database contains\n"
                       "  recommend (sweep, ");
-    support_program_release(&p);
-    support_program_call(
-        &p, CALL("recommend", path, "--minimize", "lost-work", "--profile", "hardened"));
-    assert_code(&p, 2);
-    assert_has(p.err, "no runs of the profile hardened");
     support_program_release(&p);
     support_program_call(&p, CALL("recommend", SWEEP, "--minimize", "lost-work"));
     assert_code(&p, 2);

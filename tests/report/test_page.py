@@ -49,7 +49,8 @@ CHECKS = {
                 a.top + 3 < b.bottom && b.top + 3 < a.bottom;
         }).map((other) => text.textContent + " / " + other.textContent)))""",
     # Points can coincide, so another point may answer if its centre is as near.
-    'without its tooltip': """return charts.flatMap((svg) => $(":is(circle, path, polygon) > title", svg))
+    'without its tooltip': """return charts
+        .flatMap((svg) => $(":is(circle, path, polygon) > title", svg))
         .filter((title) => {
             const centre = (mark) => {
                 const box = mark.getBoundingClientRect();

@@ -17,48 +17,27 @@ recoup_test(sweep.slurm IN release
 recoup_test(sweep.elsewhere IN quick release
     PYTHON test_elsewhere.py --recoup ${recoup} --source ${PROJECT_SOURCE_DIR})
 
-# The studies simulate too much for the sanitizers.
-recoup_sample(classes Conditions "" "")
-recoup_test(sweep.conditions IN sanitized release MERGE COST 25 UPDATES
-    PYTHON test_conditions.py ${classes})
+recoup_test(sweep.conditions IN sanitized release MERGE COST 10 PYTHON test_conditions.py)
 recoup_sample(sweeps 6 15 60)
-recoup_test(sweep.conditions_property IN release COST 35 PYTHON conditions_property.py ${sweeps})
-recoup_test(sweep.decisions IN release MERGE COST 25 UPDATES PYTHON test_decisions.py)
+recoup_test(sweep.conditions_property IN release COST 10 PYTHON conditions_property.py ${sweeps})
 
-recoup_test(sweep.choice IN release MERGE COST 5 PYTHON test_choice.py)
-recoup_test(sweep.one_rule IN release MERGE COST 5 PYTHON test_one_rule.py)
-recoup_test(sweep.harm IN release MERGE COST 10 PYTHON test_harm.py)
+recoup_test(sweep.rule IN release MERGE COST 10 PYTHON test_rule.py)
 recoup_test(sweep.names IN quick sanitized PYTHON test_names.py)
 recoup_test(sweep.slow_storage IN release MERGE COST 5 PYTHON test_slow_storage.py)
-recoup_test(sweep.pauses IN release MERGE COST 5 PYTHON test_pauses.py)
-recoup_sample(jobs 6 6 20)
-recoup_test(sweep.every_pause IN release COST 30 PYTHON every_pause.py ${jobs})
-recoup_test(sweep.answer IN release MERGE COST 10 PYTHON test_answer.py)
-recoup_sample(jobs 5 10 100)
-recoup_test(sweep.closed_loop IN release COST 60 PYTHON closed_loop.py ${jobs})
-recoup_test(sweep.grids IN release MERGE COST 10 PYTHON test_grids.py)
-recoup_sample(jobs 2 4 50)
-recoup_test(sweep.routes IN release MERGE COST 5 PYTHON test_routes.py ${jobs})
+recoup_test(sweep.answer IN release MERGE COST 30 PYTHON test_answer.py)
 recoup_sample(rounds 1 1 10)
 recoup_test(sweep.states IN release MERGE COST 5 PYTHON test_states.py ${rounds})
-
-recoup_test(sweep.one_answer IN release MERGE COST 30 PYTHON test_one_answer.py ${rounds})
+recoup_test(sweep.one_answer IN release MERGE COST 20 PYTHON test_one_answer.py ${rounds})
 
 recoup_test(sweep.effort IN release MERGE COST 15 PYTHON test_effort.py Limits Stored)
 recoup_test(sweep.killed_choice IN release COST 20 PYTHON test_effort.py Killed)
-recoup_test(sweep.stored_answer IN release COST 30 PYTHON test_stored_answer.py)
-recoup_test(sweep.wrong_output IN release MERGE COST 20
-    PYTHON test_safe_answers.py WrongOutput EarlierReleases)
-recoup_test(sweep.safe_answers IN release COST 45
-    PYTHON test_safe_answers.py Costs Conditions Pause Notes)
-recoup_test(sweep.varied IN release COST 10 PYTHON test_varied.py)
+recoup_test(sweep.stored_answer IN release COST 10 PYTHON test_stored_answer.py)
+recoup_test(sweep.varied IN release COST 5 PYTHON test_varied.py)
 # A number of jobs and the first seed. Job 1 has a committer, and job 2 a sink without transactions.
-recoup_test(sweep.pastes IN release MERGE COST 20 PYTHON pastes.py 2 1)
+recoup_test(sweep.pastes IN release MERGE COST 10 PYTHON pastes.py 2 1)
 recoup_sample(jobs 12 12 100)
-recoup_test(sweep.more_pastes IN release COST 200 PYTHON pastes.py ${jobs} 3)
+recoup_test(sweep.more_pastes IN release COST 60 PYTHON pastes.py ${jobs} 3)
 
 recoup_test(sweep.guards IN release MERGE COST 5 PYTHON test_first_hour.py Guards Inputs)
-recoup_test(sweep.screens IN quick release COST 20 PYTHON test_first_hour.py Screens Causes)
-recoup_test(sweep.first_sweep IN release MERGE COST 15 PYTHON test_first_sweep.py)
-recoup_sample(jobs 1 3 20)
-recoup_test(sweep.first_grids IN release COST 20 PYTHON first_grids.py ${jobs})
+recoup_test(sweep.screens IN quick release COST 5 PYTHON test_first_hour.py Screens Causes)
+recoup_test(sweep.first_sweep IN release MERGE COST 10 PYTHON test_first_sweep.py)

@@ -59,9 +59,10 @@ class OneAnswer(Case):
         marked = self.check_sql(database, result)
         self.assertEqual(len(re.findall(r'(?m)^\S.* recommended  ', screen)), len(marked), screen)
         if result['lines'] and result['recommended'] is not None:
+            swept = dict(part.split('=') for part in result['recommended'].split(', '))
             for key, value in (CURRENT | pasted(result)).items():
-                swept = result['balanced']['values'].get(key.rpartition('.')[2], value)
-                self.assertEqual(swept, value, 'the recommended row has other values')
+                value = value.replace(' ', '')
+                self.assertEqual(swept.get(key.rpartition('.')[2], value), value, key)
         for figure in 'settings', 'pareto', 'axis', 'heat', 'curve':
             chart = self.user.run('report', database, '--figure', figure, codes=(0, 2)).stdout
             self.assertTrue(marked or 'recommended' not in ' '.join(

@@ -327,7 +327,8 @@ class Growing(SweepCase):
         self.assertEqual(self.states(), {'done': 24})
 
     def test_a_condition_that_fits_nothing_is_told(self):
-        self.sweep('--where', 'flush-interval > 1 d', code=2, words=['matches none of the 3 points'])
+        self.sweep('--where', 'flush-interval > 1 d', code=2,
+                   words=['matches none of the 3 points'])
         self.assertNotIn('warning', self.sweep('--where', 'flush-interval == 1 s').stderr)
 
     def test_other_points_are_another_sweep(self):

@@ -31,16 +31,6 @@ struct curve {
     double bottom;
 };
 
-enum survey_metric figure_time_metric(const struct survey *survey)
-{
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        if (survey->points[i].all[SURVEY_DELAY].n > 0) {
-            return SURVEY_DELAY;
-        }
-    }
-    return SURVEY_MAKESPAN;
-}
-
 void figure_line_range(const struct survey *survey, const struct figure_cell *line,
                        enum survey_metric metric, double *low, double *high)
 {

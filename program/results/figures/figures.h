@@ -148,7 +148,6 @@ bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint
 // Mean lost work per run by cause, and mean outage per failover by phase, a bar per point.
 bool figure_causes(struct drawing *drawing, const struct survey *survey);
 bool figure_outage(struct drawing *drawing, const struct survey *survey);
-bool figure_is_spread(const struct survey_point *point);
 // Lost work or delay against the moment of the crash.
 bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
                   enum survey_metric metric);
@@ -163,7 +162,5 @@ double figure_axis_range(const struct figure_focus *focus, uint32_t axis,
 // before conditions, and the axis of the fixes is the last.
 void figure_axes(const struct figure_focus *focus, enum survey_metric metric, uint32_t *first,
                  uint32_t *second);
-// "job delay, where it was computed, else makespan".
-enum survey_metric figure_time_metric(const struct survey *survey);
 
 #endif

@@ -277,7 +277,6 @@ static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *poi
     }
     if (code == SQLITE_OK) {
         index_values(axis, numbers, values, n, index, point_values);
-        axis->is_varied = axis->n_values > 1;
         survey_group_values(survey, axis);
     }
     free(values);
@@ -412,7 +411,6 @@ static int load_crashes(struct survey *survey)
         bool known = sqlite3_column_type(s.statement, 2) != SQLITE_NULL;
 
         if (sqlite3_column_int64(s.statement, 4) != 1) {
-            survey->n_crash_runs_many++;
             continue;
         }
         crash->point = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));

@@ -330,7 +330,7 @@ static void count_points(struct survey *survey)
     const struct survey_point *first = NULL;
 
     survey->common_seeds = true;
-    survey->n_failover_runs = survey->n_bad_points = 0;
+    survey->n_failover_runs = 0;
     survey->worst = SURVEY_NONE;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
@@ -343,7 +343,6 @@ static void count_points(struct survey *survey)
         first = first == NULL ? point : first;
         survey->common_seeds = survey->common_seeds && same_seeds(first, point);
         survey->n_failover_runs += point->n_failover;
-        survey->n_bad_points += point->outcomes.bad > 0 ? 1 : 0;
         if ((survey->worst == SURVEY_NONE ||
              lost > survey->points[survey->worst].all[SURVEY_LOST_WORK].mean)) {
             survey->worst = i;

@@ -22,7 +22,6 @@ int survey_load_plan(struct survey *survey);     // what was planned and left no
 int survey_load_warnings(struct survey *survey); // of the summaries
 int survey_load_axes(struct survey *survey);
 int survey_load_origins(struct survey *survey); // the current points, and `with`
-int survey_load_tests(struct survey *survey);   // for harm
 int survey_load_details(struct survey *survey); // causes, phases, crashes, findings, builds
 int survey_load_idle(struct survey *survey);    // the counts of faults, and unused options
 int survey_load_bounds(struct survey *survey);  // after the plan and the origins

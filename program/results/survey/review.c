@@ -83,7 +83,7 @@ static const struct scenario_option *option_of(const char *path)
     return key != NULL ? scenario_options_find(SCENARIO_SECTION_CONFIG, key) : NULL;
 }
 
-static bool lint_with_default(const struct survey_review *review,
+static void lint_with_default(const struct survey_review *review,
                               const struct scenario_option *option, struct hazard_report *report)
 {
     struct hazard_finding reset = {.fix = {.options = {{.key = option->key}}, .n_options = 1}};
@@ -93,7 +93,6 @@ static bool lint_with_default(const struct survey_review *review,
     (void)snprintf(reset.fix.options[0].value, HAZARD_VALUE_SIZE, "%s", option->fallback);
     context.applied = &applied;
     hazard_lint(&context, report);
-    return true;
 }
 
 int survey_review_value(const struct survey_review *review, const char *path,
@@ -103,7 +102,6 @@ int survey_review_value(const struct survey_review *review, const char *path,
     const struct hazard_finding *rejecting;
     struct hazard_report with_default;
     bool is_fix;
-    bool ok;
 
     *flagged = NULL;
     if (option == NULL || review->report.n_errors + review->report.n_warnings == 0) {
@@ -115,9 +113,9 @@ int survey_review_value(const struct survey_review *review, const char *path,
         return SQLITE_OK;
     }
     // The value causes the findings that Flink's default does not have.
-    ok = lint_with_default(review, option, &with_default);
+    lint_with_default(review, option, &with_default);
     is_fix = results_rule_rejecting(&with_default, option->key) != NULL;
-    for (uint32_t i = 0; ok && *flagged == NULL && i < review->report.n_findings; i++) {
+    for (uint32_t i = 0; *flagged == NULL && i < review->report.n_findings; i++) {
         const struct hazard_finding *finding = &review->report.findings[i];
 
         if (!results_rule_is_new(finding, &with_default)) {
@@ -130,7 +128,7 @@ int survey_review_value(const struct survey_review *review, const char *path,
         }
     }
     hazard_report_release(&with_default);
-    return ok ? SQLITE_OK : SQLITE_NOMEM;
+    return SQLITE_OK;
 }
 
 static bool has_source(const struct model_config *config)
@@ -181,7 +179,9 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
         code =
             survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
         point->settings[a].is_error = reports_error(&review, point->settings[a].flagged);
+        // A scenario that cannot be restored has a zeroed pause, which says nothing.
         point->settings[a].can_stop_logging =
+            review.context.scenario != NULL &&
             can_stop_logging(&review.scenario.config, survey->axes[a].path);
         if (point->flagged == NULL) {
             point->flagged = point->settings[a].flagged;
@@ -267,23 +267,6 @@ void survey_describe_flags(const struct survey *survey, const struct survey_poin
                                 survey->n_points, rule->title);
         }
     }
-}
-
-const struct survey_point *survey_most_affected(const struct survey *survey)
-{
-    const struct survey_point *most = NULL;
-
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        if (point->n_violations > 0 &&
-            (most == NULL ||
-             results_rank(results_outcomes_bad_share(&point->outcomes), point->n_findings,
-                          results_outcomes_bad_share(&most->outcomes), most->n_findings) > 0)) {
-            most = point;
-        }
-    }
-    return most;
 }
 
 void survey_describe_violations(const struct survey *survey, const struct survey_point *point,

@@ -38,8 +38,6 @@ int survey_flag_point(const struct survey *survey, const struct survey_point *se
 void survey_describe_flags(const struct survey *survey, const struct survey_point *chosen,
                            struct results_text *lines);
 
-// Returns the point with violations that has the largest share of bad outcomes, or NULL.
-const struct survey_point *survey_most_affected(const struct survey *survey);
 // Appends the lines of results_violations_describe for a point. Exits on errors.
 void survey_describe_violations(const struct survey *survey, const struct survey_point *point,
                                 struct results_text *lines);

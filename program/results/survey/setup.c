@@ -275,23 +275,6 @@ static int read_moment(const struct survey *survey, const struct survey_point *p
     return code;
 }
 
-static bool has_lower_bounds(const char *lines)
-{
-    struct stored_line line;
-    for (const char *at = lines; stored_next(&at, "job.stages.", &line);) {
-        char source[MODEL_NAME_MAX + 32], share[32];
-        if (!stored_path_ends_with(&line, "pruned") || !stored_value_is(&line, "true")) {
-            continue;
-        }
-        (void)snprintf(source, sizeof(source), "%.*s", line.path_size - (int)strlen("pruned"),
-                       line.path);
-        if (!get(lines, source, "filter-keeps", share, sizeof(share))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 int survey_read_setup(const struct survey *survey, const struct survey_point *point,
                       struct survey_setup *setup)
 {
@@ -299,13 +282,9 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
     int code = survey_read_scenario(survey, point, &text);
     const char *lines = results_text_string(&text);
     *setup = (struct survey_setup){
-        .is_durable_at_close = is(lines, "storage.", "durable-at", "close"),
-        .recovers = !is(lines, "config.", "execution.batch.job-recovery.enabled", "false"),
-        .is_flink = !is(lines, "", "profile", "hardened"),
         .restarts = is(lines, "config.", "restart-strategy.type", "exponential-delay") ||
                     is(lines, "config.", "restart-strategy.type", "fixed-delay") ||
                     is(lines, "config.", "restart-strategy.type", "failure-rate")};
-    setup->has_lower_bounds = has_lower_bounds(lines);
     read_failure(survey, point, lines, setup);
     code = code == SQLITE_OK ? read_moment(survey, point, lines, setup) : code;
     (void)get(lines, "storage.", "profile", setup->storage, sizeof(setup->storage));

@@ -109,7 +109,6 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->is_interrupted = survey->resume_command[0] != '\0';
         survey->has_earlier_rule =
             survey->is_sweep && sqlite3_column_int64(s.statement, 12) != RESULTS_SELECTION_VERSION;
-        survey->has_steps = survey->is_stepwise;
         survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
         survey->accepts_duplicates = sqlite3_column_int(s.statement, 14) != 0;
         survey->source_digest = survey_column(survey, &s, 15);

@@ -29,7 +29,6 @@
 #define SURVEY_GROUPS 12u     // so many shares
 #define SURVEY_POINTS_MAX (UINT32_C(1) << 20)
 #define SURVEY_NONE UINT32_MAX
-#define SURVEY_AXIS(index) (UINT64_C(1) << (index)) // in a set of axes
 
 // The metrics of the report. Statistics include failed and hung runs, except that these have no
 // makespan and no outage.
@@ -186,7 +185,6 @@ struct survey_axis {
     bool is_timeout;     // that is a duration, but none of the event log
     bool is_log_setting; // it is the snapshot pause, the flush interval or the buffer size
     bool is_condition;   // it describes the circumstances, and is not a setting to choose
-    bool is_varied;      // it has several values in the sweep, if not in this part of it
     enum scenario_axis_kind kind;
     const char *unit;
     enum results_quantity quantity;
@@ -237,7 +235,6 @@ struct survey {
     bool has_usual_io;
     bool is_borrowed;  // the database's connection belongs to someone else
     bool is_stepwise;  // as in struct scenario_replications
-    bool has_steps;    // the same, but it stays when a selection is judged as a grid
     bool is_selection; // survey_where or survey_pool made it, so no stored decision applies
     const struct survey *source; // of a pooled survey: the one that has its members; or NULL
     bool is_interrupted;         // the process that made it has not reached its end
@@ -288,10 +285,8 @@ struct survey {
     uint32_t best;  // first by survey_ranks_before and mean lost work; SURVEY_NONE without runs
     uint32_t worst; // most lost work
     enum survey_metric cost; // of bytes, requests and price the one in which the points differ most
-    uint32_t n_bad_points;   // points with a bad outcome
     uint32_t n_crashes;
     struct survey_crash *crashes;
-    uint32_t n_crash_runs_many; // runs with more than one failover, which are no part of `crashes`
     uint32_t causes[MODEL_CAUSE_COUNT]; // those that occurred, most lost work first
     uint32_t n_causes;
 };
@@ -311,11 +306,7 @@ struct survey_setup {                 // what a point was simulated with
     char moment[48];
     char pause[32];   // of a JobManager pause
     char storage[16]; // "S3"
-    bool is_durable_at_close;
-    bool recovers;         // job recovery is enabled
-    bool restarts;         // there is a restart strategy
-    bool is_flink;         // the profile is one of Flink's, and not hardened
-    bool has_lower_bounds; // a pruned scan lacks the share that its filter keeps
+    bool restarts;    // there is a restart strategy
 };
 
 enum survey_status {

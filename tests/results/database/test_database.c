@@ -93,13 +93,13 @@ static void the_tables_are_those_of_the_contract(void **state)
     assert_answer(path,
                   "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
                   " WHERE type = 'view' ORDER BY name)",
-                  "v_fault v_pareto v_point v_run v_setting v_summary v_summary_failover");
+                  "v_fault v_point v_run v_setting v_summary v_summary_failover");
     assert_answer(path,
                   "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND"
                   " sql NOT LIKE '%STRICT%'",
                   "0");
     assert_answer(path, "PRAGMA application_id", "1380144464");
-    assert_answer(path, "PRAGMA user_version", "13");
+    assert_answer(path, "PRAGMA user_version", "14");
     assert_answer(path, "PRAGMA integrity_check", "ok");
     assert_answer(path, "PRAGMA foreign_key_check", "(none)");
 }
@@ -164,10 +164,9 @@ static void assert_column(const char *path, const char *column, json_t *value)
 // Every scalar of the JSON, its path joined by `_`, is a column of `run` with the same value.
 static void every_scalar_of_the_result_is_a_column(void **state)
 {
-    static const char *const skipped[] = {"lost_work_by_cause", "failovers",    "faults",
-                                          "findings",           "expectations", "assumed",
-                                          "incomplete",         "not_modelled", "verdict",
-                                          "doubts"};
+    static const char *const skipped[] = {
+        "lost_work_by_cause", "failovers",    "faults",  "findings", "expectations", "assumed",
+        "incomplete",         "not_modelled", "verdict", "doubts"};
     struct support_run s;
     struct results_text text;
     char path[512];
@@ -325,11 +324,6 @@ static void points_and_runs(void **state)
                   "SELECT sd IS NULL AND low_95 IS NULL FROM summary WHERE"
                   " metric = 'lost-work' AND point_id = 2",
                   "1");
-    assert_answer(path, "SELECT group_concat(point_id) FROM v_pareto", "1");
-    // A job that fails is over soon and writes little.
-    assert_answer(
-        path, "UPDATE run SET state = 'FAILED' WHERE point_id = 1 AND seed = 8 RETURNING 1", "1");
-    assert_answer(path, "SELECT group_concat(point_id) FROM v_pareto", "2");
 }
 
 static void keys_depend_on_what_is_run_and_on_nothing_else(void **state)
@@ -405,8 +399,8 @@ static void other_files_are_refused_and_left_alone(void **state)
 
     support_run_init(&s);
     add(support_path(path, "version.db"), &s);
-    execute(path, "PRAGMA user_version = 14");
-    assert_refused(path, "version 14");
+    execute(path, "PRAGMA user_version = 15");
+    assert_refused(path, "version 15");
     assert_refused(RECOUP_BINARY_DIR "/no-such-folder/x.db", "cannot be opened");
 }
 
@@ -491,13 +485,13 @@ static void version_1_is_brought_up_to_date(void **state)
     assert_answer(path, "SELECT count(*) FROM run", "2");
     support_run_init(&s);
     add(path, &s);
-    assert_answer(path, "PRAGMA user_version", "13");
+    assert_answer(path, "PRAGMA user_version", "14");
     assert_answer(path, "PRAGMA integrity_check", "ok");
     assert_answer(path, "PRAGMA foreign_key_check", "(none)");
     assert_answer(path, "SELECT group_concat(seed) FROM (SELECT seed FROM v_run ORDER BY seed)",
                   "1,2,7");
     assert_answer(path, "SELECT n FROM v_summary WHERE point_id = 1 AND metric = 'makespan'", "2");
-    assert_answer(path, "SELECT schema FROM info", "13");
+    assert_answer(path, "SELECT schema FROM info", "14");
     assert_answer(path, "SELECT substr(scenario, 1, 32) FROM point WHERE id = 1",
                   "version = 1\nprofile = flink-1.20");
     assert_answer(path, "SELECT count(*) FROM point WHERE scenario LIKE '%seed = %'", "0");

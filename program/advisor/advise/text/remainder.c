@@ -254,7 +254,7 @@ void advice_add_notes(const struct advice *advice, struct document *document)
     }
     add_note(document, DOCUMENT_SHORTEST, "Tuning", &text);
     results_text_add(&text, advice->ruled_out);
-    add_note(document, DOCUMENT_FULL, "Omitted", &text);
+    add_note(document, DOCUMENT_SHORT, "Omitted", &text);
     add_usual_run(advice, document);
     add_largest_delay(advice, document);
     add_assumptions(advice, document);

@@ -375,13 +375,6 @@ bool tradeoff_is_in_table(const struct tradeoff *t, uint32_t axis, uint32_t poin
                                   (own->values[axis] != center->values[axis] ? 1 : 0);
 }
 
-const char *tradeoff_status_name(enum tradeoff_status status)
-{
-    static const char *const names[TRADEOFF_STATUSES] = {"none", "keep", "change"};
-
-    return names[status];
-}
-
 const char *tradeoff_gap_name(enum tradeoff_gap gap)
 {
     static const char *const names[] = {

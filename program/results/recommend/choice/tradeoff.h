@@ -6,10 +6,9 @@
 #define RECOUP_RESULTS_RECOMMEND_CHOICE_TRADEOFF_H
 
 #include "results/recommend/choice/choose.h"
+#include "results/recommend/stored/advice.h"
 #include "results/statistics/claim.h"
 #include "results/survey/survey.h"
-
-enum tradeoff_status { TRADEOFF_NONE, TRADEOFF_KEEP, TRADEOFF_CHANGE, TRADEOFF_STATUSES };
 
 enum tradeoff_gap { // why the runs of a condition recommend no point
     TRADEOFF_NO_GAP,
@@ -79,8 +78,7 @@ struct claim tradeoff_lost_change(const struct survey *survey, uint32_t point);
 const char *tradeoff_option_of(const char *path, const char *value);
 // Writes a stored value of such an option as Flink reads it.
 void tradeoff_option_value(const char *key, const char *text, char value[HAZARD_VALUE_SIZE]);
-// The names in JSON and SQL. That of TRADEOFF_NO_GAP is NULL.
-const char *tradeoff_status_name(enum tradeoff_status status);
+// The name in JSON and SQL. That of TRADEOFF_NO_GAP is NULL.
 const char *tradeoff_gap_name(enum tradeoff_gap gap);
 
 // --- what rules a point out (eligibility.c) ------------------------------------------------------

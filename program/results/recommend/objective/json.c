@@ -286,9 +286,10 @@ static void put_options(struct writer *w, const char *name, bool only_policies)
         const struct survey_point *point = &survey->points[t->recommended];
         const struct survey_setting *setting = &point->settings[a];
 
-        if (survey->current != SURVEY_NONE
-                ? point->values[a] == survey->points[survey->current].values[a]
-                : setting->is_current) {
+        if (tradeoff_is_given(&survey->axes[a]) ||
+            (survey->current != SURVEY_NONE
+                 ? point->values[a] == survey->points[survey->current].values[a]
+                 : setting->is_current)) {
             continue;
         }
         put_option(w, survey->axes[a].path, setting->text, only_policies);

@@ -37,7 +37,7 @@ static struct recommend_measured measure(const struct results_sample *sample,
     return measured;
 }
 
-// Measures a bound or the goal, and sorts the runs for the resamples of a quantile.
+// Measures a bound or the goal.
 static struct recommend_measured measure_runs(struct recommendation *r, struct recommend_runs *runs,
                                               uint32_t index)
 {

@@ -158,3 +158,10 @@ void sweep_advice_release(struct sweep_advice *advice)
     results_text_release(&advice->json);
     *advice = (struct sweep_advice){0};
 }
+
+const char *tradeoff_status_name(enum tradeoff_status status)
+{
+    static const char *const names[TRADEOFF_STATUSES] = {"none", "keep", "change"};
+
+    return names[status];
+}

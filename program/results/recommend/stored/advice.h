@@ -5,8 +5,10 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_STORED_ADVICE_H
 #define RECOUP_RESULTS_RECOMMEND_STORED_ADVICE_H
 
-#include "results/recommend/choice/tradeoff.h"
+#include "results/survey/survey.h"
 #include "util/document.h"
+
+enum tradeoff_status { TRADEOFF_NONE, TRADEOFF_KEEP, TRADEOFF_CHANGE, TRADEOFF_STATUSES };
 
 struct sweep_advice { // starts zeroed
     enum tradeoff_status status;
@@ -16,6 +18,8 @@ struct sweep_advice { // starts zeroed
     struct results_text json; // an object, whose members belong to the JSON of the sweep
 };
 
+// The name of a status in JSON and SQL.
+const char *tradeoff_status_name(enum tradeoff_status status);
 // Replaces the advice of a sweep. NULL removes it. Returns a SQLite code.
 int sweep_advice_store(const struct sweep_advice *advice, const struct survey *survey);
 // Reads it. It stays zeroed unless it was given for the very runs of the survey. Returns a SQLite

@@ -388,8 +388,7 @@ static bool read_with(struct sweep_reader *reader, struct sweep_axis *axis,
         }
         if (found != count) {
             scenario_error(loader, map->place, "this path has %u values, but its axis has %u",
-                                               (unsigned)found,
-                           (unsigned)count);
+                           (unsigned)found, (unsigned)count);
             return false;
         }
     }
@@ -632,7 +631,6 @@ void sweep_read_sobol(struct sweep_reader *reader, const struct scenario_node *m
         }
     }
     if (reader->loader.errors_total == errors && rows > 0) {
-        reader->n_samples = (uint32_t)rows;
         fill_samples(reader, first, (uint32_t)rows);
     }
 }

@@ -155,7 +155,6 @@ const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selectio
     const struct scenario_failure failure = selected_failure(reader, selection);
     const char *set = NULL;
     bool is_point = selection.values != NULL && !selection.only_conditions;
-    reader->sweep->selects_no_failure |= failure.type == SCENARIO_FAILURE_NONE;
     if (failure.type == SCENARIO_FAILURE_COUNT || failure.type == SCENARIO_FAILURE_SCENARIO ||
         (selection.values != NULL && has_own_failures(reader))) {
         reader->keeps_faults = reader->keeps_faults || is_point;

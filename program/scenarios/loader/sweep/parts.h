@@ -197,7 +197,6 @@ struct sweep_reader {
     struct sweep_axis axes[SCENARIO_SWEEP_AXES_MAX];
     uint32_t n_axes;
     const struct scenario_node *path; // whose values are being read; may be NULL
-    uint32_t n_samples;               // of `sobol`
     struct sweep_explicit *explicits;
     uint32_t n_explicits;
     struct sweep_settings settings; // `set` and `limits`

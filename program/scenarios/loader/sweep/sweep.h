@@ -145,7 +145,6 @@ struct scenario_sweep {
     uint32_t n_conditions;
     uint32_t own_condition;     // equals the unchanged scenario; or SCENARIO_SWEEP_NO_POINT
     bool changes_faults;        // the failure of some point differs from the scenario's own faults
-    bool selects_no_failure;    // the failure type of some point is `none`
     uint32_t n_replaced_faults; // the most that such a failure replaces
     int64_t wall_time_ns;       // limit of one run; 0: none. (Those of virtual time and events are
                                 // part of each point: stop-at and events-max.)
