@@ -11,7 +11,6 @@
 #include "cli/output.h"
 #include "results/database/merge.h"
 #include "results/database/parts.h"
-#include "results/recommend/choice/study.h"
 #include "results/recommend/store_decision.h"
 #include "util/names.h"
 #include "util/output_file.h"

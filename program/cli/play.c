@@ -10,7 +10,6 @@
 #include "cli/output.h"
 #include "cli/shipped.h"
 #include "cli/overrides.h"
-#include "cli/program.h"
 #include "results/play/page.h"
 #include "util/input/input.h"
 #include "util/names.h"

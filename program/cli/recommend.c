@@ -3,14 +3,12 @@
 // `recoup recommend`: which point of a sweep to take.
 #include <string.h>
 
-#include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
 #include "cli/stale.h"
 #include "results/database/parts.h"
 #include "results/recommend/objective/recommend.h"
 #include "results/recommend/text/text.h"
-#include "scenarios/loader/loader.h"
 
 static const struct cli_option recommend_options[] = {
     {"at-most", "'METRIC [mean|max|pN] VALUE'", CLI_TEXT, true,

@@ -7,10 +7,8 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "cli/lint_config.h"
 #include "cli/output.h"
 #include "cli/stale.h"
-#include "cli/program.h"
 #include "cli/signals.h"
 #include "results/database/parts.h"
 #include "results/report/overview.h"

@@ -90,7 +90,7 @@ class Guards(workspace.Workspace):
         self.assert_run_cannot_tell("'late' was")
         checks = self.json('run', 'job.yaml', codes=(4,))['expectations']
         self.assertEqual([(one['ok'], one['not_tested']) for one in checks], [(False, True)] * 2)
-        self.assertIn("'late' was injected in 0 of", self.recoup(*SWEEP, codes=(4,)))
+        self.assertIn("'late' was never injected", self.recoup(*SWEEP, codes=(4,)))
         self.assert_check_has_gap("'late' was not injected")
         self.assert_lint_claims_nothing()
 

@@ -31,6 +31,7 @@ static bool worsen(struct judgement *j, enum util_verdict verdict)
 
 static void judge_point(struct judgement *j, const struct survey_point *point)
 {
+    const struct results_fault_count *absent = results_fault_counts_find_absent(&point->faults);
     bool is_untested = point->has_unmeasured_expectation;
 
     for (uint32_t i = 0; i < point->n_bounds; i++) {
@@ -43,6 +44,9 @@ static void judge_point(struct judgement *j, const struct survey_point *point)
                                                        : "fail or have wrong output");
     } else if (survey_misses_bound(point) && worsen(j, UTIL_FAIL)) {
         results_text_add(j->reason, "a bound of the scenario is missed with ");
+    } else if (point->states_expectations && absent != NULL &&
+               point->outcomes.counts[MODEL_OUTCOME_FINISHED] > 0 && worsen(j, UTIL_CANNOT_TELL)) {
+        results_text_format(j->reason, "'%s' was never injected with ", absent->name);
     } else if (is_untested && worsen(j, UTIL_CANNOT_TELL)) {
         results_text_add(j->reason, "the runs cannot test the scenario's `expect` with ");
     } else {
@@ -107,10 +111,12 @@ static void judge_campaign(struct judgement *j, const struct campaign_many *camp
     many.bounds = bounds;
     results_many_summarize(&many, &summary);
     if (worsen(j, results_many_judge(&many, &summary, &doubts))) {
-        results_text_format(j->reason, "under the scenario's own faults, %s",
-                            j->verdict == UTIL_FAIL
+        const char *first = j->verdict == UTIL_FAIL
                                 ? "runs with these options miss its expectations"
-                                : "the runs cannot test its expectations");
+                                : results_text_string(&doubts);
+
+        results_text_format(j->reason, "under the scenario's own faults, %.*s",
+                            (int)strcspn(first, "\n"), first);
     }
     results_text_release(&doubts);
     results_fault_counts_release(&many.faults);

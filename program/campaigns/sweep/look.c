@@ -11,7 +11,6 @@
 #include "models/version.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
-#include "results/recommend/choice/tradeoff.h"
 #include "util/units.h"
 
 #define LOOK_TRIALS 24u
@@ -259,12 +258,7 @@ static void say_replications(const struct scenario_replications *r, struct resul
 {
     char width[RESULTS_UNITS_SIZE];
 
-    if (r->tuning > 0) {
-        results_text_format(text, "Runs per point: %" PRIu32 "%s\n", r->at_least,
-                            r->is_stepwise ? ", and as many new seeds to confirm the choice" : "");
-        return;
-    }
-    if (!r->until) {
+    if (r->tuning > 0 || !r->until) {
         results_text_format(text, "Runs per point: %" PRIu32 "\n", r->at_least);
         return;
     }

@@ -122,7 +122,7 @@ bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);
 bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
                    const uint32_t *runs);
 
-// search.c: runs the steps of a stepwise sweep, and then confirms its choice. False after an error.
+// search.c: runs the steps of a stepwise sweep. False after an error.
 bool sweep_search(struct sweep_campaign *campaign);
 // Sets the runs of the points that such a sweep has before its first step.
 void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs);

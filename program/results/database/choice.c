@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "results/database/definition.h"
-#include "results/database/parts.h"
 #include "results/database/query.h"
 
 #define KEY_PREFIX_MIN 4u // of a sweep's key, so that a short name is no key by chance
@@ -79,8 +78,8 @@ static void refuse(struct results_database *database, const char *sweep,
                             "run --db",
                             path);
     } else if (sweep != NULL && found->n_matching == 0) {
-        results_text_format(message, "%s: unknown sweep '%s'; the database contains%s", path,
-                            sweep, results_text_string(list));
+        results_text_format(message, "%s: unknown sweep '%s'; the database contains%s", path, sweep,
+                            results_text_string(list));
     } else if (sweep != NULL) {
         results_text_format(message,
                             "%s: '%s' matches %" PRIu32 " sweeps; select one by the start of its "

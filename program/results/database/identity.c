@@ -10,7 +10,6 @@
 #include <xxhash.h>
 
 #include "models/version.h"
-#include "sim/assert.h"
 #include "sim/fingerprint.h"
 #include "util/allocate.h"
 

@@ -10,7 +10,6 @@
 
 #include "results/database/definition.h"
 #include "results/database/identity.h"
-#include "results/database/parts.h"
 #include "results/database/query.h"
 #include "results/database/source_digest.h"
 #include "util/stored.h"

@@ -9,7 +9,6 @@
 #include "scenarios/loader/storage_profiles.h"
 #include "sim/arena.h"
 #include "sim/error.h"
-#include "sim/fingerprint.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/names.h"

@@ -14,7 +14,6 @@
 #include "results/statistics/compare.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/metrics.h"
-#include "sim/assert.h"
 #include "util/array.h"
 
 struct matrix_run {

@@ -10,7 +10,6 @@
 #include "results/figures/figures.h"
 #include "results/run/report_parts.h"
 #include "results/run/loss_causes.h"
-#include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/sort.h"
 

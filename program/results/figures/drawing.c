@@ -4,8 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/assert.h"
-
 #define MARGIN_ALONE 10.0 // around a drawing that no page surrounds
 #define NOTE_ROW 16.0
 #define LEGEND_ROW 18.0

@@ -8,7 +8,6 @@
 
 #include "models/run.h"
 #include "sim/arena.h"
-#include "sim/error.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/sort.h"

@@ -11,7 +11,6 @@
 #include "results/report/parts.h"
 #include "results/run/columns.h"
 #include "results/survey/parts.h"
-#include "util/allocate.h"
 #include "util/json.h"
 #include "util/names.h"
 

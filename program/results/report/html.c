@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "results/report/timeline.h"
 #include "results/web/web.h"

@@ -5,7 +5,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "results/report/timeline.h"
 #include "util/allocate.h"

@@ -4,8 +4,6 @@
 // and why a value is ruled out.
 #include <string.h>
 
-#include "flink/hazards/catalogue.h"
-#include "results/recommend/text/text.h"
 #include "results/report/settings_builder.h"
 
 // --- objections ----------------------------------------------------------------------------------

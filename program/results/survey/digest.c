@@ -12,7 +12,6 @@
 #include "results/statistics/compare.h"
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
-#include "sim/assert.h"
 #include "util/allocate.h"
 
 // `positions` is NULL, or has the position of each value's run. Both arrays are changed.

@@ -13,9 +13,7 @@
 #include "results/run/cut_off.h"
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
-#include "scenarios/loader/vocabulary.h"
 #include "sim/assert.h"
-#include "util/allocate.h"
 #include "util/label.h"
 
 #define FACT(id, usual, title, axis)                                                               \

@@ -8,7 +8,6 @@
 #include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
 #include "results/database/rerun.h"
-#include "results/database/statement.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "util/allocate.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The failure and the storage of a stored point, from the lines "PATH = VALUE" of its scenario.
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -135,30 +134,17 @@ static void read_failure(const struct survey *survey, const struct survey_point 
 {
     const bool has_listed_times = survey->model >= LISTED_TIMES_MODEL_MIN;
     const struct faults faults = find_faults(lines, has_listed_times);
-    const char *fault = faults.first;
-    char interval[2];
+
     setup->n_faults = faults.n;
-    setup->first = faults.n > 0 ? type_of_fault(lines, fault) : SCENARIO_FAILURE_NONE;
-    setup->repeats = setup->n_faults > 0 && get(lines, fault, "every", interval, sizeof(interval));
     setup->failure = selected_type(survey, point, lines, &faults);
-    setup->lists_times = faults.lists_times;
-    setup->has_random_start = faults.lists_times && is(lines, "", HISTORY_START, "random");
     setup->adds_failure =
         setup->failure != SCENARIO_FAILURE_SCENARIO && setup->failure != SCENARIO_FAILURE_NONE;
     if (setup->failure == SCENARIO_FAILURE_SCENARIO && !faults.has_repeated &&
         faults.n_of_master <= 1) {
         setup->failure = faults.n_of_master == 1 && survey->model >= UNORDERED_FAULTS_MODEL_MIN
                              ? type_of_fault(lines, faults.of_master)
-                             : setup->first;
-    }
-    (void)get(lines, fault, "for", setup->pause, sizeof(setup->pause));
-    (void)get(lines, fault, "at", setup->failure_time, sizeof(setup->failure_time));
-    setup->repeats |= has_listed_times && is_list(setup->failure_time);
-    if (setup->failure_time[0] == '{') {
-        setup->failure_time[0] = '\0';
-    }
-    if (setup->pause[0] == '{') {
-        (void)snprintf(setup->pause, sizeof(setup->pause), "random length");
+                         : faults.n > 0 ? type_of_fault(lines, faults.first)
+                                        : SCENARIO_FAILURE_NONE;
     }
 }
 
@@ -281,21 +267,10 @@ int survey_read_setup(const struct survey *survey, const struct survey_point *po
     struct results_text text = {0};
     int code = survey_read_scenario(survey, point, &text);
     const char *lines = results_text_string(&text);
-    *setup = (struct survey_setup){
-        .restarts = is(lines, "config.", "restart-strategy.type", "exponential-delay") ||
-                    is(lines, "config.", "restart-strategy.type", "fixed-delay") ||
-                    is(lines, "config.", "restart-strategy.type", "failure-rate")};
+
+    *setup = (struct survey_setup){0};
     read_failure(survey, point, lines, setup);
     code = code == SQLITE_OK ? read_moment(survey, point, lines, setup) : code;
-    (void)get(lines, "storage.", "profile", setup->storage, sizeof(setup->storage));
-    // All names but this one are acronyms.
-    if (strcmp(setup->storage, "ideal") == 0) {
-        (void)snprintf(setup->storage, sizeof(setup->storage), "ideal storage");
-    } else {
-        for (char *at = setup->storage; *at != '\0'; at++) {
-            *at = (char)toupper((unsigned char)*at);
-        }
-    }
     results_text_release(&text);
     return code;
 }

@@ -291,22 +291,14 @@ struct survey {
     uint32_t n_causes;
 };
 
-struct survey_setup {                 // what a point was simulated with
-    enum scenario_failure_type first; // of the first fault; SCENARIO_FAILURE_COUNT: another one
+struct survey_setup { // what a point was simulated with
     // The type that the sweep selected. Otherwise that of the JobManager's fault or the first one,
     // or SCENARIO if a fault is repeated or several strike the JobManager.
     enum scenario_failure_type failure;
     uint32_t n_faults;
-    bool repeats;          // the first fault
-    bool lists_times;      // some fault
-    bool has_random_start; // in those lists
-    bool adds_failure;     // `failure` is the first fault, and has a random time
-    char failure_time[32]; // "" if it is random or follows from an event
+    bool adds_failure; // `failure` is the first fault, and has a random time
     // A phrase such as "at 12 min" if all runs fail at the same moment; otherwise "".
     char moment[48];
-    char pause[32];   // of a JobManager pause
-    char storage[16]; // "S3"
-    bool restarts;    // there is a restart strategy
 };
 
 enum survey_status {

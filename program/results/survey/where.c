@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/survey/parts.h"
 #include "util/allocate.h"

@@ -577,7 +577,8 @@ static void findings_are_told(void **state)
     (void)state;
     make_sweep(path, "recommend-findings.db", "flink-1.20", 4);
     change(path,
-           "INSERT INTO finding SELECT id, 0, 'R2', 'H19', 1, 1, '', NULL FROM run WHERE seed < 4;"
+           "INSERT INTO finding SELECT id, 0, 'R2', 'H19', 1, 1, '', 'REG-TWICE' FROM run"
+           " WHERE seed < 4;"
            "INSERT INTO finding SELECT id, 1, 'L1', NULL, 1, 1, '', NULL FROM run WHERE seed = 1");
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_u64(r.points[r.best].source->n_violations, 2);

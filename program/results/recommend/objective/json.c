@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "flink/hazards/print.h"
-#include "flink/hazards/verdict.h"
 #include "results/recommend/objective/parts.h"
 #include "results/recommend/choice/study.h"
 #include "results/recommend/text/text.h"

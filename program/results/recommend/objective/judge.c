@@ -5,12 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/database/statement.h"
 #include "results/recommend/objective/parts.h"
-#include "results/statistics/bootstrap.h"
+#include "results/database/statement.h"
 #include "results/statistics/compare.h"
 #include "results/statistics/warnings.h"
-#include "sim/assert.h"
 #include "util/allocate.h"
 
 static bool is_of_mean(const struct recommendation *r)

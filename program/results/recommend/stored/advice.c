@@ -7,7 +7,6 @@
 #include "results/database/query.h"
 #include "util/allocate.h"
 #include "util/json.h"
-#include "util/secrets.h"
 #include "util/table.h"
 
 #define ANSWER_SQL                                                                                 \

@@ -16,7 +16,6 @@
 #include "util/names.h"
 #include "util/shell.h"
 #include "util/shown.h"
-#include "util/stored.h"
 
 // Reading a pipe or a terminal again could block.
 static bool is_regular_file(const char *path)

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "scenarios/loader/sweep/parts.h"
-#include "util/input/input.h"
 
 #define LABEL_SIZE 256u
 

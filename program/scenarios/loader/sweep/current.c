@@ -5,8 +5,6 @@
 
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/sweep/parts.h"
-#include "scenarios/loader/vocabulary.h"
-#include "util/names.h"
 
 enum { FIXES_APPLIED, FIXES_NONE }; // the values of their axis
 

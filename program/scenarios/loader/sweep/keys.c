@@ -34,7 +34,7 @@ static const struct sweep_key rows[] = {
            "defaults to stratified. With an axis `failure`, this key names the scenario's own "
            "condition, and its default is crash."),
     SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",
-           "The length of a JobManager pause, in the failure `pause` and in the test for harm."),
+           "The length of the failure `pause`. Advised fixes fit the timeouts to it."),
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
           "Changes to the scenario at every point: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
