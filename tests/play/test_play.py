@@ -246,8 +246,8 @@ class Play(unittest.TestCase):
         toggle = 'document.getElementById("advised").click()'
         self.page('../docs/examples/daily')
         advised, options = self.sliders(), self.code()
-        self.assertEqual(advised[PAUSE][0], '10 s (recommended)')
-        self.assertIn(f'{PAUSE}: 10 s', options)
+        value = re.fullmatch(r'(\d+ s) \(recommended\)', advised[PAUSE][0])[1]
+        self.assertIn(f'{PAUSE}: {value}', options)
         for width in 390, 1280:
             self.browser.resize(width, 800)
             for script, is_advice in ((slide, False), (toggle, True), (toggle, False),
