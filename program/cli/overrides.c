@@ -208,15 +208,6 @@ void cli_command_resume(struct results_text *text, const struct cli_program *pro
     repeat_with(text, program, arguments, has_shard ? options : options + 1);
 }
 
-void cli_command_advise(struct results_text *text, const struct cli_program *program,
-                        const struct cli_arguments *arguments)
-{
-    static const char *const options[] = {"job",    "jobs",       "deadline",    "rate", "crashes",
-                                          "period", "slot-price", "choice-seed", NULL};
-
-    repeat_with(text, program, arguments, options);
-}
-
 void cli_command_but_seed(struct results_text *text, const struct cli_program *program,
                           const struct cli_arguments *arguments)
 {

@@ -26,7 +26,7 @@ struct cli_overrides { // must not be moved
     struct cli_job job;
     struct hazard_overrides sets;
     const char **faults;
-    struct scenario_failure failure; // has the pause even without --failure
+    struct scenario_failure failure;  // has the pause even without --failure
     struct results_text config_words; // " --config FILE --overlay FILE" as given, or empty
 };
 
@@ -39,9 +39,6 @@ void cli_overrides_release(struct cli_overrides *overrides);
 // case.
 int cli_load_scenario(struct scenario *scenario, const struct cli_arguments *arguments);
 
-// The command that asks `recoup advise` about the same jobs again, without --accept.
-void cli_command_advise(struct results_text *text, const struct cli_program *program,
-                        const struct cli_arguments *arguments);
 // The command that repeats a run, quoted for a shell: what changes the result, nothing else.
 void cli_command_repeat(struct results_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments);

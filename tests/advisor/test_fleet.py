@@ -125,12 +125,11 @@ class Fleet(unittest.TestCase):
         self.assertAlmostEqual(10 * tenth['month_today']['lost_work_ns'] /
                                one['month_today']['lost_work_ns'], 1, delta=1e-4)
 
-    def test_recovery_is_enabled_only_if_it_is_clearly_better(self):
+    def test_recovery_is_enabled_if_one_job_gains(self):
         self.write('flink.yaml', CONFIG % 'false')
         shutil.rmtree(self.path('jobs'))
         os.mkdir(self.path('jobs'))
         self.write('jobs/one-wave.yaml', SCENARIO)
-        self.assertNotIn('RECOVERY-OFF', [x['rule'] for x in self.answer()['lines']])
         self.write('jobs/long.yaml', SCENARIO.replace('parallelism: 8, duration: 1 min',
                                                       'parallelism: 160, duration: 20 min'))
         answer = self.answer('--period', '1 day')

@@ -222,11 +222,3 @@ void advice_release(struct advice *advice)
     results_fault_counts_release(&advice->faults);
     advise_job_release(&advice->job);
 }
-
-struct claim advice_monthly_claim(const struct advice *advice, enum advise_total total)
-{
-    const struct advise_monthly *before = &advice->rows[ADVICE_AS_WRITTEN].month;
-    const struct advise_monthly *after = &advice->rows[advice->chosen].month;
-    return claim_of_estimates(before->totals[total], before->margins[total], after->totals[total],
-                              after->margins[total]);
-}

@@ -187,8 +187,6 @@ enum choice_step advice_find_omission(const struct advice *advice, const struct 
 // The type under which the options add the largest share of wrong output, or
 // SCENARIO_FAILURE_COUNT.
 enum scenario_failure_type advice_find_added_wrong_output(const struct advice *advice);
-// How the recommended options change a monthly total.
-struct claim advice_monthly_claim(const struct advice *advice, enum advise_total total);
 // Whether `effects` has this type of failure. NONE is not one.
 bool advice_has_type(const struct advice *advice, enum scenario_failure_type type);
 // The type whose delay is largest with the recommended options, in the month if there are rates;

@@ -160,18 +160,6 @@ void hazard_print_output_risks(const struct hazard_context *context, struct resu
     }
 }
 
-void hazard_print_notes(const struct hazard_context *context, struct results_text *text)
-{
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        const struct hazard *hazard = hazard_at(i);
-        struct hazard_finding finding;
-        if (hazard != hazard_find("EQUAL-DURATIONS") && hazard_test(context, hazard, &finding) &&
-            hazard_finding_is_always_shown(&finding)) {
-            results_text_format(text, "%s (%s) ", finding.message, hazard->name);
-        }
-    }
-}
-
 void hazard_print_incomplete(const char *missing, struct results_text *text)
 {
     if (missing != NULL) {

@@ -45,8 +45,6 @@ void hazard_print_incomplete(const char *missing, struct results_text *text);
 // Appends a sentence and a space for each way in which a recovery is known to lose or duplicate
 // rows with these settings.
 void hazard_print_output_risks(const struct hazard_context *context, struct results_text *text);
-// The same for each note that `is_always_shown`, except EQUAL-DURATIONS, which explains a curve.
-void hazard_print_notes(const struct hazard_context *context, struct results_text *text);
 // Appends a sentence on a comment that suppresses the finding for a false reason, if there is one.
 void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text);
 // Prints a finding as lint does.

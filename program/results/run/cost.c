@@ -188,19 +188,6 @@ void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome 
     outcomes->counts[outcome]++;
 }
 
-void results_outcomes_add_records(struct results_outcomes *outcomes,
-                                  const struct results_record *const *records, size_t n)
-{
-    for (size_t i = 0; i < n; i++) {
-        if (records[i] != NULL) {
-            results_outcomes_add(outcomes, results_record_outcome(records[i]),
-                                 records[i]->facts.diagnosis.root);
-            outcomes->has_early_cut |= results_record_is_cut_early(records[i]);
-            outcomes->left_rows += results_record_leaves_rows(records[i]);
-        }
-    }
-}
-
 void results_outcomes_merge(struct results_outcomes *sum, const struct results_outcomes *outcomes)
 {
     sum->runs += outcomes->runs;

@@ -84,9 +84,6 @@ struct results_outcomes {
 // Counts one run. `root` is the cause of a bad outcome.
 void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
                           enum model_root_cause root);
-// Counts n recorded runs. NULL entries are skipped.
-void results_outcomes_add_records(struct results_outcomes *outcomes,
-                                  const struct results_record *const *records, size_t n);
 // Adds all runs of `outcomes` to `sum`.
 void results_outcomes_merge(struct results_outcomes *sum, const struct results_outcomes *outcomes);
 // Returns the share of bad outcomes in [0, 1], or 0 without runs.

@@ -25,12 +25,6 @@ struct claim {
 struct claim claim_unknown(void);
 // Judges the difference in a cost, of which less is better.
 struct claim claim_of_cost(const struct results_difference *difference);
-// The same for two estimates with half the widths of their 95% intervals. They count as
-// independent, which errs towards CLAIM_UNCLEAR if they share their seeds.
-struct claim claim_of_estimates(double before, double before_margin, double after,
-                                double after_margin);
-// Judges the outcomes, as results_judge_outcomes does. The change is that of the bad outcomes.
-struct claim claim_of_outcomes(const struct results_comparison *comparison);
 // Whether the state is better or worse.
 bool claim_is_clear(const struct claim *claim);
 // The name of a state in JSON and SQL.

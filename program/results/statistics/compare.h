@@ -10,8 +10,6 @@
 // A difference is clear if it is at least this share of the baseline's mean and its 95% confidence
 // interval excludes zero.
 #define RESULTS_CLEAR_SHARE 0.05
-// With fewer runs, even a large gain is often not clear, and screens say so.
-#define RESULTS_CHOICE_RUNS 20u
 
 // One run, as far as summaries and comparisons need it.
 struct results_observation {
