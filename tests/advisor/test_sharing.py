@@ -28,7 +28,7 @@ class Sharing(Case):
         hashes = [self.user.run('sweep', '--hash', name).stdout for name in (shared, separate)]
         self.assertEqual(*hashes)
         answers = [self.user.json('recommend', name) for name in (shared, separate)]
-        for field in 'status', 'balanced',:
+        for field in 'status', 'balanced':
             self.assertEqual(answers[0][field], answers[1][field])
 
     def assert_reproducible(self, database):

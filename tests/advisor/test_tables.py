@@ -55,7 +55,7 @@ def quantity(text):
 def assert_screen_equals_sql(case, database):
     """Finds each row of the table of snapshot pauses in the database."""
     screen = case.user.run('recommend', database, '--verbose').stdout
-    unit, lines = re.search(r'(?m)^ *min-pause  .*\n +(slot-\w+) .*\n((?:.+\n)+)',
+    unit, lines = re.search(r'(?m)^ *min-pause  .*\n +(slot-\w+) .*\n((?: *\d.*\n)+)',
                             screen).groups()
     rows = re.findall(r'(?m)^ *(\d+ \w+).*? (\d+)/(\d+) +([\d.]+)', lines)
     case.assertGreater(len(rows), 2, screen)

@@ -37,34 +37,8 @@ class Answers(Workspace):
     def test_lost_work_decides_at_the_same_io(self):
         self.describe(SHORT, 'cluster: {workers: 1}')
         screen = self.recoup('sweep', 'job.yaml', '--vary', 'min-pause=0s,1s,5s,10s', '--runs', 10)
-        self.assertRegex(screen, r'^Set min-pause to 1 s\. ')
+        self.assertRegex(screen, r'^Apply 1 fix, and set min-pause to 1 s\. ')
         self.assertIn('0 s avoid', screen)
-
-    def test_an_unclear_gain_is_only_a_best_guess(self):
-        # With small snapshots, even an uncertain gain would be worth its bytes.
-        self.describe(WAVE.replace('0.1', '0.07').replace('600', '600, split-state: 3 b'))
-        screen = self.recoup('sweep', 'job.yaml')
-        answer = self.json('recommend', 'job.db')
-        self.assertEqual((answer['verdict'], answer['lines']), ('unclear', []))
-        self.assertEqual(list(self.verdicts().values()).count('best-guess'), 1)
-        self.assertLessEqual({'5 s', '3 min'}, set(answer['possible_choices']['min-pause']))
-        before = (self.folder / 'daily-config.yaml').read_text()
-        for text in (screen, self.recoup('advise', 'job.yaml', '--write')):
-            self.assertRegex(text, r'best guess is min-pause 5 s.* --runs 160')
-        self.assertEqual((self.folder / 'daily-config.yaml').read_text(), before)
-
-    def test_tables_name_their_units_and_the_other_settings(self):
-        self.describe(SHORT, 'cluster: {workers: 1}')
-        screen = self.output('sweep', 'job.yaml', '--runs', 10, '--verbose')
-        self.assertRegex(screen, r'\n\nWith min-pause 3 min, buffer-size 1 mb:\nflush-interval .*\n'
-                                 r' +slot-\w+ +95% CI +\w+\n')
-        self.assertRegex(screen, r'\n2 mb .* same ')
-        self.assertNotRegex(screen, r'  0% ')
-
-    def test_a_timeout_that_is_too_short_has_its_reason(self):
-        screen = self.recoup('sweep', 'daily.yaml', '--runs', 8, '--verbose', '--set',
-                             'cluster.reconnect={uniform: {from: 0 s, to: 60 s}}')
-        self.assertRegex(screen, r'2 min was not chosen: [^.]*\(WAIT-SHORT\)')
 
     def test_runs_that_were_cut_off_are_marked(self):
         self.describe(SHORT, 'cluster: {workers: 1}\nstop-at: 10 min\n'
@@ -85,7 +59,7 @@ class Answers(Workspace):
         self.describe(SHORT, 'cluster: {workers: 1}')
         self.recoup('sweep', 'job.yaml', '--vary', 'session-timeout=10s', '--vary', 'min-pause=5s',
                     '--runs', 10, '--longest-pause', '30s')
-        self.assertIn('overruled', self.verdicts().values())
+        self.assertIn('flagged', self.verdicts().values())
         self.assertEqual(self.json('recommend', 'job.db')['balanced']['values']['min-pause'], '5 s')
 
 

@@ -73,7 +73,7 @@ class Findings(Workspace):
         self.assertNotIn('on HDFS', self.recoup('advise', 'job.yaml', '--no-tune'))
         self.configure({**OPTIONS, 'high-availability.type': 'kubernetes',
                         'high-availability.storageDir': 's3://b/ha'})
-        screen = self.recoup('advise', 'job.yaml', '--no-tune')
+        screen = self.recoup('advise', 'job.yaml', '--no-tune', '--verbose')
         self.assertEqual(screen.count('the event log on HDFS'), 1, screen)
 
 

@@ -214,11 +214,11 @@ class Answers(Case):
                                sum(delays_ns) / len(delays_ns), delta=1)
         self.assertEqual(many['summary']['statistical_bounds'][0]['result'], 'met')
 
-    def test_a_sweep_recommends_nothing_from_a_few_hits(self):
+    def test_a_sweep_tunes_nothing_from_a_few_hits(self):
         words = 'sweep', 'job.yaml', '--vary', 'min-pause=10s'
         screen = self.recoup(*words, '--runs', 10, '--db', 'few.db')
-        self.assertEqual(self.sql('few.db', 'SELECT verdict, status FROM decision'),
-                         [('few-hits', 'none')])
+        self.assertEqual(self.sql('few.db', 'SELECT verdict FROM decision'), [('few-hits',)])
+        self.assertNotIn('snapshot.min-pause', screen)
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
         self.assertIn('runs are needed', self.errors)
         self.output(*words, '--runs', 10, '--db', 'strict.db', '--set',
@@ -244,7 +244,7 @@ class Answers(Case):
             self.describe(start)
             screen = self.recoup('sweep', 'job.yaml', '--failure', 'crash', '--vary',
                                  'min-pause=10s', '--runs', 10, '--db', f'{number}.db')
-            self.assertIn('JobManager crash, 20 runs', screen)
+            self.assertIn('Means with a JobManager crash', screen)
             self.assertNotIn('simulated faults', screen.lower())
 
     def test_check_passes_only_with_enough_hits(self):

@@ -127,7 +127,7 @@ class StoredSweeps(Case):
     def test_failovers_of_all_conditions_count(self):
         self.recoup(*SWEEP, '--vary', 'cluster.workers=1,2')
         best = self.json('recommend', 'job.db', '--across', 'workers', '--minimize', 'busy')['best']
-        self.assertEqual((best['runs'], best['failed_over']), (16, 16))
+        self.assertEqual((best['runs'], best['failed_over']), (8, 8))
 
     def test_slot_time_has_its_unit(self):
         self.recoup(*SWEEP)

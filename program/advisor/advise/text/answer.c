@@ -8,6 +8,7 @@
 #include "advisor/advise/text/text.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
+#include "results/run/cut_off.h"
 #include "util/shown.h"
 
 #define NONE SCENARIO_FAILURE_NONE
@@ -219,6 +220,22 @@ static void describe_late_runs(const struct advice *advice, struct results_text 
     }
 }
 
+// Such runs count as failed above, although the job might have finished.
+static void describe_cut_off(const struct advice *advice, struct results_text *text)
+{
+    struct results_outcomes all = {0};
+    struct results_text sentences = {0};
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        results_outcomes_merge(&all, &advice->effects[type].current.outcomes);
+        results_outcomes_merge(&all, &advice->effects[type].recommended.outcomes);
+    }
+    results_cut_off_describe(&all, "some runs", &sentences);
+    results_text_format(text, "%s%s", text->size > 0 && sentences.size > 0 ? " " : "",
+                        results_text_string(&sentences));
+    results_text_release(&sentences);
+}
+
 static void describe_added_wrong_output(const struct advice *advice, struct results_text *text)
 {
     const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
@@ -368,6 +385,7 @@ void advice_add_answer(const struct advice *advice, const char *subject, struct 
     describe_remaining(advice, false, &text);
     describe_remaining(advice, true, &text);
     describe_late_runs(advice, &text);
+    describe_cut_off(advice, &text);
     document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
     if (advice->job.input.path != NULL) {
         add_unmeasured(advice, document);
