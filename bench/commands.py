@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The CPU time of each command in two programs, on small and large jobs with and without a sink.
+
+    commands.py PROGRAM PREVIOUS [--subtasks 700 7000] [--only COMMAND]...
+
+The programs take turns, with one process. The rows `python` run PROGRAM through this checkout's
+Python module, including the interpreter's start. Prints a Markdown table.
+"""
+import argparse
+import os
+import pathlib
+import shlex
+import subprocess
+import sys
+import tempfile
+
+MODULE = pathlib.Path(__file__).resolve().parents[1] / 'python'
+JOB = '''version: 1
+name: job
+profile: flink-1.20
+cluster: {{workers: {workers}, slots: 4}}
+storage: hdfs
+faults: [{{at: 70%, kill: jobmanager}}]
+config: {{high-availability.type: zookeeper, execution.batch.job-recovery.enabled: true}}
+job:
+  fixed-parallelism: true
+  stages:
+    - {{name: scan, parallelism: {scan}, duration: {{lognormal: {{median: 2 min, sigma: 0.5}}}},
+       source: {{connector: filesystem, splits: {splits}}}}}
+    - {{name: write, parallelism: {write}, duration: {{lognormal: {{median: 1 min, sigma: 0.4}}}},
+       inputs: [scan]}}
+    - {{name: last, parallelism: {write}, duration: 250 ms{sink},
+       inputs: [{{from: write, exchange: pointwise}}]}}
+'''
+ACCEPTED = '# recoup: allow SINK-TWICE until 2099-01-01, bless needs it\n'
+# Later commands read what earlier ones have stored.
+COMMANDS = {
+    'lint': 'lint job.yaml',
+    'run': 'run job.yaml',
+    'run --runs': 'run job.yaml --runs 200 --failure crash -j 1',
+    'explain': 'explain job.yaml',
+    'curve': 'curve job.yaml -j 1',
+    'advise': 'advise job.yaml -j 1',
+    'sweep': 'sweep job.yaml -j 1 --db job.db',
+    'recommend': 'recommend job.db',
+    'report': 'report job.db -o job.html',
+    'bless': 'bless accepted.yaml --runs 200 --why First. -j 1',
+    'check': 'check accepted.yaml -j 1'}
+CALLS = {'python run': "run('job.yaml')",
+         'python advise': "advise('job.yaml', j=1)",
+         'python sweep': "sweep('job.yaml', 'python.db', jobs=1)"}
+
+
+def measure_cpu_s(command: list[str], folder: pathlib.Path, program: str) -> float:
+    path = f'{os.path.dirname(program)}:{os.environ["PATH"]}'
+    process = subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL,
+                               stderr=subprocess.DEVNULL,
+                               env={**os.environ, 'PATH': path, 'PYTHONPATH': str(MODULE)})
+    _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    # A job without its fixes fails in some runs.
+    if process.returncode not in ((0,) if command[0] == sys.executable else (0, 1, 4)):
+        sys.exit(f'{shlex.join(command)}: exit code {process.returncode}')
+    return float(usage.ru_utime + usage.ru_stime)
+
+
+def measure_job(text: str, programs: list[str], names: list[str]) -> dict[str, str]:
+    cells = {}
+    with tempfile.TemporaryDirectory() as root:
+        folders = [pathlib.Path(root, side) for side in ('new', 'previous')]
+        for folder in folders:
+            folder.mkdir()
+            (folder / 'job.yaml').write_text(text)
+            (folder / 'accepted.yaml').write_text(text + ACCEPTED)
+        for name in names:
+            if name in CALLS:
+                call = [sys.executable, '-c', f'import recoup; recoup.{CALLS[name]}']
+                cells[name] = f'{measure_cpu_s(call, folders[0], programs[0]):.2f}'
+                continue
+            new_s, previous_s = (measure_cpu_s([program, *COMMANDS[name].split()], folder, program)
+                                 for program, folder in zip(programs, folders, strict=True))
+            cells[name] = f'{new_s:.2f} ({new_s / previous_s:.2f})'
+    return cells
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('programs', nargs=2, metavar='PROGRAM', help='files named recoup')
+    parser.add_argument('--subtasks', type=int, nargs='+', default=[700, 7000])
+    parser.add_argument('--only', action='append', choices=[*COMMANDS, *CALLS])
+    arguments = parser.parse_args()
+    programs = [os.path.abspath(path) for path in arguments.programs]
+    names = arguments.only or [*COMMANDS, *CALLS]
+    columns = {}
+    for subtasks in arguments.subtasks:
+        for title, sink in ('', ''), (', FileSink', ', sink: filesystem'):
+            text = JOB.format(workers=subtasks // 35, scan=subtasks // 7, write=subtasks * 3 // 7,
+                              splits=subtasks * 2, sink=sink)
+            columns[f'{subtasks:,} subtasks{title}'] = measure_job(text, programs, names)
+    print('| Command |', ' | '.join(columns), '|')
+    print('|---|' + '--:|' * len(columns))
+    for name in names:
+        print(f'| `{name}` |', ' | '.join(cells[name] for cells in columns.values()), '|')
+
+
+if __name__ == '__main__':
+    main()
