@@ -4,6 +4,7 @@
 // one. They show what a timeout gains and risks, and choose nothing.
 #include "advisor/advise/timeout_sweeps.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -174,7 +175,9 @@ static void write_table(const struct table *t, const char *name, struct results_
     const struct advise_job *job = &t->advice->job;
     const struct hazard_timeout_sides sides = hazard_timeout_sides(t->keys[t->timeout]);
     int64_t granted_ns = job->scenario.config.ha.session_granted_max_ns;
-    results_text_format(text, "  - name: %s\n", name);
+    // These rows choose nothing, so they do without the runs that rare outcomes need.
+    results_text_format(text, "  - name: %s\n    replications: %" PRIu32 "\n", name,
+                        job->input.has_given_seeds ? job->input.seeds : advise_few_runs(job));
     if (t->timeout == SESSION && granted_ns > 0 &&
         granted_ns < t->rows[t->n_rows - 1].ns[SESSION]) {
         results_text_format(text,

@@ -158,6 +158,9 @@ static const struct sweep_key rows[] = {
            "The sweep is stored as SWEEP/NAME."),
     SCALAR(SWEEP_SENSITIVITY, "about", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
            "A note below its table."),
+    SCALAR(SWEEP_SENSITIVITY, "replications", SCENARIO_COUNT32, NULL, 1,
+           SCENARIO_SWEEP_REPLICATIONS_MAX, false, NULL,
+           "The runs of each point. The default is that of the file, and --runs overrides both."),
     OTHER(SWEEP_SENSITIVITY, "axes", SWEEP_LIST, SWEEP_AXIS, true,
           "The setting, and optionally a second axis with the faults."),
 };

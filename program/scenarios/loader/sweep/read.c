@@ -416,10 +416,14 @@ static void read_sensitivity(struct sweep_reader *reader)
 {
     struct scenario_sweep *sweep = reader->sweep;
     const struct scenario_node *map = scenario_node_find(reader->root, "sensitivity")->first;
-    uint32_t runs = sweep->replications.tuning;
     for (uint32_t i = 1; i < reader->sensitivity_index; i++) {
         map = map->next;
     }
+    int64_t own = 0;
+    const uint32_t runs = sweep_scalar(reader, SWEEP_SENSITIVITY, map, "replications", &own) &&
+                                  reader->flags.replications == 0
+                              ? (uint32_t)own
+                              : sweep->replications.tuning;
     const char *about = sweep_text(reader, map, "about");
     const struct scenario_node *axes = sweep_list(reader, map, "axes");
     sweep->parent = sweep->name;
