@@ -51,6 +51,7 @@ CHECKS = {
     # Points can coincide, so another point may answer if its centre is as near.
     'without its tooltip': """return charts
         .flatMap((svg) => $(":is(circle, path, polygon) > title", svg))
+        .filter((title) => !title.parentNode.matches(".kept, .lost, .rerun")) // areas
         .filter((title) => {
             const centre = (mark) => {
                 const box = mark.getBoundingClientRect();

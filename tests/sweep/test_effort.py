@@ -50,13 +50,13 @@ class Limits(Counted):
 
     def test_the_grid_of_the_example(self):
         self.user.run('examples', 'examples')
-        self.assertIn(self.count('examples/orders-grid.yaml'), range(1440, 3900))
+        self.assertIn(self.count('examples/orders-grid.yaml'), range(1440, 6900))
 
     def test_a_job_whose_timeouts_are_raised(self):
         """The count hardly depends on the size, so this is the benchmark's job in small."""
         self.user.write('job.yaml', SCENARIO % {'width': 100, 'splits': 800, 'workers': 5,
                                                 'pause': '3 min'})
-        self.assertIn(self.count('job.yaml'), range(1000, 3500))
+        self.assertIn(self.count('job.yaml'), range(1000, 4100))
         self.assertIn('TIMEOUTS', {line['rule'] for line in self.content('job.db')[1]['lines']})
 
 

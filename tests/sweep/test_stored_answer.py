@@ -102,6 +102,8 @@ class Incomplete(Case):
         self.fail_on(event)
         self.sweep(*second, code=IO_ERROR)
         self.assertEqual(self.answer('recommend', 'study.db', code=INCOMPLETE)['status'], 'none')
+        self.assertRegex(self.recoup('recommend', 'study.db', code=INCOMPLETE).stdout,
+                         r'To resume the sweep, run:\n  \S*recoup sweep ')
         self.assertEqual(self.recommended(), 0)
         self.assertEqual(self.query('SELECT count(*) FROM decision'), [(0,)])
         self.query('DROP TRIGGER full')

@@ -48,6 +48,21 @@ static void put_point(struct results_json *json, const char *key, const struct s
     results_json_end_object(json);
 }
 
+// Of the safest rows, that with the least lost work.
+static uint32_t find_least_loss(const struct tradeoff *t)
+{
+    const struct survey_point *points = t->survey->points;
+    uint32_t least = t->center;
+
+    for (uint32_t i = 0; i < t->survey->n_points; i++) {
+        if (t->rows[i].step > CHOICE_LESS_SAFE &&
+            points[i].all[SURVEY_LOST_WORK].mean < points[least].all[SURVEY_LOST_WORK].mean) {
+            least = i;
+        }
+    }
+    return least;
+}
+
 static void put_tradeoff(struct results_json *json, const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
@@ -62,7 +77,8 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *t)
     results_json_put_string(json, "moment", t->setup.moment[0] != '\0' ? t->setup.moment : NULL);
     put_point(json, "current", survey, survey->current);
     put_point(json, "fixed", survey, survey->fixed);
-    put_point(json, "least_lost_work", survey, survey->best);
+    put_point(json, "least_lost_work", survey,
+              t->best != SURVEY_NONE ? find_least_loss(t) : survey->best);
     put_point(json, "balanced", survey, t->center);
 }
 
