@@ -157,6 +157,10 @@ class Eligibility(Case):
         self.assertIn(f'In the best row, {row["failed"]} of 40 runs failed', opening)
         self.assertEqual(self.result()['lines'], [])
 
+    def test_an_objection_names_only_the_setting_at_fault(self):
+        screen = self.sweep_file({'min-pause': '1s, 10s, 3min', 'flush-interval': '1s, 10s'})
+        self.assertRegex(screen, r'\nAvoid +flush-interval 10 s: ')
+
     def test_a_current_flush_interval_that_can_hang_is_replaced(self):
         self.user.write('flink.yaml', f'{FIXED}{FLUSH}: 10 s\n')
         self.sweep_file({'flush-interval': '1s, 10s, 1min'}, runs=20)

@@ -53,14 +53,13 @@ bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uin
         bool retry = state == campaign->options->retry && state != RESULTS_PLAN_NOT_MINE;
         bool exhausted = retry && sqlite3_column_int64(s.statement, 4) >= CAMPAIGN_ATTEMPTS_MAX;
 
-            run->row = sqlite3_column_int64(s.statement, 0);
-            run->state = (uint8_t)state;
-            run->repeated = sqlite3_column_int64(s.statement, 3) != 0;
-            run->wanted =
-                point->selected && (state == RESULTS_PLAN_PLANNED || (retry && !exhausted));
-            campaign->exhausted += point->selected && exhausted ? 1 : 0;
-            point->wanted += run->wanted ? 1 : 0;
-            campaign->outcome->states[state] += point->selected ? 1 : 0;
+        run->row = sqlite3_column_int64(s.statement, 0);
+        run->state = (uint8_t)state;
+        run->repeated = sqlite3_column_int64(s.statement, 3) != 0;
+        run->wanted = point->selected && (state == RESULTS_PLAN_PLANNED || (retry && !exhausted));
+        campaign->exhausted += point->selected && exhausted ? 1 : 0;
+        point->wanted += run->wanted ? 1 : 0;
+        campaign->outcome->states[state] += point->selected ? 1 : 0;
     }
     code = results_statement_release(&s);
     return code == SQLITE_OK || sweep_failed(campaign, code);

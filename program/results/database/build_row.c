@@ -41,9 +41,9 @@
 int64_t results_database_build(struct results_database *database)
 {
     char hash[24];
-    const char *const parts[] = {
-        RECOUP_VERSION,       BUILD_COMPILER, BUILD_TARGET, BUILD_OPTIMIZED,
-        sqlite3_libversion(), hash,           gsl_version,  results_source_digest()};
+    const char *const parts[] = {RECOUP_VERSION,  BUILD_COMPILER,         BUILD_TARGET,
+                                 BUILD_OPTIMIZED, sqlite3_libversion(),   hash,
+                                 gsl_version,     results_source_digest()};
     const size_t n_parts = sizeof(parts) / sizeof(parts[0]);
     char key[RESULTS_KEY_SIZE];
 

@@ -18,8 +18,8 @@ void results_metric_sql(const struct model_metric *metric, struct results_text *
 
 struct results_statement {
     sqlite3_stmt *statement;
-    int next; // parameter to be bound
-    int code; // SQLITE_OK, or the first error
+    int next;         // parameter to be bound
+    int code;         // SQLITE_OK, or the first error
     int *shared_code; // the first error of its database (query.h), or NULL
 };
 

@@ -8,7 +8,7 @@
 #include "results/figures/figures.h"
 #include "util/allocate.h"
 
-#define SEARCHED_MAX 1024u   // more combinations than this come from a sample
+#define SEARCHED_MAX 1024u // more combinations than this come from a sample
 
 bool figure_is_condition(const struct survey *survey, uint32_t axis)
 {

@@ -25,7 +25,7 @@ struct pareto_lines {
     // The setting that has a line for each value; SURVEY_NONE if each line varies another one.
     uint32_t across;
     bool are_conditions; // instead, there is a line along one setting for each condition
-    uint32_t first; // the line that is drawn on top and labelled first
+    uint32_t first;      // the line that is drawn on top and labelled first
 };
 
 struct pareto {

@@ -25,8 +25,8 @@ struct layout {
     struct settings_row rows[SETTINGS_COSTS];
     bool has_several_lines;
     double panel_height; // of the current row
-    double left; // of the panels
-    double y;    // the end of what is drawn
+    double left;         // of the panels
+    double y;            // the end of what is drawn
     bool has_interval, has_extreme;
 };
 
@@ -251,11 +251,11 @@ bool figure_settings(struct drawing *drawing, const struct settings_chart *chart
     struct results_text note = {0};
     struct drawing noted = *drawing;
     results_text_bytes(&note, chart->caption.data, chart->caption.size);
-    results_text_format(
-        &note, "Grey lines change by at most 5%%.%s%s",
-        layout.has_interval ? " Whiskers: 95% CI of the paired difference from your own value."
-                             : "",
-        layout.has_extreme ? " A triangle at the top is beyond the scale." : "");
+    results_text_format(&note, "Grey lines change by at most 5%%.%s%s",
+                        layout.has_interval
+                            ? " Whiskers: 95% CI of the paired difference from your own value."
+                            : "",
+                        layout.has_extreme ? " A triangle at the top is beyond the scale." : "");
     noted.note = results_text_string(&note);
     drawing_begin(&noted, layout.y - BAND_GAP / 2,
                   "Lost work, delay and I/O for each value of each setting");

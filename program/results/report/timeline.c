@@ -194,8 +194,8 @@ bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
     for (uint32_t i = 0; i < timeline->n_lanes; i++) {
         const struct survey_point *point = &survey->points[timeline->lanes[i].point];
 
-        if (!make_lane(survey, run_of(point, run->seed), timeline->end_ns,
-                       &timeline->lanes[i], why)) {
+        if (!make_lane(survey, run_of(point, run->seed), timeline->end_ns, &timeline->lanes[i],
+                       why)) {
             return false;
         }
     }

@@ -387,7 +387,23 @@ static bool has_same_objection(const struct tradeoff *t, uint32_t a, uint32_t b)
     return t->rows[a].step == t->rows[b].step && t->rows[a].rule == t->rows[b].rule;
 }
 
-// One line for each reason, with the first point that has it.
+// Whether no point with the same objection is nearer to the center, and so names fewer settings.
+static bool is_nearest(const struct tradeoff *t, uint32_t point)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_point *center = &survey->points[t->center];
+    const uint32_t distance = survey_distance(survey, center, &survey->points[point]);
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (has_same_objection(t, i, point) &&
+            survey_distance(survey, center, &survey->points[i]) < distance) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// One line for each reason, with one point that has it.
 static void add_objections(const struct tradeoff *t, enum document_length from,
                            struct document *document)
 {
@@ -401,7 +417,7 @@ static void add_objections(const struct tradeoff *t, enum document_length from,
         while (k < n && !has_same_objection(t, named[k], i)) {
             k++;
         }
-        if (k < n || !choice_rules_out(t->rows[i].step)) {
+        if (k < n || !choice_rules_out(t->rows[i].step) || !is_nearest(t, i)) {
             continue;
         }
         // A stepwise sweep has varied one setting of such a point, around some center.

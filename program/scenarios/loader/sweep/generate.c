@@ -237,8 +237,9 @@ uint32_t sweep_generate_range(struct sweep_reader *reader, const struct scenario
     }
     int64_t count = (to.number - from.number) / step.number + 1;
     if (count > SCENARIO_SWEEP_VALUES_MAX) {
-        scenario_error(loader, place->place, "this gives %" PRId64 " values, but an axis can have "
-                                             "at most %u",
+        scenario_error(loader, place->place,
+                       "this gives %" PRId64 " values, but an axis can have "
+                       "at most %u",
                        count, SCENARIO_SWEEP_VALUES_MAX);
         return 0;
     }
