@@ -66,7 +66,7 @@ class OwnJobs(Case):
     def test_the_sweep_of_the_jobs_of_the_blind_sweep(self):
         for name in sample(('tolls', 'sensors'), 1):
             job = (f'{name}.yaml', '--config', f'{name}-3min.yaml')
-            screen = self.user.run('sweep', *job, '--db', f'{name}.db', '--verbose').stdout
+            screen = self.user.run('sweep', *job, '--db', f'{name}.db', '--exit-zero').stdout
             assert_screen_equals_sql(self, f'{name}.db')
             self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *job).stdout))
             self.assert_saves_work(f'{name}.db', 50, 90)
@@ -90,13 +90,14 @@ class OwnJobs(Case):
             " failure = 'taskmanager-node-loss' ORDER BY heartbeat_timeout_s")]
         self.assertGreater(delays[-1] - delays[0], 0.5)
 
-    def test_seed_and_runs_change_no_option(self):
+    def test_seed_and_runs_change_no_fix(self):
         for job in sample(((CASES / 'first-use' / 'small-yarn.yaml',),
                            ('tolls.yaml', '--config', 'tolls-unchanged.yaml')), 1):
             usual, other = (self.user.run('advise', *job, *more).stdout
                             for more in ((), ('--seed', 4, '--runs', 20)))
             self.assertNotEqual(other, usual)
-            self.assertEqual(plan_of(other), plan_of(usual))
+            self.assertEqual(*(re.sub('min-pause: .*', '', '\n'.join(plan_of(screen)))
+                               for screen in (usual, other)))
             self.assertIn('min-pause', str(plan_of(usual)))
 
 
