@@ -87,7 +87,7 @@ class Cases(unittest.TestCase):
         self.user.run('lint', '--config', name)
         # The suppression must not hide the hang from a job that it does affect.
         self.assertIn(AUTO, values(self.advice(name, *ADAPTIVE)['lines']))
-        wording.check('A suppression that does not hold for the job comes first',
+        wording.check('A suppression that does not hold for the job is in the opening',
                       wording.opening(self.screen(name, *ADAPTIVE)))
 
     def test_the_timer_outlasts_the_job(self):

@@ -57,7 +57,7 @@ class Advice(Case):
 
     def test_the_headline_warns_if_job_recovery_is_enabled(self):
         screen = self.advise('forward.yaml', 'fixed.yaml')
-        wording.check('It begins with the rows that can be lost', wording.opening(screen))
+        wording.check('The opening names the rows that can be lost', wording.opening(screen))
         wording.check('The fix names its benefit and its cost', wording.comments(screen))
         self.assertNotIn('your decision', screen)
 
