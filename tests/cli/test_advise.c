@@ -152,7 +152,7 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     support_program_call(
         &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "Add to spec.flinkConfiguration (");
+    assert_has(p.out, "deployment.yaml:");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
     assert_has(p.out, "(STOP)\n");
     for (const char *c = p.out; *c != '\0'; c++) {
@@ -233,7 +233,7 @@ static void a_log_that_shows_late_is_named(void **state)
                        "cluster: {workers: 2, slots: 4}\n",
                        places[i]);
         support_write(support_file(path, "long.yaml"), text);
-        support_program_call(&p, CALL("advise", "--no-tune", path));
+        support_program_call(&p, CALL("advise", "--no-tune", "--verbose", path));
         assert_code(&p, 0);
         assert_true((strstr(p.out, "Keep the event log on HDFS") != NULL) == (i == 0));
         support_program_release(&p);
@@ -288,7 +288,7 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
                   "high-availability.storageDir: hdfs:///ha\n" ENABLED ": true\n");
     support_program_call(&p, CALL("advise", "--no-tune", "--config", path, JOB));
     assert_code(&p, 0);
-    assert_has(p.out, " 40 -> 0 ");
+    assert_has(p.out, "(YARN-ONCE)");
     assert_has(p.out, "flink-conf.yaml:1 with:\n");
     assert_has(p.out, "\nyarn.application-attempts: 10\n");
     support_program_release(&p);
@@ -315,7 +315,7 @@ static void without_a_job_there_are_findings_and_no_minutes(void **state)
     support_program_call(&p, CALL("advise", "--config", write_manifest(path, "true")));
     assert_code(&p, 0);
     assert_has(p.out, "K8S-RACE");
-    assert_has(p.out, "Nothing was simulated");
+    assert_has(p.out, "--config FILE");
     assert_null(strstr(p.out, "mean delay"));
     support_program_release(&p);
     answer = call_json(CALL("advise", "--config", path, "--format", "json"));
@@ -388,7 +388,8 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
                   "cluster: {workers: 1, slots: 1}\n");
     json_t *answer =
         call_json(CALL("advise", "--no-tune", "--config", path, job, "--format", "json"));
-    assert_int_equal(json_array_size(json_object_get(answer, "lines")), 0);
+    assert_null(line_of(answer, REGISTRATION));
+    assert_null(line_of(answer, ENABLED));
     json_decref(answer);
 }
 

@@ -27,8 +27,6 @@ static void put_summary(struct results_json *json, const char *key,
                          summary->outcomes.counts[MODEL_OUTCOME_FAILED] +
                              summary->outcomes.counts[MODEL_OUTCOME_HUNG]);
     results_json_put_u64(json, "hung", summary->outcomes.counts[MODEL_OUTCOME_HUNG]);
-    results_json_put_u64(json, "wrong_output",
-                         summary->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT]);
     results_outcomes_json(&summary->outcomes, json);
     results_deadline_json(summary, json);
     put_optional(json, "delay_median_ns", delay->n > 0, delay->p50);
