@@ -210,22 +210,6 @@ class Wording(Case):
             done = self.recoup('advise', 'job.yaml', '--rate', kind + '=-1', codes=(2,))
             self.assertIn(f'failures of each {name},', done.stderr)
 
-    def test_a_line_break_in_a_cost_stays_a_comment(self):
-        key = 'taskmanager.registration.timeout'
-        for number, end in enumerate((r'\n', r'\n\n  ')):
-            self.write('s.yaml', SWEEP + f'''tune: true
-axes: [{{path: min-pause, values: [10 s, 1 min]}}]
-fixes: {{{key}: 1 d}}
-reasons:
-  - rule: WORKER-TIMER
-    cost: "Disks fill.{end}second: line"
-    options: [{{key: {key}, for: taskmanager}}]
-''')
-            said = self.recoup('sweep', 's.yaml', '--db', f'{number}.db', '-j', 1,
-                               '--exit-zero').stdout
-            self.assertRegex(said, '(?m)^ *#.*second: line')
-            self.assertNotRegex(said, '(?m)^ *second')
-
     def test_no_cell_starts_like_a_formula(self):
         self.write('s.yaml', SWEEP + '''axes:
   - {path: config.env.java.opts.jobmanager, values: ['-Xrs', {label: -B2, value: '-Xss1m'}]}

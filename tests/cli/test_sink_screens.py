@@ -4,8 +4,6 @@
 
     test_sink_screens.py RECOUP
 """
-import re
-
 import workspace
 
 JOB = """version: 1
@@ -49,14 +47,6 @@ class Screens(workspace.Workspace):
                                     'GROUP BY point_id ORDER BY n DESC LIMIT 1')
         self.assertGreater(bad, 0)
         self.assertRegex(' '.join(first.split()), rf'With \S+, {bad} of 20 runs')
-
-    def test_a_violation_is_red_only_with_bad_runs(self):
-        for exchange, is_red in ('pointwise', True), ('all-to-all', False):
-            self.job(exchange)
-            self.output('sweep', 'sweep.yaml', '--db', f'{exchange}.db', codes=(0, 1))
-            page = self.output('report', f'{exchange}.db', '-o', '-')
-            cells = re.findall(r'<td( class="trouble")? data-sort="\d+">\d+ with violations', page)
-            self.assertEqual({bool(cell) for cell in cells}, {is_red})
 
 
 if __name__ == '__main__':

@@ -5,6 +5,7 @@ import html
 import pathlib
 import re
 import shlex
+import shutil
 import unittest
 
 from paste_jobs import draw_job
@@ -146,7 +147,8 @@ class Screens(Case):
         self.assertEqual([screen.count(start) for start in starts], [1, 1])
 
     def test_a_history_needs_the_same_runs_with_every_seed(self):
-        self.user.run('examples', '.')
+        self.user.run('examples', 'examples')
+        shutil.copytree(self.user.folder / 'examples', self.user.folder, dirs_exist_ok=True)
         self.user.write('job.yaml', self.user.read('spot.yaml'))
         screens = (self.sweep_file({'min-pause': '10 s, 3 min'}, failure=None, runs=4, seed=seed)
                    for seed in (1, 2))

@@ -70,7 +70,9 @@ static void describe_best(const struct study *study, struct results_text *text)
     const struct survey *survey = t->survey;
 
     if (t->best == survey->fixed) {
-        results_text_add(text, "The current values are best");
+        results_text_add(text, survey->fixed == survey->current
+                                   ? "The current values are best"
+                                   : "With the fixes, the current values are best");
     } else {
         results_text_add(text, "The best row has ");
         tradeoff_describe_values(survey, &survey->points[t->best], NULL, " ", text);
@@ -134,6 +136,30 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     results_text_char(text, '.');
 }
 
+// No condition is a choice, so the one that ends badly most often stands for all.
+static void add_worst_condition(const struct survey *survey, struct document *document)
+{
+    const struct survey_point *worst = NULL;
+    struct results_text text = {0};
+    double highest = 0;
+
+    for (const struct survey_point *p = survey->points; p < survey->points + survey->n_points;
+         p++) {
+        if (p->n_runs > 0 && results_outcomes_bad_share(&p->outcomes) > highest) {
+            highest = results_outcomes_bad_share(&p->outcomes);
+            worst = p;
+        }
+    }
+    if (worst != NULL) {
+        results_text_add(&text, "With ");
+        results_shown(&text, worst->label);
+        results_text_add(&text, ", ");
+        results_outcomes_explain(&worst->outcomes, &text);
+        results_text_char(&text, '.');
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    }
+}
+
 static void add_answer(const struct study *study, struct document *document)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
@@ -146,7 +172,9 @@ static void add_answer(const struct study *study, struct document *document)
         results_text_add(&text, " The row that it chose is marked as best.");
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
-    if (t->gap != TRADEOFF_NO_SETTINGS && tradeoff_count(&t->survey->points[t->center]).bad > 0) {
+    if (t->gap == TRADEOFF_NO_SETTINGS) {
+        add_worst_condition(study->survey, document);
+    } else if (tradeoff_count(&t->survey->points[t->center]).bad > 0) {
         results_text_add(&text, t->best != SURVEY_NONE ? "In the best row, " : "In one row, ");
         results_outcomes_explain(&t->survey->points[t->center].outcomes, &text);
         results_text_char(&text, '.');
