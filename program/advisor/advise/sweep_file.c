@@ -19,6 +19,7 @@
 #include "scenarios/loader/redact.h"
 #include "scenarios/loader/vocabulary.h"
 #include "sim/assert.h"
+#include "util/names.h"
 #include "util/allocate.h"
 #include "util/json.h"
 
@@ -401,13 +402,21 @@ void advice_write_bare_job(struct advise_job *job, struct results_text *text)
 void advice_write_fixes(struct advice *advice, const struct scenario_sweep *varied,
                         struct results_text *text)
 {
+    struct hazard_overrides settings = {0};
     struct results_text axes = {0};
 
     for (uint32_t a = 0; varied != NULL && a < varied->n_axes; a++) {
         advice_write_dependents(advice, varied, &varied->axes[a], &axes);
     }
     results_text_add(text, "version: 1\n");
-    write_map("set", &advice->job.base, text);
+    // The sweep names the configuration itself. Here its path would start from another folder.
+    for (uint32_t i = 0; i < advice->job.base.n_sets; i++) {
+        if (!util_starts_with(advice->job.base.sets[i], SCENARIO_SWEEP_CONFIG_AXIS "=")) {
+            hazard_overrides_add(&settings, "%s", advice->job.base.sets[i]);
+        }
+    }
+    write_map("set", &settings, text);
+    hazard_overrides_release(&settings);
     write_plan(advice, text);
     if (axes.size > 0) {
         results_text_format(text, "axes:\n%s", results_text_string(&axes));
