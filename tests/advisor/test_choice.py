@@ -1,15 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The default sweep of long jobs: its choice of the pause."""
-import lzma
 import pathlib
-import re
-import shutil
 import sys
 import tempfile
 import unittest
 
-import wording
 from user import User
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice for the six failure types: what it prevents, and what it must not break."""
 import contextlib
-import pathlib
 import re
 import shlex
 import sqlite3
@@ -10,7 +9,6 @@ import tempfile
 import unittest
 
 import formats
-import paste_property
 import wording
 from user import User
 
@@ -26,7 +24,6 @@ AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
 MAXIMUM = 'execution.batch.adaptive.auto-parallelism.max-parallelism'
 RESTART = 'restart-strategy.type'
 BACKOFF = 'restart-strategy.exponential-delay.'
-DELAY = BACKOFF + 'initial-backoff'
 JVM = 'env.java.opts.jobmanager'
 ON = {'high-availability.type': 'kubernetes', 'kubernetes.cluster-id': 'etl',
       'high-availability.storageDir': 'hdfs:///ha', RECOVERY: 'true'}

@@ -11,7 +11,6 @@ from support import HA, RECOVERY, SAFE, Case, unwrapped
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 
-from generated_jobs import generate_uneven_case  # noqa: E402 - found through the line above
 
 HA_TYPE = 'high-availability.type'
 V2_SINK = '-Dtable.exec.iceberg.use-v2-sink=true'

@@ -9,7 +9,6 @@ import statistics
 import sys
 import unittest
 
-import wording
 from support import Case, unwrapped
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))

@@ -2,12 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice that does not depend on luck."""
 import pathlib
-import shutil
 import sys
 import unittest
 
 import formats
-import wording
 from support import SAFE, Case
 from user import RECOUP, sample
 

@@ -19,12 +19,10 @@ job:
     - {name: a, parallelism: 4, duration: 10 min, source: {splits: 4, batch-snapshot: true}}
     - {name: b, parallelism: 4, duration: 1 min, inputs: [{from: a}]}
 """
-MANY_TASKS = LONG_TASKS.replace('4, duration: 1 min', '80, duration: 1 min')
 KUBERNETES = {'high-availability.type': 'kubernetes', 'high-availability.storageDir': 's3://b/ha',
               RECOVERY: 'true'}
 JVM = 'env.java.opts.jobmanager'
 FLUSH = 'job-event.store.write-buffer.flush-interval'
-PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 
 
 class OnePlan(Case):

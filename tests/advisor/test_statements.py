@@ -36,10 +36,8 @@ job:
       duration: {lognormal: {median: 40 s, sigma: 0.3}}
       inputs: [{from: agg}]
 """
-PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 CRASH = '{at: 50%, kill: jobmanager}'
 TWO_FAILOVERS = '{at: 60%, kill: jobmanager},{at: 95%, node-loss: jobmanager}'
-ANY_TIME = '{uniform: {from: 0%, to: 100%}}'
 SETTINGS = '{path: min-pause, values: [2 s, 3 min]}, {path: flush-interval, values: [1 s, 2 min]}'
 FAILURES = '{path: failure, values: [crash, taskmanager-loss, node-loss]}'
 

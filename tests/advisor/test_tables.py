@@ -13,7 +13,6 @@ import time
 import unittest
 
 import formats
-import wording
 from support import SAFE, Case
 from user import RECOUP, plan_of, sample
 

@@ -10,7 +10,6 @@ import sqlite3
 import tempfile
 import unittest
 
-import wording
 from user import User, plan_of
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'examples'
@@ -46,20 +45,6 @@ job:
        inputs: [{from: scan}]}
 cluster: {workers: 2, slots: 4}
 faults: [{at: {uniform: {from: 5%, to: 95%}}, kill: jobmanager}]
-'''
-ONE_WAVE = '''version: 1
-name: one-wave
-profile: flink-1.20
-storage: hdfs
-config: {execution.batch.job-recovery.enabled: true}
-cluster: {workers: 16, slots: 4}
-job:
-  stages:
-    - {name: s0, parallelism: 64, output: 16 mb,
-       source: {connector: filesystem, splits: 64},
-       duration: {lognormal: {median: 10 min, sigma: 0.5}}}
-    - {name: s1, parallelism: 64, output: 16 mb, inputs: [{from: s0}],
-       duration: {lognormal: {median: 10 min, sigma: 0.5}}}
 '''
 SWEEP = f'''version: 1
 name: by-hand

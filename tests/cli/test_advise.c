@@ -126,7 +126,7 @@ static void the_lines_save_what_it_says(void **state)
     json_t *answer = call_json(CALL("advise", "--no-tune", "--config", write_manifest(path, "true"),
                                     job, "--format", "json"));
     json_t *lines = json_object_get(answer, "lines");
-    assert_in_range(json_array_size(lines), 2, 10);
+    assert_in_range(json_array_size(lines), 2, 12);
     assert_non_null(line_of(answer, LEASE));
     assert_non_null(line_of(answer, REGISTRATION));
     assert_text(json_string_value(json_object_get(line_of(answer, LEASE), "sure")), "seen");

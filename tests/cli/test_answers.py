@@ -5,8 +5,6 @@ from workspace import ADVISED, Workspace, main
 
 RECOVERY = 'execution.batch.job-recovery.enabled'
 SHORT = '{name: map, parallelism: 100, duration: {lognormal: {median: 5 s, sigma: 0.3}}}'
-WAVE = ('{name: scan, parallelism: 60, duration: {lognormal: {median: 4 min, sigma: 0.1}},'
-        ' source: {connector: filesystem, splits: 600}}')
 
 
 class Answers(Workspace):

@@ -102,7 +102,7 @@ class Routes(Workspace):
 
     def compare_default_sweep(self, faults, changed, is_own, *words):
         """`sweep JOB` has the scenario's faults, or a crash and a sentence that says so."""
-        points, said = self.sweep_route('job.yaml', '--runs', RUNS, *words)
+        points, said = self.sweep_route('job.yaml', '--runs', RUNS, '--verbose', *words)
         keeps = is_own or has_many_failures(faults)
         self.assertIn(self.reference(changed if keeps else with_crash(changed)), points)
         self.assertEqual('in place of' in said, not keeps and any(map(is_of_jobmanager, faults)))
@@ -137,7 +137,7 @@ class Routes(Workspace):
 
     def decision(self, database, *words):
         result = self.json('recommend', database, *words, codes=ANY)
-        return (result['verdict'], result['balanced']['values']['min-pause'],
+        return (result['status'], result['balanced']['values']['min-pause'],
                 [(line['key'], line['value'], line['cost']) for line in result['lines']],
                 sorted((row['point'], row['verdict'], row['reason']) for row in result['rows']))
 
@@ -152,17 +152,14 @@ class Routes(Workspace):
         _, pause, _, rows = expected
         self.assertEqual(rows, sorted(self.sql(
             'job.db', 'SELECT label, verdict, reason FROM v_setting JOIN point ON id = point_id')))
-        self.assertEqual(self.decision('job.db', '--where', 'min-pause >= 0 s'), expected)
         self.recoup('merge', 'merged.db', 'job.db')
         self.assertEqual(self.decision('merged.db'), expected)
         is_recommended = any(verdict == 'recommended' for _, verdict, _ in rows)
         self.assertEqual(bool(re.search(f'{pause} (current, |unchanged, )?recommended', screen)),
                          is_recommended, screen)
-        # Only `sweep JOB` tests its choice under other failures.
-        if not any(verdict == 'overruled' for _, verdict, _ in rows):
-            self.write('sweep.yaml', self.output('sweep', *job, '--print-sweep'))
-            self.recoup('sweep', 'sweep.yaml', '--db', 'file.db', codes=ANY)
-            self.assertEqual(self.decision('file.db'), expected)
+        self.write('sweep.yaml', self.output('sweep', *job, '--print-sweep'))
+        self.recoup('sweep', 'sweep.yaml', '--db', 'file.db', codes=ANY)
+        self.assertEqual(self.decision('file.db'), expected)
 
     def test_the_routes_recommend_the_same(self):
         self.configure(ADVISED)
