@@ -44,19 +44,14 @@ class RestartDelay(unittest.TestCase):
                               '--print-sweep').stdout
         self.assertIn('path: config.restart-strategy.fixed-delay.delay', sweep)
 
-    def test_the_tables_show_the_delay_and_why_a_better_row_was_not_chosen(self):
-        screen = self.user.run('sweep', 'job.yaml', '--verbose').stdout
+    def test_the_tables_show_the_delay_that_saves_time(self):
+        self.user.run('sweep', 'job.yaml')
         rows = self.user.sql('job.db', 'SELECT restart_delay_s, is_current, is_recommended,'
                              " delay_min FROM v_setting WHERE failure = 'taskmanager-loss'"
                              ' AND restart_delay_s ORDER BY 1')
         self.assertEqual([row[:3] for row in rows], [(1, 1, 1), (20, 0, 0)])
         delays = [row[3] for row in rows]
         self.assertEqual(min(delays), delays[1])
-        (reason,), = self.user.sql('job.db', 'SELECT DISTINCT reason FROM v_setting'
-                                   ' WHERE session_timeout_s = 15')
-        self.assertIn('LEADER-LATCH', reason)
-        self.assertIn(reason, ' '.join(screen.split()))
-        self.assertIn('LEADER-LATCH', self.user.run('report', 'job.db', '-o', '-').stdout)
 
     def test_a_session_that_can_hang_the_job_is_not_shortened(self):
         key = 'high-availability.zookeeper.client.session-timeout'

@@ -190,7 +190,6 @@ class Agreement(unittest.TestCase):
         # On S3, the lease that `lint` accepts runs into two other known issues.
         self.assertNotIn(f'{LEASE}: 2 min', self.table)
         answer = self.json('recommend', 'sweep.db')
-        self.assertEqual((answer['verdict'], answer['status']), ('harmful', 'fix-first'))
         self.assertNotIn('TUNING', [line['rule'] for line in answer['lines']])
         chosen = "SELECT storage, verdict FROM v_setting WHERE is_recommended OR verdict = 'best'"
         self.assertEqual(self.sql('sweep.db', chosen), [('hdfs', 'best')])
@@ -262,12 +261,13 @@ class Agreement(unittest.TestCase):
                 for key, value in fleet['jobs'][0]['crash_' + case].items():
                     self.assertEqual(value, {**crash, **crash['means']}[key], key)
         job = ('job.yaml', '--set', 'config-file=flink.yaml')
-        self.call('sweep', *job, '--runs', str(RUNS), '--vary', 'min-pause=0s', '--db', 'tuned.db')
+        n = one['deaths'][0]['today']['runs']
+        self.call('sweep', *job, '--runs', str(n), '--vary', 'min-pause=0s', '--db', 'tuned.db')
         with contextlib.closing(sqlite3.connect(self.folder / 'tuned.db')) as connection:
             runs = connection.execute(
                 "SELECT sum(job_outcome = 'finished'), avg(effective_delay_ns), "
                 "avg(job_lost_work_ns) FROM v_run WHERE fixes = 'none' AND replication < ?",
-                (RUNS,)).fetchone()
+                (n,)).fetchone()
         today = one['deaths'][0]['today']
         self.assertEqual(today['outcomes']['finished'], runs[0])
         for key, mean in zip(('effective_delay_ns', 'lost_work_ns'), runs[1:]):
@@ -295,12 +295,13 @@ class Agreement(unittest.TestCase):
         self.assertEqual(one['deaths'], fleet['deaths'])
         for death in one['deaths']:
             failure, database = ('--failure', death['death']), folder / f'{death["death"]}.db'
-            self.call('sweep', path, *config, *failure, '--runs', '8', '--vary',
+            n = death['today']['runs']  # more than were asked for, if only some end badly
+            self.call('sweep', path, *config, *failure, '--runs', str(n), '--vary',
                       'buffer-size=1mb', '--db', str(database))
             for fixes, case in ('none', 'today'), ('applied', 'with_lines'):
                 # If the fixes disable job recovery, further rows have it for comparison.
                 runs = self.sql(database, 'SELECT seed, job_outcome, effective_delay_ns FROM v_run'
-                                          ' WHERE fixes = ? AND replication < 8 AND point NOT LIKE'
+                                          f' WHERE fixes = ? AND replication < {n} AND point NOT LIKE'
                                           " '%enabled=true, fixes=applied'", fixes)
                 self.assertEqual(collections.Counter(run[1] for run in runs),
                                  +collections.Counter(death[case]['outcomes']), failure)

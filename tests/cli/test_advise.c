@@ -86,7 +86,7 @@ static double mean_delay(const char *job, const char *config, json_t *lines, siz
 {
     struct support_call call = {.arguments = {"run", job, "--format", "json", "--runs", "100",
                                               "--seed", "1000", "--set", DEATH, "--set", config}};
-    char sets[10][160];
+    char sets[12][160];
     double sum = 0;
 
     assert_in_range(n, 0, sizeof(sets) / sizeof(sets[0]));

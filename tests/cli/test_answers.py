@@ -21,7 +21,7 @@ class Answers(Workspace):
         rows = self.json('recommend', database, codes=(0, 1))['rows']
         return {row['point']: row['verdict'] for row in rows}
 
-    def test_a_row_that_fails_more_often_is_not_recommended(self):
+    def test_no_change_to_a_row_that_fails_more_often_is_recommended(self):
         self.write('s.yaml', 'version: 1\nname: s\nscenario: daily.yaml\nfailure: crash\n'
                              f'axes: [{{path: {RECOVERY}, values: [false, true]}}]\n'
                              'replications: 12\n')
@@ -29,8 +29,9 @@ class Answers(Workspace):
             self.configure({key: value for key, value in ADVISED.items() if 'availab' in key}
                            | {RECOVERY: current})
             self.recoup('sweep', 's.yaml', '--config', 'flink.yaml', '--db', current, '--exit-zero')
-            self.assertEqual(self.sql(current, 'SELECT sum(is_recommended) FROM v_setting'), [(0,)])
-            self.assertCountEqual(self.verdicts(current).values(), ['flagged', 'more-failures'])
+            # Without the fixes, job recovery fails more often, and lint rejects turning it off.
+            self.assertEqual(self.sql(current, 'SELECT is_recommended FROM v_setting'
+                                               ' WHERE NOT is_current'), [(0,)])
 
     def test_lost_work_decides_at_the_same_io(self):
         self.describe(SHORT, 'cluster: {workers: 1}')

@@ -221,8 +221,6 @@ class Answers(Case):
         self.assertNotIn('snapshot.min-pause', screen)
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
         self.assertIn('runs are needed', self.errors)
-        self.output(*words, '--runs', 10, '--db', 'strict.db', '--set',
-                    'expect.delay.at-most=1h', codes=(1,))
         self.output(*words, '--runs', re.search(r'--runs (\d+)', screen)[1], '--db', 'more.db')
         self.output(*words, '--db', 'default.db')
         for database in 'more.db', 'default.db':

@@ -282,7 +282,7 @@ static void the_curve_in_every_format(void **state)
     support_program_call(&p, CALL("curve", TINY, "--points", "3", "--format", "svg"));
     assert_code(&p, 0);
     assert_i64(strncmp(p.out, "<svg xmlns=", 11), 0);
-    assert_has(p.out, "running-at-crash");
+    assert_has(p.out, "still running");
     assert_has(p.out, "prefers-color-scheme: dark");
     assert_has(p.out, " without a failure</title>");
     assert_has(p.out, "<svg class=\"variant-narrow\"");

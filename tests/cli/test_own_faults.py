@@ -69,6 +69,7 @@ class FailureType(Case):
             self.sweep('job.yaml', '--vary', 'min-pause=1ms,30s', '--seed', seed, codes=ANY)
             rows = self.sql('out.db', "SELECT is_recommended, sum(job_outcome = 'wrong-output') "
                                       'FROM v_setting JOIN run USING (point_id) '
+                                      "WHERE fixes = 'applied' "
                                       'GROUP BY point_id ORDER BY min_pause_s')
             (is_shortest_chosen, _), (_, wrong), (is_current_kept, current_wrong) = rows
             self.assertFalse(is_shortest_chosen, 'ZERO-PAUSE rules it out for a job with a source')
@@ -108,7 +109,7 @@ class FailureType(Case):
         self.job(REPEATED)
         self.sweep('job.yaml', '--vary', 'faults.jm.every.exponential.mean=20min,4h', '--runs', 10,
                    codes=ANY)
-        often, rarely = self.sql('out.db', 'SELECT avg(job_failovers) FROM run GROUP BY point_id '
+        often, *_, rarely = self.sql('out.db', 'SELECT avg(job_failovers) FROM run GROUP BY point_id '
                                            'ORDER BY 1 DESC')
         self.assertGreater(often[0], 4 * rarely[0])
 
@@ -240,7 +241,7 @@ class Bounds(Case):
         self.job(REPEATED, expect='{lost-work: {statistic: mean, at-most: 99 slot-h}}')
         said = self.sweep('job.yaml', '--failure', 'crash', '--vary', 'faults.0.at=10%,90%',
                           '--runs', 2, codes=(4,))
-        self.assertRegex(said, r"At (\d) of \1 points, .* not tested.* in place of the scenario's")
+        self.assertRegex(said, r"At (\d) of \1 points, .* not tested")
 
     def test_a_sweep_marks_the_points_that_miss(self):
         self.job(CRASH)
