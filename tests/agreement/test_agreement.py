@@ -192,7 +192,7 @@ class Agreement(unittest.TestCase):
         answer = self.json('recommend', 'sweep.db')
         self.assertNotIn('TUNING', [line['rule'] for line in answer['lines']])
         chosen = "SELECT storage, verdict FROM v_setting WHERE is_recommended OR verdict = 'best'"
-        self.assertEqual(self.sql('sweep.db', chosen), [('hdfs', 'best')])
+        self.assertEqual(self.sql('sweep.db', chosen), [('hdfs', 'recommended')])
 
     def test_every_screen_names_the_same_rules_and_remedies(self):
         findings = self.many['summary']['findings']
@@ -301,8 +301,8 @@ class Agreement(unittest.TestCase):
             for fixes, case in ('none', 'today'), ('applied', 'with_lines'):
                 # If the fixes disable job recovery, further rows have it for comparison.
                 runs = self.sql(database, 'SELECT seed, job_outcome, effective_delay_ns FROM v_run'
-                                          f' WHERE fixes = ? AND replication < {n} AND point NOT LIKE'
-                                          " '%enabled=true, fixes=applied'", fixes)
+                                          f' WHERE fixes = ? AND replication < {n} AND point NOT'
+                                          " LIKE '%enabled=true, fixes=applied'", fixes)
                 self.assertEqual(collections.Counter(run[1] for run in runs),
                                  +collections.Counter(death[case]['outcomes']), failure)
                 self.assertAlmostEqual(statistics.mean(run[2] for run in runs),
