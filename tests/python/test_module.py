@@ -79,6 +79,10 @@ class Module(unittest.TestCase):
         self.assertEqual(recoup.advise(config='deployment.yaml'),
                          printed('advise', '--config', 'deployment.yaml'))
 
+    def test_a_run_that_cannot_tell_is_a_result(self):
+        result = recoup.run('job.yaml', set={'expect.delay': '{statistic: p95, at-most: 1 h}'})
+        self.assertEqual(result['verdict'], 'cannot-tell')
+
     def test_run(self):
         pathlib.Path('a.yaml').write_text('heartbeat.timeout: 20 s\n')
         pathlib.Path('b.yaml').write_text('heartbeat.interval: 3 s\n')
@@ -98,7 +102,7 @@ class Module(unittest.TestCase):
                                        (recoup.run, {'deadline': 10}, 'with a unit'),
                                        (recoup.advise, {'drill': True}, 'command line'),
                                        (recoup.sweep, {'dry_run': True}, 'command line'),
-                                       (recoup.sweep, {'db': 'a', 'database': 'b'}, 'only one')):
+                                       (recoup.sweep, {'db': 'a', 'database': 'b'}, 'only once')):
             with self.subTest(options), self.assertRaisesRegex(recoup.InvalidInput, message):
                 call('job.yaml', **options)
 
@@ -123,7 +127,7 @@ class Module(unittest.TestCase):
         self.assertNotIn('heartbeat-timeout', frame[0])
         settings = recoup.settings(database)
         self.assertEqual(sum(row['runs'] for row in settings if row['sweep'] == 'job'), len(frame))
-        self.assertEqual({row['heartbeat_timeout_s'] for row in settings}, {None, 20, 50, 70})
+        self.assertEqual({row['heartbeat_timeout_s'] for row in settings}, {None, 20, 50, 110})
 
     @mock.patch.dict(sys.modules, pandas=types.SimpleNamespace(read_sql_query=rows))
     def test_settings_of_an_earlier_release(self):
