@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "advisor/advise/sweep_file.h"
-#include "advisor/advise/sweep_steps.h"
+#include "advisor/sweep_steps.h"
 #include "advisor/advise/verdict.h"
 #include "campaigns/pool/pool.h"
 #include "cli/inputs/sweep.h"

@@ -115,7 +115,8 @@ READERS = ('program/results/', 'program/campaigns/', 'program/cli/', 'program/in
            'program/scenarios/loader/', 'recovery/')
 # A comparison with a particular version, or its order against today's.
 VERSION_TEST = re.compile(
-    r'\b(?:\w+_)?(?:version|schema|(?<=[>.])selection)\s*(?:[<>]=?\s*(?:\d|\w+_VERSION\b)|[=!]=\s*[1-9])'
+    r'\b(?:\w+_)?(?:version|schema|(?<=[>.])selection)'
+    r'\s*(?:[<>]=?\s*(?:\d|\w+_VERSION\b)|[=!]=\s*[1-9])'
     r'|PRAGMA user_version"|\b\w*(?:predates|_as_before)\w*\(')
 
 ASSERTION = re.compile(

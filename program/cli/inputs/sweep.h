@@ -4,7 +4,7 @@
 #ifndef RECOUP_CLI_INPUTS_SWEEP_H
 #define RECOUP_CLI_INPUTS_SWEEP_H
 
-#include "advisor/advise/sweep_steps.h"
+#include "advisor/sweep_steps.h"
 #include "cli/advisor.h"
 
 // Loads the sweep, and prints its file for --print-sweep. Returns an exit code, after a message if

@@ -351,7 +351,7 @@ static void print_comment(const struct printer *p, const struct hazard_finding *
     }
     print_checks(finding->fix.cost, &checks);
     if (checks.size > 0) {
-        print_as_comment(checks.data + 1, indent, p->code);
+        print_as_comment(results_text_string(&checks) + 1, indent, p->code);
     }
     results_text_release(&checks);
 }

@@ -113,14 +113,4 @@ void results_difference_interval(const struct results_sample *a, const struct re
                                  double confidence, double *difference,
                                  struct results_interval *interval);
 
-// Whether the difference is real, without assuming a normal law: two-sided probabilities of what
-// was seen if there were no difference. Both leave out pairs that are equal; 1 when all are.
-struct results_pairs_tests {
-    uint64_t n_unequal;
-    double sign;     // exact sign test (binomial)
-    double wilcoxon; // signed ranks, normal approximation with ties and continuity
-};
-
-void results_pairs_test(const struct results_pairs *pairs, struct results_pairs_tests *tests);
-
 #endif

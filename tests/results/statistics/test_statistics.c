@@ -168,48 +168,6 @@ static void a_difference_beyond_64_bits_is_cut(void **state)
     results_pairs_release(&pairs);
 }
 
-// Hollander and Wolfe, Nonparametric Statistical Methods, example 3.1 (depression): V = 40 of 9
-// pairs, 7 of them positive.
-static void tests_without_a_normal_law(void **state)
-{
-    static const int64_t before[] = {1830, 500, 1620, 2480, 1680, 1880, 1550, 3060, 1300};
-    static const int64_t after[] = {878, 647, 598, 2050, 1060, 1290, 1060, 3140, 1290};
-    struct results_pairs pairs;
-    struct results_pairs_tests tests;
-
-    (void)state;
-    results_pairs_init(&pairs, before, after, COUNT(before));
-    results_pairs_test(&pairs, &tests);
-    assert_u64(tests.n_unequal, 9);
-    assert_near(tests.sign, 2.0 * 46.0 / 512.0, 1e-12);
-    // (40 - 22.5 - 0.5) / sqrt(71.25) = 2.01398
-    assert_near(tests.wilcoxon, 0.0440, 1e-4);
-    results_pairs_release(&pairs);
-    results_pairs_init(&pairs, before, before, COUNT(before));
-    results_pairs_test(&pairs, &tests);
-    assert_u64(tests.n_unequal, 0);
-    assert_near(tests.sign, 1.0, 0.0);
-    assert_near(tests.wilcoxon, 1.0, 0.0);
-    results_pairs_release(&pairs);
-}
-
-static void equal_ranks_are_shared(void **state)
-{
-    static const int64_t a[] = {1, 1, 1, 2, 2, 3, 0};
-    static const int64_t b[] = {0, 0, 2, 0, 0, 0, 0};
-    struct results_pairs pairs;
-    struct results_pairs_tests tests;
-
-    (void)state;
-    results_pairs_init(&pairs, a, b, COUNT(a));
-    results_pairs_test(&pairs, &tests);
-    // |d| = 1 1 1 2 2 3: ranks 2 2 2 4.5 4.5 6, of which one 2 is negative: V = 19, mean 10.5,
-    // variance 22.75 - (24 + 6) / 48 = 22.125, z = 8 / 4.7037 = 1.70079.
-    assert_u64(tests.n_unequal, 6);
-    assert_near(tests.wilcoxon, 0.08898, 1e-4);
-    results_pairs_release(&pairs);
-}
-
 static void ascending(int64_t *values, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -327,8 +285,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(without_pairs_it_is_welchs_interval),
         cmocka_unit_test(the_order_of_the_runs),
         cmocka_unit_test(a_difference_beyond_64_bits_is_cut),
-        cmocka_unit_test(tests_without_a_normal_law),
-        cmocka_unit_test(equal_ranks_are_shared),
         cmocka_unit_test(quantile_intervals_take_the_ranks_of_the_tables),
         cmocka_unit_test(quantiles_lie_between_order_statistics),
         cmocka_unit_test(intervals_cover_as_often_as_they_say),

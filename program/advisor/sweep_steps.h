@@ -2,8 +2,8 @@
 //
 // The advice around a sweep with advised fixes. They are proposed before its runs. Afterwards its
 // best point is the tuning, and the table of the advice decides.
-#ifndef RECOUP_ADVISOR_ADVISE_SWEEP_STEPS_H
-#define RECOUP_ADVISOR_ADVISE_SWEEP_STEPS_H
+#ifndef RECOUP_ADVISOR_SWEEP_STEPS_H
+#define RECOUP_ADVISOR_SWEEP_STEPS_H
 
 #include "advisor/advise/advice.h"
 #include "results/recommend/choice/study.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "advisor/advise/sweep_steps.h"
+#include "advisor/sweep_steps.h"
 
 #include <sqlite3.h>
 #include <stdio.h>
@@ -54,23 +54,24 @@ void advice_sweep_job_release(struct advice_sweep_job *job)
 
 // --- after them ----------------------------------------------------------------------------------
 
-static bool has_options_of(const struct advice *advice, enum advice_row_id id)
-{
-    return advice->rows[id].trials.of[SCENARIO_FAILURE_NONE] ==
-           advice->rows[advice->chosen].trials.of[SCENARIO_FAILURE_NONE];
-}
-
-// The point of the sweep that has exactly the options of the chosen row, or SURVEY_NONE.
+// The point of the sweep that has the options of the chosen row, or SURVEY_NONE. A sweep of
+// crashes may also have -Xrs, which has no effect on them.
 static uint32_t find_point(const struct advice *advice, const struct tradeoff *t)
 {
-    if (has_options_of(advice, ADVICE_AS_WRITTEN) && t->survey->current != SURVEY_NONE) {
+    if (advice_rows_agree(advice, advice->chosen, ADVICE_AS_WRITTEN) &&
+        t->survey->current != SURVEY_NONE) {
         return t->survey->current;
     }
-    if (has_options_of(advice, ADVICE_TUNED) || (has_options_of(advice, ADVICE_ALL_FIXES) &&
-                                                 advice->is_tuned && advice->tuning.n_sets == 0)) {
-        return t->best;
+    const bool lacks_only_xrs =
+        advice->chosen == ADVICE_LEVEL_3 && t->setup.failure == SCENARIO_FAILURE_KILLED;
+
+    if (!lacks_only_xrs && !advice_rows_agree(advice, advice->chosen, ADVICE_TUNED) &&
+        !advice_rows_agree(advice, advice->chosen, ADVICE_ALL_FIXES)) {
+        return SURVEY_NONE;
     }
-    return has_options_of(advice, ADVICE_ALL_FIXES) ? t->survey->fixed : SURVEY_NONE;
+    return advice_has_tuning(advice) || (advice->is_tuned && advice->tuning.n_sets == 0)
+               ? t->best
+               : t->survey->fixed;
 }
 
 static void describe(const struct advice *advice, const struct tradeoff *t,
