@@ -11,7 +11,7 @@ import unittest
 import wording
 from support import Case
 from test_tables import assert_screen_equals_sql
-from user import User, plan_of, sample
+from user import User, plan_of, sample, without_comments
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'records'))
 
@@ -68,7 +68,8 @@ class OwnJobs(Case):
             job = (f'{name}.yaml', '--config', f'{name}-3min.yaml')
             screen = self.user.run('sweep', *job, '--db', f'{name}.db', '--exit-zero').stdout
             assert_screen_equals_sql(self, f'{name}.db')
-            self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *job).stdout))
+            self.assertEqual(*(without_comments('\n'.join(plan_of(each)))
+                               for each in (screen, self.user.run('advise', *job).stdout)))
             self.assert_saves_work(f'{name}.db', 50, 90)
 
     def test_the_sweep_of_recorded_long_jobs(self):

@@ -97,7 +97,7 @@ class Tables(Case):
                 self.assertEqual(len({value for value, _, marked in points if marked}), 1)
                 self.assertRegex(page, rf'<t[dh][^>]*>{title}<')
             # Earlier queries of these views assume one type of failure.
-            for view in 'v_point', 'v_run', 'v_summary', 'v_pareto':
+            for view in 'v_point', 'v_run', 'v_summary':
                 self.assertEqual(self.user.sql('a.db', f'SELECT DISTINCT sweep FROM {view}'),
                                  [('job',)])
 

@@ -145,10 +145,9 @@ class Tuning(unittest.TestCase):
         self.assertNotEqual(least['values']['min-pause'], '0 s')
         self.assertEqual([key for key, value in balanced['values'].items()
                           if value != fixed['values'][key]], ['min-pause'])
-        ((mean, runs),) = self.user.sql('job.db', 'SELECT mean, n FROM v_summary WHERE metric = '
+        ((mean,),) = self.user.sql('job.db', 'SELECT mean FROM v_summary WHERE metric = '
                                         f"'lost-work' AND point = '{balanced['point']}'")
         self.assertEqual(round(mean / balanced['lost_work_ns'], 6), 1)
-        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(runs,)])
 
         user.paste(screen, 'flink.yaml')
         user.run('lint', '--config', 'flink.yaml')

@@ -221,7 +221,8 @@ class Answers(Case):
         self.assertNotIn('snapshot.min-pause', screen)
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
         self.assertIn('runs are needed', self.errors)
-        self.output(*words, '--runs', re.search(r'--runs (\d+)', screen)[1], '--db', 'more.db')
+        self.output(*words, '--runs', re.search(r'(\d+) runs are needed', screen)[1],
+                    '--db', 'more.db')
         self.output(*words, '--db', 'default.db')
         for database in 'more.db', 'default.db':
             self.assertIn(self.sql(database, 'SELECT status FROM decision')[0][0],
