@@ -409,6 +409,6 @@ const struct cli_command cli_lint = {
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "nothing given",
     .examples = "recoup lint deployment.yaml  # check a FlinkDeployment with errors (exit code 1)\n"
-                "recoup lint my-job.yaml --assumed  # list a scenario's assumed values\n",
+                "recoup lint orders.yaml --assumed  # list a scenario's assumed values\n",
     .execute = lint_execute,
 };
