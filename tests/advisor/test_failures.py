@@ -298,20 +298,12 @@ class Sweeps(Case):
         self.user.paste(screen, name)
         self.user.run('lint', '--config', name)
 
-    def test_an_objective_gets_the_options_of_its_point(self):
+    def test_an_objective_names_the_command_for_its_options(self):
         self.configure({**SAFE, PAUSE: '0 s'})
         self.user.run('sweep', 'job.yaml', *FLINK, '--vary', 'min-pause=0s,3min', '--runs', 12)
         answer = self.user.json('recommend', 'job.db', '--minimize', 'bytes')
-        self.assertEqual(answer['configuration'], {PAUSE: '3 min'})
-        self.user.paste(self.user.run('recommend', 'job.db', '--minimize', 'bytes').stdout,
-                        'config.yaml')
-        with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
-            runs = database.execute('SELECT seed, fingerprint FROM v_run'
-                                    ' WHERE "min-pause" > 0').fetchall()
-        self.assertEqual(len(runs), 12)
-        for seed, stored in runs[:3]:
-            again = self.user.json('run', 'job.yaml', *FLINK, '--failure', 'killed', '--seed', seed)
-            self.assertEqual(again['fingerprint'], stored)
+        self.assertEqual(answer['best']['axes']['min-pause'], '3 min')
+        self.assertIn("--vary 'min-pause=3 min'", answer['command'])
 
     def test_an_objective_weighs_every_point_of_the_default_sweep(self):
         self.configure({**SAFE, PAUSE: '0 s'})

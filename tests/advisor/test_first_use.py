@@ -60,7 +60,7 @@ class OwnJobs(Case):
     def assert_saves_work(self, database, low_percent, high_percent):
         (low, high), = self.user.sql(
             database, 'SELECT lost_change_low_percent, lost_change_high_percent FROM v_setting'
-            " WHERE is_recommended AND sweep NOT LIKE '%/%'")
+            " WHERE verdict IN ('recommended', 'best') AND sweep NOT LIKE '%/%'")
         self.assertTrue(low_percent <= -high <= -low < high_percent, (low, high))
 
     def test_the_sweep_of_the_jobs_of_the_blind_sweep(self):

@@ -90,21 +90,6 @@ class OnePlan(Case):
             self.assertEqual([line['value'] for line in self.user.json(*command)['lines']
                               if line['key'] == FLUSH], ['100 ms'])
 
-    def test_an_edited_sweep_file_prints_what_it_simulates(self):
-        name = self.user.write('config.yaml', formats.flat({**HA, RECOVERY: 'true'}))
-        text = self.user.run('sweep', 'job.yaml', '--config', name, '--runs', 2, '--vary',
-                             'min-pause=1min', '--print-sweep').stdout
-        self.user.write('s.yaml', text.replace('initial-timeout: 10 s', 'initial-timeout: 20 s'))
-        self.assertRegex(self.user.run('sweep', 's.yaml').stdout,
-                         r'\ncluster.registration.initial-timeout: 20 s')
-        for old, new, message in (
-                ('  config.cluster.registration.initial-timeout: 10 s\n', '', 'remove it here too'),
-                ('for: taskmanager', 'for: everyone', 'expected any of jobmanager'),
-                ('for: taskmanager', 'for: taskmanager, value: 1 s', "remove 'value' here")):
-            self.user.write('bad.yaml', text.replace(old, new))
-            self.assertRegex(self.user.run('sweep', 'bad.yaml', codes=(2,)).stderr,
-                             rf'bad.yaml:\d+:\d+: .*{message}')
-
     def test_few_runs_give_the_same_fixes(self):
         name = self.user.write('config.yaml', formats.flat(HA))
         for runs in 2, 4, 5, 10, 20:

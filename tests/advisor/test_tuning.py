@@ -153,7 +153,7 @@ class Tuning(unittest.TestCase):
         user.run('lint', '--config', 'flink.yaml')
         # The files have changed, so the places are unknown, but the options remain.
         self.assertEqual(options(user.json('recommend', 'job.db')), options(result))
-        again = user.run('sweep', 'job.yaml').stdout
+        again = user.run('sweep', 'job.yaml', *user.job_options(screen)).stdout
         self.assertEqual(user.json('recommend', 'job-2.db')['status'], 'keep')
         self.assertIn('job-2.db', again)
 

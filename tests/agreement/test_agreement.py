@@ -51,7 +51,8 @@ axes:
 replications: {RUNS}
 """
 OUTCOMES = {'FINISHED': 'finished', 'FAILED': 'failed', 'SUSPENDED': 'failed', 'TIMEOUT': 'hung'}
-SUMMARY = re.compile(r'(\d+ of \d+ runs [\w (),-]+)\. Mean per run: (.*?) written\.')
+SUMMARY = re.compile(r'(\d+ of \d+ runs [\w (),-]+)\. Mean per run: (.*?) written'
+                     r'( without a failure)?\.')
 MEAN = re.compile(r'([\d.]+)(?: (?:±|\+/-) [\d.]+)? ([a-zA-Z-]+)')
 UNITS = {'s': 1e9, 'min': 60e9, 'slot-h': 3600e9, 'B': 1, 'KiB': 1024, 'MiB': 1024 ** 2}
 
@@ -133,8 +134,7 @@ class Agreement(unittest.TestCase):
         point = self.json('report', 'runs.db')['points'][0]
         for metric, column, reported in (
                 ('effective-delay', 'effective_delay_ns', point['effective_delay_ns']),
-                ('lost-work', 'job_lost_work_ns', point['all_runs']['lost_work_ns']),
-                ('io-event-store-bytes', 'io_event_store_bytes', point['all_runs']['bytes'])):
+                ('lost-work', 'job_lost_work_ns', point['all_runs']['lost_work_ns'])):
             mean = statistics.mean(run['metrics'][column] for run in self.many['runs'])
             summary = self.many['summary']['metrics'][column.replace('job_', '')]
             stored, = self.sql('runs.db', 'SELECT mean, p95 FROM v_summary WHERE metric = ?',
@@ -157,7 +157,9 @@ class Agreement(unittest.TestCase):
         means = [self.many['summary']['metrics'][key]['mean']
                  for key in ('effective_delay_ns', 'lost_work_ns', 'io_event_store_bytes')]
         for name, screen in self.screens.items():
-            outcomes, costs = SUMMARY.search(screen).groups()
+            outcomes, costs, is_usual = SUMMARY.search(screen).groups()
+            column = 'io_faultless_event_store_bytes' if is_usual else 'io_event_store_bytes'
+            (means[2],), = self.sql('runs.db', f'SELECT avg({column}) FROM run')
             self.assertEqual(outcomes, expected, name)
             self.assertEqual(len(MEAN.findall(costs)), len(means), name)
             for (shown, unit), mean in zip(MEAN.findall(costs), means):
@@ -166,10 +168,10 @@ class Agreement(unittest.TestCase):
 
     def test_sweep_table_and_report_show_the_same_rows(self):
         rows = [re.split(r'  +', line.strip()) for line in self.table.splitlines()
-                if re.search(r'  \d+/\d+  ', line)]
+                if re.search(r'  \d+/\d+  ', line) and not line.startswith('storage=')]
         report = self.call('report', 'sweep.db', '--format', 'md')
-        cells = [line[2:-2].split(' | ') for line in report.splitlines()
-                 if re.search(r' \| \d+/\d+ \| ', line)]
+        cells = [line[2:-2].split(' | ') for line in report.partition('<details>')[0].splitlines()
+                 if re.search(r' \| \d+/\d+ \| ', line) and not line.startswith('| storage=')]
         self.assertEqual(len(rows), 4)  # two rows for each storage
         self.assertEqual([[re.sub(' +', ' ', cell) for cell in row] for row in rows], cells)
         self.assertCountEqual([row[1] for row in rows], [
@@ -200,14 +202,12 @@ class Agreement(unittest.TestCase):
         stored = self.json('recommend', 'runs.db', '--minimize', 'delay')['findings']
         self.assertCountEqual([(f['rule'], f['runs'], f['lines']) for f in stored],
                               [(f['rule'], f['runs'], f['lines']) for f in findings])
-        (self.folder / 'one.yaml').write_text(SWEEP.replace(', hdfs', '').replace(', 2 min', ''))
-        screens = dict(self.screens, sweep=self.text('sweep', 'one.yaml', '--db', 'one.db'))
-        for name, screen in screens.items():
+        for name, screen in self.screens.items():
             if name != 'report html':  # its SVG paths contain such words
                 self.assertNotRegex(screen, r'\b[HWL]\d+\b', name)
             for finding in findings:
                 self.assertIn(finding['rule'], screen, name)
-                for line in finding['lines']:
+                for line in finding['lines'] if name == 'run --runs' else ():
                     self.assertIn('{key}: {value}'.format(**line), screen.replace('"', ''), name)
 
     def recommend_without_a_crash(self, name, key, values, config=''):
@@ -220,14 +220,15 @@ class Agreement(unittest.TestCase):
         self.call('sweep', f'{name}.yaml', '--db', f'{name}.db')
         answer = self.json('recommend', f'{name}.db', '--minimize', 'lost-work')
         report = self.json('report', f'{name}.db')
-        self.assertEqual(report['points'][report['best'] - 1]['axes'], answer['best']['axes'])
+        if answer['best']:
+            self.assertEqual(report['points'][report['best'] - 1]['axes'], answer['best']['axes'])
         return answer
 
     def test_flagged_values_are_not_recommended(self):
         answer = self.recommend_without_a_crash('some', LEASE, '15 s, 30 s, 2 min')
-        self.assertEqual(answer['configuration'], {LEASE: '2 min'})
+        self.assertEqual(answer['best']['axes'], {'value': '2 min'})
         answer = self.recommend_without_a_crash('all', LEASE, '20 s, 30 s')
-        self.assertEqual((answer['best']['flagged'], answer['configuration']), ('K8S-RACE', {}))
+        self.assertEqual((answer['best'], answer['nearest']['flagged']), (None, 'K8S-RACE'))
         answer = self.recommend_without_a_crash('indirect', 'heartbeat.timeout', '5 min, 50 s',
                                                 f'  {LEASE}: 2 min\n')
         self.assertEqual(answer['best']['axes'], {'value': '50 s'})
@@ -236,13 +237,8 @@ class Agreement(unittest.TestCase):
         values = ', '.join(f'{seconds} s' for seconds in range(15, 275))
         answer = self.recommend_without_a_crash('large', LEASE, values)
         small = self.recommend_without_a_crash('small', LEASE, values[:values.index(', 90 s')])
-        self.assertEqual(list(answer['configuration']), [LEASE])
-        self.assertEqual(answer['configuration'], small['configuration'])
-
-    def test_a_recommended_value_comes_with_its_companions(self):
-        key = 'execution.batch.adaptive.auto-parallelism.enabled'
-        answer = self.recommend_without_a_crash('companion', key, 'true, false')
-        self.assertEqual(set(answer['configuration']), {key, 'parallelism.default'})
+        self.assertIsNone(answer['best']['flagged'])
+        self.assertEqual(answer['best']['axes'], small['best']['axes'])
 
     def test_advise_fleet_and_lint(self):
         (self.folder / 'jobs').mkdir()

@@ -79,14 +79,7 @@ class Policies(unittest.TestCase):
         self.recoup('report', 's.db', '-o', 's.html')
         self.assertIn(LABEL, (self.folder / 's.html').read_text())
         answer = self.recommend('--minimize', 'lost-work')
-        self.assertEqual(answer['configuration'], {KEY: VALUE})
-        self.assertEqual(answer['policies'], {KEY: VALUE})
-
-    def test_the_configuration_of_a_scenario_without_a_flink_file_has_the_policy(self):
-        inline = 'profile: flink-1.20\nconfig:\n' + textwrap.indent(FLINK, '  ')
-        self.write('job.yaml', JOB.replace('config-file: flink.yaml', inline))
-        self.sweep('study.yaml')
-        self.assertEqual(self.recommend('--minimize', 'lost-work')['configuration'], {KEY: VALUE})
+        self.assertIn(f'{KEY}={VALUE}', answer['command'])
 
     def test_flink_options_still_go_to_the_flink_file(self):
         self.write('study.yaml', SWEEP.replace(

@@ -351,9 +351,10 @@ void results_summary_describe(const struct results_summary *summary,
                                 .text);
     }
     results_text_format(
-        text, "lost work %s, %s written.",
+        text, "lost work %s, %s written%s.",
         results_mean(style, RESULTS_COST_LOST_WORK, &summary->costs[RESULTS_COST_LOST_WORK]).text,
-        results_mean(style, RESULTS_COST_BYTES, &summary->costs[RESULTS_COST_BYTES]).text);
+        results_mean(style, RESULTS_COST_BYTES, &summary->costs[RESULTS_COST_BYTES]).text,
+        summary->has_usual_bytes ? " without a failure" : "");
     if (summary->deadline_ns > 0) {
         results_text_format(text, " %s%" PRIu32 " of %" PRIu32 " runs missed the deadline of %s.",
                             results_cut_off_count(&summary->outcomes) > 0 ? "Up to " : "",

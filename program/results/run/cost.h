@@ -116,6 +116,7 @@ struct results_summary {
     struct results_spread costs[RESULTS_COST_COUNT];
     int64_t deadline_ns;      // of the job's duration; 0: none
     uint32_t deadline_missed; // runs that took longer, failed or hung
+    bool has_usual_bytes;     // they are those of the runs without a failure
 };
 
 // Writes the member "deadline_missed", which is null without a deadline, into the open JSON object.

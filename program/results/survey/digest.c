@@ -103,7 +103,8 @@ static struct results_spread spread_of(const struct survey_estimate *e)
 void survey_describe(const struct survey_point *point, const struct results_style *style,
                      struct results_text *text)
 {
-    struct results_summary summary = {.outcomes = point->outcomes};
+    struct results_summary summary = {.outcomes = point->outcomes,
+                                      .has_usual_bytes = point->faultless_bytes > 0};
 
     summary.costs[RESULTS_COST_EFFECTIVE_DELAY] = spread_of(&point->all[SURVEY_DELAY]);
     summary.costs[RESULTS_COST_LOST_WORK] = spread_of(&point->all[SURVEY_LOST_WORK]);

@@ -805,10 +805,6 @@ static void json_says_the_same(void **state)
     assert_i64(json_integer_value(json_object_get(best, "mean")),
                (int64_t)(r.points[r.best].goal.value + 0.5));
     assert_true(json_is_null(json_object_get(json, "nearest")));
-    assert_text(
-        json_string_value(json_object_get(json_object_get(json, "configuration"),
-                                          "execution.batch.job-recovery.snapshot.min-pause")),
-        "1 min");
     assert_u64(json_array_size(json_object_get(json, "neighbours")), 3);
     json_decref(json);
     results_text_release(&text);

@@ -244,10 +244,12 @@ uint32_t advise_few_runs(const struct advise_job *job)
     return job->input.has_given_seeds && job->input.seeds > least ? job->input.seeds : least;
 }
 
-// The runs of several jobs are pooled.
+// The runs of several jobs are pooled. Their share has few steps, so that a further job seldom
+// makes the stored runs of the others useless.
 uint32_t advise_many_runs(const struct advise_job *job)
 {
-    const uint32_t share = (ADVISE_MANY_RUNS + job->fleet.n_jobs - 1) / job->fleet.n_jobs;
+    const uint32_t n = job->fleet.n_jobs;
+    const uint32_t share = ADVISE_MANY_RUNS / (n >= 10 ? 10 : n >= 2 ? 2 : 1);
 
     return share > advise_few_runs(job) ? share : advise_few_runs(job);
 }

@@ -75,13 +75,13 @@ static void describe_action(const struct advice *advice, struct results_text *te
     results_text_add(text, advice->plan.n_findings > 0 ? "." : "Keep the current options.");
 }
 
-static double mean_share(const struct advice *advice, enum advice_row_id id)
+static double mean_share(const struct advice *advice, enum advice_row_id id, bool is_wrong)
 {
     double sum = 0;
     uint32_t n = 0;
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        sum += advice_has_type(advice, type) ? share_in(cell_of(advice, id, type), false) : 0;
+        sum += advice_has_type(advice, type) ? share_in(cell_of(advice, id, type), is_wrong) : 0;
         n += advice_has_type(advice, type);
     }
     return n > 0 ? sum / n : 0;
@@ -92,8 +92,10 @@ static void describe_gain(const struct advice *advice, const char *subject,
 {
     const enum results_cost lost = RESULTS_COST_LOST_WORK;
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
-    const double before = mean_share(advice, ADVICE_AS_WRITTEN);
-    const double after = mean_share(advice, advice->chosen);
+    const double before = mean_share(advice, ADVICE_AS_WRITTEN, false);
+    const double after = mean_share(advice, advice->chosen, false);
+    const double wrong_before = mean_share(advice, ADVICE_AS_WRITTEN, true);
+    const double wrong_after = mean_share(advice, advice->chosen, true);
     const struct results_difference *delay = &crash->change.costs[DELAY];
     // A job that never finishes loses little work only because it does little.
     const bool compares = crash->change.costs[lost].clear && advice_duration_ns(advice) > 0;
@@ -106,10 +108,15 @@ static void describe_gain(const struct advice *advice, const char *subject,
         results_shown(text, subject);
         results_text_format(text, " then fall from %s to %s.", share_of(before).text,
                             share_of(after).text);
+    } else if (wrong_before > wrong_after) {
+        results_text_format(text, " Wrong output then falls from %s to %s of the runs.",
+                            share_of(wrong_before).text, share_of(wrong_after).text);
     }
-    results_text_format(text, " A JobManager crash %sloses %s of work",
-                        advice->plan.n_findings > 0 && before <= after ? "then " : "",
-                        util_estimate_in(NULL, unit, new_ns, (double)NAN).text);
+    results_text_format(
+        text, " A JobManager crash %sloses %s of work",
+        advice->plan.n_findings > 0 && before <= after && wrong_before <= wrong_after ? "then "
+                                                                                      : "",
+        util_estimate_in(NULL, unit, new_ns, (double)NAN).text);
     if (compares) {
         results_text_format(text, " instead of %s",
                             util_estimate_in(NULL, unit, old_ns, (double)NAN).text);

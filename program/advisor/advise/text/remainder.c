@@ -196,6 +196,10 @@ static void add_assumptions(const struct advice *advice, struct document *docume
     if (job->note[0] != '\0') {
         results_text_format(&text, " %s", job->note);
     }
+    if (job->input.failure.type != SCENARIO_FAILURE_SCENARIO && advice->is_tuned &&
+        scenario_has_many_failures(&job->scenario)) {
+        scenario_describe_random_times(&job->scenario, " The tuning has failures", &text);
+    }
     struct results_text brief = {0};
     const uint32_t first = document->n_blocks;
 

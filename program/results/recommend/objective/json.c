@@ -263,42 +263,6 @@ static void put_findings(struct writer *w)
     results_json_end_array(&w->json);
 }
 
-static void put_option(struct writer *w, const char *path, const char *text, bool only_policies)
-{
-    const char *key = text != NULL ? tradeoff_option_of(path, text) : NULL;
-    char value[HAZARD_VALUE_SIZE];
-
-    if (key != NULL && (!only_policies || scenario_key_is_policy(key))) {
-        tradeoff_option_value(key, text, value);
-        results_json_put_string(&w->json, key, value);
-    }
-}
-
-// The options in which the recommended point differs from the current one.
-static void put_options(struct writer *w, const char *name, bool only_policies)
-{
-    const struct tradeoff *t = &w->r->study.tradeoffs[w->r->study.shown];
-    const struct survey *survey = t->survey;
-
-    results_json_put_object(&w->json, name);
-    for (uint32_t a = 0; t->recommended != SURVEY_NONE && a < survey->n_axes; a++) {
-        const struct survey_point *point = &survey->points[t->recommended];
-        const struct survey_setting *setting = &point->settings[a];
-
-        if (tradeoff_is_given(&survey->axes[a]) ||
-            (survey->current != SURVEY_NONE
-                 ? point->values[a] == survey->points[survey->current].values[a]
-                 : setting->is_current)) {
-            continue;
-        }
-        put_option(w, survey->axes[a].path, setting->text, only_policies);
-        for (uint32_t i = 0; i < setting->n_with; i++) {
-            put_option(w, setting->with[i].path, setting->with[i].text, only_policies);
-        }
-    }
-    results_json_end_object(&w->json);
-}
-
 static void put_conditions(struct writer *w)
 {
     const struct recommendation *r = w->r;
@@ -330,8 +294,6 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     put_effects(&w);
     put_causes(&w);
     put_findings(&w);
-    put_options(&w, "configuration", false);
-    put_options(&w, "policies", true);
     struct results_text command = {0};
 
     study_describe_command(&r->study, &command);
