@@ -146,7 +146,7 @@ class Tuning(unittest.TestCase):
         self.assertEqual([key for key, value in balanced['values'].items()
                           if value != fixed['values'][key]], ['min-pause'])
         ((mean,),) = self.user.sql('job.db', 'SELECT mean FROM v_summary WHERE metric = '
-                                        f"'lost-work' AND point = '{balanced['point']}'")
+                                   f"'lost-work' AND point = '{balanced['point']}'")
         self.assertEqual(round(mean / balanced['lost_work_ns'], 6), 1)
 
         user.paste(screen, 'flink.yaml')

@@ -98,6 +98,9 @@ static int64_t draw_other_value(struct study *s, enum model_option option, int64
         option == MODEL_OPTION_HEARTBEAT_FAILURES) {
         return value == 1 ? 2 : 1;
     }
+    if (option == MODEL_OPTION_MASTER_HEARTBEAT_TIMEOUT) { // 0 stands for that of the TaskManagers
+        return value + 600 * NS_PER_S;
+    }
     // Flink requires an order among these.
     bool must_grow =
         option == MODEL_OPTION_HEARTBEAT_TIMEOUT || option == MODEL_OPTION_LEASE_DURATION ||

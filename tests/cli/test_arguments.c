@@ -54,10 +54,10 @@ static void seeds(void **state)
     assert_false(cli_parse_seed("+1", &seed));
 }
 
-// Of several codes the first of 70, 5, 3, 1, 6, 7, 4 wins.
+// Of several codes the first of 70, 5, 3, 1, 7, 4 wins.
 static void the_worse_exit_code_wins(void **state)
 {
-    static const int order[] = {70, 5, 3, 1, 6, 7, 4, 0};
+    static const int order[] = {70, 5, 3, 1, 7, 4, 0};
 
     (void)state;
     for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++) {

@@ -172,17 +172,16 @@ class Baselines(Case):
 class Policies(Case):
     def test_the_current_value_is_added_and_kept(self):
         self.recoup('sweep', 'job.yaml', '--runs', 4, '--vary', 'recoup.snapshot.timeout=1h,2h')
-        self.assertEqual(self.json('recommend', 'job.db')['verdict'], 'keep')
+        self.assertEqual(self.json('recommend', 'job.db')['recommended'],
+                         self.json('recommend', 'job.db')['fixed']['point'])
         self.assertEqual(self.sql('job.db', 'SELECT count(DISTINCT timeout_s),'
                                   ' sum(is_current) FROM v_setting'), [(3, 1)])
 
-    def test_a_tie_without_the_current_value_recommends_nothing(self):
+    def test_a_file_without_the_current_value_recommends_nothing(self):
         self.write('tie.yaml', SWEEP % ('recoup.snapshot.timeout', '1 h, 2 h'))
-        self.assertIn('No recommendation', self.recoup('sweep', 'tie.yaml'))
+        self.recoup('sweep', 'tie.yaml', '--failure', 'crash')
+        self.assertEqual(self.json('recommend', 'tie.db')['status'], 'none')
         self.assertEqual(self.sql('tie.db', 'SELECT sum(is_recommended) FROM v_setting'), [(0,)])
-        self.write('s.yaml', SWEEP % ('flush-interval', '2 s, 1 min'))
-        self.assertIn('Keep the current values',
-                      self.recoup('sweep', 's.yaml', '--failure', 'crash'))
 
 
 if __name__ == '__main__':

@@ -195,9 +195,9 @@ class Drill(unittest.TestCase):
             self.assertEqual(b'was not tested' in subprocess.check_output(command), writers == 0)
 
     def test_the_prediction_begins_with_bad_outcomes(self):
-        arguments = 'docs/examples/deployment.yaml', 'docs/examples/my-job.yaml', '--runs', '20'
+        arguments = 'docs/examples/deployment.yaml', 'docs/examples/my-job.yaml'
         text = ' '.join(drill(*arguments).split())
-        self.assertRegex(text, r'simulation: [1-9]\d? of 20 runs failed. Medians: effective delay')
+        self.assertRegex(text, r'simulation: [1-9]\d? of 40 runs failed. Medians: effective delay')
         self.assertRegex(text, r'subtasks recovered [1-9]\d+;')
         self.assertIn('--scenario docs/examples/my-job.yaml', text)
         self.assertNotEqual(drill(*arguments, '--seed', '2').split(), text.split())

@@ -116,7 +116,10 @@ class Interrupted(unittest.TestCase):
         # One process makes them in the order of the seeds, so this is the result of fewer runs.
         fewer = json.loads(self.call('run', 'heavy.yaml', '--runs', str(made), '--format', 'json'))
         self.assertEqual(fewer.pop('asked'), made)
+        self.assertEqual(result['verdict'], 'cannot-tell')
         del result['asked']
+        for answer in result, fewer:
+            del answer['verdict'], answer['doubts']
         self.assertEqual(fewer, result)
         connection = sqlite3.connect(os.path.join(self.folder, 'a.db'))
         self.assertEqual(connection.execute('SELECT count(*) FROM run').fetchone(), (made,))

@@ -16,6 +16,9 @@ faults: [{at: 70%, kill: jobmanager}]
 NO_RECOVERY = {**ADVISED, 'execution.batch.job-recovery.enabled': 'false'}
 ZERO = {'ns': '0 s', 'bytes': '0 b', 'count': '0', 'nano-usd': '0 USD'}
 SWEEP = ('sweep', 'job.yaml', '--vary', 'min-pause=1s,1h', '--runs', 3, '--failure', 'scenario')
+# As an objective, I/O is that of the run without a failure.
+USUAL_IO = {'io-event-store-bytes': 'faultless-bytes', 'io-server-requests': 'faultless-requests',
+            'io-cost': 'faultless-price'}
 
 
 def flatten(node, prefix=''):
@@ -45,7 +48,8 @@ class Agreement(Workspace):
                     value = value or 0  # as in the released formats
                 self.assert_stored(metric, run, value)
                 if metric['better'] != 'higher':
-                    self.assert_recommended(metric, value)
+                    usual = bounds.get(USUAL_IO.get(metric['name']))
+                    self.assert_recommended(metric, usual['value'] if usual else value)
 
     def assert_stored(self, metric, run, value):
         if metric['column']:
@@ -107,7 +111,7 @@ class Unmeasured(Workspace):
 
     def test_a_sweep(self):
         self.expect('statistic: mean, at-most: 1 b')
-        self.assertIn('not tested', self.recoup(*SWEEP, '--set', 'profile=hardened'))
+        self.assertIn('Cannot tell', self.recoup(*SWEEP, '--set', 'profile=hardened', codes=(4,)))
         screen = self.recoup('recommend', 'job.db', '--minimize', 'partition-report',
                              '--at-most', 'partition-report max 1 b', '--verbose')
         self.assertIn('partition-report max: not tested', screen)

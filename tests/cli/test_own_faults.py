@@ -109,8 +109,8 @@ class FailureType(Case):
         self.job(REPEATED)
         self.sweep('job.yaml', '--vary', 'faults.jm.every.exponential.mean=20min,4h', '--runs', 10,
                    codes=ANY)
-        often, *_, rarely = self.sql('out.db', 'SELECT avg(job_failovers) FROM run GROUP BY point_id '
-                                           'ORDER BY 1 DESC')
+        often, *_, rarely = self.sql(
+            'out.db', 'SELECT avg(job_failovers) FROM run GROUP BY point_id ORDER BY 1 DESC')
         self.assertGreater(often[0], 4 * rarely[0])
 
     def times(self, name):

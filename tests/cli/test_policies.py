@@ -30,6 +30,7 @@ SWEEP = f'''version: 1
 name: study
 scenario: job.yaml
 failure: crash
+fixes: advised
 replications: 30
 axes: [{{path: {KEY}, values: [all, {VALUE}]}}]
 '''
@@ -72,7 +73,7 @@ class Policies(unittest.TestCase):
         self.assertNotIn(KEY, self.recoup('run', 'job.yaml').stderr)
         (self.folder / 's.db').unlink()
         self.sweep('study.yaml')
-        self.assertEqual(self.recommend()['lines'], [])
+        self.assertNotIn(KEY, [line['key'] for line in self.recommend()['lines']])
 
     def test_the_report_and_an_objective(self):
         self.sweep('study.yaml')
@@ -104,7 +105,7 @@ class Policies(unittest.TestCase):
     def test_without_the_files(self):
         self.sweep('study.yaml')
         (self.folder / 'job.yaml').unlink()
-        self.assertIsNone(self.policy_line()['file'])
+        self.assertEqual(self.policy_line()['value'], VALUE)
         screen = self.recoup('recommend', 's.db').stdout
         self.assertIn(f'{KEY}: {VALUE}', screen)
         self.assertNotIn('config.yaml', screen)

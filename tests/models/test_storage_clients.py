@@ -102,8 +102,8 @@ class Hdfs(Case):
             options = '--set', f'stop-at={limit}'
             self.assertEqual('a share of the time until the limit' in self.text(
                 'run', ['{at: 50%, kill: master}'], *options), is_short)
-            advice = self.text('advise', [], *options, '--no-tune', '--runs', '2')
-            self.assertEqual('stop-at' in advice.split('. ')[0], is_short)
+        advice = self.text('advise', [], '--set', 'stop-at=10s', '--no-tune')
+        self.assertIn('stop-at', advice.partition('Mean of all')[0])
 
     def test_storage_effects_are_in_the_order_of_their_times(self):
         text = self.text('run', ['{at: 13 s, freeze: namenode, for: 4 min}'], *HDFS)

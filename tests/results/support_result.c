@@ -178,8 +178,9 @@ void support_find(struct support_run *s, const char *invariant, const char *haza
 
     f->invariant = invariant;
     f->hazard = hazard;
-    f->root = hazard != NULL && strcmp(hazard, "H19") == 0 ? model_root_cause_named("TWICE")
-                                                           : MODEL_ROOT_UNKNOWN;
+    f->root = model_root_cause_named(hazard == NULL               ? NULL
+                                     : strcmp(hazard, "H19") == 0 ? "TWICE"
+                                                                  : "LOG-DAMAGE");
     f->at_ns = at_ns;
     f->event = 1234;
     copy_text(f->message, sizeof(f->message), message);

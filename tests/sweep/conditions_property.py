@@ -108,7 +108,7 @@ def main():
     first = int(sys.argv[2]) if len(sys.argv) > 2 else 1
     with tempfile.TemporaryDirectory() as folder:
         n_choices = sum(check_sweep(User(folder), seed)
-                       for seed in range(first, first + int(sys.argv[1])))
+                        for seed in range(first, first + int(sys.argv[1])))
     assert n_choices > 0, 'no sweep recommended anything'
     print(f'{sys.argv[1]} sweeps agree with their conditions; {n_choices} have a choice')
 

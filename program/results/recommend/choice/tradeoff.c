@@ -355,7 +355,13 @@ int tradeoff_decide(struct tradeoff *t)
         t->rows[i].step = t->rows[i].rule != NULL ? CHOICE_REJECTED : CHOICE_NOT_COMPARED;
         t->best = SURVEY_NONE;
     }
-    return code == SQLITE_OK ? tradeoff_conclude(t) : code;
+    code = code == SQLITE_OK ? tradeoff_conclude(t) : code;
+    // The best of the listed values can be worse than the current one.
+    if (survey->fixed == SURVEY_NONE) {
+        t->recommended = SURVEY_NONE;
+        t->status = TRADEOFF_NONE;
+    }
+    return code;
 }
 
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)
