@@ -164,9 +164,9 @@ static bool open_table(struct table *t, const uint32_t *needed, size_t n_needed)
 static bool read_row(struct table *t, bool *good)
 {
     enum util_row row = UTIL_ROW_EMPTY;
-    const char *problem = NULL;
+    const char *problem = "";
 
-    for (size_t wanted = 1; row != UTIL_ROW_READ && problem == NULL;) {
+    for (size_t wanted = 1; row != UTIL_ROW_READ && problem[0] == '\0';) {
         size_t size;
         size_t used = 0;
         const char *text = util_input_peek(&t->input, wanted, &size);
@@ -183,16 +183,16 @@ static bool read_row(struct table *t, bool *good)
                   : row == UTIL_ROW_WRONG        ? t->rows.problem
                   : row == UTIL_ROW_PARTIAL && size > LIMIT_MIB(LIMIT_LINE_MIB)
                       ? "a row is longer than " LIMIT_TEXT(LIMIT_LINE_MIB) " MiB"
-                      : NULL;
+                      : "";
         wanted = row == UTIL_ROW_PARTIAL ? 2 * size : 1;
         util_input_skip(&t->input, used);
     }
-    if (problem != NULL) {
+    if (problem[0] != '\0') {
         const struct import_place place = {t->path, t->rows.line, t->rows.problem_offset + 1};
 
         import_complain(t->errors, &place, "%s", problem);
     }
-    return *good = problem == NULL;
+    return *good = problem[0] == '\0';
 }
 
 static bool is_filled(const struct table *t, uint32_t column)
@@ -296,9 +296,14 @@ static bool read_task(struct import_job *job, const struct table *t)
 
 static bool read_tasks(struct import_job *job, const char *path, struct results_text *errors)
 {
-    static const char *const columns[TASK_COLUMNS] = {
-        "stage",     "index",     "attempt",             "executor",
-        "launch_ms", "finish_ms", "shuffle_write_bytes", "input_bytes"};
+    static const char *const columns[TASK_COLUMNS] = {"stage",
+                                                      "index",
+                                                      "attempt",
+                                                      "executor",
+                                                      "launch_ms",
+                                                      "finish_ms",
+                                                      "shuffle_write_bytes",
+                                                      "input_bytes"};
     static const uint32_t needed[] = {STAGE, INDEX, LAUNCH, FINISH};
     struct table t = {
         .path = path, .rows = {.names = columns, .n_names = TASK_COLUMNS}, .errors = errors};
@@ -333,8 +338,9 @@ static bool read_parents(struct import_job *job, const struct table *t, uint32_t
         if (good) {
             import_job_add_edge(job, from, stage, false);
         } else {
-            (void)complain(t, PARENTS, "must list stages from the table of tasks, separated by "
-                                       "spaces");
+            (void)complain(t, PARENTS,
+                           "must list stages from the table of tasks, separated by "
+                           "spaces");
         }
         free(key);
         at += size + strspn(at + size, " ");
@@ -393,6 +399,6 @@ bool import_read_tables(struct import_job *job, const char *tasks, const char *s
 {
     job->edges_known = stages != NULL;
     job->driven = true;
-    return read_tasks(job, tasks, errors) &&
-           (stages == NULL || read_stages(job, stages, errors)) && !job->failed;
+    return read_tasks(job, tasks, errors) && (stages == NULL || read_stages(job, stages, errors)) &&
+           !job->failed;
 }

@@ -220,6 +220,8 @@ class Stored(unittest.TestCase):
         self.expect(0, 'merge', 'merged.db', 'tuned.db')
         self.assertEqual(self.ask("SELECT fixes, min_pause_s FROM v_setting WHERE is_current"
                                   " AND sweep = 'tuned'", 'merged.db'), [('none', 180)])
+        self.assertEqual(self.ask('SELECT DISTINCT status FROM v_setting', 'merged.db'),
+                         [('none',)])
         screen = self.expect(0, 'recommend', 'tuned.db', words=['min-pause', 'recoup sweep'])
         self.assertNotIn('execution.batch.job-recovery.snapshot.min-pause:', screen)
         self.assertIn('<svg', self.expect(0, 'report', 'tuned.db', '-o', '-'))

@@ -113,7 +113,7 @@ static void note_added_wrong_output(struct advice *advice)
         const struct choice_cell *after = &advice->rows[advice->chosen].cells[type];
 
         hazard_cost(&noted->fix,
-                    HAZARD_CHECK_LEAD "the job may have wrong output in %" PRIu32 " instead of "
+                    HAZARD_CHECK_LEAD "you can tolerate wrong output in %" PRIu32 " instead of "
                                       "%" PRIu32 " of %" PRIu32 " runs %s.",
                     after->wrong, before->wrong, after->runs, scenario_failure_occasion(type).text);
     }

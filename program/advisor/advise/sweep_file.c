@@ -312,7 +312,6 @@ static void write_given_axis(struct advice *advice, uint32_t index, struct resul
     struct results_text path = {0};
     results_text_bytes(&path, vary, length);
     const char *name = scenario_option_short_name(results_text_string(&path));
-    const char *key = scenario_flink_key_of_path(results_text_string(&path));
     results_text_add(text, "  - ");
     if (name != NULL) {
         const struct hazard_context context = advice_context_with_all_fixes(advice);
@@ -320,7 +319,7 @@ static void write_given_axis(struct advice *advice, uint32_t index, struct resul
         // The option of another restart strategy would have no effect.
         bool is_delay =
             delay != NULL && scenario_name_matches(results_text_string(&path), "restart-delay");
-        key = is_delay ? delay : scenario_flink_key_of_path(name);
+        const char *key = is_delay ? delay : scenario_flink_key_of_path(name);
         results_text_format(text, "name: %s\n    path: config.%s", name, key);
     } else {
         results_text_add(text, "path: ");

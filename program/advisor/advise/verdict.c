@@ -55,11 +55,18 @@ static void judge_point(struct judgement *j, const struct survey_point *point)
     results_shown(j->reason, point->label);
 }
 
-static void judge_condition(struct judgement *j, const struct tradeoff *t)
+static void judge_sample(struct judgement *j, const struct tradeoff *t)
 {
+    if (t->gap == TRADEOFF_NO_FAILURE && t->setup.n_faults > 0 && worsen(j, UTIL_CANNOT_TELL)) {
+        results_text_add(j->reason, "no run met a failure");
+    }
     if (t->gap == TRADEOFF_FEW_HITS && worsen(j, UTIL_CANNOT_TELL)) {
         results_text_add(j->reason, "too few runs met a failure of the history");
     }
+}
+
+static void judge_condition(struct judgement *j, const struct tradeoff *t)
+{
     for (uint32_t i = 0; i < t->survey->n_points; i++) {
         if (t->best == SURVEY_NONE ? tradeoff_is_in_grid(t->survey, i) : i == t->best) {
             judge_point(j, &t->survey->points[i]);
@@ -111,9 +118,8 @@ static void judge_campaign(struct judgement *j, const struct campaign_many *camp
     many.bounds = bounds;
     results_many_summarize(&many, &summary);
     if (worsen(j, results_many_judge(&many, &summary, &doubts))) {
-        const char *first = j->verdict == UTIL_FAIL
-                                ? "runs with these options miss its expectations"
-                                : results_text_string(&doubts);
+        const char *first = j->verdict == UTIL_FAIL ? "runs with these options miss its `expect`"
+                                                    : results_text_string(&doubts);
 
         results_text_format(j->reason, "under the scenario's own faults, %.*s",
                             (int)strcspn(first, "\n"), first);
@@ -135,6 +141,9 @@ static void judge_own_faults(struct judgement *j, struct advice *advice)
         .failures = &failure, .n_failures = 1, .checks_invariants = true};
     struct campaign_many campaign;
 
+    if (!job->scenario.expects) {
+        return;
+    }
     if (advise_job_run(job, &variant, &request, &campaign) && job->status == ADVISE_OK) {
         judge_campaign(j, &campaign);
     }
@@ -156,6 +165,9 @@ enum util_verdict advice_judge_sweep(struct advice *advice, const struct study *
             judge_own_faults(&j, advice);
         } else if (study_has_runs(study, c)) {
             judge_condition(&j, &study->tradeoffs[c]);
+        }
+        if (study_has_runs(study, c)) {
+            judge_sample(&j, &study->tradeoffs[c]);
         }
     }
     return j.verdict;

@@ -14,10 +14,12 @@ static struct subtask_slot *find(const struct subtasks *set, const uint64_t vert
     const struct subtask_slot key = {.vertex = {vertex[0], vertex[1]}, .subtask = subtask};
     struct subtask_slot *slot = NULL;
 
+    // NOLINTNEXTLINE(clang-analyzer-core.UndefinedBinaryOperatorResult): it hashes the key's bytes
     HASH_FIND(hh, set->slots, &key, KEY_SIZE, slot);
     return slot;
 }
 
+// NOLINTNEXTLINE(readability-function-size): uthash's macro has the statements
 struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask)
 {
     struct subtask_slot *slot = find(set, vertex, subtask);

@@ -304,11 +304,13 @@ void results_schema_settings(struct results_text *sql, const char *columns)
         "    point_role.reason, is_common, condition_label,"
         "    avg(io_faultless_event_store_bytes) AS faultless_bytes,"
         "    avg(io_faultless_server_requests) AS faultless_requests,"
-        "    lost_change_state, is_on_front, point_role.status"
+        "    lost_change_state, is_on_front,"
+        // The advice of an earlier rule can be harmful.
+        "    iif(sweep.selection <> %u, 'none', point_role.status) AS status"
         "  FROM point JOIN sweep ON sweep.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",
-        columns);
+        columns, RESULTS_SELECTION_VERSION);
 }
 
 void results_schema_views(struct results_text *sql, const char *columns, const char *names)

@@ -87,11 +87,19 @@ static enum util_verdict conclude(bool fails, struct results_text *lines,
     return fails ? UTIL_FAIL : verdict;
 }
 
+static const char *subject_of(const struct scenario *scenario)
+{
+    return scenario->expects ? "expect:" : "recovery is";
+}
+
 // --- one run -------------------------------------------------------------------------------------
 
+// Without `expect`, any one fault makes the run a test.
 static const struct model_fired *find_absent_fault(const struct results_run *run)
 {
-    for (uint32_t i = 0; run->scenario->expects && i < run->result->n_fired; i++) {
+    const bool needs_faults = run->scenario->expects || results_lacks_injection(run->result);
+
+    for (uint32_t i = 0; needs_faults && i < run->result->n_fired; i++) {
         if (results_lacks_fault(&run->scenario->config, run->result, &run->result->fired[i])) {
             return &run->result->fired[i];
         }
@@ -118,8 +126,8 @@ enum util_verdict results_run_judge(const struct results_run *run, struct result
     struct results_text lines = {0};
 
     if (absent != NULL) {
-        results_text_format(&lines, "expect: not tested, because '%s' was not injected\n",
-                            scenario->config.faults[absent->fault].name);
+        results_text_format(&lines, "%s not tested, because '%s' was not injected\n",
+                            subject_of(scenario), scenario->config.faults[absent->fault].name);
     }
     if (run->result->limited) {
         results_text_add(&lines, "the run stopped at its event limit\n");
@@ -149,14 +157,14 @@ static void doubt_faults(const struct results_many *many,
     const struct results_fault_count *absent = results_fault_counts_find_absent(&many->faults);
 
     if (results_hits_are_few(summary->hits)) {
-        results_text_add(lines, "expect: not tested, because ");
+        results_text_format(lines, "%s not tested, because ", subject_of(many->scenario));
         results_hits_describe_lack(summary->hits, lines);
         results_text_char(lines, '\n');
     } else if (absent != NULL &&
                (summary->lacks_injection || summary->states[MODEL_JOB_FINISHED] > 0)) {
         // Jobs that an earlier fault has ended need no later one.
-        results_text_format(lines, "expect: not tested, because '%s' was never injected\n",
-                            absent->name);
+        results_text_format(lines, "%s not tested, because '%s' was never injected\n",
+                            subject_of(many->scenario), absent->name);
     }
 }
 
@@ -176,7 +184,7 @@ enum util_verdict results_many_judge(const struct results_many *many,
     if (summary->limited) {
         results_text_add(&lines, "a run stopped at its event limit\n");
     }
-    if (scenario->expects) {
+    if (scenario->expects || summary->lacks_injection || results_hits_are_few(summary->hits)) {
         doubt_faults(many, summary, &lines);
     }
     (void)results_doubt_scenario(scenario, heap->n > 0 ? (uint64_t)heap->max : 0, &lines);

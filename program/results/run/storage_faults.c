@@ -18,7 +18,8 @@ void results_storage_fault(const struct model_fault *fault, struct results_text 
 
     (void)results_duration(time, fault->lasts_ns);
     if (fault->length.kind != SIM_LAW_CONSTANT) {
-        (void)snprintf(time, sizeof(time), "a random time");
+        (void)snprintf(time, sizeof(time), "%s",
+                       fault->is_recorded ? "the recorded time" : "a random time");
     }
     if (fault->metadata != MODEL_METADATA_NONE) {
         results_text_format(text, "%s (for %s",

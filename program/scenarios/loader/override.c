@@ -18,8 +18,8 @@
 
 struct path {
     struct scenario_loader *loader;
-    struct scenario_place place;           // of its first character
-    const char *expected;                  // what a wrong one should have been
+    struct scenario_place place; // of its first character
+    const char *expected;        // what a wrong one should have been
     const char *segments[SEGMENTS_MAX];
     uint32_t offsets[SEGMENTS_MAX];
     uint32_t count;
@@ -113,8 +113,7 @@ static struct scenario_node *value_parse(struct scenario_loader *loader, const c
     }
     // The parser sees blanks in the place of the path, so that columns are those of the option;
     // messages show the option as it was written (and know by the path what is secret).
-    struct scenario_file *file =
-        scenario_file_text(loader, name, folder, shown->text, shown->size);
+    struct scenario_file *file = scenario_file_text(loader, name, folder, shown->text, shown->size);
     char *parsed = scenario_copy(&loader->memory, shown->text, shown->size);
     memset(parsed, ' ', offset);
     file->parsed = parsed;
@@ -171,8 +170,8 @@ static struct scenario_node *map_child(const struct path *path, uint32_t i,
                                        struct scenario_node *map)
 {
     struct scenario_node *child = scenario_node_find(map, path->segments[i]);
-    bool shorthand = child != NULL && child->kind == SCENARIO_NODE_SCALAR && i == 0
-                     && strcmp(path->segments[0], "storage") == 0;
+    bool shorthand = child != NULL && child->kind == SCENARIO_NODE_SCALAR && i == 0 &&
+                     strcmp(path->segments[0], "storage") == 0;
     if (child != NULL && !shorthand) {
         return child;
     }
@@ -219,6 +218,19 @@ static void replace_config_file(struct scenario_loader *loader, struct scenario_
     }
 }
 
+// An input that is only the name of a stage stands for {from: NAME}.
+static void expand_input(struct scenario_loader *loader, struct scenario_node *input)
+{
+    struct scenario_node *from = scenario_allocate_array(&loader->memory, 1, sizeof(*from));
+
+    *from = *input;
+    from->key = "from";
+    from->key_place = input->place;
+    from->next = NULL;
+    input->kind = SCENARIO_NODE_MAP;
+    scenario_node_append(input, from);
+}
+
 static void path_apply(const struct path *path, struct scenario_node *value)
 {
     struct scenario_node *at = path->loader->root;
@@ -229,6 +241,10 @@ static void path_apply(const struct path *path, struct scenario_node *value)
     for (uint32_t i = 0; i < path->count; i++) {
         bool last = i + 1 == path->count;
         struct scenario_node *before = NULL;
+        if (at->kind == SCENARIO_NODE_SCALAR && i >= 2 &&
+            strcmp(path->segments[i - 2], "inputs") == 0) {
+            expand_input(path->loader, at);
+        }
         if (at->kind == SCENARIO_NODE_SCALAR) {
             scenario_error(path->loader, segment_place(path, i),
                            "'%s' is a single value and has no keys",
@@ -436,8 +452,8 @@ static void fault_apply(struct scenario_loader *loader, const char *folder, cons
 
 static void seed_apply(struct scenario_loader *loader, uint64_t seed)
 {
-    const struct scenario_file *file = argument_file(
-        loader, "--seed", "", scenario_print(&loader->memory, "%" PRIu64, seed));
+    const struct scenario_file *file =
+        argument_file(loader, "--seed", "", scenario_print(&loader->memory, "%" PRIu64, seed));
     struct scenario_place place = {file, 1, 1};
     struct scenario_node *node =
         scenario_node_new(loader, SCENARIO_NODE_SCALAR, SCENARIO_OVERRIDE, place);

@@ -104,7 +104,10 @@ static void describe_gain(const struct advice *advice, const char *subject,
     const struct util_unit unit = results_cost_unit(lost, fmax(new_ns, compares ? old_ns : 0));
 
     if (before > after) {
-        results_text_add(text, " Failed runs of ");
+        // A monthly table has other shares.
+        results_text_add(text, advice->rows[ADVICE_AS_WRITTEN].month.runs > 0
+                                   ? " Given a failure, failed runs of "
+                                   : " Failed runs of ");
         results_shown(text, subject);
         results_text_format(text, " then fall from %s to %s.", share_of(before).text,
                             share_of(after).text);
@@ -248,10 +251,13 @@ static void describe_added_wrong_output(const struct advice *advice, struct resu
     const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
 
     if (type != SCENARIO_FAILURE_COUNT) {
-        results_text_format(text, "These options raise wrong output from %s to %s of the runs %s.",
-                            share_of(share_in(cell_of(advice, ADVICE_AS_WRITTEN, type), true)).text,
-                            share_of(share_in(cell_of(advice, advice->chosen, type), true)).text,
-                            scenario_failure_occasion(type).text);
+        const struct choice_cell *after = cell_of(advice, advice->chosen, type);
+
+        results_text_format(text,
+                            "These options raise wrong output from %" PRIu32 " to %" PRIu32
+                            " of %" PRIu32 " runs %s.",
+                            cell_of(advice, ADVICE_AS_WRITTEN, type)->wrong, after->wrong,
+                            after->runs, scenario_failure_occasion(type).text);
     }
 }
 

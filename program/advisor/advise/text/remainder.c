@@ -63,7 +63,9 @@ static void describe_exemption(const struct advice *advice, const struct hazard_
 // Whatever can fail the job or harm its output, and has no figure above, needs no --verbose.
 static void add_risks(const struct advice *advice, struct document *document)
 {
-    const bool has_verdict = hazard_plan_needs_verdict(&advice->job.context, &advice->changes);
+    // The verdict on a sink that can duplicate rows says nothing of what else is unknown.
+    const bool has_verdict = hazard_plan_needs_verdict(&advice->job.context, &advice->changes) &&
+                             !hazard_can_duplicate(&advice->job.context.job);
     struct results_text text = {0};
 
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {

@@ -120,7 +120,8 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
     static const char *const names[] = {"lost work", "delay", "bytes written"};
     const struct survey *survey = t->survey;
-    const char *lead = " Against the current values: ";
+    const char *lead = survey->fixed == survey->current ? " Against the current values: "
+                                                        : " Against the unchanged row: ";
 
     if (survey->fixed == SURVEY_NONE || t->best == survey->fixed) {
         return;
@@ -163,6 +164,8 @@ static void add_worst_condition(const struct survey *survey, struct document *do
 static void add_answer(const struct study *study, struct document *document)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const struct choice_cell cell = tradeoff_count(&t->survey->points[t->center]);
+    const struct results_outcomes *outcomes = &t->survey->points[t->center].outcomes;
     struct results_text text = {0};
 
     study_describe_answer(study, &text);
@@ -174,10 +177,15 @@ static void add_answer(const struct study *study, struct document *document)
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
     if (t->gap == TRADEOFF_NO_SETTINGS) {
         add_worst_condition(study->survey, document);
-    } else if (tradeoff_count(&t->survey->points[t->center]).bad > 0) {
+    } else if (cell.bad > 0) {
         results_text_add(&text, t->best != SURVEY_NONE ? "In the best row, " : "In one row, ");
-        results_outcomes_explain(&t->survey->points[t->center].outcomes, &text);
+        results_outcomes_explain(outcomes, &text);
         results_text_char(&text, '.');
+        if (cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
+            results_text_format(
+                &text, " With the failed runs that left rows, %" PRIu32 " have wrong output.",
+                cell.wrong);
+        }
         document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
     }
 }

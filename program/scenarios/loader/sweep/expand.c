@@ -423,7 +423,12 @@ static void resolve(struct combinations *c, struct scenario_point *point)
     loader->memory.cleanup = sweep_release_scenario;
     loader->memory.cleanup_context = &scenario;
     for (uint32_t i = 0; i < scenario.n_warnings; i++) {
-        scenario_warning_take(loader, &scenario.warnings[i]);
+        const char *file = scenario.warnings[i].file;
+
+        // The user cannot change those lines.
+        if (file == NULL || strcmp(file, SWEEP_PLAN_FILE) != 0) {
+            scenario_warning_take(loader, &scenario.warnings[i]);
+        }
     }
     if (status == SCENARIO_OK) {
         c->has_faults = c->has_faults || scenario.config.n_faults > 0;

@@ -14,6 +14,8 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/sweep/sweep.h"
 
+#define SWEEP_PLAN_FILE "<advised fixes>" // the name of that text in messages
+
 // --- keys ----------------------------------------------------------------------------------------
 
 // The maps of a sweep file, with their paths.

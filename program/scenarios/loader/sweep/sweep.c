@@ -42,7 +42,7 @@ static void load(struct sweep_reader *reader, const char *path, const char *text
     reader->plan = reader->root;
     if (plan != NULL) {
         const struct scenario_file *file =
-            scenario_file_text(loader, "<advised fixes>", reader->file->folder, plan, strlen(plan));
+            scenario_file_text(loader, SWEEP_PLAN_FILE, reader->file->folder, plan, strlen(plan));
         reader->plan = scenario_tree_parse(loader, file, SCENARIO_OVERRIDE, SCENARIO_TREE_SWEEP);
     }
     if (reader->root == NULL || reader->plan == NULL) {
