@@ -37,7 +37,7 @@ class WithoutExpect(workspace.Workspace):
         self.assertEqual(self.json('run', 'job.yaml')['verdict'], 'pass')
 
     def test_failed_runs_do_not_fail_the_sweep_of_a_job(self):
-        self.write('job.yaml', JOB % '{every: 20 s, kill: taskmanager}')
+        self.write('job.yaml', JOB % '{every: 20 s, kill: jobmanager}')
         self.recoup('run', 'job.yaml', codes=(1,))
         self.assertNotIn('expect', self.recoup(*SWEEP))
 
