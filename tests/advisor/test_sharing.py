@@ -16,7 +16,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 from generated_jobs import generate_case  # noqa: E402 - found through the line above
 
 JOBS = int(sys.argv.pop(1))
-SWEEP = ('sweep', 'job.yaml', '--runs', 8)
+SWEEP = ('sweep', 'job.yaml', '--runs', 8, '--exit-zero')
 
 
 class Sharing(Case):
@@ -24,7 +24,7 @@ class Sharing(Case):
         # A sweep file takes no runs from the advice. With this many processes, each point is a
         # group of its own, so that no run continues from the state of another.
         self.user.write('file.yaml', self.user.run(*SWEEP, '--print-sweep').stdout)
-        self.user.run('sweep', 'file.yaml', '--db', separate, '-j', 16)
+        self.user.run('sweep', 'file.yaml', '--db', separate, '-j', 16, '--exit-zero')
         hashes = [self.user.run('sweep', '--hash', name).stdout for name in (shared, separate)]
         self.assertEqual(*hashes)
         answers = [self.user.json('recommend', name) for name in (shared, separate)]

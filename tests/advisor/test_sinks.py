@@ -116,7 +116,7 @@ class Sinks(Case):
         wrong, runs = after[name]['wrong_output'], after[name]['runs']
         screen = self.user.run('advise', 'job.yaml', '--no-tune').stdout
         self.assertRegex(unwrapped(wording.opening(screen)),
-                         rf'wrong output from [\d.]+% to {100 * wrong / runs:.1f}%')
+                         f'wrong output from {wrong - added} to {wrong} of {runs} runs')
         self.assertIn(f'wrong output in {wrong} instead of {wrong - added} of {runs} runs',
                       wording.comments(screen))
 

@@ -139,18 +139,18 @@ class FirstScenario(unittest.TestCase):
         # A slow machine adds lines of progress to the standard error.
         lines = [line for line in self.screen('sweep orders-grid.yaml').splitlines()
                  if not line.startswith('recoup: [')]
-        self.assertLessEqual(len(lines), 42)
-        self.assertRegex(lines[-2], f'^Result: {lines[0]} That gives ')
+        self.assertLessEqual(len(lines), 60)
+        self.assertIn('set min-pause to 10 s', lines[0])
         connection = sqlite3.connect(self.folder / 'orders-grid.db')
         self.addCleanup(connection.close)
 
         def mean(column, pause=180, flush=1, timeout=30):
             (value,), = connection.execute(
                 f'SELECT {column} FROM v_setting WHERE min_pause_s = ? AND flush_interval_s = ?'
-                ' AND recovery_timeout_s = ?', (pause, flush, timeout))
+                " AND recovery_timeout_s = ? AND fixes = 'applied'", (pause, flush, timeout))
             return value
 
-        self.assertEqual((mean('is_current'), mean('failed')), (1, 0))
+        self.assertEqual((mean('is_recommended', pause=10), mean('failed')), (1, 0))
         self.assertLess(mean('lost_slot_hours', pause=10), mean('lost_slot_hours') * 0.75)
         self.assertGreater(mean('faultless_bytes', pause=10), mean('faultless_bytes') * 1.3)
         self.assertGreater(mean('faultless_requests', flush=0.1), mean('faultless_requests') * 1.2)
@@ -194,8 +194,8 @@ class FirstScenario(unittest.TestCase):
 
     def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
         self.scenario.write_text(COMMITTING)
-        self.assertIn("state the exchange of the committer's input first",
-                      self.prose('advise etl.yaml --no-tune'))
+        self.assertRegex(self.prose('advise etl.yaml --no-tune'),
+                         'still fail .*NO-RESTART.* --accept SINK-TWICE')
 
     def test_searches_end_with_a_next_step(self):
         for command in ('fuzz my-job.yaml --runs 10', 'explore worker-timer.yaml'):

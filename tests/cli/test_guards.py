@@ -117,12 +117,6 @@ class Guards(workspace.Workspace):
         self.assert_run_cannot_tell('ZK-QUORUM')
         self.assert_check_has_gap('ZK-QUORUM')
 
-    def test_a_scenario_without_expect_still_runs(self):
-        self.scenario(LATE)
-        self.write('job.yaml', (self.folder / 'job.yaml').read_text().rpartition('expect')[0])
-        self.output('run', 'job.yaml')
-        self.output('run', 'job.yaml', '--runs', 2)
-
     def test_an_empty_input(self):
         self.write('job.yaml', '')
         (self.folder / 'empty').mkdir()

@@ -78,13 +78,13 @@ class Means(Case):
                 delays_s.append(0)
                 continue
             self.record('losses.csv', [time_s - start_s for time_s in later_s] + [10**8])
-            run = self.json('run', 'plain.yaml', '--seed', number, codes=(0, 1))
+            run = self.json('run', 'plain.yaml', '--seed', number, codes=(0, 1, 4))
             delays_s.append(run['job']['effective_delay_ns'] / 1e9)
         return statistics.fmean(delays_s), 1.96 * statistics.stdev(delays_s) / n_starts**0.5
 
     def read_interval(self, runs, seed):
         """The printed mean and margin in seconds; None if the screen calls the sample too small."""
-        screen = self.recoup('run', 'job.yaml', '--runs', runs, '--seed', seed, codes=(0, 1))
+        screen = self.recoup('run', 'job.yaml', '--runs', runs, '--seed', seed, codes=(0, 1, 4))
         if 'too small' in screen:
             return None
         unit, mean, margin = re.search(r'effective delay \((\w+)\) (\S+) ± (\S+)', screen).groups()

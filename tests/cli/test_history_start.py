@@ -36,6 +36,10 @@ class Case(workspace.Workspace):
         self.describe('random')
         self.history(f'{minute} min' for minute in MINUTES)
 
+    def output(self, *words, codes=None):
+        # Most starts meet no failure, and such runs cannot tell.
+        return super().output(*words, codes=(0, 4) if codes in (None, (0,)) else codes)
+
     def describe(self, start, faults=SPOT, more=''):
         key = f'history-start: {start}\n' if start is not None else ''
         self.write('job.yaml', f'{JOB}faults: [{faults}]\n{key}{more}')
@@ -216,7 +220,7 @@ class Answers(Case):
 
     def test_a_sweep_tunes_nothing_from_a_few_hits(self):
         words = 'sweep', 'job.yaml', '--vary', 'min-pause=10s'
-        screen = self.recoup(*words, '--runs', 10, '--db', 'few.db')
+        screen = self.recoup(*words, '--runs', 10, '--db', 'few.db', codes=(4,))
         self.assertEqual(self.sql('few.db', 'SELECT verdict FROM decision'), [('few-hits',)])
         self.assertNotIn('snapshot.min-pause', screen)
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))

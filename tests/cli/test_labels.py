@@ -39,7 +39,7 @@ class FailureType(Case):
         self.assertEqual(self.types('--vary', 'failure=crash,shutdown'), {'crash', 'shutdown'})
         self.write('s.yaml', 'version: 1\nname: s\nscenario: job.yaml\nfailure: none\n'
                              'axes: [{path: min-pause, values: [1 s]}]\nreplications: 2\n')
-        self.recoup('sweep', 's.yaml')
+        self.recoup('sweep', 's.yaml', codes=(0, 4))
         self.assertEqual(self.sql('s.db', 'SELECT DISTINCT failure FROM v_setting'), [('none',)])
 
     def test_the_order_of_faults_does_not_matter(self):

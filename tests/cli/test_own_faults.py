@@ -253,7 +253,7 @@ class Bounds(Case):
         self.assertIn('1 of 2 points', self.recoup('report', 'out.db', '--format', 'md'))
         self.job(CRASH, expect='{lost-work: {statistic: mean, at-most: 1 slot-s}}')
         said = self.sweep('job.yaml', '--vary', 'min-pause=30s', '--runs', 10, codes=(1,))
-        self.assertIn('miss its expectations', said)
+        self.assertIn('miss its `expect`', said)
 
     def test_no_baseline_accepts_a_missed_statistic(self):
         self.job(CRASH, expect='{lost-work: {statistic: p95, at-most: 1 slot-s}}')

@@ -6,7 +6,6 @@ import pathlib
 import subprocess
 import sys
 import tempfile
-import textwrap
 import unittest
 
 RECOUP = pathlib.Path(sys.argv.pop(1)).resolve()

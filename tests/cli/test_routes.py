@@ -18,7 +18,7 @@ from workspace import ADVISED, FULL, Workspace, main
 
 SCENARIOS = 60 if FULL else 8
 RUNS = 6
-ANY = (0, 1)
+ANY = (0, 1, 4)
 JOB = {'version': 1, 'name': 'job', 'config-file': 'flink.yaml',
        'cluster': {'workers': 3, 'slots': 2},
        'job': {'fixed-parallelism': True, 'stages': [
@@ -105,7 +105,10 @@ class Routes(Workspace):
         points, said = self.sweep_route('job.yaml', '--runs', RUNS, '--verbose', *words)
         keeps = is_own or has_many_failures(faults)
         self.assertIn(self.reference(changed if keeps else with_crash(changed)), points)
-        self.assertEqual('in place of' in said, not keeps and any(map(is_of_jobmanager, faults)))
+        if keeps:
+            self.assertNotIn('in place of', said)
+        elif any(map(is_of_jobmanager, faults)):
+            self.assertRegex(said, 'in place of|with a JobManager crash at random times')
 
     def compare(self, generator):
         faults = generate_faults(generator)

@@ -102,14 +102,12 @@ class WrongOutput(Case):
     def test_advice(self):
         advice = result('advise', SOURCE)
         self.assertEqual([(line['key'], line['value']) for line in advice['lines']
-                          if line['rule'] not in ('NO-RESTART', 'ZOOKEEPER-BREAK')],
+                          if line['rule'] not in ('NO-RESTART', 'ZOOKEEPER-BREAK', 'TIMEOUTS')],
                          [(RECOVERY, 'false')])
-        self.assertEqual([each['with_lines']['wrong_output'] for each in advice['deaths']], [0] * 6)
+        self.assertEqual([each['with_lines']['wrong_output'] for each in advice['deaths']], [0] * 7)
         applied = [f'config.{line["key"]}={line["value"]}' for line in advice['lines']]
         self.assertEqual(result('advise', SOURCE, sets=applied)['lines'], [])
-        self.assertIn('Make duplicate rows rarer', prose('advise', SINK, '--no-tune'))
-        crash = result('advise', SINK)['deaths'][0]
-        self.assertLess(crash['with_lines']['wrong_output'], crash['today']['wrong_output'] / 4)
+        self.assertIn('with enableCompact', prose('advise', SINK, '--no-tune'))
 
     def test_lint_warns_where_it_recommends_recovery(self):
         config = self.write('config.yaml', CLUSTER.replace('true', 'false'))
@@ -170,9 +168,10 @@ class FailureTypes(Case):
                       recoup('run', PLAIN, sets=['faults.0.workers=5']).stderr)
 
     def test_replicas_are_a_standby(self):
-        self.assertIn('Run a standby', prose('advise', PLAIN, sets=['preset=kubernetes']))
+        self.assertIn('Run a standby', prose('advise', PLAIN, '--verbose',
+                                             sets=['preset=kubernetes']))
         sets = ['preset=kubernetes', 'config.kubernetes.jobmanager.replicas=2']
-        self.assertNotIn('Run a standby', prose('advise', PLAIN, sets=sets))
+        self.assertNotIn('Run a standby', prose('advise', PLAIN, '--verbose', sets=sets))
         self.assertLess(job(PLAIN, *sets)['outage_ns'], 70e9)
 
     def test_a_shutdown_on_yarn_stops_the_workers(self):

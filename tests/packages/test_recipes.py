@@ -77,7 +77,8 @@ def pre_commit(job, _):
     names = re.findall(r'^- id: (\S+)$', hook, re.MULTILINE)
     expect('{id: %s}' % names[0] in recipe, 'the recipe names another hook than there is')
     entry = re.search(r'^  entry: (.*)$', hook, re.MULTILINE).group(1)
-    job.shell(entry + ' cluster/*.yaml')
+    shutil.copy(job.build.source / 'docs' / 'examples' / 'orders.yaml', job.folder)
+    job.shell(entry + ' orders.yaml')
     broken = 'version: 1\nname: broken\nabout: No stages.\njob:\n  stages: 3\n'
     (job.folder / 'broken.yaml').write_text(broken)
     run(['sh', '-c', entry + ' broken.yaml'], code=2, cwd=job.folder, extra={'PATH': job.path})

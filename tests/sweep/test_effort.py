@@ -21,8 +21,6 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 from scale import SCENARIO  # noqa: E402 - found through the line above
 
 VARY = 'job.yaml', '--vary=min-pause=10s', '--runs=10'
-# The verdict checks the invariants under the scenario's own faults, and is not stored.
-VERDICT_RUNS = 40
 # With a tiny cache, the changed pages reach the file before the commit.
 INTERRUPT_COMMIT = '''import os, sqlite3
 connection = sqlite3.connect('job.db')
@@ -65,11 +63,11 @@ class Stored(Counted):
         super().setUp()
         self.user.write('flink.yaml', FIXED.replace('env.java.opts.jobmanager: -Xrs', ''))
 
-    def test_a_repeated_sweep_simulates_only_its_verdict(self):
+    def test_a_repeated_sweep_simulates_nothing(self):
         self.assertGreater(self.count(*VARY), 500)
         first = self.content('job.db')
         self.assertTrue(first[1]['choices'])
-        self.assertEqual(self.count(*VARY), VERDICT_RUNS)
+        self.assertEqual(self.count(*VARY), 0)
         self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.databases(), ['job.db'])
 
@@ -77,13 +75,13 @@ class Stored(Counted):
         self.count(*VARY)
         subprocess.run([sys.executable, '-c', INTERRUPT_COMMIT], cwd=self.user.folder, check=True)
         self.assertTrue((self.user.folder / 'job.db-journal').exists())
-        self.assertEqual(self.count(*VARY), VERDICT_RUNS)
+        self.assertEqual(self.count(*VARY), 0)
 
     def test_an_extension_makes_only_its_own_runs(self):
         self.count(*VARY)
         # Each of the 10 new runs has a fault-free one, and one may be repeated as a check.
         self.assertIn(self.count('job.yaml', '--vary=min-pause=10s,10min', '--runs=10'),
-                      range(VERDICT_RUNS + 20, VERDICT_RUNS + 30))
+                      range(20, 30))
 
     def test_another_job_gets_no_stored_result(self):
         self.count(*VARY)
@@ -103,9 +101,9 @@ class Stored(Counted):
         first = self.content('job.db')
         for damage in "x''", 'substr(runs, 1, 40)', 'zeroblob(length(runs))':
             self.user.sql('job.db', f'UPDATE trial SET runs = {damage} WHERE rowid % 3 = 0')
-            self.assertGreater(self.count(*VARY), VERDICT_RUNS)
+            self.assertGreater(self.count(*VARY), 0)
             self.assertEqual(self.content('job.db'), first)
-        self.assertEqual(self.count(*VARY), VERDICT_RUNS)
+        self.assertEqual(self.count(*VARY), 0)
 
     def test_a_database_with_only_the_choice_is_resumed(self):
         """That is what a kill during the choice leaves."""

@@ -80,3 +80,27 @@ void results_describe_assumed_assignment(const struct scenario *scenario, struct
         }
     }
 }
+
+void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text)
+{
+    const struct model_config *config = &scenario->config;
+    bool assumes_number = false, assumes_size = false;
+    for (uint32_t i = 0; config->options.recovery_enabled && i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        if (stage->source.present && stage->coordinator.batch_snapshot) {
+            assumes_number = assumes_number || find_assumed(scenario, stage, "source.splits");
+            assumes_size = assumes_size || find_assumed(scenario, stage, "source.split-state");
+        }
+    }
+    if (assumes_number && assumes_size) {
+        results_text_add(
+            text,
+            "Bytes are estimates: set splits and split-state (import --splits, --split-path).");
+    } else if (assumes_number) {
+        results_text_add(
+            text, "Bytes rest on one split per subtask: set source.splits (import --splits).");
+    } else if (assumes_size) {
+        results_text_add(
+            text, "Bytes rest on an assumed split size: set split-state (import --split-path).");
+    }
+}

@@ -11,6 +11,9 @@
 void results_describe_assumed_reading(const struct scenario *scenario, struct results_text *text);
 // Appends sentences if the job writes an event log, and only the preset names its storage.
 void results_describe_assumed_storage(const struct scenario *scenario, struct results_text *text);
+// Appends one sentence if event log bytes rest on an assumed number or size of
+// splits.
+void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text);
 
 // The consequence of pulled splits, as a format for the name of the stage.
 #define RESULTS_PULLED_SPLITS                                                                      \

@@ -198,9 +198,10 @@ static void add_assumptions(const struct advice *advice, struct document *docume
     if (job->note[0] != '\0') {
         results_text_format(&text, " %s", job->note);
     }
-    if (job->input.failure.type != SCENARIO_FAILURE_SCENARIO && advice->is_tuned &&
-        scenario_has_many_failures(&job->scenario)) {
-        scenario_describe_random_times(&job->scenario, " The tuning has failures", &text);
+    if (job->input.failure.type != SCENARIO_FAILURE_SCENARIO &&
+        (advice->is_tuned || job->input.n_vary > 0) &&
+        advice_has_type(advice, SCENARIO_FAILURE_SCENARIO)) {
+        scenario_describe_random_times(&job->scenario, " The sweep has failures", &text);
     }
     struct results_text brief = {0};
     const uint32_t first = document->n_blocks;
@@ -218,6 +219,13 @@ static void add_assumptions(const struct advice *advice, struct document *docume
     if (config->ha.session_granted_max_ns > 0 && is_suspended_by_pause(advice)) {
         results_text_format(&text, " ZooKeeper's maxSessionTimeout is %s (ha.session-granted-max).",
                             results_duration(time, config->ha.session_granted_max_ns));
+    }
+    if (advice->is_tuned) {
+        struct results_text bytes = {0};
+
+        results_print_assumed_splits(&job->scenario, &bytes);
+        results_text_format(&text, "%s%s", bytes.size > 0 ? " " : "", results_text_string(&bytes));
+        results_text_release(&bytes);
     }
     results_describe_assumed_reading(&job->scenario, &text);
     results_describe_assumed_assignment(&job->scenario, &text);
