@@ -355,8 +355,9 @@ static void describe_failure(const struct survey *survey, const struct survey_se
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
 
-        has_one_type &= axis->n_values < 2 || (strcmp(axis->path, "failure") != 0 &&
-                                               strncmp(axis->path, "faults", 6) != 0);
+        has_one_type &=
+            axis->n_values < 2 || (strcmp(axis->path, "failure") != 0 &&
+                                   (setup->adds_failure || strncmp(axis->path, "faults", 6) != 0));
     }
     results_text_add(text, has_one_type          ? scenario_failure_info(setup->failure)->phrase
                            : setup->n_faults > 0 ? "the simulated faults"
