@@ -191,7 +191,6 @@ void master_attempt_refused(struct model_world *w, uint32_t attempt);
 void master_failure_report(struct model_world *w, uint32_t attempt, uint64_t missing); // event
 void master_worker_registered(struct model_world *w, uint32_t worker);
 void master_worker_lost(struct model_world *w, uint32_t worker); // its death is noticed
-void master_snapshot_done(struct model_world *w, uint32_t slot, uint64_t incarnation);
 void master_canceled(struct model_world *w, uint64_t incarnation);
 void master_restart_delay(struct model_world *w, uint32_t what, uint64_t incarnation);
 

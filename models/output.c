@@ -59,9 +59,6 @@ void output_commit(struct model_world *w, uint32_t attempt)
     const struct model_world_stage *stage = &w->stages[committer->stage];
     bool appends_again = w->config->stages[committer->stage].appends_again;
 
-    if (w->first_commit_ns == 0) {
-        w->first_commit_ns = w->now_ns;
-    }
     if (stage->n_in_edges == 0) {
         commit_writer(w, committer->gid, appends_again); // the writer is chained to the committer
     }
@@ -91,9 +88,6 @@ void output_write(struct model_world *w, uint32_t attempt)
 {
     struct model_commit *commit = &w->commits[world_attempt(w, attempt)->gid];
 
-    if (w->first_commit_ns == 0) {
-        w->first_commit_ns = w->now_ns;
-    }
     w->has_written_directly = true;
     // It replaces a second commit as the cause, because no setting prevents it.
     if (commit->count > 0 && w->recommit.incident != MODEL_INCIDENT_WRITTEN_AGAIN) {
@@ -253,7 +247,6 @@ static uint32_t report_published_twice(struct model_world *w, uint32_t index)
 
 void output_finish(struct model_world *w, struct model_result *result)
 {
-    result->first_commit_ns = w->first_commit_ns;
     result->leaves_rows = w->state != MODEL_JOB_FINISHED && w->has_written_directly;
     // Missing rows are worse than duplicates in any stage, so they are diagnosed first.
     for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {

@@ -197,7 +197,6 @@ struct model_result {
         uint64_t partition_report_bytes; // the largest of one worker
     } jobmanager;
     uint64_t shuffle_peak_bytes; // the most that one worker held; no part of the fingerprint
-    int64_t first_commit_ns;     // 0: nothing was committed; no part of the fingerprint
     int64_t recording_ns;
     int64_t unprotected_ns;
 

@@ -81,14 +81,17 @@ static void intervals_cover_the_mean(void **state)
     uint32_t trials = *(const uint32_t *)*state;
     size_t n = (size_t)trials * MODEL_STRATA;
     const struct results_record **records = calloc(2 * n, sizeof(const struct results_record *));
+    struct results_observation *runs = calloc(2 * n, sizeof(*runs));
     struct campaign_many many;
     struct results_comparison truth;
     assert_non_null(records);
+    assert_non_null(runs);
     simulate(&many, 2, (uint32_t)n);
     for (size_t i = 0; i < 2 * n; i++) {
         records[i] = &many.runs[i].record;
+        runs[i] = results_observe(records[i], i % n);
     }
-    results_compare(records, records + n, n, &truth);
+    results_compare_runs(runs, n, runs + n, n, &truth);
     for (size_t c = 0; c < sizeof(costs) / sizeof(costs[0]); c++) {
         const struct results_difference *whole = &truth.costs[costs[c]];
         uint32_t means = 0;
@@ -98,7 +101,7 @@ static void intervals_cover_the_mean(void **state)
             struct results_summary summary;
             struct results_comparison change;
             results_summarize(records + at, MODEL_STRATA, &summary);
-            results_compare(records + at, records + n + at, MODEL_STRATA, &change);
+            results_compare_runs(runs + at, MODEL_STRATA, runs + n + at, MODEL_STRATA, &change);
             const struct results_spread *one = &summary.costs[costs[c]];
             const struct results_interval *paired = &change.costs[costs[c]].interval;
             means += covers(one->low_95, one->high_95, whole->baseline_mean);
@@ -113,6 +116,7 @@ static void intervals_cover_the_mean(void **state)
         assert_true(means >= wanted && differences >= wanted);
         assert_true(costs[c] != RESULTS_COST_LOST_WORK || narrowing < 0.95);
     }
+    free(runs);
     free((void *)records);
     campaign_many_release(&many);
 }

@@ -345,25 +345,6 @@ void results_compare_runs_with(const struct results_observation *baseline, size_
     free(p.positions);
 }
 
-void results_compare(const struct results_record *const *baseline,
-                     const struct results_record *const *candidate, size_t n,
-                     struct results_comparison *comparison)
-{
-    struct results_observation *runs = util_calloc(2 * n + 1, sizeof(*runs));
-    size_t pairs = 0;
-
-    memset(comparison, 0, sizeof(*comparison));
-    for (size_t i = 0; i < n; i++) {
-        if (baseline[i] != NULL && candidate[i] != NULL) {
-            runs[pairs] = results_observe(baseline[i], i);
-            runs[n + pairs++] = results_observe(candidate[i], i);
-        }
-    }
-    results_compare_runs(runs, pairs, runs + n, pairs, comparison);
-
-    free(runs);
-}
-
 // --- verdicts ------------------------------------------------------------------------------------
 
 static bool rises(const struct results_shift *shift)

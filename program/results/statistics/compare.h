@@ -104,10 +104,6 @@ void results_compare_runs_with(const struct results_observation *baseline, size_
                                const struct results_observation *candidate, size_t n_candidate,
                                enum results_method method, unsigned parts,
                                struct results_comparison *comparison);
-// The same for two sets of n records with the same seeds. Pairs with a NULL entry are skipped.
-void results_compare(const struct results_record *const *baseline,
-                     const struct results_record *const *candidate, size_t n,
-                     struct results_comparison *comparison);
 
 // A gain in time below this is not worth a change for a job of this duration, however clear it is.
 double results_negligible_ns(double duration_ns);

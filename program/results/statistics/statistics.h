@@ -46,9 +46,6 @@ struct results_interval {
     double high; // NAN or INFINITY likewise
 };
 
-// The indices of the observations, ascending by value. Room for n.
-void results_sample_order(const struct results_sample *sample, uint32_t *order);
-
 struct results_moments {
     double mean;     // NAN when n is 0
     double sd;       // with n - 1; NAN when n < 2
@@ -90,22 +87,10 @@ void results_sample_quantile_interval(const struct results_sample *sample, doubl
 // The fewest runs with which such an interval is bounded on both sides (72 for 0.95 at 95 %).
 uint64_t results_quantile_runs_needed(double share, double confidence);
 
-// Two points whose runs i used the same random numbers.
-struct results_pairs {
-    struct results_sample differences; // a - b, run by run
-    double correlation;                // of a and b; NAN when n < 2 or one of them is constant
-    double variance_ratio;             // (var a + var b) / var(a - b); see below
-    double runs_independent; // runs per point that would give the same interval without pairing:
-                             // n times the ratio; INFINITY when the difference never varies
-};
-
 // The sample of a - b, run by run, which is to be released. A difference that does not fit 64 bits
 // is cut to the nearest that does.
 void results_differences_init(struct results_sample *sample, const int64_t *a, const int64_t *b,
                               size_t n);
-// The same differences, and what pairing gained. To be released.
-void results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n);
-void results_pairs_release(struct results_pairs *pairs); // accepts a zeroed one
 
 // Two points without common random numbers: the difference of their means and Welch's t interval of
 // it. NAN when one of them has fewer than 2 runs.

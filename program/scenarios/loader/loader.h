@@ -379,9 +379,6 @@ bool scenario_units_flink_refuses(const char *text);    // a size in MiB, megaby
 
 #define SCENARIO_UNITS_TEXT 40
 void scenario_units_duration_text(int64_t ns, char text[SCENARIO_UNITS_TEXT]);   // "3 min"
-// As a person would write it into a configuration: three digits, where a sample has drawn more than
-// six ("2760 ms" for 2758184753 ns).
-void scenario_units_written_text(int64_t ns, char text[SCENARIO_UNITS_TEXT]);
 // Exact, too, but for what was measured: "2.0015 s", not "2001500 us".
 void scenario_units_measured_text(int64_t ns, char text[SCENARIO_UNITS_TEXT]);
 void scenario_units_size_text(int64_t bytes, char text[SCENARIO_UNITS_TEXT]);    // "64 mb"

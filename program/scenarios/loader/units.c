@@ -591,17 +591,6 @@ void scenario_units_duration_text(int64_t ns, char text[SCENARIO_UNITS_TEXT])
     unit_text(ns, duration_units, "0 s", text);
 }
 
-void scenario_units_written_text(int64_t ns, char text[SCENARIO_UNITS_TEXT])
-{
-    int64_t unit = 1;
-    while (ns / unit >= 1000) {
-        unit *= 10;
-    }
-    // 90 s or 3725 s is what somebody chose: a sample has ten digits, or more.
-    bool is_chosen = ns % (unit >= 1000 ? unit / 1000 : 1) == 0;
-    scenario_units_duration_text(is_chosen ? ns : (ns + unit / 2) / unit * unit, text);
-}
-
 void scenario_units_size_text(int64_t bytes, char text[SCENARIO_UNITS_TEXT])
 {
     unit_text(bytes, size_units, "0 b", text);

@@ -83,38 +83,15 @@ static void small_differences_of_huge_values_are_kept(void **state)
 
 static void the_t_interval_is_that_of_students_paper(void **state)
 {
-    struct results_pairs pairs;
+    struct results_sample differences;
     struct results_interval interval;
 
     (void)state;
-    results_pairs_init(&pairs, sleep_2, sleep_1, COUNT(sleep_1));
-    results_sample_mean_interval(&pairs.differences, 0.95, &interval);
+    results_differences_init(&differences, sleep_2, sleep_1, COUNT(sleep_1));
+    results_sample_mean_interval(&differences, 0.95, &interval);
     assert_near(interval.low, 7.001142, 1e-6);
     assert_near(interval.high, 24.598858, 1e-6);
-    results_pairs_release(&pairs);
-}
-
-static void pairing_says_what_it_saved(void **state)
-{
-    static const int64_t a[] = {10, 20, 30, 40};
-    static const int64_t b[] = {11, 19, 31, 39};
-    static const int64_t shifted[] = {15, 25, 35, 45};
-    struct results_pairs pairs;
-
-    (void)state;
-    // var a = 500/3, var b = 464/3, the differences -1, 1, -1, 1 have 4/3.
-    results_pairs_init(&pairs, a, b, COUNT(a));
-    assert_near(pairs.variance_ratio, 964.0 / 4.0, 1e-9);
-    assert_near(pairs.runs_independent, 964.0, 1e-9);
-    assert_near(pairs.correlation, 480.0 / sqrt(500.0 * 464.0), 1e-12);
-    results_pairs_release(&pairs);
-    results_pairs_init(&pairs, a, shifted, COUNT(a));
-    assert_true(isinf(pairs.variance_ratio));
-    assert_near(pairs.correlation, 1.0, 1e-12);
-    results_pairs_release(&pairs);
-    results_pairs_init(&pairs, a, a, 1);
-    assert_true(isnan(pairs.variance_ratio));
-    results_pairs_release(&pairs);
+    results_sample_release(&differences);
 }
 
 // R's t.test of the sleep data as two groups: t = 1.8608, df = 17.776, -0.2054832 to 3.3654832.
@@ -140,32 +117,17 @@ static void without_pairs_it_is_welchs_interval(void **state)
     results_sample_release(&b);
 }
 
-static void the_order_of_the_runs(void **state)
-{
-    static const int64_t values[] = {30, 10, 20};
-    struct results_sample sample;
-    uint32_t order[3];
-
-    (void)state;
-    results_sample_init(&sample, values, 3);
-    results_sample_order(&sample, order);
-    assert_u64(order[0], 1);
-    assert_u64(order[1], 2);
-    assert_u64(order[2], 0);
-    results_sample_release(&sample);
-}
-
 static void a_difference_beyond_64_bits_is_cut(void **state)
 {
     static const int64_t a[] = {INT64_MAX, INT64_MIN};
     static const int64_t b[] = {-1, 1};
-    struct results_pairs pairs;
+    struct results_sample differences;
 
     (void)state;
-    results_pairs_init(&pairs, a, b, COUNT(a));
-    assert_i64(pairs.differences.max, INT64_MAX);
-    assert_i64(pairs.differences.min, INT64_MIN);
-    results_pairs_release(&pairs);
+    results_differences_init(&differences, a, b, COUNT(a));
+    assert_i64(differences.max, INT64_MAX);
+    assert_i64(differences.min, INT64_MIN);
+    results_sample_release(&differences);
 }
 
 static void ascending(int64_t *values, size_t n)
@@ -281,9 +243,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(few_or_equal_values_have_no_spread_that_is_made_up),
         cmocka_unit_test(small_differences_of_huge_values_are_kept),
         cmocka_unit_test(the_t_interval_is_that_of_students_paper),
-        cmocka_unit_test(pairing_says_what_it_saved),
         cmocka_unit_test(without_pairs_it_is_welchs_interval),
-        cmocka_unit_test(the_order_of_the_runs),
         cmocka_unit_test(a_difference_beyond_64_bits_is_cut),
         cmocka_unit_test(quantile_intervals_take_the_ranks_of_the_tables),
         cmocka_unit_test(quantiles_lie_between_order_statistics),

@@ -219,12 +219,6 @@ static void TextIsShort(void **state)
     assert_text(text, "3 min");
     scenario_units_duration_text(INT64_C(90000000000), text);
     assert_text(text, "90 s");
-    scenario_units_written_text(INT64_C(2758184753), text);
-    assert_text(text, "2760 ms");
-    scenario_units_written_text(INT64_C(3725000000000), text);
-    assert_text(text, "3725 s");
-    scenario_units_written_text(0, text);
-    assert_text(text, "0 s");
     scenario_units_measured_text(INT64_C(2001500000), text);
     assert_text(text, "2.0015 s");
     scenario_units_measured_text(INT64_C(180000000000), text);
