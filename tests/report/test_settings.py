@@ -32,6 +32,7 @@ COLUMNS = {'Lost work': 'job_lost_work_ns', 'Delay': 'effective_delay_ns',
 COUNTS = {'Failed': "job_outcome IN ('failed', 'hung')", 'Wrong output': 'job_wrong_output'}
 UNITS = {'slot-s': 1e9, 'slot-h': 3600e9, 's': 1e9, 'min': 60e9, 'h': 3600e9, '': 1, 'bytes': 1,
          'KiB': 2**10, 'MiB': 2**20, 'GiB': 2**30}
+ALSO = '. Also here: '
 TITLE = re.compile(r'#(\d+) (.*)\. ([A-Za-z ]+): >?([-\d./]+) ?(\S*)')
 
 Marker = collections.namedtuple('Marker', 'number label row value unit x y is_hollow')
@@ -41,7 +42,7 @@ def markers(svg):
     found = []
     for element in elements(svg, 'mark') + elements(svg, 'hollow'):
         for title in element:
-            number, *rest = TITLE.fullmatch(title.text).groups()
+            number, *rest = TITLE.fullmatch(title.text.split(ALSO)[0]).groups()
             found.append(Marker(int(number), *rest, *centre(element),
                                 'hollow' in element.get('class')))
     return found
@@ -164,6 +165,29 @@ class Settings(unittest.TestCase):
             self.assertAlmostEqual(float(value) * UNITS[unit.rstrip(',')],
                                    result[role]['lost_work_ns'],
                                    delta=0.02 * result[role]['lost_work_ns'])
+
+    def test_points_with_fixes_that_the_advice_omits_do_not_stand_for_it(self):
+        shutil.copy(self.source / 'tests/sweep/jobs/clicks.yaml', self.folder)
+        screen = self.call('sweep', 'clicks.yaml', '--vary=min-pause=1min', '--exit-zero')
+        screen = ' '.join(screen.split())
+        self.assertIn('all fixes (not the advised options)', screen)
+        svg = self.chart('clicks.db')
+        self.assertEqual(elements(svg, 'bar'), [])
+        subtitle = ' '.join(words(svg, 'subtitle'))
+        self.assertIn(re.search(r'crash loses \S+ slot-h', screen)[0], subtitle)
+        self.assertIn('No point below has the advised options.', subtitle)
+
+    def test_a_tooltip_also_names_the_points_that_its_marker_covers(self):
+        path = self.sweep('covered', {'min-pause': ['10 s', '3 min'],
+                                      'cluster.workers': ['2', '3']}, 6)
+        svg = self.chart(path)
+        titles = [title.text.split(ALSO) for mark in elements(svg, 'mark') for title in mark]
+        drawn = markers(svg)
+        pairs = [(a, b) for a in drawn for b in drawn if a != b and (a.x, a.y) == (b.x, b.y)]
+        self.assertTrue(pairs)
+        for a, b in pairs:
+            self.assertIn([f'#{a.number}', f'#{b.number}'],
+                          [[line.split()[0] for line in title] for title in titles])
 
     def test_a_dashed_line_shows_the_running_work(self):
         svg = self.chart(self.grid)

@@ -126,6 +126,8 @@ class Screens(Case):
             self.user.write('job.yaml', draw_job(seed).text())
             screen = self.sweep('job.yaml', '--runs=10')
             self.assertLessEqual(len(screen.splitlines()), 50, screen)
+            self.assertEqual(' avoid ' in screen, '\nAvoid ' in screen, screen)
+            self.assertNotIn('100 ms unchanged', screen)
 
     def test_a_sink_without_transactions_can_accept_duplicates(self):
         self.user.write('job.yaml', KAFKA_JOB)
@@ -133,7 +135,9 @@ class Screens(Case):
         words = 'job.yaml', '--vary=min-pause=10s', '--runs=20'
         screen = self.user.run('sweep', *words, codes=(1,)).stdout
         self.assertRegex(headline(screen), r'still have wrong output .*\(SINK-TWICE\)')
+        self.assertRegex(screen, 'Duplicate rows fail CI.* --accept SINK-TWICE')
         accepted = self.sweep(*words, '--accept=SINK-TWICE')
+        self.assertNotIn('fail CI', accepted)
         comment = re.search('# recoup: allow SINK-TWICE.*', accepted)[0]
         self.user.write('flink.yaml', f'{UNFIXED}{comment}\n')
         self.user.run('sweep', *words, '--db=accepted.db')

@@ -78,6 +78,8 @@ class Conditions(small_jobs.Case):
         (mean,), = self.user.sql('s.db', 'SELECT avg(lost_slot_hours) FROM v_setting'
                                          ' WHERE is_common')
         self.assertEqual(common['runs'], 40)
+        screen = self.user.run('recommend', 's.db').stdout
+        self.user.run(*re.search('recoup (recommend .*--across .*)', screen)[1].split())
         self.assertAlmostEqual(common['lost_work_ns'] / 3600e9, mean, places=6)
         (least, most), = self.user.sql('s.db', 'SELECT min(bytes_written), max(bytes_written)'
                                                ' FROM v_setting WHERE min_pause_s = 600')

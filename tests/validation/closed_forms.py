@@ -161,14 +161,12 @@ class Checker:
                                  '--format', 'json'], stdout=subprocess.PIPE, check=True)
         said = json.loads(answer.stdout)
         label = said['best']['point']
-        sure = said['best']['resamples_best'] / said['resamples']
         ok = abs(at - best) < 1e-6 and label.startswith('segment=%s'
                                                         % segment_text(best + 5))
         self.rows += 1
         self.bad += not ok
-        print('%-11s optimum: printed %g min, found %g min; recommended %s (best in %.0f %% of '
-              'resamples)  %s' % (name.upper(), best, at, label, 100 * sure,
-                                  'ok' if ok else 'MISSED'))
+        print('%-11s optimum: printed %g min, found %g min; recommended %s  %s'
+              % (name.upper(), best, at, label, 'ok' if ok else 'MISSED'))
 
 
 def segment_text(minutes):

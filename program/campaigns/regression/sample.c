@@ -336,8 +336,11 @@ bool campaign_sample_rejects_output(const struct campaign_sample *sample, struct
             most.left_rows);
     }
     campaign_sample_repeat(sample, most.type, most.first, text);
-    results_text_add(text, "to avoid it, run recoup advise; " SCENARIO_OUTPUT_ADVICE "\n");
-    if (most.causes.runs[MODEL_ROOT_SINK_TWICE] == most.runs) {
+    const bool is_due_to_sink = most.causes.runs[MODEL_ROOT_SINK_TWICE] == most.runs;
+
+    results_text_format(text, "to avoid it, run recoup advise%s; " SCENARIO_OUTPUT_ADVICE "\n",
+                        is_due_to_sink ? " or change the sink (recoup help SINK-TWICE)" : "");
+    if (is_due_to_sink) {
         results_text_add(text, "to accept only these duplicates, add a comment to the Flink "
                                "configuration:\n"
                                "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");

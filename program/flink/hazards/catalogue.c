@@ -333,8 +333,8 @@ void hazard_defer_to_advice(const struct hazard_context *context, struct hazard_
     finding->warning = NULL;
     // The options of a manual fix break another rule, so the general remedy takes their place.
     if (!hazard->is_manual) {
-        finding->remedy = "The job's sink can write rows twice, so run `recoup advise`, which "
-                          "tests the fix for that.";
+        finding->remedy = "With this job's sink, the fix can add duplicate rows. `recoup advise` "
+                          "includes it if it adds none, or with --accept SINK-TWICE.";
     }
 }
 

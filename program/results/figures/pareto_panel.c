@@ -12,6 +12,7 @@
 #define EXCLUDED_MARKERS_MAX 1000u // with more points, all reasons for exclusion look the same
 #define MARKER_REACH 11.0          // between the centres of two markers that touch
 #define RING_REACH 16.0
+#define COVERED_MAX 8u // further points in one tooltip
 
 struct plot {
     const struct pareto *chart;
@@ -75,6 +76,16 @@ static void draw_point(const struct plot *plot, uint32_t index, bool is_small)
     const double size = kind == PARETO_EXCLUDED ? 11 : 8;
     struct results_text title = {0};
     describe_point(point, chart->loss, plot->io, &title);
+    // Only the uppermost of coinciding markers can show its tooltip.
+    for (uint32_t i = 0, n = 0;
+         plot->n_shown <= MARKERS_MAX && i < chart->survey->n_points && n < COVERED_MAX; i++) {
+        if (i != index &&
+            hypot(plot->x[i] - plot->x[index], plot->y[i] - plot->y[index]) <= size / 2) {
+            results_text_add(&title, ". Also here: ");
+            describe_point(&chart->survey->points[i], chart->loss, plot->io, &title);
+            n++;
+        }
+    }
     drawing_marker(chart->drawing, shape, classes[kind], plot->x[index], plot->y[index],
                    is_small ? 4 : size, is_small ? NULL : results_text_string(&title));
     results_text_release(&title);

@@ -7,7 +7,7 @@
 #include "results/figures/settings_parts.h"
 
 #define TICKS_WIDTH 40.0  // left of the panels
-#define TITLES_WIDTH 62.0 // left of the ticks, unless the chart is narrow
+#define TITLES_WIDTH 72.0 // left of the ticks, unless the chart is narrow
 #define COLUMN_GAP 10.0
 #define COLUMN_WIDTH_MIN 144.0
 #define VALUE_WIDTH 28.0      // that a value wants

@@ -145,6 +145,13 @@ static void draw_marker(struct plot *plot, uint32_t line, uint32_t place)
     struct results_text title = {0};
     char class[DRAWING_CLASS_SIZE];
     describe(plot, cell, &title);
+    // Only the uppermost of coinciding markers can show its tooltip.
+    for (uint32_t other = 0; other < plot->column->n_lines; other++) {
+        if (other != line && fabs(plot->y[other][place] - y) <= size / 2) {
+            results_text_add(&title, ". Also here: ");
+            describe(plot, &plot->column->lines[other].cells[place], &title);
+        }
+    }
     drawing_marker(plot->drawing, is_beyond ? TRIANGLE : own->series,
                    class_of(plot, line, cell->objection != NULL ? "hollow" : "mark", class), x, y,
                    size, results_text_string(&title));

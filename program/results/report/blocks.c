@@ -163,7 +163,9 @@ void overview_reproduce(const struct overview *overview, enum overview_markup ma
     results_text_format(&command, " --seed %" PRId64, point->runs[0].seed);
     add(&w, "<p>", "");
     results_text_add(text, overview->focus.recommends ? "To reproduce a run of the recommended row:"
-                                                      : "To reproduce one run:");
+                           : overview->study.advice.screen.n_blocks > 0
+                               ? "To reproduce a run of a row that lacks the advised options:"
+                               : "To reproduce one run:");
     add(&w, "</p>\n", "\n\n");
     add_code(&w, results_text_string(&command), true);
     results_text_release(&command);

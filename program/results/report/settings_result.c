@@ -7,8 +7,10 @@
 
 // --- the answer ----------------------------------------------------------------------------------
 
-static void add_bars(struct settings_chart *chart, const struct tradeoff *t)
+static void add_bars(struct settings_chart *chart, const struct study *study)
 {
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    const uint32_t tuned = study->advice.screen.n_blocks > 0 ? t->recommended : t->best;
     const struct survey *survey = t->survey;
 
     if (survey->current == SURVEY_NONE || survey->fixed == SURVEY_NONE ||
@@ -20,9 +22,8 @@ static void add_bars(struct settings_chart *chart, const struct tradeoff *t)
         (struct settings_bar){"Current", &survey->points[survey->current]};
     chart->bars[chart->n_bars++] =
         (struct settings_bar){"With the fixes", &survey->points[survey->fixed]};
-    if (t->best != SURVEY_NONE && t->best != survey->fixed && t->best != survey->current) {
-        chart->bars[chart->n_bars++] =
-            (struct settings_bar){"Also tuned", &survey->points[t->best]};
+    if (tuned != SURVEY_NONE && tuned != survey->fixed && tuned != survey->current) {
+        chart->bars[chart->n_bars++] = (struct settings_bar){"Also tuned", &survey->points[tuned]};
     }
 }
 
@@ -33,7 +34,12 @@ void settings_state_result(struct settings_builder *builder)
 
     study_describe_answer(study, &text);
     builder->chart->title = settings_keep(builder, &text);
-    add_bars(builder->chart, &study->tradeoffs[study->shown]);
+    if (study_departs_from_rows(study)) {
+        study_describe_advised_effect(study, &text);
+        results_text_add(&text, "No point below has the advised options.");
+    } else {
+        add_bars(builder->chart, study);
+    }
     if (study->survey->n_conditions > 1 && builder->chart->n_bars > 0) {
         results_text_format(&text, "Condition: %s.", study->survey->conditions[study->shown].label);
     }

@@ -101,7 +101,7 @@ static void describe_gain(const struct advice *advice, const char *subject,
     const bool compares = crash->change.costs[lost].clear && advice_duration_ns(advice) > 0;
     const double old_ns = crash->current.costs[lost].mean;
     const double new_ns = crash->recommended.costs[lost].mean;
-    const struct util_unit unit = results_cost_unit(lost, fmax(new_ns, compares ? old_ns : 0));
+    const struct util_unit unit = advice_work_unit(advice);
 
     if (before > after) {
         // A monthly table has other shares.

@@ -6,6 +6,7 @@
 
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
+#include "flink/hazards/check.h"
 #include "util/shell.h"
 
 #define NONE SCENARIO_FAILURE_NONE
@@ -36,6 +37,11 @@ static struct figures figures_of(const struct advice *advice, enum advice_row_id
         sum.delay_ns += weight * row->delay_ns[type];
     }
     return sum;
+}
+
+struct util_unit advice_work_unit(const struct advice *advice)
+{
+    return util_slot_time_unit(figures_of(advice, ADVICE_AS_WRITTEN).lost_ns);
 }
 
 static bool is_listed(const struct advice *advice, enum advice_row_id id, bool is_verbose)
@@ -101,7 +107,7 @@ static void describe_step(const struct advice_row *row, struct results_text *tex
 static void add_table(const struct advice *advice, bool is_verbose, struct document *document)
 {
     const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN);
-    const struct util_unit work = util_slot_time_unit(largest.lost_ns);
+    const struct util_unit work = advice_work_unit(advice);
     const struct util_unit delay = util_time_unit(largest.delay_ns);
     const uint32_t first = document->n_blocks;
     struct results_text text = {0};
@@ -154,7 +160,7 @@ static void add_types(const struct advice *advice, struct document *document)
     const struct advice_row *before = &advice->rows[ADVICE_AS_WRITTEN];
     const struct advice_row *after = &advice->rows[advice->chosen];
     const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN);
-    const struct util_unit work = util_slot_time_unit(largest.lost_ns);
+    const struct util_unit work = advice_work_unit(advice);
     const struct util_unit delay = util_time_unit(largest.delay_ns);
     struct results_text text = {0};
 
@@ -209,8 +215,13 @@ void advice_add_choices(const struct advice *advice, struct document *document)
     if (advice->prefers_compaction) {
         add_compaction(advice, document);
     }
-    if (advice_offers_duplicates(advice)) {
-        results_text_add(&text, "If duplicate rows do no harm, add --accept SINK-TWICE.");
+    const bool keeps_duplicates = figures_of(advice, advice->chosen).wrong > 0 &&
+                                  hazard_forbids_duplicates(&advice->job.context);
+
+    if (advice_offers_duplicates(advice) || keeps_duplicates) {
+        results_text_add(&text, keeps_duplicates ? "Duplicate rows fail CI. If they do no harm, add"
+                                                 : "If duplicate rows do no harm, add");
+        results_text_add(&text, " --accept SINK-TWICE.");
         document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Choice", &text);
     }
     add_types(advice, document);

@@ -39,6 +39,8 @@ void advice_add_next(bool offers_write, struct document *document);
 void advice_add_page(struct results_page *page, enum document_length from,
                      struct document *document);
 
+// The unit of the lost work in the answer and in the tables.
+struct util_unit advice_work_unit(const struct advice *advice);
 // Whether the user must act on a risk: an error that no option fixes, or a fix that is held back.
 bool advice_is_blocking(const struct advice *advice, const struct hazard_finding *risk);
 // Why the costliest type of failure costs so much if it is a loss of TaskManagers, as a clause.

@@ -241,6 +241,14 @@ void study_release(struct study *study)
     *study = (struct study){0};
 }
 
+bool study_departs_from_rows(const struct study *study)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+
+    return study->advice.screen.n_blocks > 0 &&
+           (t->recommended == SURVEY_NONE || !tradeoff_is_in_grid(t->survey, t->recommended));
+}
+
 struct tradeoff_row study_row(const struct study *study, uint32_t point)
 {
     const struct survey_point *own = &study->survey->points[point];

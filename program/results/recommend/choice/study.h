@@ -46,6 +46,9 @@ bool study_can_be_advised(const struct study *study);
 // Takes over the advice, which then decides the status and the recommended point of that condition.
 void study_adopt(struct study *study, struct sweep_advice *advice);
 
+// Whether the advice has other options than the rows of the tables, such as fewer fixes.
+bool study_departs_from_rows(const struct study *study);
+
 // The row of a point of the whole survey.
 struct tradeoff_row study_row(const struct study *study, uint32_t point);
 // Whether such a point is the recommended one of its condition.

@@ -115,6 +115,20 @@ void study_describe_answer(const struct study *study, struct results_text *text)
     }
 }
 
+void study_describe_advised_effect(const struct study *study, struct results_text *text)
+{
+    const struct document_block *advised = find_answer(&study->advice.screen);
+    const char *end = advised != NULL ? strstr(advised->text, ". ") : NULL;
+
+    while (end != NULL) {
+        const char *start = end + 2;
+
+        end = strstr(start, ". ");
+        results_text_bytes(text, start, end != NULL ? (size_t)(end + 1 - start) : strlen(start));
+        results_text_char(text, '\n');
+    }
+}
+
 static void describe_gain(const struct tradeoff *t, struct results_text *text)
 {
     static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
@@ -336,19 +350,37 @@ void study_add_warnings(const struct study *study, struct document *document)
                  &text);
 }
 
+static void add_common(const struct study *study, struct document *document)
+{
+    const struct survey *survey = study->survey;
+    struct results_text text = {0};
+
+    if (study->common == SURVEY_NONE) {
+        return;
+    }
+    results_text_add(&text, "One setting for all conditions has ");
+    tradeoff_describe_values(study->pooled, &study->pooled->points[study->common], NULL, " ",
+                             &text);
+    results_text_add(&text, ". For its results, run:");
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &text);
+    results_text_add(&text, "recoup recommend ");
+    results_shell_file(&text, survey->database.path);
+    for (const struct survey_axis *a = survey->axes; a < survey->axes + survey->n_axes; a++) {
+        if (a->is_condition && a->n_values > 1) {
+            results_text_add(&text, " --across ");
+            results_shell_word(&text, a->name);
+        }
+    }
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &text);
+}
+
 static void add_notes(const struct study *study, struct document *document)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     const struct survey_point *center = &t->survey->points[t->center];
     struct results_text text = {0};
 
-    if (study->common != SURVEY_NONE) {
-        results_text_add(&text, "One setting for all conditions has ");
-        tradeoff_describe_values(study->pooled, &study->pooled->points[study->common], NULL, " ",
-                                 &text);
-        results_text_add(&text, ". `recoup recommend --across` shows its results.");
-    }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Common", &text);
+    add_common(study, document);
     loss_describe_groups(center, &text);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_FULL, "Lost", &text);
     for (uint32_t i = 0; text.size == 0 && i <= study->survey->n_points; i++) {

@@ -26,6 +26,7 @@ struct table {
     const struct survey *survey; // of the rows
     struct util_unit work, delay;
     bool has_wrong, has_change, is_verbose;
+    uint32_t section; // the only axis that the present rows show; or SURVEY_NONE
     struct results_text text;
 };
 
@@ -96,6 +97,21 @@ static void add_headings(struct table *table)
     results_text_add(text, table->is_verbose && table->t != NULL ? TAB "Verdict\n" : "\n");
 }
 
+// Whether a fix has changed a value that the row with the fixes shows.
+static bool shows_fix(const struct table *table)
+{
+    const struct survey *survey = table->survey;
+
+    for (uint32_t a = 0; survey->current != SURVEY_NONE && a < survey->n_axes; a++) {
+        if (tradeoff_is_varied(&survey->axes[a]) &&
+            (table->section == SURVEY_NONE || table->section == a) &&
+            survey->points[survey->fixed].values[a] != survey->points[survey->current].values[a]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *find_mark(const struct table *table, uint32_t index)
 {
     const struct survey *survey = table->survey;
@@ -107,9 +123,10 @@ static const char *find_mark(const struct table *table, uint32_t index)
     if (table->t != NULL && choice_rules_out(table->t->rows[index].step)) {
         return "avoid";
     }
-    return index == survey->fixed                        ? "unchanged"
-           : survey_misses_bound(&survey->points[index]) ? "misses bound"
-                                                         : NULL;
+    if (index == survey->fixed) {
+        return shows_fix(table) ? "untuned" : "unchanged";
+    }
+    return survey_misses_bound(&survey->points[index]) ? "misses bound" : NULL;
 }
 
 // Completes a row that has its values.
@@ -265,12 +282,12 @@ static bool is_listed(const struct tradeoff *t, uint32_t axis, const uint32_t *l
     const uint32_t value = points[line[place]].values[axis];
     const bool is_neighbour = (place > 0 && points[line[place - 1]].values[axis] == chosen) ||
                               (place + 1 < n && points[line[place + 1]].values[axis] == chosen);
-
     const bool matters = fabs(mean_loss(&points[line[0]]) - mean_loss(&points[line[n - 1]])) > 0;
+    const bool is_wanted =
+        (is_first && is_neighbour) || (length == DOCUMENT_ROWS && (is_first || matters));
 
-    return length > DOCUMENT_ROWS || (is_first && is_neighbour) ||
-           (length == DOCUMENT_ROWS && (is_first || matters) &&
-            !choice_rules_out(t->rows[line[place]].step)) ||
+    // A short screen has no room for the reason why a value is ruled out.
+    return length > DOCUMENT_ROWS || (is_wanted && !choice_rules_out(t->rows[line[place]].step)) ||
            ((is_first || chosen != own) && (value == chosen || value == own));
 }
 
@@ -285,6 +302,7 @@ static uint32_t add_lines(struct table *table, enum document_length length)
         const uint32_t n = is_column(table, a) ? list_line(table->t, a, line) : 0;
         const uint32_t first = n_rows;
 
+        table->section = a;
         for (uint32_t i = 0; n > 1 && i < n; i++) {
             char value[RESULTS_UNITS_SIZE];
 
@@ -302,6 +320,7 @@ static uint32_t add_lines(struct table *table, enum document_length length)
         }
         free(line);
     }
+    table->section = SURVEY_NONE;
     return n_rows;
 }
 
@@ -378,7 +397,8 @@ static void add_caption(const struct table *table, const struct tradeoff *t, con
     }
     results_text_add(&text, text.size > 0 ? "means with " : "Means with ");
     describe_failure(table->survey, &t->setup, &text);
-    results_text_format(&text, "%s%s:", table->survey->has_fixes ? ", and all fixes" : "",
+    results_text_format(&text, "%s%s%s:", table->survey->has_fixes ? ", and all fixes" : "",
+                        study_departs_from_rows(table->study) ? " (not the advised options)" : "",
                         table->survey->has_usual_io ? "; I/O without failure" : "");
     document_add(document, DOCUMENT_LEAD, from, NULL, &text);
 }
@@ -447,7 +467,8 @@ static void add_tables(const struct study *study, const struct tradeoff *t, bool
                           .t = is_compared ? t : NULL,
                           .survey = is_compared ? t->survey : study->survey,
                           .work = sweep_find_unit(study->survey, SURVEY_LOST_WORK),
-                          .delay = sweep_find_unit(study->survey, SURVEY_DELAY)};
+                          .delay = sweep_find_unit(study->survey, SURVEY_DELAY),
+                          .section = SURVEY_NONE};
 
     for (uint32_t i = 0; !table.has_wrong && i < table.survey->n_points; i++) {
         table.has_wrong = tradeoff_count(&table.survey->points[i]).wrong > 0;

@@ -17,6 +17,8 @@ void study_print(const struct study *study, const struct document *document,
                  struct results_page *page);
 // Appends the first sentence of the screen.
 void study_describe_answer(const struct study *study, struct results_text *text);
+// Appends a line for each sentence that follows it in stored advice.
+void study_describe_advised_effect(const struct study *study, struct results_text *text);
 // Appends a sentence on why the shown condition has no best row to take.
 void study_describe_untuned(const struct study *study, struct results_text *text);
 // Appends a warning for each reason to distrust the result, such as missing runs.
