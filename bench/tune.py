@@ -9,8 +9,8 @@ quality    For ten generated jobs on HDFS and ten sets of seeds: the lost work o
            it loses at most 15% more, or what the job does in 15 s. Jobs on object stores are
            skipped, because the pause has no effect there.
 labels     For the same jobs and seeds, against the same sweep with 800 runs of other seeds: whether
-           the range of possible choices has its choice, whether a printed change gains nothing
-           there, and whether a change is printed where its choice gains a fifth or more.
+           a printed change gains nothing there, and whether a change is printed where its choice
+           gains a fifth or more.
 again      For ten jobs with a configuration file: the options that `advise` changes after --write.
 cost       CPU time and memory of `sweep` and `advise` for daily.yaml and each --job 'FILE OPTIONS',
            in turns with the program of --beside, and the speed relative to one worker.
@@ -126,12 +126,7 @@ class Bench:
             is_printed = any(line['rule'] == 'TUNING' for line in decision['lines'])
             # A point that the reference did not reach counts against the sweep.
             _, high = changes.get(decision['balanced']['point'], (None, None))
-            ranges = decision['possible_choices']
             counts['sweeps'] += 1
-            counts['in_range'] += all(
-                value in ranges.get(axis, [decision['balanced']['values'][axis]])
-                for axis, value in reference['values'].items())
-            counts['pauses_in_range'] += len(ranges.get('min-pause', []))
             counts['printed'] += is_printed
             counts['printed_without_gain'] += is_printed and (high is None or high >= 0)
             counts['large_gains'] += has_large_gain
