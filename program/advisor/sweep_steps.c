@@ -8,7 +8,6 @@
 
 #include "advisor/advise/text/text.h"
 #include "importers/import.h"
-#include "scenarios/loader/flink_keys.h"
 #include "util/allocate.h"
 
 // --- before the runs -----------------------------------------------------------------------------
@@ -82,26 +81,8 @@ static void describe(const struct advice *advice, const struct tradeoff *t,
     *answer = (struct sweep_advice){
         .status = advice_status(advice),
         .point = point != SURVEY_NONE ? util_strdup(t->survey->points[point].stored_label) : NULL};
-    advice_add_answer(advice, advice->job.scenario.name, &answer->screen);
-    advice_add_choices(advice, &answer->screen);
-    answer->n_leading = answer->screen.n_blocks;
-    advice_add_options(advice, &answer->screen);
-    advice_add_notes(advice, &answer->screen);
+    answer->n_leading = advice_add_summary(advice, &answer->screen);
     advice_sweep_json(advice, &answer->json);
-}
-
-// The user's other JVM options can have secrets, which must not be stored.
-static void hide_jvm_options(struct hazard_report *plan)
-{
-    for (uint32_t i = 0; i < plan->n_findings; i++) {
-        struct hazard_fix *fix = &plan->findings[i].fix;
-
-        for (struct hazard_option *o = fix->options; o < fix->options + fix->n_options; o++) {
-            if (scenario_flink_has_xrs(o->value) && strcmp(o->value, "-Xrs") != 0) {
-                (void)snprintf(o->value, sizeof(o->value), "YOUR-JVM-OPTIONS -Xrs");
-            }
-        }
-    }
 }
 
 int advice_conclude_sweep(struct advice *advice, struct survey *survey, struct study *study)
@@ -122,8 +103,7 @@ int advice_conclude_sweep(struct advice *advice, struct survey *survey, struct s
     }
     advice_review_plan(advice);
     describe(advice, t, &shown);
-    hide_jvm_options(&advice->plan);
-    hide_jvm_options(&advice->changes);
+    advice_hide_jvm_options(advice);
     describe(advice, t, &stored);
     const int code = sweep_advice_store(&stored, survey);
 

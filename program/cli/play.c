@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "advisor/advise/text/text.h"
 #include "cli/advisor.h"
 #include "cli/output.h"
 #include "cli/shipped.h"
@@ -20,6 +21,8 @@ static const struct cli_option play_options[] = {
     CLI_OVERLAY_OPTION,
     {"o", "FILE", CLI_TEXT, false, "output file (NAME.html; NAME-play.html if that is a report)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
+     "number of processes (one per processor)"},
     CLI_ACCEPT_OPTION,
     {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
@@ -62,14 +65,17 @@ static int load(const struct cli_arguments *arguments, const struct cli_override
 
 // The advice is for Flink, so a scenario with the hardened profile gets none.
 static int find_advice(struct cli_advisor *advisor, const struct scenario *scenario,
-                       struct advice *advice)
+                       struct advice *advice, struct document *screen)
 {
     struct advise_input input = cli_advisor_input(advisor);
 
     if (scenario->config.profile == RECOUP_PROFILE_HARDENED) {
         return CLI_DONE;
     }
-    (void)advice_find_plan(advice, &input);
+    if (advice_find_plan(advice, &input) == ADVISE_OK) {
+        advice_hide_jvm_options(advice);
+        (void)advice_add_summary(advice, screen);
+    }
     return cli_advisor_check(advisor, &advice->job);
 }
 
@@ -90,7 +96,7 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
     memset(&scenario, 0, sizeof(scenario));
     code = load(arguments, overrides, &scenario);
     if (code == CLI_DONE) {
-        code = find_advice(advisor, &scenario, &advice);
+        code = find_advice(advisor, &scenario, &advice, &page.screen);
     }
     if (code == CLI_DONE) {
         page.plan = &advice.plan;
@@ -104,10 +110,11 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
             cli_arguments_value(arguments, "accept") != NULL ? " --accept SINK-TWICE" : "");
         page.sweep_command = results_text_string(&sweep);
         page.scenario = &scenario;
-        page.n_settings =
-            results_play_settings(&scenario, arguments->words[0], &overrides->scenario, settings);
+        page.n_settings = results_play_settings(&scenario, arguments->words[0],
+                                                &overrides->scenario, &advice.plan, settings);
         results_play_write(&page, html);
     }
+    document_release(&page.screen);
     advice_release(&advice);
     scenario_release(&scenario);
     results_text_release(&command);

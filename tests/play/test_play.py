@@ -31,6 +31,21 @@ cluster: {workers: 1, slots: 2}
 faults: [{at: 50%%, kill: master}]
 # %s
 '''
+SINK = '''version: 1
+name: sink
+profile: flink-1.20
+job:
+  stages:
+    - {name: scan, parallelism: 8, duration: {lognormal: {median: 2 min, sigma: 0.6}},
+       source: {connector: filesystem, splits: 80}}
+    - {name: sum, parallelism: 16, duration: {lognormal: {median: 1 min, sigma: 0.4}},
+       inputs: [scan]}
+    - {name: write, parallelism: 16, duration: 1 s, sink: %s, inputs: [sum]}
+cluster: {workers: 2, slots: 2}
+storage: hdfs
+faults: [{at: 60%%, kill: jobmanager}]
+config: {high-availability.type: zookeeper, %s}
+'''
 CONFIG = '''apiVersion: flink.apache.org/v1beta1
 kind: FlinkDeployment
 metadata: {name: nightly}
@@ -108,6 +123,47 @@ class Play(unittest.TestCase):
         option = re.compile(r'^ *([a-z][\w-]*\.[\w.-]+: .*|# recoup: .*)', re.MULTILINE)
         self.assertGreater(len(option.findall(screen)), 3)
         self.assertEqual(option.findall(page), option.findall(screen))
+
+    def write_job(self, sink, config):
+        path = os.path.join(self.folder.name, 'sink.yaml')
+        with open(path, 'w', encoding='utf-8') as stream:
+            stream.write(SINK % (sink, config))
+        return os.path.relpath(path, os.path.join(self.source, 'scenarios'))[:-len('.yaml')]
+
+    def test_the_page_has_the_warnings_and_choices_of_advise(self):
+        job = self.write_job('filesystem', 'execution.batch.job-recovery.enabled: true')
+        screen = subprocess.run([self.recoup, 'advise', f'scenarios/{job}.yaml'], check=True,
+                                text=True, capture_output=True, cwd=self.source).stdout
+        self.page(job)
+        self.assertIn(' '.join(screen.split('. ')[1].split()), ' '.join(self.text('lines').split()))
+        for words in 'FORWARD-EDGE', 'enableCompact', '--accept SINK-TWICE', 'As written':
+            self.assertIn(words, self.text('lines'))
+        self.assertNotIn(self.folder.name, self.text('lines'))
+        for width in 390, 1280:
+            self.browser.resize(width, 800)
+            self.assertEqual(self.browser.run(CLIPPED), [])
+
+    def test_a_tuned_value_has_a_slider_and_jvm_options_stay_private(self):
+        self.page(self.write_job('kafka', 'env.java.opts.jobmanager: -Duser.name=hunter2'))
+        self.assertIn('(recommended)', self.sliders()[PAUSE][0])
+        self.assertIn('YOUR-JVM-OPTIONS -Xrs', self.text('lines'))
+        self.assertNotIn('hunter2', self.browser.run('return document.documentElement.innerHTML'))
+        self.assert_controls_match_the_run()
+
+    def test_controls_match_the_run_after_back(self):
+        self.page('defaults', '--no-tune')
+        values = ('return [...document.querySelectorAll("input, select")]'
+                  '.map((input) => [input.value, input.checked])')
+        by_command = {self.text('command'): self.browser.run(values)}
+        for selector, keys in (('select', 'TaskManager loss'), ('input[inputmode]', '7\ue007')):
+            found = self.browser.call('/element', {'using': 'css selector', 'value': selector})
+            self.browser.call(f'/element/{next(iter(found.values()))}/value', {'text': keys})
+        self.browser.wait('document.getElementById("command").textContent.includes("--seed 17")')
+        by_command[self.text('command')] = self.browser.run(values)
+        self.browser.call('/url', {'url': 'about:blank'})
+        self.browser.call('/back', {})
+        self.browser.wait(SHOWN)
+        self.assertEqual(self.browser.run(values), by_command[self.text('command')])
 
     def test_a_page_and_a_report_do_not_take_each_other_s_name(self):
         play, report = ('play', 'job.yaml', '--no-tune'), ('report', 'job.db')

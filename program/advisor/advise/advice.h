@@ -150,6 +150,8 @@ void advice_decide(struct advice *advice);
 bool advice_is_harmless(struct advice *advice, const struct hazard_report *plan);
 // Fills `changes` and `risks` from the plan.
 void advice_review_plan(struct advice *advice);
+// Replaces the user's own JVM options, which can have secrets, before the advice goes into a file.
+void advice_hide_jvm_options(struct advice *advice);
 // Adds the risks that the runs with the plan show, and fills `loss`.
 void advice_review_runs(struct advice *advice);
 // Simulates the alternatives to the plan.

@@ -5,6 +5,7 @@
 // because a few dozen runs miss rare failures. Only the heap, the restart limit and the duration of
 // the run without a failure are measured.
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,7 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "flink/hazards/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "util/allocate.h"
 
 #define NONE SCENARIO_FAILURE_NONE
@@ -249,4 +251,23 @@ void advice_propose(struct advice *advice, const struct scenario_sweep *sweep)
         leave_out_slow_fixes(advice);
     }
     advice_build_plan(advice, &advice->choice, &advice->proposed);
+}
+
+static void hide_jvm_options(struct hazard_report *plan)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        struct hazard_fix *fix = &plan->findings[i].fix;
+
+        for (struct hazard_option *o = fix->options; o < fix->options + fix->n_options; o++) {
+            if (scenario_flink_has_xrs(o->value) && strcmp(o->value, "-Xrs") != 0) {
+                (void)snprintf(o->value, sizeof(o->value), "YOUR-JVM-OPTIONS -Xrs");
+            }
+        }
+    }
+}
+
+void advice_hide_jvm_options(struct advice *advice)
+{
+    hide_jvm_options(&advice->plan);
+    hide_jvm_options(&advice->changes);
 }

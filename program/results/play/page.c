@@ -9,7 +9,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/play/assets.h"
-#include "results/play/snippets.h"
+#include "results/play/screen.h"
 #include "scenarios/loader/export.h"
 #include "scenarios/loader/failure.h"
 #include "util/json.h"
@@ -131,7 +131,7 @@ static void put_data(const struct results_play_page *page, struct results_text *
     scenario_export(page->scenario, &json);
     put_advice(&json, page);
     put_suppressed(&json, page->context);
-    results_play_snippets(page, &json);
+    results_play_screen(page, &json);
     results_json_end_object(&json);
 }
 

@@ -7,6 +7,7 @@
 
 #include "flink/hazards/catalogue.h"
 #include "results/play/settings.h"
+#include "util/document.h"
 #include "util/text.h"
 
 struct results_play_page { // everything here is borrowed
@@ -15,6 +16,7 @@ struct results_play_page { // everything here is borrowed
     uint32_t n_settings;
     const struct hazard_report *plan;     // what `recoup advise` recommends; may be NULL
     const struct hazard_context *context; // of the plan, with a scenario; NULL without a plan
+    struct document screen;               // of `recoup advise`; empty without a plan
     const char *module;                   // the simulator, text of recoup-play.js
     size_t module_size;
     const char *command;       // that runs the scenario: "recoup run nightly.yaml"

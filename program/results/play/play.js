@@ -461,11 +461,34 @@ function copyable(text, label) {
   return [pre, button];
 }
 
+// The first line has the headings, and `alignments` has l or r for each column.
+function table(text, alignments) {
+  const rows = text.trimEnd().split('\n').map((line, i) => {
+    const row = element('tr');
+    row.append(...line.split('\t').map((cell, column) => element(i === 0 ? 'th' : 'td',
+      cell, {className: alignments[column] === 'r' ? 'number' : ''})));
+    return row;
+  });
+  const box = element('table');
+  box.append(...rows);
+  return box;
+}
+
+function block({kind, label, text}) {
+  if (kind === 'code') return copyable(text, 'Copy the options');
+  if (kind === 'command') return copyable(text, 'Copy the command');
+  if (kind === 'table') return [table(text, label)];
+  const paragraph = element('p', text);
+  if (kind === 'note') paragraph.prepend(element('b', `${label}: `));
+  return [paragraph];
+}
+
 // Only the advice has met all failure types, so any other value gets a command that checks it.
 function offer() {
   if (isAdvice()) {
-    return data.snippets.flatMap(([isCode, text]) =>
-      isCode ? copyable(text, 'Copy the options') : [element('p', text)]);
+    const source = element('p', 'This is the answer of recoup advise, which tries every failure ' +
+      'type at many times.', {className: 'aside'});
+    return data.screen.length ? [source, ...data.screen.flatMap(block)] : [];
   }
   const varied = data.settings.flatMap((s, i) =>
     state.steps[i] === (state.isAdvised ? s.advised : s.now) ? []
@@ -599,6 +622,8 @@ function control(label, make) {
   const input = make(), output = document.createElement('output'), name = document.createElement('label');
   box.className = 'setting';
   input.id = 'control-' + byId('settings').childElementCount;
+  // After Back, a browser would restore the old value while the run starts from the defaults.
+  input.autocomplete = 'off';
   name.htmlFor = input.id;
   name.textContent = label;
   box.append(output, name, input);

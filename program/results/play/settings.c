@@ -123,6 +123,22 @@ static bool moves(struct trial *trial, struct results_play_setting *setting)
     return any;
 }
 
+// A tuned value was chosen over many runs, and may not matter in the one that the page opens with.
+static bool is_tuned(const struct hazard_report *plan, const char *key)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        const struct hazard_finding *finding = &plan->findings[i];
+
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            if (finding->hazard == hazard_find("TUNING") &&
+                strcmp(finding->fix.options[k].key, key) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 // Keeps `settings` sorted by what they move; the last one falls out when there is no room.
 static uint32_t insert(struct results_play_setting *settings, uint32_t n,
                        const struct results_play_setting *setting)
@@ -145,6 +161,7 @@ static uint32_t insert(struct results_play_setting *settings, uint32_t n,
 
 uint32_t results_play_settings(const struct scenario *scenario, const char *path,
                                const struct scenario_overrides *overrides,
+                               const struct hazard_report *plan,
                                struct results_play_setting settings[RESULTS_PLAY_SETTINGS_MAX])
 {
     // The page of a scenario without faults opens with this crash.
@@ -158,9 +175,15 @@ uint32_t results_play_settings(const struct scenario *scenario, const char *path
     shown.failure = scenario->config.n_faults == 0 ? &crash : overrides->failure;
     trial.base = simulate_sets(&trial, NULL, 0);
     for (uint32_t i = 0; trial.base.known && i < scenario->n_values; i++) {
-        if (make_steps(&scenario->values[i], &setting) && moves(&trial, &setting)) {
-            n = insert(settings, n, &setting);
+        if (!make_steps(&scenario->values[i], &setting)) {
+            continue;
         }
+        if (is_tuned(plan, setting.path + strlen(CONFIG))) {
+            setting.moves_ns = INT64_MAX;
+        } else if (!moves(&trial, &setting)) {
+            continue;
+        }
+        n = insert(settings, n, &setting);
     }
     sim_arena_release(&trial.arena);
     return n;

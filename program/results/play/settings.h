@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Which settings matter for a scenario: those that a user of Flink can change, and that change what
-// its crash costs when they are a quarter, or four times, of what they are.
+// its crash costs when they are a quarter, or four times, of what they are. So do the tuned ones.
 #ifndef RECOUP_RESULTS_PLAY_SETTINGS_H
 #define RECOUP_RESULTS_PLAY_SETTINGS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "flink/hazards/catalogue.h"
 #include "scenarios/loader/scenario.h"
 
 #define RESULTS_PLAY_SETTINGS_MAX 6u
@@ -24,10 +25,11 @@ struct results_play_setting {
 };
 
 // Makes two runs for each candidate with the scenario's own seed. `path` and `overrides` are those
-// that `scenario` was loaded with. The number of settings, those that move most first; of more than
-// RESULTS_PLAY_SETTINGS_MAX the rest is left out.
+// that `scenario` was loaded with. Returns the number of settings. Those that `plan` tunes come
+// first, and then those that move most, up to RESULTS_PLAY_SETTINGS_MAX.
 uint32_t results_play_settings(const struct scenario *scenario, const char *path,
                                const struct scenario_overrides *overrides,
+                               const struct hazard_report *plan,
                                struct results_play_setting settings[RESULTS_PLAY_SETTINGS_MAX]);
 // Marks the advised step of a setting, and adds it if it is missing. Call it at most once for each.
 void results_play_add_advised(struct results_play_setting *setting, const char *value);

@@ -157,6 +157,17 @@ void advice_add_next(bool offers_write, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Next", &text);
 }
 
+uint32_t advice_add_summary(const struct advice *advice, struct document *document)
+{
+    advice_add_answer(advice, advice->job.scenario.name, document);
+    advice_add_choices(advice, document);
+    const uint32_t n_leading = document->n_blocks;
+
+    advice_add_options(advice, document);
+    advice_add_notes(advice, document);
+    return n_leading;
+}
+
 void advice_print(const struct advice *advice, const struct advice_write *write,
                   struct results_page *page)
 {

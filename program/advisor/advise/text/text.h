@@ -13,6 +13,9 @@
 // Appends the advice as a screen of text. `write` is NULL without --write.
 void advice_print(const struct advice *advice, const struct advice_write *write,
                   struct results_page *page);
+// Appends the answer, the choices, the options and the notes. Returns the number of blocks that
+// precede the options.
+uint32_t advice_add_summary(const struct advice *advice, struct document *document);
 // Appends the advice as one JSON object; see docs/results.md. `write` may be NULL.
 void advice_json(const struct advice *advice, const struct advice_write *write,
                  struct results_text *text);
