@@ -25,7 +25,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
 from recoup._options import File, file_word, option_words
-from recoup._program import CANNOT_TELL, WITH_RESULT, InvalidInput, RecoupError, call, program
+from recoup._program import (CANNOT_TELL, USAGE, WITH_RESULT, InvalidInput, RecoupError, call,
+                             program)
 
 if TYPE_CHECKING:
     import pandas
@@ -112,6 +113,8 @@ def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] =
 
     Progress goes to standard error. Raises as run() does, and also if the sweep cannot tell.
     """
+    if 'db' in options:
+        raise InvalidInput(USAGE, 'name the database with database=, not db=')
     words = ['sweep', file_word(sweep), *option_words({'j': jobs, 'where': where}),
              *option_words(options)]
     path = Path(database) if database is not None else _default_database(sweep, words)

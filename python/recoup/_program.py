@@ -86,7 +86,9 @@ def call(words: list[str], progress: bool = False, codes: tuple[int, ...] = WITH
             start_new_session=True) as process:
         said = _ended(process, progress)
         code = process.wait()
-        if code not in codes:
-            raise (InvalidInput if code == USAGE else RecoupError)(code, said)
         output.seek(0)
-        return output.read()
+        if code in codes:
+            return output.read()
+        if code == CANNOT_TELL:  # the reason is a part of the screen
+            said = f'{said}\n{output.read()}'.strip()
+        raise (InvalidInput if code == USAGE else RecoupError)(code, said)

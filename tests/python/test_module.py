@@ -83,6 +83,13 @@ class Module(unittest.TestCase):
         result = recoup.run('job.yaml', set={'expect.delay': '{statistic: p95, at-most: 1 h}'})
         self.assertEqual(result['verdict'], 'cannot-tell')
 
+    def test_a_sweep_that_cannot_tell_says_why(self):
+        with self.assertRaisesRegex(recoup.RecoupError, 'no run met a failure') as raised:
+            recoup.sweep('job.yaml', 'late.db', runs=4, failure='scenario',
+                         vary={'min-pause': ['10 s']},
+                         set={'faults': [{'at': '50 h', 'kill': 'jobmanager'}]})
+        self.assertEqual(raised.exception.code, 4)
+
     def test_run(self):
         pathlib.Path('a.yaml').write_text('heartbeat.timeout: 20 s\n')
         pathlib.Path('b.yaml').write_text('heartbeat.interval: 3 s\n')
@@ -102,7 +109,7 @@ class Module(unittest.TestCase):
                                        (recoup.run, {'deadline': 10}, 'with a unit'),
                                        (recoup.advise, {'drill': True}, 'command line'),
                                        (recoup.sweep, {'dry_run': True}, 'command line'),
-                                       (recoup.sweep, {'db': 'a', 'database': 'b'}, 'only once')):
+                                       (recoup.sweep, {'db': 'a'}, 'database=')):
             with self.subTest(options), self.assertRaisesRegex(recoup.InvalidInput, message):
                 call('job.yaml', **options)
 
