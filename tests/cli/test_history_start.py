@@ -175,6 +175,13 @@ class Times(Case):
                 self.history(rows)
                 self.rejects(message)
 
+    def test_a_wrong_form_of_all_times_is_reported_once(self):
+        for rows, message in ((['3.4.2027 10:00', '5.4.2027 10:00'], 'the day or the month'),
+                              (['46357.76389', '46358.45069'], "a spreadsheet's dates")):
+            self.history(rows)
+            self.rejects(message)
+            self.assertEqual(self.errors.count(message), 1)
+
     def test_bad_starts_are_rejected(self):
         self.history(map(date, MINUTES))
         for start, message in (('rnadom', 'must be random'), ('[1 h]', 'must be random'),

@@ -67,7 +67,9 @@ static void refuse_cell(struct scenario_loader *loader, const struct scenario_ce
             "'%s' has no unit; add 'unit: ...' next to 'column', or end the column's name with the "
             "unit%s",
             scenario_quote(loader, written),
-            is_unix_time && law == SCENARIO_LAW_NS ? ". For Unix times, set history-start" : "");
+            law == SCENARIO_LAW_TIME ? ". Format a spreadsheet's dates as 2027-01-31 14:05:00"
+            : is_unix_time && law == SCENARIO_LAW_NS ? ". For Unix times, set history-start"
+                                                     : "");
     } else if (strchr(written, ':') != NULL &&
                written[strspn(written, "0123456789:.,")] == '\0') {
         scenario_error(loader, cell->place,
@@ -241,8 +243,12 @@ static bool read_column(struct scenario_loader *loader, struct scenario_table *t
         if (column->law == SCENARIO_LAW_TIME && !check_time(loader, table, &cell, column)) {
             return false;
         }
-        if (row != SCENARIO_ROW_TOTAL) {
-            good = cell_value(loader, table, &cell, column, &value) && good;
+        if (row != SCENARIO_ROW_TOTAL && !cell_value(loader, table, &cell, column, &value)) {
+            // The first time shows the form of a history, so all rows would get its message.
+            if (column->count == 0 && column->law == SCENARIO_LAW_TIME) {
+                return false;
+            }
+            good = false;
         }
         if (row == SCENARIO_ROW_TOTAL ||
             (row == SCENARIO_ROW_DOUBT && is_total(column, value, sum, cell.alone))) {
