@@ -106,7 +106,7 @@ static void describe_gain(const struct advice *advice, const char *subject,
     if (before > after) {
         // A monthly table has other shares.
         results_text_add(text, advice->rows[ADVICE_AS_WRITTEN].month.runs > 0
-                                   ? " Given a failure, failed runs of "
+                                   ? " Across all failure types, failed runs of "
                                    : " Failed runs of ");
         results_shown(text, subject);
         results_text_format(text, " then fall from %s to %s.", share_of(before).text,
