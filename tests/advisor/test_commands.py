@@ -237,7 +237,8 @@ class Commands(Case):
                              (is_withheld, not is_withheld), screen)
             findings = self.user.run('lint', '--config=config.yaml', '--overlay=job.sql',
                                      codes=(1,)).stdout
-            self.assertEqual('run `recoup advise`' in unwrapped(findings), is_withheld, findings)
+            self.assertEqual('the fix can add duplicate rows' in unwrapped(findings), is_withheld,
+                             findings)
 
     def test_without_a_job_nothing_is_withheld_if_no_fix_is_left(self):
         self.user.write('config.yaml', 'high-availability.type: zookeeper\n'
