@@ -53,6 +53,21 @@ static void commit_writer(struct model_world *w, uint32_t gid, bool appends_agai
     }
 }
 
+// Only an assertion calls this.
+__attribute__((unused)) static bool is_committed(const struct model_world *w,
+                                                 const struct model_world_stage *writers)
+{
+    for (uint32_t i = 0; i < writers->parallelism; i++) {
+        const struct model_commit *commit = &w->commits[writers->gid_first + i];
+        uint32_t attempt = w->subtasks[writers->gid_first + i].attempt;
+
+        if (attempt != MODEL_NONE && (commit->count == 0 || commit->attempt != attempt)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void output_commit(struct model_world *w, uint32_t attempt)
 {
     const struct model_attempt *committer = world_attempt(w, attempt);
@@ -64,7 +79,7 @@ void output_commit(struct model_world *w, uint32_t attempt)
     }
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
-        const struct model_world_stage *writers = &w->stages[edge->producer];
+        struct model_world_stage *writers = &w->stages[edge->producer];
         uint32_t first = 0;
         uint32_t count = writers->parallelism;
         bool shares_writers = edge->exchange != RECOUP_POINTWISE || count < stage->parallelism;
@@ -74,9 +89,16 @@ void output_commit(struct model_world *w, uint32_t attempt)
             committer->gid + 1 < stage->gid_first + stage->parallelism) {
             continue;
         }
+        // Visiting every writer for each committer would be quadratic.
+        if (!appends_again && writers->n_committed == count) {
+            SIM_DEBUG_ASSERT(is_committed(w, writers));
+            continue;
+        }
         if (edge->exchange == RECOUP_POINTWISE) {
             recoup_pointwise_producers(writers->parallelism, stage->parallelism,
                                        committer->gid - stage->gid_first, &first, &count);
+        } else {
+            writers->n_committed = count;
         }
         for (uint32_t i = first; i < first + count; i++) {
             commit_writer(w, writers->gid_first + i, appends_again);
@@ -89,6 +111,7 @@ void output_write(struct model_world *w, uint32_t attempt)
     struct model_commit *commit = &w->commits[world_attempt(w, attempt)->gid];
 
     w->has_written_directly = true;
+    w->stages[world_attempt(w, attempt)->stage].n_committed = 0;
     // It replaces a second commit as the cause, because no setting prevents it.
     if (commit->count > 0 && w->recommit.incident != MODEL_INCIDENT_WRITTEN_AGAIN) {
         w->recommit = incident_now(w, MODEL_INCIDENT_WRITTEN_AGAIN, MODEL_ROOT_SINK_TWICE);

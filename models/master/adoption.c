@@ -165,7 +165,7 @@ static void adopt(struct model_world *w, uint32_t stage, uint32_t index)
     splits_subtasks_reset(w, stage, index, 1);
     splits_retake(w, (uint32_t)state.attempt);
     ledger_regain(w, (uint32_t)state.attempt);
-    subtask->attempt = (uint32_t)state.attempt;
+    world_set_attempt(w, subtask, (uint32_t)state.attempt);
     subtask->state = MODEL_SUBTASK_FINISHED;
     s->output_bytes += schedule_output_bytes(w, world_attempt(w, subtask->attempt));
     w->master.finished++;

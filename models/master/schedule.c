@@ -313,7 +313,7 @@ static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
     if (subtask->attempts < UINT16_MAX)
         subtask->attempts++;
     subtask->state = MODEL_SUBTASK_ACTIVE;
-    subtask->attempt = index;
+    world_set_attempt(w, subtask, index);
     attempt->start_ns = w->now_ns + w->scheduling_delay_ns +
                         world_sample(w, &w->config->cluster.deploy, MODEL_STREAM_DEPLOY, gid,
                                      attempt->number, gid - w->stages[stage].gid_first);
