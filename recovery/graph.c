@@ -13,6 +13,12 @@ void recoup_pointwise_producers(uint32_t producers, uint32_t consumers, uint32_t
         *first = *count = 0;
         return;
     }
+    // Most pointwise edges join stages of one width, and need no division.
+    if (producers == consumers) {
+        *first = consumer;
+        *count = 1;
+        return;
+    }
     uint64_t p = producers;
     uint64_t begin = consumer * p / consumers;
     if (consumers > producers) {
@@ -32,6 +38,11 @@ void recoup_pointwise_consumers(uint32_t producers, uint32_t consumers, uint32_t
 {
     if (consumers == 0 || producer >= producers) {
         *first = *count = 0;
+        return;
+    }
+    if (producers == consumers) {
+        *first = producer;
+        *count = 1;
         return;
     }
     uint64_t p = producers;
