@@ -45,6 +45,8 @@ struct model_run_options {
     // takes up (models/prefix.h). NULL: each goes its whole way. Never changes the fingerprint of
     // the run with faults; the other one has none once it has saved.
     struct model_prefix *prefix;
+    // Samples that runs share. May be NULL. Never changes a result.
+    struct sim_law_memo *memo;
     // Watches the run event by event. NULL: nobody. Never changes a fingerprint.
     const struct model_observer *observer;
 };

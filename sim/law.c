@@ -255,6 +255,23 @@ void sim_law_sample(const struct sim_law *law, struct sim_random *r, uint32_t st
     *out = sim_law_value(law, draw, row);
 }
 
+void sim_law_recall(const struct sim_law *law, struct sim_law_memo *memo, struct sim_random *r,
+                    uint32_t stream, uint64_t entity, uint64_t n, int64_t *out)
+{
+    // Neighbouring entities draw one after another, so they get neighbouring slots.
+    const uint64_t first = ((entity >> 32) * 31 + stream) * UINT64_C(0x4f1b);
+    struct sim_law_memo_slot *slot = &memo->slots[(first + entity) % SIM_LAW_MEMO_SLOTS];
+    uint64_t draw;
+
+    SIM_DEBUG_ASSERT(law->kind == SIM_LAW_LOGNORMAL);
+    sim_random_draw(r, stream, entity, n, &draw);
+    if (slot->draw != draw || slot->median != law->a || slot->sigma_nano != law->b) {
+        *slot = (struct sim_law_memo_slot){draw, law->a, law->b,
+                                           lognormal_value(law->a, law->b, draw)};
+    }
+    *out = slot->value;
+}
+
 // --- checks ------------------------------------------------------------------------------------
 
 static int wrong(const char **message, const char *text)

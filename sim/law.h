@@ -66,6 +66,21 @@ static inline uint32_t sim_law_draws(const struct sim_law *law)
 // One sample, 0 <= *out <= SIM_LAW_MAX, rounded to the nearest integer. row serves traces only.
 void sim_law_sample(const struct sim_law *law, struct sim_random *r, uint32_t stream,
                     uint64_t entity, uint64_t n, uint64_t row, int64_t *out);
+
+#define SIM_LAW_MEMO_SLOTS (UINT32_C(1) << 15)
+
+// Recent lognormal samples. Runs with one seed repeat most of their draws, and looking a sample up
+// is cheaper than computing it. All zeros is an empty memo.
+struct sim_law_memo {
+    struct sim_law_memo_slot {
+        uint64_t draw;
+        int64_t median, sigma_nano, value;
+    } slots[SIM_LAW_MEMO_SLOTS];
+};
+
+// As sim_law_sample for a lognormal law, with the same result whatever the memo holds.
+void sim_law_recall(const struct sim_law *law, struct sim_law_memo *memo, struct sim_random *r,
+                    uint32_t stream, uint64_t entity, uint64_t n, int64_t *out);
 // The value at a given draw (what sim_law_sample returns when the draw is that); for tests.
 int64_t sim_law_value(const struct sim_law *law, uint64_t draw, uint64_t row);
 

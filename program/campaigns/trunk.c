@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "campaigns/trunk.h"
 
+#include <stdlib.h>
+
 #include "models/outcome.h"
 #include "sim/assert.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 
 #define RECENT_BYTES (UINT32_C(1) << 20)
 
@@ -15,14 +18,16 @@ struct run {
 
 void campaign_trunk_init(struct campaign_trunk *trunk, const struct campaign_trunk_options *options)
 {
-    *trunk =
-        (struct campaign_trunk){.options = *options, .recent = campaign_cache_create(RECENT_BYTES)};
+    *trunk = (struct campaign_trunk){.options = *options,
+                                     .recent = campaign_cache_create(RECENT_BYTES),
+                                     .memo = util_calloc(1, sizeof(*trunk->memo))};
     sim_arena_init(&trunk->arena, options->memory_bytes);
 }
 
 void campaign_trunk_release(struct campaign_trunk *trunk)
 {
     campaign_cache_destroy(trunk->recent);
+    free(trunk->memo);
     sim_arena_release(&trunk->arena);
 }
 
@@ -130,8 +135,11 @@ static bool fits_state(const struct run *run)
 
 static struct model_run_options options_of(const struct run *run)
 {
-    return (struct model_run_options){.invariants = run->trunk->options.invariants,
-                                      .omits_fingerprint = run->trunk->options.omits_fingerprints};
+    const struct campaign_trunk *trunk = run->trunk;
+
+    return (struct model_run_options){.invariants = trunk->options.invariants,
+                                      .omits_fingerprint = trunk->options.omits_fingerprints,
+                                      .memo = run->request->is_repetition ? NULL : trunk->memo};
 }
 
 // On its way, the twin saves its state before the first of the faults of `config`.

@@ -47,6 +47,7 @@ struct campaign_trunk { // of one process; must not be moved
     struct sim_arena arena;
     struct model_digest family;    // the setup and the seed of the last run
     struct campaign_cache *recent; // the results of that family
+    struct sim_law_memo *memo;
     struct model_prefix prefix;
     struct { // of the run that saved the state
         struct model_tracked options;

@@ -342,6 +342,44 @@ static void wrong_parameters_are_refused(void **state)
     }
 }
 
+// Consecutive samples of an entity share a slot, and differ in at most one of the draw, the median
+// and sigma.
+static void memo_changes_no_sample(void **state)
+{
+    static const struct {
+        uint64_t n;
+        int64_t median, sigma_nano;
+    } steps[] = {{0, 1000000, SIM_LAW_NANO},
+                 {0, 1000000, SIM_LAW_NANO},
+                 {1, 1000000, SIM_LAW_NANO},
+                 {1, 2000000, SIM_LAW_NANO},
+                 {1, 2000000, SIM_LAW_NANO / 2}};
+    struct sim_law_memo *memo = calloc(1, sizeof(*memo));
+    struct sim_arena arena;
+    struct sim_random plain, recalled;
+
+    (void)state;
+    assert_non_null(memo);
+    sim_arena_init(&arena, 0);
+    assert_i64(sim_random_init(&plain, &arena, 1), 0);
+    assert_i64(sim_random_init(&recalled, &arena, 1), 0);
+    for (size_t i = 0; i < sizeof(steps) / sizeof(*steps); i++) {
+        const struct sim_law law = {
+            .kind = SIM_LAW_LOGNORMAL, .a = steps[i].median, .b = steps[i].sigma_nano};
+
+        for (uint64_t entity = 0; entity < 100; entity++) {
+            int64_t expected, value;
+
+            sim_law_sample(&law, &plain, 7, entity, steps[i].n, 0, &expected);
+            sim_law_recall(&law, memo, &recalled, 7, entity, steps[i].n, &value);
+            assert_i64(value, expected);
+        }
+    }
+    assert_u64(recalled.counts[7], plain.counts[7]);
+    sim_arena_release(&arena);
+    free(memo);
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
@@ -352,6 +390,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(values_rise_with_the_draw),
         cmocka_unit_test(extremes_are_clamped),
         cmocka_unit_test(small_laws_are_exact),
+        cmocka_unit_test(memo_changes_no_sample),
         cmocka_unit_test(golden_laws_pass_the_check),
         cmocka_unit_test(wrong_parameters_are_refused),
     };
