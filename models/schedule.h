@@ -18,6 +18,7 @@ struct model_schedule {
     struct model_bitset free_workers; // workers that have a free slot which the master may use
     uint64_t *free_slots;             // words_per_worker words a worker; bit set: free
     uint32_t words_per_worker;
+    bool has_taken_back; // a finished subtask, since the last schedule_recompute
 };
 
 int schedule_init(struct model_world *w);

@@ -48,6 +48,7 @@ static void take_back(struct model_world *w, uint32_t gid, enum recoup_reset_rea
     subtask->attempt = MODEL_NONE;
     subtask->state = MODEL_SUBTASK_WAITING;
     w->master.finished--;
+    w->schedule.has_taken_back = true;
 }
 
 static bool ended(const struct model_attempt *attempt)

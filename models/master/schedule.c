@@ -149,14 +149,32 @@ static void settle(struct model_world *w, const struct model_world_stage *stage,
     bitset_add(&w->schedule.ready, gid);
 }
 
-// Only an assertion calls this.
-__attribute__((unused)) static bool has_waiting(const struct model_world *w,
-                                                const struct model_world_stage *stage)
+static uint32_t count_awaited(const struct model_world *w, const struct model_world_stage *stage,
+                              uint32_t index)
 {
-    for (uint32_t i = 0; i < stage->parallelism; i++)
-        if (w->subtasks[stage->gid_first + i].state == MODEL_SUBTASK_WAITING)
-            return true;
-    return false;
+    uint32_t n = 0;
+
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        if (edge->exchange == RECOUP_POINTWISE)
+            n += unfinished_producers(w, edge, index);
+    }
+    return n;
+}
+
+// Only an assertion calls this.
+__attribute__((unused)) static bool is_settled(const struct model_world *w,
+                                               const struct model_world_stage *stage)
+{
+    for (uint32_t i = 0; i < stage->parallelism; i++) {
+        const struct model_subtask *subtask = &w->subtasks[stage->gid_first + i];
+        bool waits = stage->blocked_inputs != 0 || subtask->waiting_for != 0;
+
+        if (subtask->waiting_for != count_awaited(w, stage, i) ||
+            subtask->state == (waits ? MODEL_SUBTASK_READY : MODEL_SUBTASK_WAITING))
+            return false;
+    }
+    return true;
 }
 
 static void recompute_stage(struct model_world *w, uint32_t index, bool only_canceled)
@@ -181,18 +199,14 @@ static void recompute_stage(struct model_world *w, uint32_t index, bool only_can
     if (!has_pointwise && stage->blocked_inputs != 0 &&
         bitset_count_range(&w->schedule.ready, stage->gid_first, stage->parallelism) == 0)
         return;
-    if (!has_pointwise && stage->blocked_inputs == 0 && !was_blocked && only_canceled) {
-        SIM_DEBUG_ASSERT(!has_waiting(w, stage));
+    if (only_canceled && was_blocked == (stage->blocked_inputs != 0) &&
+        !(has_pointwise && w->schedule.has_taken_back)) {
+        SIM_DEBUG_ASSERT(is_settled(w, stage));
         return;
     }
     for (uint32_t i = 0; i < stage->parallelism; i++) {
         struct model_subtask *subtask = &w->subtasks[stage->gid_first + i];
-        subtask->waiting_for = 0;
-        for (uint32_t e = 0; has_pointwise && e < stage->n_in_edges; e++) {
-            const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
-            if (edge->exchange == RECOUP_POINTWISE)
-                subtask->waiting_for += unfinished_producers(w, edge, i);
-        }
+        subtask->waiting_for = has_pointwise ? count_awaited(w, stage, i) : 0;
         if (subtask->state == MODEL_SUBTASK_READY &&
             (stage->blocked_inputs != 0 || subtask->waiting_for != 0)) {
             subtask->state = MODEL_SUBTASK_WAITING;
@@ -207,6 +221,7 @@ void schedule_recompute(struct model_world *w, bool only_canceled)
     SIM_ASSERT(w->master.job != NULL);
     for (uint32_t i = 0; i < w->config->n_stages; i++)
         recompute_stage(w, i, only_canceled);
+    w->schedule.has_taken_back = false;
     SIM_ASSERT(SIM_ERGO(w->schedule.ready.count > 0, w->n_subtasks > 0));
 }
 
