@@ -26,35 +26,65 @@ uint32_t model_history_find_row(const struct model_fault *fault, int64_t time_ns
     return low;
 }
 
-// The earliest time of any list that is not before `from_ns`, or INT64_MAX.
-static int64_t find_next_ns(const struct model_config *config, int64_t from_ns)
+// A row whose length is drawn counts as a moment.
+static int64_t row_end_ns(const struct model_fault *fault, uint32_t row)
 {
-    int64_t next_ns = INT64_MAX;
+    const bool has_own_length = model_fault_lasts_for_length(fault);
 
+    if (has_own_length && fault->length.kind != SIM_LAW_CONSTANT) {
+        return fault->law.points[row].value +
+               (fault->length.kind == SIM_LAW_TRACE ? fault->length.points[row].value : 0);
+    }
+    return fault->law.points[row].value + fault->lasts_ns;
+}
+
+// Visits the distinct times of all lists in order. Starts zeroed.
+struct walk {
+    int64_t time_ns;
+    int64_t end_ns;                  // of the last failure that begins at that time
+    uint32_t rows[MODEL_FAULTS_MAX]; // the next one of each list
+};
+
+// Returns false after the last time.
+static bool advance(const struct model_config *config, struct walk *walk)
+{
+    SIM_ASSERT(config->n_faults <= MODEL_FAULTS_MAX);
+    walk->time_ns = INT64_MAX;
+    walk->end_ns = -1;
     for (uint32_t i = 0; i < config->n_faults; i++) {
         const struct model_fault *fault = &config->faults[i];
-        const uint32_t row = fault->is_recorded ? model_history_find_row(fault, from_ns) : 0;
 
-        if (fault->is_recorded && row < fault->law.count &&
-            fault->law.points[row].value < next_ns) {
-            next_ns = fault->law.points[row].value;
+        if (fault->is_recorded && walk->rows[i] < fault->law.count &&
+            fault->law.points[walk->rows[i]].value < walk->time_ns) {
+            walk->time_ns = fault->law.points[walk->rows[i]].value;
         }
     }
-    return next_ns;
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+
+        while (fault->is_recorded && walk->rows[i] < fault->law.count &&
+               fault->law.points[walk->rows[i]].value == walk->time_ns) {
+            const int64_t end_ns = row_end_ns(fault, walk->rows[i]++);
+
+            walk->end_ns = end_ns > walk->end_ns ? end_ns : walk->end_ns;
+        }
+    }
+    return walk->time_ns != INT64_MAX;
 }
 
 // Nodes that fail together have one time, and count once.
 void model_history_measure(struct model_config *config)
 {
     struct model_history *history = &config->history;
+    struct walk walk = {0};
     int64_t n_gaps = -1;
 
-    history->first_ns = find_next_ns(config, 0);
-    SIM_ASSERT(history->first_ns != INT64_MAX);
-    for (int64_t ns = history->first_ns; ns != INT64_MAX; ns = find_next_ns(config, ns + 1)) {
-        history->last_ns = ns;
+    while (advance(config, &walk)) {
+        history->first_ns = n_gaps < 0 ? walk.time_ns : history->first_ns;
+        history->last_ns = walk.time_ns;
         n_gaps++;
     }
+    SIM_ASSERT(n_gaps >= 0);
     const int64_t gap_s =
         n_gaps > 0 ? (history->last_ns - history->first_ns) / n_gaps / NS_PER_S : 0;
     history->gap_ns = (gap_s > 0 ? gap_s : 1) * NS_PER_S;
@@ -83,35 +113,15 @@ int64_t model_history_start_ns(const struct model_config *config)
     return start_ns >= 0 ? start_ns : start_ns + period_ns;
 }
 
-// A row whose length is drawn counts as a moment.
-static int64_t row_end_ns(const struct model_fault *fault, uint32_t row)
-{
-    const bool has_own_length = model_fault_lasts_for_length(fault);
-
-    if (has_own_length && fault->length.kind != SIM_LAW_CONSTANT) {
-        return fault->law.points[row].value +
-               (fault->length.kind == SIM_LAW_TRACE ? fault->length.points[row].value : 0);
-    }
-    return fault->law.points[row].value + fault->lasts_ns;
-}
-
-// When the last of the failures that begin from `from_ns` to `to_ns` ends; -1 if there is none.
-static int64_t find_end_ns(const struct model_config *config, int64_t from_ns, int64_t to_ns)
-{
-    int64_t end_ns = -1;
-
-    for (const struct model_fault *f = config->faults; f < config->faults + config->n_faults; f++) {
-        for (uint32_t row = f->is_recorded ? model_history_find_row(f, from_ns) : UINT32_MAX;
-             row < f->law.count && f->law.points[row].value <= to_ns; row++) {
-            end_ns = row_end_ns(f, row) > end_ns ? row_end_ns(f, row) : end_ns;
-        }
-    }
-    return end_ns;
-}
-
 int64_t model_history_end_ns(const struct model_config *config)
 {
-    return find_end_ns(config, 0, INT64_MAX);
+    struct walk walk = {0};
+    int64_t end_ns = -1;
+
+    while (advance(config, &walk)) {
+        end_ns = walk.end_ns > end_ns ? walk.end_ns : end_ns;
+    }
+    return end_ns;
 }
 
 // A start leads to a failure if it is less than the duration before it, or before its end.
@@ -121,15 +131,16 @@ int64_t model_history_exposure_ns(const struct model_config *config, int64_t dur
     const int64_t period_ns = model_history_period_ns(history);
     int64_t counted_ns = model_history_end_ns(config) - period_ns; // the starts up to here
     int64_t exposure_ns = 0;
+    struct walk walk = {0};
 
     SIM_ASSERT(history->is_random && duration_ns >= 0);
-    for (int64_t ns = history->first_ns; ns != INT64_MAX; ns = find_next_ns(config, ns + 1)) {
-        const int64_t from_ns = ns - duration_ns > counted_ns ? ns - duration_ns : counted_ns;
-        const int64_t end_ns = find_end_ns(config, ns, ns);
+    while (advance(config, &walk)) {
+        const int64_t earliest_ns = walk.time_ns - duration_ns;
+        const int64_t from_ns = earliest_ns > counted_ns ? earliest_ns : counted_ns;
 
-        if (end_ns > from_ns) {
-            exposure_ns += end_ns - from_ns;
-            counted_ns = end_ns;
+        if (walk.end_ns > from_ns) {
+            exposure_ns += walk.end_ns - from_ns;
+            counted_ns = walk.end_ns;
         }
     }
     SIM_ASSERT(exposure_ns <= period_ns);
