@@ -149,7 +149,10 @@ enum model_known {
       "Requests that the storage server receives with the same seed and no faults.")               \
     X(io_faultless_cost_nanousd, "faultless-price", PRICE, LOWER, FAULTLESS_RUN,                   \
       r->faultless_io.cost_nanousd,                                                                \
-      "Price of all requests with the same seed and no faults.")
+      "Price of all requests with the same seed and no faults.")                                   \
+    X(job_leftover_writers, "leftover-writers", COUNT, LOWER, ALWAYS, r->leftover_writers,         \
+      "Writer subtasks whose rows a failed or hung job leaves in the output, so that its "         \
+      "resubmission repeats them. It is 0 for a finished job.")
 
 // These appear only in JSON and SQL.
 #define MODEL_UNNAMED_METRICS(X)                                                                   \
@@ -177,8 +180,8 @@ enum model_known {
     X(history_failures, NULL, COUNT, NEITHER, HISTORY, r->history.failures,                        \
       "Failures of the history that were injected.")                                               \
     X(job_wrong_output, NULL, COUNT, LOWER, ALWAYS, (uint32_t)model_has_wrong_output(r),           \
-      "1 if the job finished with missing or duplicate rows, or if it failed or hung after a "     \
-      "sink without transactions had begun to write. Otherwise 0.")
+      "1 if the job finished with missing or duplicate rows, or if it failed or hung and left "    \
+      "rows that a resubmission repeats. Otherwise 0.")
 
 #define MODEL_METRIC_ID(column, ...) MODEL_METRIC_##column,
 enum model_metric_id {

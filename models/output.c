@@ -110,7 +110,6 @@ void output_write(struct model_world *w, uint32_t attempt)
 {
     struct model_commit *commit = &w->commits[world_attempt(w, attempt)->gid];
 
-    w->has_written_directly = true;
     w->stages[world_attempt(w, attempt)->stage].n_committed = 0;
     // It replaces a second commit as the cause, because no setting prevents it.
     if (commit->count > 0 && w->recommit.incident != MODEL_INCIDENT_WRITTEN_AGAIN) {
@@ -118,6 +117,35 @@ void output_write(struct model_world *w, uint32_t attempt)
     }
     commit->attempt = attempt;
     commit->count++;
+}
+
+// A stage without a consumer may as well write nothing, unless the scenario describes its table.
+static bool appends_to_table(const struct model_config *config, const struct model_stage *spec)
+{
+    return spec->is_published && !config->overwrites &&
+           (spec->has_known_sink || config->knows_overwrites);
+}
+
+void output_publish(struct model_world *w)
+{
+    w->writers_published = 0;
+    for (uint32_t i = 0; i < w->config->n_stages; i++) {
+        if (appends_to_table(w->config, &w->config->stages[i])) {
+            w->writers_published += w->stages[i].parallelism;
+        }
+    }
+}
+
+// The writers with visible rows that a resubmission does not replace. Sinks that overwrite or
+// upsert note no commits.
+static uint32_t count_visible_writers(const struct model_world *w)
+{
+    uint32_t n = w->writers_published;
+
+    for (uint32_t gid = 0; w->commits != NULL && gid < w->n_subtasks; gid++) {
+        n += w->commits[gid].count > 0 ? 1 : 0;
+    }
+    return n;
 }
 
 static uint32_t count_committed_twice(const struct model_world *w,
@@ -270,12 +298,16 @@ static uint32_t report_published_twice(struct model_world *w, uint32_t index)
 
 void output_finish(struct model_world *w, struct model_result *result)
 {
-    result->leaves_rows = w->state != MODEL_JOB_FINISHED && w->has_written_directly;
+    if (w->state != MODEL_JOB_FINISHED) {
+        result->leftover_writers = count_visible_writers(w);
+        result->leaves_rows = result->leftover_writers > 0;
+        return;
+    }
     // Missing rows are worse than duplicates in any stage, so they are diagnosed first.
-    for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {
+    for (uint32_t i = 0; i < w->config->n_stages; i++) {
         result->splits_missing += report_losses(w, i);
     }
-    for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {
+    for (uint32_t i = 0; i < w->config->n_stages; i++) {
         const struct model_stage *spec = &w->config->stages[i];
         const struct model_world_stage *stage = &w->stages[i];
         uint32_t committed = count_committed_twice(w, stage);

@@ -22,8 +22,10 @@ int output_init(struct model_world *w);
 void output_commit(struct model_world *w, uint32_t attempt);
 // An attempt of a writer without transactions has started. Its rows are visible at once.
 void output_write(struct model_world *w, uint32_t attempt);
+// The last subtask has finished, and the JobManager begins to move files into their tables.
+void output_publish(struct model_world *w);
 // At the end of a run: reports the wrong rows of a finished job as invariant violations, and sets
-// the result's tasks_duplicated, splits_missing and leaves_rows.
+// the result's tasks_duplicated, splits_missing, leftover_writers and leaves_rows.
 void output_finish(struct model_world *w, struct model_result *result);
 
 #endif

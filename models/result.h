@@ -159,9 +159,10 @@ struct model_result {
     uint64_t tasks_rerun;
     uint64_t tasks_duplicated; // whose rows are in the output of the finished job twice
     uint64_t splits_missing;   // splits or subtasks whose rows the finished job's output lacks
-    // The job failed or hung after a sink without transactions had begun to write, so that its
-    // resubmission repeats those rows. No part of the fingerprint.
-    bool leaves_rows;
+    // Writer subtasks whose rows a failed or hung job leaves in the output, so that its
+    // resubmission repeats them. 0 for a finished job. No part of the fingerprint.
+    uint64_t leftover_writers;
+    bool leaves_rows; // there is such a writer
     uint64_t finished_forgotten;
     int64_t outage_ns;
     int64_t busy_ns;

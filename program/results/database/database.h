@@ -13,7 +13,7 @@
 #include "util/text.h"
 
 #define RESULTS_DATABASE_APPLICATION_ID 0x52435550 // "RCUP"
-#define RESULTS_DATABASE_VERSION 14                // PRAGMA user_version
+#define RESULTS_DATABASE_VERSION 15                // PRAGMA user_version
 #define RESULTS_DATABASE_WAIT_MS 5000              // for another writer, by default
 #define RESULTS_KEY_SIZE 33u                       // 32 hex digits and a zero
 

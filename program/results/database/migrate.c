@@ -17,7 +17,7 @@
 #include "util/allocate.h"
 #include "util/secrets.h"
 
-_Static_assert(RESULTS_COLUMN_COUNT == 57 && RESULTS_DATABASE_VERSION == 14,
+_Static_assert(RESULTS_COLUMN_COUNT == 58 && RESULTS_DATABASE_VERSION == 15,
                "Stored databases get a new column only with a new version. Raise "
                "RESULTS_DATABASE_VERSION in database.h, and then update both numbers here.");
 

@@ -66,7 +66,8 @@
     X(io_backlog_loss_storage_ns, true)                                                            \
     X(history_start_ns, true)                                                                      \
     X(history_failures, true)                                                                      \
-    X(job_wrong_output, true)
+    X(job_wrong_output, true)                                                                      \
+    X(job_leftover_writers, true)
 
 enum results_column_id {
 #define X(metric, is_added) RESULTS_COLUMN_##metric,

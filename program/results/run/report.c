@@ -690,6 +690,18 @@ static void report_not_modelled(struct results_page *page, const struct results_
     }
 }
 
+static void report_leftovers(struct results_page *page, const struct results_run *run,
+                             struct results_text *words)
+{
+    if (!run->result->leaves_rows) {
+        return;
+    }
+    results_text_add(words, "The output keeps the rows of ");
+    results_report_plural(words, run->result->leftover_writers, "writer subtask");
+    results_text_add(words, ". Remove them before you resubmit the job.");
+    results_report_paragraph(page, "Leftovers", RESULTS_YELLOW, words);
+}
+
 // One run can easily miss the time at which a crash damages the output.
 static void report_output_risks(struct results_page *page, const struct results_run *run,
                                 struct results_text *words)
@@ -748,6 +760,7 @@ static void report_page(const struct results_run *run, const struct results_styl
     results_report_storage(&page, run, limits, &words);
     results_report_heap(&page, run, &words);
     report_findings(&page, run, limits, &words);
+    report_leftovers(&page, run, &words);
     report_output_risks(&page, run, &words);
     report_expectations(&page, run, &words);
     report_not_fired(&page, run, &words);

@@ -55,6 +55,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
     results_json_put_u64(json, "tasks_rerun", r->tasks_rerun);
     results_json_put_u64(json, "tasks_duplicated", r->tasks_duplicated);
     results_json_put_u64(json, "splits_missing", r->splits_missing);
+    results_json_put_u64(json, "leftover_writers", r->leftover_writers);
     results_json_put_u64(json, "wrong_output", model_has_wrong_output(r));
     results_json_put_u64(json, "failovers", r->n_failovers);
     results_json_put_i64(json, "outage_ns", r->outage_ns);

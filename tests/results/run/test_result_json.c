@@ -92,7 +92,7 @@ static void every_key_of_the_contract_is_there(void **state)
                 "state outcome cause "
                 "makespan_ns faultless_makespan_ns delay_ns effective_delay_ns "
                 "tasks attempts tasks_rerun "
-                "tasks_duplicated splits_missing wrong_output "
+                "tasks_duplicated splits_missing leftover_writers wrong_output "
                 "failovers outage_ns finished_forgotten busy_ns useful_ns lost_work_ns "
                 "orphaned_ns");
     assert_keys(result, "lost_work_by_cause", "running-at-crash not-recorded not-snapshotted");
