@@ -31,6 +31,7 @@ import time
 
 DONE_BEFORE_THE_KILL = 12
 TUNED_RUNS = '10'
+COMMITTER_RUNS = '40'
 TRIALS_KEPT = 8
 SWEEPS = ('options', 'conditions', 'instant', 'filesink', 'harmful', 'withheld', 'no-gain',
           'omitted-axis', 'open-issue', 'cluster-sizes')
@@ -170,7 +171,7 @@ def main() -> None:
             make_sweep(options.recoup, source, folder, name, name + '.yaml')
     if os.path.exists(os.path.join(source, 'committer-job.yaml')):
         make_sweep(options.recoup, source, folder, 'committer', 'committer-job.yaml',
-                   '--vary', 'min-pause=5s,30s')
+                   '--vary', 'min-pause=5s,30s', '--runs', COMMITTER_RUNS)
     make_archives(options.recoup, source, folder)
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value

@@ -23,7 +23,7 @@ sys.path.insert(0, str(HERE.parent))
 
 from docs.commands import BLOCK, SAVED_FILE, START_EMPTY, Shell, is_skipped, steps  # noqa: E402
 
-RELEASE, COMMIT = '0.13.0', '775a78011bd9'
+RELEASE, COMMIT = '0.14.0', 'fb2844219f42'
 SKIPPED = 77
 
 
