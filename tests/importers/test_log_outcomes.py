@@ -260,6 +260,22 @@ class Outcomes(Case):
                 self.assertEqual('restart-strategy.type' in job['settings'],
                                  kind != 'jobmanager-exception')
 
+    def test_a_call_to_the_jobmanager_times_out(self):
+        for call in ('JobMasterOperatorEventGateway.sendOperatorEventToCoordinator',
+                     'JobMasterGateway.requestNextInputSplit',
+                     'JobMasterGateway.updateTaskExecutionState'):
+            trace = ('java.util.concurrent.TimeoutException: Invocation of '
+                     f'[RemoteRpcInvocation({call}(...))] timed out.\n'
+                     'Caused by: org.apache.pekko.pattern.AskTimeoutException: Ask timed out on '
+                     '[Actor[pekko.tcp://flink@jm:6123/user/rpc/jobmanager_2]] after [10000 ms].')
+            pasted = (f'{RUNTIME}JobException: Recovery is suppressed by {NO_RESTART}\n'
+                      f'Caused by: {trace}\n')
+            for log in failed(trace), pasted:
+                (job,) = self.report(log) or self.json['traces']
+                self.assertEqual(job['causes'][0]['kind'], 'jobmanager-unresponsive')
+                self.assertIn('GC-PAUSE', job['remedy'])
+                self.assertIn('pekko.ask.timeout on the TaskManagers', job['remedy'])
+
     def test_zookeeper_break(self):
         tolerate = 'high-availability.zookeeper.client.tolerate-suspended-connections'
         for options, then, certain in (({}, 'State change: RECONNECTED', [True]),

@@ -3,7 +3,8 @@
 
 #define NO_ANSWER_REMEDY                                                                           \
     "Look in the TaskManager's log for a pause, overload or network problem at that time. If "     \
-    "it was only slow, raise pekko.ask.timeout (akka.ask.timeout before Flink 1.18)."
+    "it was only slow, raise pekko.ask.timeout on the JobManager (akka.ask.timeout before Flink "  \
+    "1.18)."
 
 static const struct failure_kind in_subtasks[LOG_FAILURES] = {
     [LOG_FAILURE_UNKNOWN] = {"unknown", "the cause is unknown, because the log has no stack trace",
@@ -30,6 +31,13 @@ static const struct failure_kind in_subtasks[LOG_FAILURES] = {
     [LOG_FAILURE_NO_ANSWER] = {"taskmanager-unresponsive",
                                "a TaskManager did not answer the JobManager in time",
                                NO_ANSWER_REMEDY, true},
+    [LOG_FAILURE_JOBMANAGER_SLOW] = {"jobmanager-unresponsive",
+                                     "the JobManager did not answer a TaskManager in time",
+                                     "Look in the JobManager's log for a JobManager pause or "
+                                     "overload at that time (GC-PAUSE). If it was only slow, raise "
+                                     "pekko.ask.timeout on the TaskManagers (akka.ask.timeout "
+                                     "before Flink 1.18).",
+                                     true},
     [LOG_FAILURE_LEADER_CHANGED] = {"jobmanager-lost",
                                     "a TaskManager lost its JobManager, which was no longer the "
                                     "leader",

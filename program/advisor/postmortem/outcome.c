@@ -709,6 +709,7 @@ static void find_silence(struct inquiry *q)
         const struct story_failures *same = &q->run->failures[kind];
 
         if (same->count > 0 && (is_out_of_contact(kind) || kind == LOG_FAILURE_JOBMANAGER_SILENT ||
+                                kind == LOG_FAILURE_JOBMANAGER_SLOW ||
                                 kind == LOG_FAILURE_JOBMANAGER_UNREACHABLE)) {
             note_silence(q, same->last, q->story->events[same->last].at_ms);
         }

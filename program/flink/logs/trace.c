@@ -201,6 +201,7 @@ enum log_failure log_failure_of(const char *message)
         {LOG_FAILURE_WORKER_LOST, "Container killed on request"},
         {LOG_FAILURE_NO_ANSWER, "not responding after a rpcTimeout"},
         {LOG_FAILURE_NO_ANSWER, "Invocation of [RemoteRpcInvocation(TaskExecutor"},
+        {LOG_FAILURE_JOBMANAGER_SLOW, "Invocation of [RemoteRpcInvocation(JobMaster"},
         {LOG_FAILURE_SUBTASK_GONE, "is unexpectedly no longer running on task executor"},
         {LOG_FAILURE_SUBTASK_GONE, "from an OperatorCoordinator to a task was lost"},
         {LOG_FAILURE_NO_SLOTS, "NoResourceAvailableException"},
