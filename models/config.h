@@ -308,7 +308,8 @@ struct model_timeouts {
     int64_t registration_refused_delay_ns;
     int64_t worker_registration_timeout_ns; // taskmanager.registration.timeout (retention, too)
     int64_t slot_timeout_ns;                // taskmanager.slot.timeout
-    int64_t ask_timeout_ns;                 // pekko.ask.timeout
+    int64_t ask_timeout_ns;                 // pekko.ask.timeout, for the calls of a worker
+    int64_t master_ask_timeout_ns;          // for those of the master; 0: the same
     int64_t request_backoff_initial_ns;     // taskmanager.network.request-backoff.*
     int64_t request_backoff_max_ns;
     uint32_t connect_timeout_s; // taskmanager.network.netty.client.connectTimeoutSec; 0: none

@@ -38,6 +38,7 @@ struct model_worker {
     bool forgot_job; // it had no slot and no partition left when its master came
     bool frozen;     // it does nothing until it thaws
     bool told;       // while frozen: there is news of the leader for it
+    bool timed_out;  // while frozen: its own heartbeat timeout for the master expires meanwhile
     bool dropping;   // it has met a new leader: all that it holds goes once it is reported
     bool clearing;   // H36: all that it holds goes once the tasks before `clears_from` have ended
     bool awaits_request; // it is dead, and no master has requested its replacement yet
@@ -166,6 +167,8 @@ void workers_old_master_wakes(struct model_world *w, uint32_t incarnation);
 void worker_notices_loss(struct model_world *w, uint32_t worker);
 // The time without a heartbeat after which the master gives up a worker.
 int64_t workers_heartbeat_timeout_ns(const struct model_world *w);
+// The time for which the master waits for a worker's answer to a call.
+int64_t workers_ask_timeout_ns(const struct model_world *w);
 // Event: its heartbeat timeout.
 void worker_notice(struct model_world *w, uint32_t worker, uint64_t life);
 // It sees the leader's address and registers with it.
@@ -177,7 +180,8 @@ void worker_slots_ready(struct model_world *w, uint32_t worker, uint64_t life); 
 int64_t worker_finds_master_ns(struct model_world *w, uint32_t worker, int64_t thaws_ns);
 int64_t worker_takes_refusal_ns(struct model_world *w, uint32_t worker);
 
-// The worker is frozen from now on: when its master takes it for dead.
+// The worker is frozen from now on: when its master takes it for dead, or else whether it gives up
+// its master as it thaws.
 void worker_silence_unnoticed(struct model_world *w, uint32_t worker);
 // The worker died now: when its master learns of it.
 void worker_death_unnoticed(struct model_world *w, uint32_t worker, enum model_worker_end end);

@@ -349,7 +349,7 @@ void master_attempt_refused(struct model_world *w, uint32_t index)
     struct model_diagnosis why = w->workers.list[attempt->worker].disruption;
     // A host that has vanished refuses nothing, so the call times out.
     int64_t after_ns = why.incident == MODEL_INCIDENT_TASKMANAGER_VANISHED
-                           ? world_option(w, MODEL_OPTION_ASK_TIMEOUT)
+                           ? workers_ask_timeout_ns(w)
                            : w->config->cluster.refused_ns;
     incident_mark(w, index, why);
     world_push(w, w->now_ns + after_ns, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);

@@ -361,6 +361,13 @@ void workers_leader_published(struct model_world *w)
     }
 }
 
+int64_t workers_ask_timeout_ns(const struct model_world *w)
+{
+    const int64_t own_ns = world_option(w, MODEL_OPTION_MASTER_ASK_TIMEOUT);
+
+    return own_ns > 0 ? own_ns : world_option(w, MODEL_OPTION_ASK_TIMEOUT);
+}
+
 // A worker first looks up the address of its leader. A master that is blocked does not answer, so
 // that this fails and is tried again after a pause (RetryingRegistration.startRegistration).
 static int64_t lookup_ends_ns(struct model_world *w, int64_t tried_ns, int64_t unblocked_ns)
@@ -421,7 +428,7 @@ int64_t worker_takes_refusal_ns(struct model_world *w, uint32_t worker)
 {
     const struct model_timeouts *timeouts = &w->config->timeouts;
     struct model_worker *self = worker_of(w, worker);
-    bool refused = self->thaws_ns - w->now_ns > world_option(w, MODEL_OPTION_ASK_TIMEOUT);
+    bool refused = self->thaws_ns - w->now_ns > workers_ask_timeout_ns(w);
     bool waits = self->thaws_ns - self->seen_ns < world_option(w, MODEL_OPTION_FIRST_REGISTRATION);
 
     SIM_ASSERT(self->frozen && self->thaws_ns >= w->now_ns);
@@ -594,19 +601,23 @@ static int64_t silence_noticed(struct model_world *w, uint32_t worker, bool is_r
 // A stopped process accepts calls and answers none, so that only the timeout tells.
 void worker_silence_unnoticed(struct model_world *w, uint32_t worker)
 {
-    const struct model_worker *self = worker_of(w, worker);
+    struct model_worker *self = worker_of(w, worker);
 
     SIM_ASSERT(self->frozen);
+    self->timed_out = false;
     if (!w->master.alive || !counts_on(w, self) ||
         world_option(w, MODEL_OPTION_HEARTBEAT_INTERVAL) <= 0) {
         return;
     }
-    int64_t lost_ns = heartbeat_before(w, self, heartbeat_from(w, worker, w->now_ns)) +
-                      workers_heartbeat_timeout_ns(w);
+    int64_t last_ns = heartbeat_before(w, self, heartbeat_from(w, worker, w->now_ns));
+    int64_t lost_ns = last_ns + workers_heartbeat_timeout_ns(w);
     if (lost_ns < self->thaws_ns) {
         world_push(w, lost_ns > w->now_ns ? lost_ns : w->now_ns, MODEL_EVENT_WORKER_DEAD_NOTICED,
                    worker, self->registrations);
+        return;
     }
+    int64_t own_ns = world_option(w, MODEL_OPTION_HEARTBEAT_TIMEOUT);
+    self->timed_out = own_ns > 0 && last_ns + own_ns < self->thaws_ns;
 }
 
 void worker_death_unnoticed(struct model_world *w, uint32_t worker, enum model_worker_end end)

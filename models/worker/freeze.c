@@ -48,6 +48,10 @@ void worker_thaw(struct model_world *w, uint32_t worker)
         worker_disconnect(w, worker, w->config->worker_policy.recovery_enabled, self->disruption);
     else if (self->connected && self->told)
         worker_notices_loss(w, worker);
+    // Its overdue timer fires before it reads the waiting heartbeats. It then fails its tasks and
+    // disconnects, which the master handles like a timeout of its own (DefaultHeartbeatMonitor).
+    if (self->timed_out && self->connected)
+        world_push(w, w->now_ns, MODEL_EVENT_WORKER_DEAD_NOTICED, worker, self->registrations);
     self->told = false;
     inputs_worker_thawed(w);
     if (w->workers.published != 0 && w->workers.published != self->refused_by &&

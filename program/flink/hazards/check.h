@@ -135,7 +135,7 @@ bool hazard_can_flush_often(const struct hazard_check *check);
 // The time that a timeout must tolerate for a pause of this length: a fifth more, rounded up.
 int64_t hazard_pause_tolerance_ns(int64_t pause_ns);
 // Adds a longer pekko.ask.timeout to the finding's fix if a JobManager pause of this length can
-// fail subtasks that start or request a split.
+// fail subtasks that start or request a split. Each role gets it only if its own is too short.
 void hazard_raise_ask_timeout(struct hazard_check *check, int64_t pause_ns);
 
 // The entries, by subject. Each list ends with NULL.

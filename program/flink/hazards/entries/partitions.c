@@ -391,15 +391,40 @@ static enum config_role impatient_role(struct hazard_check *check)
                : scenario_flink_reader(check->context->config, KEY_HEARTBEAT_TIMEOUT);
 }
 
+// Whether only the JobManager has the longer pekko.ask.timeout, where it does not cover its pauses.
+static bool workers_ask_sooner(const struct hazard_context *context)
+{
+    struct hazard_check reading = {.context = context}; // a template must not hide the heartbeat
+    return hazard_value(&reading, KEY_ASK_TIMEOUT).number <
+               hazard_value_for(&reading, CONFIG_MASTER, KEY_ASK_TIMEOUT).number &&
+           !reading.is_unknown;
+}
+
+static void describe_ask_timeouts(struct hazard_check *check)
+{
+    const int64_t masters_ns = hazard_value_for(check, CONFIG_MASTER, KEY_ASK_TIMEOUT).number;
+    hazard_describe(check, KEY_ASK_TIMEOUT,
+                    "A call uses the caller's timeout, so the TaskManagers wait %s for a paused "
+                    "JobManager, and not its %s.",
+                    hazard_duration(hazard_value(check, KEY_ASK_TIMEOUT).number).text,
+                    hazard_duration(masters_ns).text);
+    hazard_locate(check, CONFIG_MASTER, KEY_ASK_TIMEOUT);
+}
+
 static bool gc_pause_applies(struct hazard_check *check)
 {
     const enum config_role role = impatient_role(check);
     int64_t timeout_ns = hazard_value_for(check, role, KEY_HEARTBEAT_TIMEOUT).number;
+    const bool is_short = timeout_ns < 20 * NS_PER_S;
+    if (!is_short && workers_ask_sooner(check->context)) {
+        describe_ask_timeouts(check);
+        return true;
+    }
     hazard_describe(check, KEY_HEARTBEAT_TIMEOUT,
                     "A process that pauses for more than %s counts as failed.",
                     hazard_duration(timeout_ns).text);
     hazard_locate(check, role, KEY_HEARTBEAT_TIMEOUT);
-    return timeout_ns < 20 * NS_PER_S;
+    return is_short;
 }
 
 // Without a scenario, the length of the pauses is unknown.
@@ -422,14 +447,28 @@ int64_t hazard_pause_tolerance_ns(int64_t pause_ns)
     return round_up(pause_ns + pause_ns / 5, 5 * NS_PER_S);
 }
 
+static void set_ask_timeout(struct hazard_check *check, unsigned processes, int64_t timeout_ns)
+{
+    hazard_set(check, processes, KEY_ASK_TIMEOUT, hazard_duration(timeout_ns).text);
+    hazard_cost(&check->finding->fix, "A call to a hung process fails only after %s.",
+                hazard_duration(timeout_ns).text);
+}
+
 void hazard_raise_ask_timeout(struct hazard_check *check, int64_t pause_ns)
 {
-    int64_t timeout_ns = hazard_pause_tolerance_ns(pause_ns);
-    if (!scenario_flink_is_later(check->context->config, KEY_ASK_TIMEOUT) &&
-        hazard_value(check, KEY_ASK_TIMEOUT).number < pause_ns) {
-        hazard_set(check, HAZARD_CLUSTER, KEY_ASK_TIMEOUT, hazard_duration(timeout_ns).text);
-        hazard_cost(&check->finding->fix, "A call to a hung process fails only after %s.",
-                    hazard_duration(timeout_ns).text);
+    if (scenario_flink_is_later(check->context->config, KEY_ASK_TIMEOUT)) {
+        return;
+    }
+    // A role whose own value is long enough keeps it.
+    unsigned processes = 0;
+    if (hazard_value(check, KEY_ASK_TIMEOUT).number < pause_ns) {
+        processes |= HAZARD_TASKMANAGER;
+    }
+    if (hazard_value_for(check, CONFIG_MASTER, KEY_ASK_TIMEOUT).number < pause_ns) {
+        processes |= HAZARD_JOBMANAGER;
+    }
+    if (processes != 0) {
+        set_ask_timeout(check, processes, hazard_pause_tolerance_ns(pause_ns));
     }
 }
 
@@ -457,8 +496,14 @@ static void raise_heartbeat(struct hazard_check *check, int64_t pause_ns)
 
 static void gc_pause_fix(struct hazard_check *check)
 {
+    const int64_t pause_ns = longest_pause_ns(check->context->scenario, false);
     raise_heartbeat(check, longest_pause_ns(check->context->scenario, true));
-    hazard_raise_ask_timeout(check, longest_pause_ns(check->context->scenario, false));
+    if (pause_ns == 0 && workers_ask_sooner(check->context)) {
+        set_ask_timeout(check, HAZARD_TASKMANAGER,
+                        hazard_value_for(check, CONFIG_MASTER, KEY_ASK_TIMEOUT).number);
+    } else {
+        hazard_raise_ask_timeout(check, pause_ns);
+    }
 }
 
 static const struct hazard gc_pause = {
@@ -472,13 +517,18 @@ static const struct hazard gc_pause = {
                    "cause. A TaskManager's tasks fail, and its finished subtasks run again. A "
                    "stall of the JobManager's main thread, which sends the heartbeats, fails every "
                    "running task. A subtask that starts or requests a split fails sooner, when "
-                   "the paused JobManager does not answer for pekko.ask.timeout (10 s).",
+                   "the paused JobManager does not answer for the TaskManager's pekko.ask.timeout "
+                   "(10 s). If the roles have different heartbeat timeouts, the shorter one "
+                   "counts.",
     .evidence = "Flink's documentation. Flink 1.20.5 and 2.3.0: a JobManager pause of 13 s failed "
                 "a job with a FileSource in 2 of 2 runs, and in 0 of 2 with a pekko.ask.timeout of "
                 "40 s. Flink 1.20.5: a pause of 20 s also ended the Kubernetes lease, and the "
-                "failing job was suspended and recovered in 2 of 2 runs.",
+                "failing job was suspended and recovered in 2 of 2 runs. Flink 1.20.5 and 2.3.0: "
+                "with 60 s only on the JobManager, a pause of 15 s failed 3 of 3 runs, and with "
+                "60 s only on the TaskManager, 0 of 2. A TaskManager that paused beyond only its "
+                "own heartbeat timeout failed 4 of 4 runs.",
     .remedy = "Keep heartbeat.timeout and pekko.ask.timeout above the longest pause in your GC "
-              "logs.",
+              "logs, on the JobManager and on the TaskManagers.",
     .caveat = "An imported job has no deployment time, so only its split requests time out. A "
               "pause that also ends the leadership can suspend a failing job, which then "
               "recovers. That is a race, which Recoup lets the job win unless a heartbeat "

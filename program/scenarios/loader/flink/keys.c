@@ -130,7 +130,8 @@ static const struct scenario_flink_key rows[] = {
      .old = "pekko.ask.timeout"},
     {APPLIED("pekko.ask.timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, "10 s",
              CONFIG(timeouts.ask_timeout_ns),
-             "How long a split request or a registration waits for a paused process or a replay.",
+             "How long a split request or a registration waits for a paused process or a replay. "
+             "The caller's value counts, which for these calls is the TaskManagers'.",
              "RpcOptions"),
      .old = "akka.ask.timeout", .since = FLINK_1_18},
     {APPLIED("high-availability.zookeeper.client.tolerate-suspended-connections", SCENARIO_BOOLEAN,

@@ -28,9 +28,11 @@ static bool is_decided_by_client(const struct config *config, const char *key)
 
 enum config_role scenario_flink_reader(const struct config *config, const char *key)
 {
-    static const char *const prefixes[] = {"taskmanager.", "cluster.registration.",
-                                           "heartbeat.timeout", SCENARIO_FRAME_KEY,
-                                           "akka.framesize"};
+    // Both roles have the timeouts. A call uses the caller's, and the calls that fail a job during
+    // a JobManager pause come from the TaskManagers.
+    static const char *const prefixes[] = {
+        "taskmanager.",     "cluster.registration.", "heartbeat.timeout", "pekko.ask.timeout",
+        "akka.ask.timeout", SCENARIO_FRAME_KEY,      "akka.framesize"};
     for (size_t i = 0; i < sizeof(prefixes) / sizeof(prefixes[0]); i++) {
         if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0 &&
             config_has_role(config, CONFIG_WORKERS)) {

@@ -217,7 +217,8 @@ static bool is_simulated_for(const struct config *config, enum config_role role,
     bool has_effect =
         is_jvm_key(key) || (row->option.flags & (SCENARIO_NO_EFFECT | SCENARIO_NOT_MODELLED)) == 0;
     bool is_for_both = strcmp(key, KEY_RECOVERY) == 0 || strcmp(key, KEY_HA_TYPE) == 0 ||
-                       strcmp(key, "heartbeat.timeout") == 0;
+                       strcmp(key, "heartbeat.timeout") == 0 ||
+                       strcmp(key, "pekko.ask.timeout") == 0;
     return has_effect && !scenario_flink_is_later(config, key) &&
            (is_for_both || scenario_flink_reader(config, key) == role);
 }
