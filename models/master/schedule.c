@@ -341,6 +341,30 @@ static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
     world_push(w, attempt->start_ns, MODEL_EVENT_ATTEMPT_START, index, 0);
 }
 
+// Flink prefers a slot on the worker of a pointwise producer (DefaultPreferredLocationsRetriever).
+static uint32_t choose_worker(struct model_world *w, uint32_t gid)
+{
+    const struct model_world_stage *stage = &w->stages[world_stage_of(w, gid)];
+
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        const struct model_world_stage *producer = &w->stages[edge->producer];
+        uint32_t first, count;
+
+        if (edge->exchange != RECOUP_POINTWISE)
+            continue;
+        recoup_pointwise_producers(producer->parallelism, stage->parallelism,
+                                   gid - stage->gid_first, &first, &count);
+        for (uint32_t i = first; i < first + count; i++) {
+            uint32_t attempt = w->subtasks[producer->gid_first + i].attempt;
+
+            if (attempt != MODEL_NONE && any_slot_free(w, world_attempt(w, attempt)->worker))
+                return world_attempt(w, attempt)->worker;
+        }
+    }
+    return bitset_first(&w->schedule.free_workers);
+}
+
 void schedule_deploy(struct model_world *w)
 {
     struct model_schedule *s = &w->schedule;
@@ -350,7 +374,7 @@ void schedule_deploy(struct model_world *w)
     SIM_ASSERT(w->master.alive && w->master.started);
     while (s->ready.count > 0 && s->free_workers.count > 0 && w->error == 0) {
         uint32_t gid = bitset_take(&s->ready);
-        deploy(w, gid, bitset_first(&s->free_workers));
+        deploy(w, gid, choose_worker(w, gid));
         if (w->outage.open)
             outage_end(w);
     }

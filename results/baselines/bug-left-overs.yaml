@@ -8,12 +8,13 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.00118 slot-h, delay: 0.1585 min, written: 11.37 KiB, requests: 20, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.00118 slot-h, delay: 0.1585 min, written: 11.37 KiB, requests: 20, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.00118 slot-h, delay: 0.1585 min, written: 11.37 KiB, requests: 20, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 87663f467e904e89049a7679d81672e7
 scenario-file: '../../scenarios/bugs/left-overs.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED

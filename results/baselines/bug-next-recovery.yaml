@@ -8,12 +8,13 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 9b5dab8e394e1f86b84a1e316b9f093b
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: TIMEOUT

@@ -8,12 +8,13 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0.9883 KiB, requests: 8, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0.9883 KiB, requests: 8, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0.9883 KiB, requests: 8, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 462170f70e4f1a8123513d06e2b54034
 scenario-file: '../../scenarios/bugs/write-error.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED

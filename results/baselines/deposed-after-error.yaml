@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1493 slot-h, delay: 0.5432 min, written: 1438 KiB, requests: 308, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1493 slot-h, delay: 0.5432 min, written: 1438 KiB, requests: 308, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1493 slot-h, delay: 0.5432 min, written: 1438 KiB, requests: 308, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 9c4dbcef7148d1a5cd3e8ded03cc20ec
 scenario-file: '../../scenarios/library/deposed-after-error.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1991
-    fingerprint: 7a1a9298837838f48b3a9fbb5eb0d66a
+    fingerprint: 2ddef9221de0ac235e90582355e92c09
     layers:
       F1: 72f7a28baf32f881b71c1a64d312b22f
       F2: 24b0c02dbd7e3077d80d5d70854ac5b8
-      F3: 76db46634741dabeb9bfe910a146ad9c
+      F3: 7c364f34f2d9e4cd64a6f7c51ed167a6
       F4: c15cedf08ea3dd749bfb36ee52be65ef
-      F5: f02dd3a5f2091060afb744d6c8cb5bff
+      F5: 08d77a69e1591f31ce7da9bcbeba11d2
       F6: c010e6d405d99bd917cf297a4805ff13
     spacing: 64
     points: [
@@ -33,9 +34,9 @@ runs:
       657d56a17be9deb8, 9c1ae8b878693fcc, 63894b61a99e0bb1, 71b59bcd9ca57eab,
       ccdf3e7773179bb5, 21f2335258af60bd, 34c55eac5485313f, 0b1208b00cbe4575,
       8428371f116130cf, e8fe6e1e33f51683, f472c1267b834cf9, 8a56412c4ba1f354,
-      a132bea715ed61eb, 87a39334dc35e31d, e328ab5e8eedebd1, 5f2d483041c02f5f,
-      5d1ffcbd67c2b918, 69b96786bc102fe8, 8b7924feaad68d2e, 622d881116a7f8fc,
-      2234c85bdf7904df, 4bcef56cfba8fe14, e0d62b3a0a31beee]
+      a132bea715ed61eb, 87a39334dc35e31d, e328ab5e8eedebd1, 5f2d4830b8562c5e,
+      5d1ffcbd2fc9fec1, 69b967867fa358cd, 8b7924fe90e01fde, 622d8811c0b5f353,
+      2234c85b1c71a83e, 4bcef56c81f9fdcc, e0d62b3ae0a3391e]
 metrics:
   events: {values: [1991], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [358126897296], better: lower, tolerance: 1%, gate: true}

@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.09578 slot-h, delay: 0.5289 min, written: 1509 KiB, requests: 255, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.09578 slot-h, delay: 0.5289 min, written: 1509 KiB, requests: 255, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.09578 slot-h, delay: 0.5289 min, written: 1509 KiB, requests: 255, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 0c2d0ea0a64eeadc301743124e9a8a3c
 scenario-file: '../../scenarios/library/failing-snapshots.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1873
-    fingerprint: a0196853306cff5bd59dfd50f7e8266b
+    fingerprint: 02c990412507745d96b708f938d03e96
     layers:
       F1: 82e44d18893c6ece9cf314d964452783
       F2: 9b9f3d3f33f009640aebb6cb45e17ddb
-      F3: 889472c71d82cf6410494da77b036946
+      F3: dd4c8a1c78805e05073f2fe8317e2564
       F4: c5aec5c1c5a48a076d86a2bd1f56b1ac
-      F5: 03b4af732aa6b1c1d88fec6cf887d410
+      F5: 7c98bbc656a214b291288816b1557d9f
       F6: 6964c6a9e2760a1972ae0183981d8806
     spacing: 64
     points: [
@@ -32,10 +33,10 @@ runs:
       6f3f84e34d139139, b5945a4e04b73ddf, 621aec4479797b95, 4b44c14c62723c80,
       e8b05ee590f453f8, 03db29977df4e8f9, 9b89445c547113f9, c582cfb06681d73d,
       3c99f87d085611ad, 7a94e808d3e85e02, 17d0213827fb025a, 89fb5e6cd75c97b9,
-      cebe6a36e2a044eb, 443678b89c1663ca, 12eb2407b6e60ddc, 97b757412bb1cd6a,
-      0ce9b51a466d0d47, a5915c6590a5861d, 5a44e9b42c53bec0, bdb0a96bcade3b5e,
-      c124b8976d1edc67, 8e68a66b16e1b6fe, 276e73fa93e75c8d, d08399af097db066,
-      20bc253ea1b36f23]
+      cebe6a36e2a044eb, 443678b89c1663ca, 12eb24077f386cee, 97b75741163176d7,
+      0ce9b51a1c9cd500, a5915c65e6c005e2, 5a44e9b46e8954f7, bdb0a96bfa0e2731,
+      c124b897962b32e2, 8e68a66b3736d80e, 276e73faacc82228, d08399afb80f4a06,
+      20bc253e70a018aa]
 metrics:
   events: {values: [1873], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [357270172896], better: lower, tolerance: 1%, gate: true}

@@ -8,30 +8,31 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.1054 slot-h, delay: 1.48 min, written: 101.7 KiB, requests: 38, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.1054 slot-h, delay: 1.48 min, written: 101.7 KiB, requests: 38, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.1054 slot-h, delay: 1.48 min, written: 101.7 KiB, requests: 38, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: d1cc65d510a36df740828a88d03d4650
 scenario-file: '../../scenarios/file-sink-commits-twice.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 203
-    fingerprint: e439a78f92bebbe425482c4927abcfc0
+    fingerprint: 68aa645d19a20657f3e1e652661325db
     layers:
       F1: a23d3c5571c7353624172711de4d3153
       F2: f1fb6e251f67695764ca404139da7b38
-      F3: dff91b257fc1636a9d69c9adae653a44
+      F3: ee76cf076a2577b063db912776898054
       F4: cbb4f9ddbfa1e44f62a9d948a79e12ec
-      F5: 3120936a2240322248077747dc45ccbf
+      F5: 547aef0b0932a59832ed2ff087e431ae
       F6: dd5629293dd007b48f74aecdb37deafa
     spacing: 16
     points: [
       0ae29ce6e9339ae0, 59b0bc845634d5aa, 9077184821ef8df2, d14c78a036d97f91,
-      15d6dd3dfe6b270c, 5a9083f28522a936, d18e69518522a936, fcb1a4eb757eb12e,
-      94f41fb55f09cfbc, f5f233152df85b55, d79fac375728b90f, a0ef58ac0b64107b]
+      15d6dd3d775038d3, 5a9083f250c30a19, d18e695150c30a19, fcb1a4ebb7d1e7a2,
+      94f41fb56c28f035, f5f23315a8764e29, d79fac37cd2ccd45, a0ef58ace9a3a438]
 metrics:
   events: {values: [203], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [244655407365], better: lower, tolerance: 1%, gate: true}

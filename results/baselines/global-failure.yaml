@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 1.271 slot-h, delay: 3.548 min, written: 2353 KiB, requests: 399, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 1.271 slot-h, delay: 3.548 min, written: 2353 KiB, requests: 399, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 1.271 slot-h, delay: 3.548 min, written: 2353 KiB, requests: 399, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 7955bcc70b5b883a6b697a094c946755
 scenario-file: '../../scenarios/library/global-failure.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 2978
-    fingerprint: d26a8c8e07e867c122262680db833efd
+    fingerprint: 6e6a707d685d1fafb4c4efb56f2571f7
     layers:
       F1: b8a639c9780869cabf0d5736936ef4fb
       F2: 05631f93d9fc747cf7d2b7a23791b440
-      F3: 7c3dfcfbd49774130df2ff218e93b31e
+      F3: f0262483f34b284ca84367f567dbd2dd
       F4: 42889b677346d7cf0779eed785741024
-      F5: 66b8775d4ba1a96f12183b78f80a08a2
+      F5: 99a5f0ef827157bbde9265ca6dc094c6
       F6: a894e3f5afe117239ef696cb706a248e
     spacing: 128
     points: [
@@ -32,8 +33,8 @@ runs:
       09bdae1b99cb210f, 7fe6e88aa2055a77, 50669647cee70d88, f003a2354942821b,
       868f9f46de7f6843, 933a9e591d648e91, ffaa8c82541ecb11, 8d6d587251aef37b,
       1e69eb9f27f927ad, 3e4b7c50b1854e5e, c469be7c6c8b9d03, 5c85e68717603e01,
-      53b3b3f31f88de0b, 66a906a260511702, 37f39c944974db5e, 282f6403c4da01d8,
-      2d00aaab28d6a69d, a0db69a82db11768, da568ab86131df29]
+      53b3b3f31f88de0b, 66a906a260511702, 37f39c944974db5e, 282f6403b3530c4a,
+      2d00aaab94e266d2, a0db69a8c174ec19, da568ab8be65a8d0]
 metrics:
   events: {values: [2978], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [538422403977], better: lower, tolerance: 1%, gate: true}

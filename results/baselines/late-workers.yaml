@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 8.856 slot-h, delay: 4.948 min, written: 1899 KiB, requests: 721, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 8.856 slot-h, delay: 4.948 min, written: 1899 KiB, requests: 721, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 8.856 slot-h, delay: 4.948 min, written: 1899 KiB, requests: 721, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 820d633f9a6579adbd37ce90cea13bde
 scenario-file: '../../scenarios/library/late-workers.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 13904
-    fingerprint: 6b8f09733489072c746b11185828741c
+    fingerprint: 77e27143bdea954c28e9328ac157a950
     layers:
       F1: 3592ea5392e105d6d3f85bb3236a387f
       F2: e62f43a2969b07c3b1e8302d10294736
-      F3: b5eabf27a30caf5291c38e721d5f378b
+      F3: 802d95a890dba0a071a58887226e5a0c
       F4: 8939d714792e0d9beab19c207e03cf29
-      F5: 28499d6967fec7b74c08b81116d66b0a
+      F5: ac7174e53e083383673168b7372b2937
       F6: bb74902a54a92b2b51f733c89016e036
     spacing: 512
     points: [
@@ -34,7 +35,7 @@ runs:
       4b9f9d9d86f0f313, 5caee7277c40f460, 100d5b8f9218826c, 815b29ca01610470,
       aa09cfa6f6369d61, d602aad965c642d2, fdb7137297bedd6c, bd6bf443cdb1e74b,
       31fd9a60071d04ae, ff73f7258e9d142c, 27cfafa8fe4e5e9d, 69b4454bbb0ab23d,
-      b0babf43931bdb52, d97f5af44307a7df, db3d7ba5a3f9f05a]
+      b0babf43931bdb52, d97f5af43e928d17, db3d7ba5a5e9d527]
 metrics:
   events: {values: [13904], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [1296329206400], better: lower, tolerance: 1%, gate: true}

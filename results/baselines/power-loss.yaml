@@ -8,30 +8,31 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: cab3a9bf38798305f0c562c7b8b4e61b
 scenario-file: '../../scenarios/library/power-loss.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 4288
-    fingerprint: cf377e28a19c021b4cb4ba2d96590224
+    fingerprint: 162069d3567f57e1b1c62ac8964da711
     layers:
       F1: 2d78e7f253623ae0cf7c3f8b86b36370
       F2: cac20775470b220d72248a3dee9649b3
-      F3: 9b7336ed23f878d989faba029223570d
+      F3: 8e8b93b888df03a17ee0a5752b9f7c6c
       F4: a845286de1d8359f738ae2b71aa5559c
-      F5: 674536169132583a509310a17e58be23
+      F5: 7bf25a7c0b1ab540f92d62a0659d2757
       F6: bcd5b5dc3dcc8c8b13e4b43ff1670df2
     spacing: 256
     points: [
       e3605d8cef86e59c, 8b6683e53ae2783a, f53508d002d29b36, 3c257d1f4c1c43ee,
       91f9ff6e672c26b9, 95ae1632c5a5493c, dcee10c42efe90f9, ccc5d67a38baa99d,
-      0c5a9bc32eab9735, 2d0a440a6ec084c4, 16eedd40e2250ba2, 347f773239885801,
-      44dbf420471a5884, 4ba32cd0c1813924, 00dff2c4edd514b1, b44a4439fba55d99]
+      0c5a9bc3a67844b2, 2d0a440ac55c9767, 16eedd4027cc619d, 347f77323972b885,
+      44dbf420149d738b, 4ba32cd05463e351, 00dff2c41c56d777, b44a443995bde343]
 metrics:
   events: {values: [4288], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [810546720299], better: lower, tolerance: 1%, gate: true}
@@ -76,7 +77,7 @@ metrics:
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
-  shuffle-peak: {values: [353370112], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [357564416], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [181047159292], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [21941023076], better: lower, tolerance: 1%, gate: false}

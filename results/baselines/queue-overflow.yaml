@@ -8,32 +8,33 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.07857 slot-h, delay: 0.5294 min, written: 3291 KiB, requests: 115, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.07857 slot-h, delay: 0.5294 min, written: 3291 KiB, requests: 115, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.07857 slot-h, delay: 0.5294 min, written: 3291 KiB, requests: 115, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 9427e5fd97314137c6f09d04507650f6
 scenario-file: '../../scenarios/library/queue-overflow.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1473
-    fingerprint: 725cfdad76c25f74516947d0b082cc33
+    fingerprint: f60c08ec006f7b98d833daf258f34d85
     layers:
       F1: 1f0606d535ca73ace342cf4b288a7dcf
       F2: ce630a8451d85d4bcf59b7abf35d190f
-      F3: 0dd05444f952b19cfc573bbc4bc1ca3a
+      F3: 28ce7c5b7bb1947c47c3c28dc908b007
       F4: 093783ac29569c047334074afa058d6e
-      F5: 2426bc36f8f7c1fdadb94e6a727019ba
-      F6: 6d84f6058173c418b07c52bfa9ebd62a
+      F5: b69b6ec0e319f68c0799c5d836698eb6
+      F6: 5ad04041e88f95967752e9b8e9dd857b
     spacing: 64
     points: [
       8a59840b57099f0c, 94074199e5e7ab20, 074eafaae3e34934, 8fca33e2e3e34934,
       d5095461e3e34934, 58cae99be3e34934, 4ff33a9ae3e34934, 30a3c946e3e34934,
       7f630a6be3e34934, e93b094fe3e34934, 830c1fc8e3e34934, 4e5fea34e3e34934,
-      ff06c91943e7a0be, 52ca8521ef0f7d7c, 0e166b8c4ec49740, df7ce11ccec079ae,
-      b78932b4cb5e2197, ac5a0e69bb230972, 684213f574f9b439, 531dcb0f14299ebe,
-      fda879ca3251032b, 9d70bf8fd3dbffb2, f7634bf7cbd2a51a]
+      ff06c91943e7a0be, 52ca8521ef0f7d7c, 0e166b8c69eb2300, df7ce11c166b686d,
+      b78932b4909f4ea8, ac5a0e69acc2eb4c, 684213f5163972ed, 531dcb0fe93d307d,
+      fda879ca07c41422, 9d70bf8fe66b9871, f7634bf76c2fa8e5]
 metrics:
   events: {values: [1473], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [357298480731], better: lower, tolerance: 1%, gate: true}
@@ -51,7 +52,7 @@ metrics:
   busy: {values: [7326734613201], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [282834691084], better: lower, tolerance: 1%, gate: true}
-  orphaned: {values: [242653395200], better: lower, tolerance: 1%, gate: false}
+  orphaned: {values: [242650185200], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [432], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [3369857], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [91], better: lower, tolerance: 1%, gate: false}

@@ -8,24 +8,25 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2192 slot-h, delay: 1.203 min, written: 1382 KiB, requests: 257, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2192 slot-h, delay: 1.203 min, written: 1382 KiB, requests: 257, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2192 slot-h, delay: 1.203 min, written: 1382 KiB, requests: 257, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: f7f9f47b1e8edb0b08a601939c78e780
 scenario-file: '../../scenarios/library/release-waits.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1934
-    fingerprint: 6e043c6463c82fd62c0a82bce0662435
+    fingerprint: 4cea9eee6ba7532cc838b314f4cf220b
     layers:
       F1: 23f3adf3a322197bfc55be9a863db039
       F2: 889581356505c5d7f849eede34ce9768
-      F3: 3be90f764d2e13c0326a4fe83d3da777
+      F3: 70cd9f51aa631e782117dea3bc8cd9a4
       F4: 01bbfe9bdbc3742aca53468d6f1151cc
-      F5: e3a0f0d7c06a01b9bebcc391c71b8fd5
-      F6: c3fc020577592c79826628a0ced530ef
+      F5: f947caa40d91679a753856dc9a946e23
+      F6: e6a0e54dba0faee4938734cb0bc20eb4
     spacing: 64
     points: [
       1df920ac2fe54c86, e4b3bcfc4d726cdc, de07995ec0da2172, 3b9197f60b05b73e,
@@ -33,9 +34,9 @@ runs:
       b2d9277e623b8e14, ccbd29d299cb210f, 31eb82f007b8a692, deb40457a2055a77,
       0d47a00ac41c2cc3, c297dbffcee70d88, e72fda51adcaa005, ee13c5693849a5b8,
       30bc828c0c60d1e3, 6063da3543a70aad, 432dda9ea5a83ab8, f620960036c1d2bd,
-      e9b615251fc3f0d8, 9fc3a040959c8bd9, 802695f0976efd3d, 4b9081c4cda13526,
-      768a2e0f0f085042, 67366b8bdee23578, cd56d7fed7fe3d55, 1eae7d7e8507505b,
-      47e59ae1ae8b9b84, 6a97934c1a3680d5]
+      e9b615251fc3f0d8, 9fc3a040959c8bd9, 802695f0976efd3d, 4b9081c4160c29b6,
+      768a2e0ffb1ec100, 67366b8b0b198eb5, cd56d7fed77f82ea, 1eae7d7e001f9934,
+      47e59ae1d8cbbe93, 6a97934cc4a4cc20]
 metrics:
   events: {values: [1934], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [397732490380], better: lower, tolerance: 1%, gate: true}
@@ -53,7 +54,7 @@ metrics:
   busy: {values: [7832882437959], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [788982515842], better: lower, tolerance: 1%, gate: true}
-  orphaned: {values: [206196954992], better: lower, tolerance: 1%, gate: false}
+  orphaned: {values: [206197638992], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [813], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [1414736], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [228], better: lower, tolerance: 1%, gate: false}

@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0 slot-h, delay: 9.946 min, written: 1198 KiB, requests: 309, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 9.946 min, written: 1198 KiB, requests: 309, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 9.946 min, written: 1198 KiB, requests: 309, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: f9e4beecee37f72dd63848e7f5e96547
 scenario-file: '../../scenarios/library/result-waits.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1889
-    fingerprint: a631ecedc2e7d5c02fefdba4dede3d42
+    fingerprint: a8cb7810fd33d1327c638f46af1efb4a
     layers:
       F1: e7458762e687ef7d5e467d5368eeaffb
       F2: 0951458246d17072169462d407fbe75e
-      F3: cd6f36d7dcb00cfc49cd56164102dc24
+      F3: 8b51d400cbd8b507b2296f4227ba5811
       F4: 875d1ddc346ee7d5c6a6a3fdccdc9b12
-      F5: 3e8762aafe736565c27e579957c755ac
+      F5: dc39a0c083c4321eb8c8299b43177123
       F6: 7438fe8243f30d01c0886ec04c1a5c1d
     spacing: 64
     points: [
@@ -33,9 +34,9 @@ runs:
       ce308f9c623b8e14, 09bdae1b99cb210f, 332b30fd07b8a692, 7fe6e88aa2055a77,
       f41d12e4c41c2cc3, 50669647cee70d88, e43fce9cadcaa005, a6c0ca513849a5b8,
       b07937530c60d1e3, ab48ec9143a70aad, d66eafcaa5a83ab8, 47cbfb69a66888b1,
-      8fc64328336c9069, 37175cf3b54fa273, 712785bef8d36e57, eef61fa1c86714e0,
-      c19ff9150b292381, f51af92b1aa2fd0a, f5ad3a6b4392a6e3, cf8a7b0900135001,
-      39d7c14df21f9099]
+      8fc643287eaec341, 37175cf35990ebfc, 712785be0a18db92, eef61fa11349f690,
+      c19ff915e730cd97, f51af92bc1472d78, f5ad3a6bb3baf7d3, cf8a7b094ed3dedc,
+      39d7c14dbd10897a]
 metrics:
   events: {values: [1889], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [922281253934], better: lower, tolerance: 1%, gate: true}

@@ -8,34 +8,35 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 8c249896aef19c2b5b19a252afd17093
 scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1995
-    fingerprint: fe44b3e964ec56160f2c95707d6701b4
+    fingerprint: e7f2d5e95c9a2024a560354ed258a8e7
     layers:
       F1: aaeb3cc400ae4ed244b6df39e88d735a
       F2: c72720e07c8001c497943f3a88f808c8
-      F3: cc31fd5001bd7ad41804ad4f79eefbd8
+      F3: 8b2e731a6b4f1a76f310e66f922fda4c
       F4: aa1014658ed8b8fb99a3a1cdaf40a586
-      F5: abac2bbdb90c4e1d7c528550f4258028
-      F6: 1628f874393c5ca3d19c44c9828722aa
+      F5: 0439be9f649cd21192a5ca3122081964
+      F6: e9320939dca05cb1640a1c0739cd78b0
     spacing: 64
     points: [
       2ea3bdb2fc4c9f83, b46cd6184997c61a, 8ac5a0abcdf86c63, c85aedc8ecbcca1a,
       a2a1fb084c1b0da2, f6383b89feef3331, 049093355a1a07f2, 0fa8d688e0bad962,
       d12fb1566832a90a, 94de086259110d28, 2f658f06808bd3d7, c778aac7ea780da0,
       19510cd71ee5d4cc, 01d81ee1ba12d0f6, f9c0fba47960a1ea, c01ad28c76b1eb29,
-      caf6ea15cd3d32ff, c14677162c89559e, 85ce3de1c44af435, 90dfebd1bcda7340,
-      b7b2392045c28c6b, d017e99323f673f0, 3bf2f1568db9579c, 817010508983748c,
-      349ee075a51126e1, dbefa56cfb8ccb10, fadf0d106de60834, 53319fcb847c9ac9,
-      bb36e95b14df7820, 0783e8d146ecd3b7, 79d3d2d0b55adc6e]
+      caf6ea15cd3d32ff, c14677162c89559e, 85ce3de1dfe788a0, 90dfebd1c35b39be,
+      b7b23920e4450ddb, d017e9938580db25, 3bf2f1562d6bf1bb, 81701050844bb229,
+      349ee07580380f65, dbefa56c6b5b25f7, fadf0d10f58fe5a7, 53319fcb9c9dafd4,
+      bb36e95bd13d84ca, 0783e8d188bf4e77, 79d3d2d0c6735474]
 metrics:
   events: {values: [1995], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [399340532818], better: lower, tolerance: 1%, gate: true}
@@ -53,7 +54,7 @@ metrics:
   busy: {values: [8249139139021], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1205239216904], better: lower, tolerance: 1%, gate: true}
-  orphaned: {values: [242394095175], better: lower, tolerance: 1%, gate: false}
+  orphaned: {values: [242390885175], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [637], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [391651], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [201], better: lower, tolerance: 1%, gate: false}

@@ -8,33 +8,34 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.09404 slot-h, delay: 0.5877 min, written: 1199 KiB, requests: 234, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.09404 slot-h, delay: 0.5877 min, written: 1199 KiB, requests: 234, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.09404 slot-h, delay: 0.5877 min, written: 1199 KiB, requests: 234, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: deb614a9391c74d5762305e7e365be89
 scenario-file: '../../scenarios/library/slow-flushes.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1736
-    fingerprint: 5429f57a3806fec43019db5fafd1d8cf
+    fingerprint: 8442e7aa07964afdc9a6c5f515704699
     layers:
       F1: d39d3cd30af751cd4d47a0c3b2cb966d
       F2: 16a99f46091d975f781bc7a7d347099e
-      F3: deeb88e20bd4dcf671c42b6cb79c77ed
+      F3: 1c8dbcf7db796ba158040b8a19e139ac
       F4: 401851737624b3fd1f1e22a28cda0160
-      F5: ed1c2fbdb058481991f674ae62b3088b
-      F6: ce1f2ce75c5910eccd8ffdba526f2d95
+      F5: 7200d66a025fb08cfe775ddb6bc70830
+      F6: eb55d7db16d06d28aa7cb89ce9a35e26
     spacing: 64
     points: [
       56d713718c870b9b, 35c8585421664417, 3f9d24ebc5717463, 3a5ac84f2b4c838e,
       11cf6d31fb40aa64, 6e1703489ace10af, 1fab24a9b3c166c5, e36c198e21adc688,
       96a9d0e9abd9c706, b7ad60c9ce0f558b, dacc098b28ab73f1, 0c3151a12fbf3f88,
       7f08cce4d22ff395, 2483bc2419228065, da60f534eed953f7, 52b56f6bdf6be254,
-      ada13c9278f53ad1, cbd85567661cec16, 42b819e11e06831c, 7a98a49a2e4caeb8,
-      c910c706ecfd4f77, b31328e252161e12, 25d557a9b1413739, 57d667578bb01475,
-      609e7570820912eb, 8581903a8c9e2488, 1ce8674d280b60c1]
+      ada13c9278f53ad1, cbd85567661cec16, 42b819e11e06831c, 7a98a49a2dc1ebc0,
+      c910c706652e6e4f, b31328e2ddd67ce2, 25d557a9e30300d1, 57d6675711287ef8,
+      609e7570be5a5d3e, 8581903a92235db6, 1ce8674d0774f1f0]
 metrics:
   events: {values: [1736], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [360798882621], better: lower, tolerance: 1%, gate: true}
@@ -52,7 +53,7 @@ metrics:
   busy: {values: [7382445092444], better: lower, tolerance: 1%, gate: false}
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [338545170327], better: lower, tolerance: 1%, gate: true}
-  orphaned: {values: [242542379050], better: lower, tolerance: 1%, gate: false}
+  orphaned: {values: [242539169050], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [531], better: neither, tolerance: 1%, gate: false}
   io-event-store-bytes: {values: [1227461], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [206], better: lower, tolerance: 1%, gate: false}

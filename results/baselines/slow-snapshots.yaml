@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2397 slot-h, delay: 0.933 min, written: 1036 KiB, requests: 179, seeds: 2, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2397 slot-h, delay: 0.933 min, written: 1036 KiB, requests: 179, seeds: 2, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2397 slot-h, delay: 0.933 min, written: 1036 KiB, requests: 179, seeds: 2, model: 18, recoup: '0.14.0'}
 scenario: c8b5c9454efe76e09cff367d56d62010
 scenario-file: '../../scenarios/library/slow-snapshots.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1766
-    fingerprint: 71dc7381dfcbb6af18e46230bf0d668c
+    fingerprint: 7ce5f7904ff643394d028d05436f6411
     layers:
       F1: 8092f76100e0c06aa56f2e9c2dda2364
       F2: 840187afd4261849f9dae6285c80baf3
-      F3: 21b26a41c7d3bf150796b7d48b8f6fd9
+      F3: 4570752b0c315f757b559a0c2e60cc1f
       F4: 9a976ce7c6a8b1bf68b49e3f91d41591
-      F5: 84059545c9598ad8dda8c6c429b6fc10
+      F5: 95b0d01b3cb8f0d19ab87c8cb6fb6d82
       F6: cc6e7f366f9c4e5746ee0fc4ba8d74f6
     spacing: 64
     points: [
@@ -33,18 +34,18 @@ runs:
       a1598edd431ef002, 0721036d781e2238, c51589fd393cf0e2, e956e4d0fcb347e0,
       196e3c36cbaddc27, 96de739bd3f8ae4b, 7a93c72b20918112, b13d4336fa8a680c,
       762625acddfae312, b3e16ae1046d8c97, d513450380ff32db, 8241033a673fcba8,
-      6ad636c7838013bf, 17d5217c6e663301, 0c9c297741175359, 2341bec0b3e9c1e4,
-      2c941f1a3f007885, 383693053e316f1f, d8ac65d8ef83ed91]
+      6ad636c7838013bf, 17d5217c0b755d55, 0c9c2977cc5bfa8d, 2341bec00841a717,
+      2c941f1a958821a5, 383693052dbd7a31, d8ac65d841e5dcfa]
   - seed: 3
     state: FINISHED
     events: 1732
-    fingerprint: 5fe8aaff8778422811ae9b56909fc8e3
+    fingerprint: 553b4970d650c5f3463d55a5e5a2331e
     layers:
       F1: 079732f3a7348a8b6d781d9f26917be8
       F2: 599b38fe7aca92e6dd4429c6a78d7531
-      F3: d42779055f91ca36153c872b91599ca0
+      F3: 3c22fae81c982242a2b254af169ef3b2
       F4: 654acb0296bb38efa78c63625c4aa671
-      F5: 7bc4c9e5c0149c534025aa7e846d61ad
+      F5: afcca99b59ac2e8bafdf8f96560d9c1f
       F6: 657c97b76f298019f5a2289e9cc08011
     spacing: 64
     points: [
@@ -53,8 +54,8 @@ runs:
       a2abac86e9134373, 7469f9b3826c5909, b4761113fcad8276, b88b49e071892068,
       d570bfa571168869, 2293066892139cdf, ef99e9afa4393466, 8191618a2810a00a,
       dc6bd640c08c1231, e836fdceb54df76e, 750100fb16d04183, 76a2f8a21b93b41e,
-      697c12d0ab3a3a15, aaed0e79fe5f27d5, 4c9d6d491f82fdd9, c488322ca3d30427,
-      709209b16882c663, c11b53d5904b10f2, 40cff71688b7116e]
+      697c12d07d6645d9, aaed0e7982a0b477, 4c9d6d49ddeb2abe, c488322c602dbaf5,
+      709209b122b62997, c11b53d57b04df6c, 40cff71612c99f59]
 metrics:
   events: {values: [1766, 1732], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [382313638869, 390175113288], better: lower, tolerance: 1%, gate: true}

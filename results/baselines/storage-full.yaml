@@ -8,12 +8,13 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: eaa0853b75558f605eb5cff20b7e063d
 scenario-file: '../../scenarios/storage-full.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED

@@ -8,23 +8,24 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0 slot-h, delay: 2.418 min, written: 5160 KiB, requests: 214, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 2.418 min, written: 5160 KiB, requests: 214, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 2.418 min, written: 5160 KiB, requests: 214, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: e5476b501c4a49965c48489631ca7e4d
 scenario-file: '../../scenarios/library/throttle.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 1
     state: FINISHED
     events: 1682
-    fingerprint: 9190d57206b336bd48d734992f3c3753
+    fingerprint: 97bc3f481eaf2561eb4ead85960eb852
     layers:
       F1: 63116f9af1f6633742eb58ceef3d70ed
       F2: 4d1a41ace88f766bf9d1e783f1b144d6
-      F3: 7785699db8fa57c041714b1f1983f1b6
+      F3: f34e9890e19761449d0b0e902d26fc30
       F4: b4373c7de5910876d71143c9caebaed8
-      F5: fb762e14411a92c47952b8efe6357967
+      F5: 242aeb412e65f6365a06ebf040fb8d55
       F6: f7d0a03c7a0b7102bd0aca8ddbac1c04
     spacing: 64
     points: [
@@ -32,9 +33,9 @@ runs:
       0b8de6c9bb88fe51, 551362cb674214b5, 9e0d369eea09ff62, 2b88b5fde2b924ef,
       55222b78a73d27c5, 9ca54358f4e59d1c, 9103f633b7c04300, a467bb734d3cc9c4,
       5005df891c3dfe05, 7b065ce7f955e105, b6efcb047d1ba1fa, 99ab09287120325f,
-      8e75cda2842fed47, 3cd783fac9246bd8, e638e1aa954d67e4, 7512c05e1f8b71e7,
-      cbbc6873fe710555, bfd3f799f469fc08, 9659d1d6ee833343, 6cff4c575739d0a7,
-      f4386aff4fcfdf7f, 3cf4496893891e55]
+      8e75cda2842fed47, 3cd783fac9246bd8, e638e1aa954d67e4, 7512c05ebfbfd55b,
+      cbbc687381496875, bfd3f79915489da7, 9659d1d698b081bd, 6cff4c5733547902,
+      f4386aff1db96f59, 3cf44968add07742]
 metrics:
   events: {values: [1682], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [470624233781], better: lower, tolerance: 1%, gate: true}

@@ -8,32 +8,33 @@ reasons:
   - {why: 'Model version 16.', recoup: '0.12.0'}
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 1.753 slot-h, delay: 5.236 min, written: 1026 KiB, requests: 369, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 1.753 slot-h, delay: 5.236 min, written: 1026 KiB, requests: 369, seeds: 1, model: 17, recoup: '0.13.0'}
+  - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 1.753 slot-h, delay: 5.236 min, written: 1026 KiB, requests: 369, seeds: 1, model: 18, recoup: '0.14.0'}
 scenario: 6235423bc0292ac88420d6f30891d1c8
 scenario-file: '../../scenarios/library/unsynced-files.yaml'
 not-simulated: []
-recoup: '0.13.0'
-model: 17
-source-digest: '611b2df5cd3b340b'
+recoup: '0.14.0'
+model: 18
+source-digest: '73d966a1b2e186f6'
 runs:
   - seed: 3
     state: FINISHED
     events: 2712
-    fingerprint: 92e0bd07202669f736ecbbbab9d4fe94
+    fingerprint: 86e0190377b821a01aa938f64d4f4c6f
     layers:
       F1: fa03ed328cec0977c59f335f51286e63
       F2: 98f7499f1237baaed51d0e798013611a
-      F3: a3ee58c1eeff094bb1262b4226687c4b
+      F3: 72a6d4f950ce0f16552f328f22c22735
       F4: f7b11e8858acde949f71cfc5d467c6ae
-      F5: 68d0fd37882eabc6e9fa9fb13b95c38d
+      F5: 114bca2e0a9cbdd3ba9b169d010b8e42
       F6: f79a7b10164fb8687b3ec7b646701007
     spacing: 128
     points: [
       e23b08bafe6c99c3, fba0b2c902acebb7, d940633996550c74, 6b7d4523b86c8143,
       1a7c4c2901cf3aff, d3143613fc821bde, 1ac493229ce04f01, 197b223bf05124cd,
-      730bd6e4d9584e10, 08a56decebb3d49f, bce71642af9c3e25, 97f47cdfcd280fb1,
-      98716baecd280fb1, 6207eb57cd280fb1, 35f58bcecd280fb1, e5d2e7ffcd280fb1,
-      d3ca0083cd280fb1, f77f1330cd280fb1, 0e84bac3cd280fb1, 50b5e0aacd280fb1,
-      3b9dfc18cd280fb1]
+      730bd6e4d9584e10, 08a56dec6da9a028, bce7164211f80b85, 97f47cdfa25185d4,
+      98716baea25185d4, 6207eb57a25185d4, 35f58bcea25185d4, e5d2e7ffa25185d4,
+      d3ca0083a25185d4, f77f1330a25185d4, 0e84bac3a25185d4, 50b5e0aaa25185d4,
+      3b9dfc18a25185d4]
 metrics:
   events: {values: [2712], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [649125048131], better: lower, tolerance: 1%, gate: true}
