@@ -144,6 +144,13 @@ static enum results_store_step decode(struct results_store_scan *scan)
     return RESULTS_STORE_UNREADABLE;
 }
 
+// A master with fencing creates its file before it writes, and may have crashed in between. Without
+// fencing, an empty file can keep the next master from starting the job.
+static bool awaits_first_write(const struct results_store_scan *scan)
+{
+    return scan->file->size == 0 && scan->file->fenced && scan->next == scan->files->n_files;
+}
+
 enum results_store_step results_store_scan_next(struct results_store_scan *scan)
 {
     enum results_store_step step = RESULTS_STORE_DONE;
@@ -151,7 +158,7 @@ enum results_store_step results_store_scan_next(struct results_store_scan *scan)
     if (!scan->begun) {
         return begin_file(scan);
     }
-    while (!scan->stop) {
+    while (!scan->stop && !awaits_first_write(scan)) {
         enum recoup__scan found = recoup__scanner_next(&scan->scanner, scan->eof, &scan->frame);
 
         if (found == RECOUP__SCAN_RECORD) {

@@ -246,10 +246,6 @@ static const struct damage_case cases[] = {
      H "0: header: the file header is missing or damaged\n" CUT
        "1 file, 202 bytes, 0 records, 1 damaged place; a new master (hardened) finds nothing to "
        "recover and starts the job from scratch\n"},
-    {"empty", true, EMPTY,
-     H "0: empty: the file is empty\n" CUT
-       "1 file, 0 bytes, 0 records, 1 damaged place; a new master (hardened) finds nothing to "
-       "recover and starts the job from scratch\n"},
     {"torn", false, TORN,
      F "53: torn: the file ends inside a record or its header\n" SKIP
        "1 file, 85 bytes, 2 records, 1 damaged place; a new master (flink-1.20) reads 2 records "
@@ -288,6 +284,19 @@ static void each_damage_is_told_apart(void **state)
         store_write(&writer, folder, 1, 0);
         expect(folder, RESULTS_STORE_DAMAGED, cases[i].report);
     }
+}
+
+// A master that is killed before its first flush leaves such a file.
+static void an_empty_last_file_is_no_damage(void **state)
+{
+    char folder[512];
+
+    (void)state;
+    store_folder(folder, "unwritten");
+    store_save(folder, "events.0000000000000001.000000", "", 0);
+    expect(folder, RESULTS_STORE_INTACT,
+           "1 file, 0 bytes, 0 records, intact; a new master (hardened) finds nothing to "
+           "recover and starts the job from scratch\n");
 }
 
 static void missing_files(void **state)
@@ -617,6 +626,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(padded_stores),
         cmocka_unit_test(each_damage_is_told_apart),
         cmocka_unit_test(missing_files),
+        cmocka_unit_test(an_empty_last_file_is_no_damage),
         cmocka_unit_test(gaps_between_empty_files),
         cmocka_unit_test(foreign_files),
         cmocka_unit_test(behind_the_extent),
