@@ -21,6 +21,7 @@ struct matches {
     uint32_t count, first; // of the cells with a name
     uint32_t n_cells;
     bool has_data;
+    bool is_too_wide;
     size_t end; // of the row
 };
 
@@ -40,6 +41,7 @@ static struct matches match(struct util_csv_row start, const char *name)
             }
             found.has_data = found.has_data || is_data(cell);
         }
+        found.is_too_wide = found.n_cells == LIMIT_COLUMNS && !row.end;
         found.end = row.at < row.size ? row.at : row.size;
     }
     return found;
@@ -60,6 +62,13 @@ static struct util_csv_row split(const char *text, size_t size, const char *name
         most = found.n_cells > most ? found.n_cells : most;
     }
     return best;
+}
+
+static void explain_width(struct util_input_table *table)
+{
+    (void)snprintf(table->problem, sizeof(table->problem),
+                   "has more than the limit of %u columns; export only those that you need",
+                   (unsigned)LIMIT_COLUMNS);
 }
 
 static void explain_missing_name(struct util_input_table *table, struct util_csv_row row)
@@ -103,6 +112,8 @@ static void explain_missing_header(struct util_input_table *table, const char *t
     } else if (strchr("[{<", text[at]) != NULL) {
         (void)snprintf(table->problem, sizeof(table->problem),
                        "is not CSV; convert it to a table whose first row names the columns");
+    } else if (match(split(text + at, size - at, table->names[0]), table->names[0]).is_too_wide) {
+        explain_width(table);
     } else {
         explain_missing_name(table, split(text + at, size - at, table->names[0]));
     }
@@ -148,6 +159,10 @@ size_t util_table_read_header(struct util_input_table *table, const char *text, 
     for (uint32_t i = 0; i < table->n_names; i++) {
         found = match(table->row, table->names[i]);
         table->columns[i] = found.first;
+        if (found.is_too_wide) {
+            explain_width(table);
+            return 0;
+        }
         if (found.count > 1) {
             (void)snprintf(table->problem, sizeof(table->problem),
                            "has more than one column '%.60s'", table->names[i]);
