@@ -72,6 +72,7 @@ struct scenario_node {
     const char *unmasked;              // as in struct config_setting
     const struct scenario_note *note;  // of a default or preset
     const struct config *cluster;      // of `config`: what its config-file describes, else NULL
+    const struct scenario_file *named_file; // of `base`
     bool from_file;                    // below `config`: it stands in config-file
     uint32_t outer;                    // below `config`: bytes of `key` from the maps around it
     struct scenario_node *first, *last, *next;
@@ -85,10 +86,8 @@ enum scenario_law_unit {
     SCENARIO_LAW_TIME // of a failure history; see times.h
 };
 
-enum scenario_day_order { SCENARIO_ANY_ORDER, SCENARIO_DAY_FIRST, SCENARIO_MONTH_FIRST };
-
 struct scenario_dates { // how the dates of one list are written; starts zeroed
-    enum scenario_day_order order; // of those that end with the year
+    unsigned excluded_orders;                         // see scenario_exclude_date_orders
     bool has_date, has_clock, has_offset, lacks_zone; // true if any of those read so far does
 };
 
@@ -179,6 +178,7 @@ struct scenario_loader {
     bool has_script_sink, has_script_overwrite; // as in struct scenario
     uint64_t listed_values; // in all {values: [...]} so far
     bool reads_history;     // a recorded fault is being bound
+    bool reads_lengths;     // a fault's `for` is being bound
     bool has_offset_date;   // some date has a zone other than UTC
     struct scenario_place zoneless_date; // the first one
 };
@@ -295,7 +295,8 @@ void scenario_config_file_lay(struct scenario_loader *loader, struct scenario_no
 // Leaves out what an earlier config-file gave: a whole configuration replaces another one.
 void scenario_file_keys_drop(struct scenario_node *config);
 // The same for a file that the command line or a sweep names: it counts as a whole, and what the
-// scenario says itself of Flink, its election and its storage is left aside.
+// scenario says itself of Flink, its election and its storage is left aside. Its SQL scripts stay,
+// unless one of the new files is a script with a job.
 void scenario_config_file_apply(struct scenario_loader *loader, const struct scenario_node *named,
                                 enum scenario_origin origin);
 // Applies --set, --fault and --seed to loader->root. `file` is the scenario's.
@@ -443,8 +444,9 @@ enum scenario_date scenario_read_date(struct scenario_loader *loader, const char
 bool scenario_looks_like_date(const char *text);
 // Whether it is a date and an hour without separators, such as 2027013114.
 bool scenario_looks_like_hour(const char *text);
-// The order of day and month, if a date that ends with its year allows only one.
-enum scenario_day_order scenario_day_order_of(const char *text);
+// Adds to a set, which starts as 0, the orders of day, month and year that a text does not fit.
+// The set stays as it is if no order would be left.
+unsigned scenario_exclude_date_orders(unsigned excluded, const char *text);
 // Notes the zones of the dates at `place`, which scenario_check_history compares.
 void scenario_note_zones(struct scenario_loader *loader, const struct scenario_dates *dates,
                          struct scenario_place place);
@@ -511,6 +513,9 @@ const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
 const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
                                                const struct scenario_node *map,
                                                const struct model_stage *stage);
+// Whether the scenario itself gives a stage this `sink`.
+bool scenario_stage_names_sink(const struct scenario_loader *loader,
+                               const struct scenario_connector *sink);
 // Whether a stage can be the committer of a sink that has only one.
 bool scenario_is_single_committer(const struct scenario_node *map, const struct model_stage *stage);
 // The index of the stage that `node` names; MODEL_NO_STAGE after an error.
@@ -609,7 +614,7 @@ void scenario_check_differences(struct scenario_loader *loader);
 
 // What config-file describes; NULL without one.
 const struct config *scenario_config_file(const struct scenario_loader *loader);
-// The value of scenario.flink for the node `config`, which may be NULL.
+// The value of scenario.flink for the node `config`, which may be NULL. The job must be bound.
 const struct config *scenario_config_combine(struct scenario_loader *loader,
                                              const struct scenario_node *config);
 

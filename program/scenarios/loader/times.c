@@ -11,6 +11,8 @@
 #define DATE_MIN_NS (NS_PER_HOUR * 24 * 9131) // 1995-01-01; no history is as long as that
 #define DIGITS "0123456789"
 #define MONTHS 12
+#define DAYS_MAX 31
+#define FIRST_SHORT_YEAR 95
 #define ISO_SIZE 96u
 
 _Static_assert(sizeof(struct scenario_time_text) >= SCENARIO_UNITS_TEXT &&
@@ -46,51 +48,92 @@ bool scenario_looks_like_date(const char *text)
     return (second == 1 || second == 2) && text[first + 1 + second] == separator;
 }
 
-// Reads the two numbers before the year of a date such as 25.11.2026. Returns the year with the
-// rest of the text, or NULL if the date has another form.
-static const char *read_day_and_month(const char *text, int numbers[2])
+enum order { DAY_FIRST, MONTH_FIRST, YEAR_FIRST, ORDERS };
+
+// A date that does not begin with a year of four digits, such as 25.11.2026 or 11/25/26.
+struct short_date {
+    int numbers[3];
+    size_t digits[3];
+    const char *rest; // its time of day
+};
+
+static bool read_short_date(const char *text, struct short_date *date)
 {
-    for (int i = 0; i < 2; i++) {
+    if (!scenario_looks_like_date(text)) {
+        return false;
+    }
+    for (int i = 0; i < 3; i++) {
         const size_t size = strspn(text, DIGITS);
-        if (size < 1 || size > 2 || text[size] == '\0') {
-            return NULL;
+        if (size < 1 || (size > 2 && (i < 2 || size != 4))) {
+            return false;
         }
-        numbers[i] = size == 1 ? text[0] - '0' : 10 * (text[0] - '0') + (text[1] - '0');
-        text += size + 1;
+        date->digits[i] = size;
+        date->numbers[i] = 0;
+        for (size_t k = 0; k < size; k++) {
+            date->numbers[i] = 10 * date->numbers[i] + (text[k] - '0');
+        }
+        date->rest = text + size + (text[size] == ',' ? 1 : 0);
+        text += size + (i < 2 ? 1 : 0);
     }
-    return strspn(text, DIGITS) == 4 ? text : NULL;
+    return true;
 }
 
-enum scenario_day_order scenario_day_order_of(const char *text)
+// Writes a date as in ISO 8601. Returns whether its numbers can be meant in this order.
+static bool write_iso(const struct short_date *date, enum order order, char iso[ISO_SIZE])
 {
-    int numbers[2];
-    if (!scenario_looks_like_date(text) || read_day_and_month(text, numbers) == NULL ||
-        (numbers[0] > MONTHS) == (numbers[1] > MONTHS)) {
-        return SCENARIO_ANY_ORDER;
-    }
-    return numbers[0] > MONTHS ? SCENARIO_DAY_FIRST : SCENARIO_MONTH_FIRST;
+    static const struct {
+        int year, month, day;
+    } places[ORDERS] = {
+        [DAY_FIRST] = {2, 1, 0}, [MONTH_FIRST] = {2, 0, 1}, [YEAR_FIRST] = {0, 1, 2}};
+    const int year = date->numbers[places[order].year];
+    const int month = date->numbers[places[order].month];
+    const int day = date->numbers[places[order].day];
+    const size_t year_digits = date->digits[places[order].year];
+    const int century = year_digits == 4 ? 0 : year >= FIRST_SHORT_YEAR ? 1900 : 2000;
+    (void)snprintf(iso, ISO_SIZE, "%04d-%02d-%02d%.50s", century + year, month, day, date->rest);
+    return year_digits >= 2 && month >= 1 && month <= MONTHS && day >= 1 && day <= DAYS_MAX;
 }
 
-// Returns a date that ends with its year in the order of ISO 8601; NULL after an error.
+unsigned scenario_exclude_date_orders(unsigned excluded, const char *text)
+{
+    struct short_date date;
+    char iso[ISO_SIZE];
+    unsigned more = excluded;
+    if (!read_short_date(text, &date)) {
+        return excluded;
+    }
+    for (enum order order = 0; order < ORDERS; order++) {
+        more |= write_iso(&date, order, iso) ? 0 : 1u << order;
+    }
+    return more != (1u << ORDERS) - 1 ? more : excluded;
+}
+
+// Returns a short date in the order of ISO 8601, or "" if no order fits. NULL after an error.
 static const char *put_year_first(struct scenario_loader *loader, const char *text,
-                                  struct scenario_place place, enum scenario_day_order order,
+                                  struct scenario_place place, unsigned excluded,
                                   char iso[ISO_SIZE])
 {
-    int numbers[2];
-    const char *year = read_day_and_month(text, numbers);
-    order = order != SCENARIO_ANY_ORDER ? order : scenario_day_order_of(text);
-    if (year == NULL || (order == SCENARIO_ANY_ORDER && numbers[0] != numbers[1])) {
-        scenario_error(loader, place,
-                       "'%s' is ambiguous, because %s can come first; write year-month-day, as in "
-                       "2027-01-31 14:05",
-                       scenario_quote(loader, text),
-                       year == NULL ? "the day, the month or the year"
-                                    : "either the day or the month");
-        return NULL;
+    struct short_date date;
+    char other[ISO_SIZE];
+    iso[0] = '\0';
+    if (!read_short_date(text, &date)) {
+        return iso;
     }
-    const int month = order == SCENARIO_DAY_FIRST ? 1 : 0;
-    (void)snprintf(iso, ISO_SIZE, "%.4s-%02d-%02d%.60s", year, numbers[month], numbers[1 - month],
-                   year + (year[4] == ',' ? 5 : 4));
+    for (enum order order = 0; order < ORDERS; order++) {
+        if ((excluded >> order & 1) != 0 || !write_iso(&date, order, other)) {
+            continue;
+        }
+        if (iso[0] != '\0' && strcmp(iso, other) != 0) {
+            scenario_error(loader, place,
+                           "'%s' is ambiguous, because %s can come first; write year-month-day, as "
+                           "in 2027-01-31 14:05",
+                           scenario_quote(loader, text),
+                           date.digits[2] != 4 ? "the day, the month or the year"
+                                               : "either the day or the month");
+            return NULL;
+        }
+        memcpy(iso, other, ISO_SIZE);
+    }
     return iso;
 }
 
@@ -99,8 +142,9 @@ static bool read_date(struct scenario_loader *loader, const char *text, struct s
 {
     struct util_date date;
     char buffer[ISO_SIZE];
-    const char *iso =
-        strspn(text, DIGITS) > 2 ? text : put_year_first(loader, text, place, dates->order, buffer);
+    const char *iso = strspn(text, DIGITS) > 2
+                          ? text
+                          : put_year_first(loader, text, place, dates->excluded_orders, buffer);
     if (iso == NULL) {
         return false;
     }

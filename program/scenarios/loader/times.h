@@ -8,6 +8,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#define SCENARIO_TIMES_AS_LENGTHS                                                                  \
+    "this list holds points in time, but 'for' needs lengths; subtract each failure's start from " \
+    "its end"
+
 struct scenario_time_text {
     char text[40];
 };

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/times.h"
 #include "sim/time_units.h"
 
 struct fault_binding {
@@ -524,13 +525,18 @@ static void bind_length(const struct fault_binding *b)
         (void)scenario_units_duration(fault_row("for")->fallback, &fault->unaware_ns);
         return;
     }
+    b->loader->reads_lengths = true;
     bind_given(b, "for");
+    b->loader->reads_lengths = false;
     if (b->loader->errors_total == errors) {
         scenario_keep_fault_list(b->loader, field(b, "for"), &fault->length);
     }
     for (uint64_t i = 0; b->loader->errors_total == errors && i < DRAWS; i++) {
         int64_t ns = sim_law_value(&fault->length, i * step + step / 2, i);
         fault->unaware_ns = ns > fault->unaware_ns ? ns : fault->unaware_ns;
+    }
+    if (fault->length.kind == SIM_LAW_TRACE && scenario_time_is_date(fault->unaware_ns)) {
+        scenario_error(b->loader, field(b, "for")->place, SCENARIO_TIMES_AS_LENGTHS);
     }
 }
 

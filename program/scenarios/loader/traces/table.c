@@ -206,9 +206,7 @@ static bool survey(struct scenario_loader *loader, struct scenario_table *table)
         }
         table->decimal = decimal != '\0' ? decimal : table->decimal;
         table->has_only_hours = table->has_only_hours && scenario_looks_like_hour(text);
-        if (table->order == SCENARIO_ANY_ORDER) {
-            table->order = scenario_day_order_of(text);
-        }
+        table->excluded_orders = scenario_exclude_date_orders(table->excluded_orders, text);
     }
     return true;
 }

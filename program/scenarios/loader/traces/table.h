@@ -16,7 +16,7 @@ struct scenario_table {
     int decimal;      // '.' or ',' as its numbers show it; '\0': none does
     uint32_t *filled; // for each column, in how many rows it holds something
     uint32_t rows;    // that are not empty
-    enum scenario_day_order order;
+    unsigned excluded_orders; // of its dates
     bool has_only_hours; // every cell is like 2027013114
 };
 

@@ -9,6 +9,7 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/traces/table.h"
 #include "scenarios/loader/times.h"
+#include "sim/time_units.h"
 
 #define UNIX_DIGITS 10u // of a Unix time in seconds
 
@@ -60,7 +61,8 @@ static void refuse_cell(struct scenario_loader *loader, const struct scenario_ce
                         const char *written, enum scenario_law_unit law, enum scenario_units status)
 {
     int64_t unix_ns;
-    const bool is_unix_time = scenario_read_unix_time(cell->text, &unix_ns);
+    const bool is_unix_time =
+        scenario_read_unix_time(cell->text, &unix_ns) && !loader->draft.config.history.has_start;
     if (status == SCENARIO_UNITS_NO_UNIT) {
         scenario_error(
             loader, cell->place,
@@ -156,6 +158,50 @@ static bool check_time(struct scenario_loader *loader, const struct scenario_tab
     return true;
 }
 
+// Refuses the ends of a history's failures in place of their lengths. A number with a unit is left
+// to the fault, which also checks the lists that come from no file.
+static bool check_length(struct scenario_loader *loader, const struct scenario_cell *cell,
+                         const struct scenario_trace_column *column)
+{
+    int64_t time_ns;
+    if (scenario_looks_like_date(cell->text) ||
+        (column->unit == NULL && scenario_read_unix_time(cell->text, &time_ns))) {
+        scenario_error(loader, cell->place, SCENARIO_TIMES_AS_LENGTHS);
+        return false;
+    }
+    return true;
+}
+
+// The clock values at the start of a history's column, while all are below 24 h.
+struct clocks {
+    bool has_other;
+    int64_t last_ns;
+    struct scenario_place decrease; // the first one
+};
+
+static void note_clock(struct clocks *clocks, const struct scenario_cell *cell)
+{
+    int64_t value_ns = 0;
+    clocks->has_other =
+        clocks->has_other || !clock_value(cell->text, &value_ns) || value_ns >= NS_PER_DAY;
+    if (value_ns < clocks->last_ns && clocks->decrease.file == NULL) {
+        clocks->decrease = cell->place;
+    }
+    clocks->last_ns = value_ns;
+}
+
+// Ascending ones may count from the start of the history. Others would all fall on one day.
+static bool check_clocks(struct scenario_loader *loader, const struct clocks *clocks)
+{
+    if (!clocks->has_other && clocks->decrease.file != NULL) {
+        scenario_error(loader, clocks->decrease,
+                       "this time is earlier than the one before it, so the column holds times of "
+                       "day; join each with its date in one column, as in 2027-01-31 14:05:00");
+        return false;
+    }
+    return true;
+}
+
 uint64_t scenario_digest_add(uint64_t digest, int64_t value)
 {
     for (unsigned i = 0; i < 8; i++) {
@@ -226,11 +272,12 @@ static bool read_column(struct scenario_loader *loader, struct scenario_table *t
     struct sim_law_point *points =
         scenario_allocate_array(&loader->memory, table->rows + 1, sizeof(*points));
     struct scenario_cell cell;
+    struct clocks clocks = {.has_other = column->law != SCENARIO_LAW_TIME};
     bool good = true;
     uint64_t sum = 0;
     column->points = points;
     column->digest = SCENARIO_DIGEST_START;
-    column->dates.order = table->order;
+    column->dates.excluded_orders = table->excluded_orders;
     enum scenario_row row;
     while (loader->n_errors < SCENARIO_ERRORS_MAX &&
            (row = scenario_table_row(loader, table, &cell)) != SCENARIO_ROW_END) {
@@ -242,6 +289,12 @@ static bool read_column(struct scenario_loader *loader, struct scenario_table *t
         }
         if (column->law == SCENARIO_LAW_TIME && !check_time(loader, table, &cell, column)) {
             return false;
+        }
+        if (loader->reads_lengths && !check_length(loader, &cell, column)) {
+            return false;
+        }
+        if (row != SCENARIO_ROW_TOTAL) {
+            note_clock(&clocks, &cell);
         }
         if (row != SCENARIO_ROW_TOTAL && !cell_value(loader, table, &cell, column, &value)) {
             // The first time shows the form of a history, so all rows would get its message.
@@ -258,7 +311,7 @@ static bool read_column(struct scenario_loader *loader, struct scenario_table *t
         add_value(loader, column, points, value, cell.place);
         sum += (uint64_t)value;
     }
-    return good && loader->n_errors < SCENARIO_ERRORS_MAX;
+    return good && loader->n_errors < SCENARIO_ERRORS_MAX && check_clocks(loader, &clocks);
 }
 
 static bool read_file(struct scenario_loader *loader, const struct scenario_node *node,
