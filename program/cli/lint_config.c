@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "cli/lint_users.h"
 #include "cli/output.h"
 #include "flink/hazards/print.h"
 #include "scenarios/loader/flink_keys.h"
@@ -26,6 +27,7 @@ struct checkup {
     int *errors; // of reading each file
     const struct cli_lint_file **sources;
     struct cli_overlays overlays;
+    struct cli_lint_users users;
     const char *format;
     struct results_text text;
     const char *example;       // the first rule with an error or a warning; or NULL
@@ -136,7 +138,7 @@ void cli_complain_config(const struct config_file *file)
 }
 
 // Comments that accept a rule which does not exist accept nothing, and are told.
-static void check_allowances(const struct config_file *file, const struct config *config)
+static void check_allowances(const struct config *config)
 {
     for (uint32_t i = 0; i < config->n_allowances; i++) {
         const char *rule = config->allowances[i].rule;
@@ -148,7 +150,7 @@ static void check_allowances(const struct config_file *file, const struct config
         for (uint32_t k = 0; k < hazard_count(); k++) {
             cli_nearest_offer(&nearest, hazard_at(k)->name);
         }
-        cli_complain("%s:%u: no rule is called '%.40s'; %s%s%s", file->path,
+        cli_complain("%s:%u: no rule is called '%.40s'; %s%s%s", config->allowances[i].path,
                      (unsigned)config->allowances[i].line, rule,
                      nearest.best != NULL ? "did you mean " : "recoup help rules lists them",
                      nearest.best != NULL ? nearest.best : "", nearest.best != NULL ? "?" : "");
@@ -278,11 +280,15 @@ static void examine(struct checkup *checkup, uint32_t index)
         if (session != NULL && config_file_join(file, session, config, &config) != CONFIG_OK) {
             util_out_of_memory();
         }
+        const char *today = cli_today(checkup->today);
+        config = cli_lint_users_add_comments(&checkup->users, file, config, today);
         struct hazard_case item = {.context = hazard_context_of_config(config),
                                    .is_named = file->n_configs > 1};
-        item.context.today = cli_today(checkup->today);
+        item.context.today = today;
         hazard_lint_case(&item, checkup->all->is_strict);
-        check_allowances(file, &file->configs[i]);
+        if (i == 0 || file->configs[i].allowances != file->configs[0].allowances) {
+            check_allowances(&file->configs[i]);
+        }
         cli_complain_version(config);
         checkup->code = cli_worse(checkup->code, util_verdict_exit_code(item.verdict));
         add_case(checkup, &item);
@@ -331,6 +337,7 @@ static void checkup_release(struct checkup *checkup)
         hazard_report_release(&checkup->cases[i].report);
     }
     cli_overlays_release(&checkup->overlays);
+    cli_lint_users_release(&checkup->users);
     results_text_release(&checkup->text);
     free(checkup->errors);
     free(checkup->sources);
@@ -348,8 +355,10 @@ int cli_lint_config(const struct cli_arguments *arguments, struct cli_lint_files
         checkup_release(&checkup);
         return code;
     }
+    cli_lint_users_find(&checkup.users, files);
     for (uint32_t i = 0; i < files->count; i++) {
-        if (files->list[i].type == CLI_LINT_CONFIG) {
+        if (files->list[i].type == CLI_LINT_CONFIG &&
+            !cli_lint_users_judge_script(&checkup.users, files->list[i].path)) {
             read_file(&checkup, &arguments->held, &files->list[i]);
         }
     }

@@ -69,8 +69,10 @@ static bool is_configuration(const struct config_file *file, int error)
     if (error != CONFIG_OK) {
         return mentions_flink_option(file->text) || strstr(file->text, "flink run") != NULL;
     }
-    return file->configs[0].n_settings > 0 ||
-           file->configs[0].jobmanager.kind != CONFIG_WORKLOAD_NONE;
+    const struct config *config = &file->configs[0];
+
+    return config->n_settings > 0 || config->jobmanager.kind != CONFIG_WORKLOAD_NONE ||
+           (config->n_blocks > 0 && util_ends_with(config->blocks[0].path, "flinkConfiguration"));
 }
 
 size_t cli_lint_path_size(const char *given)

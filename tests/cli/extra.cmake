@@ -46,6 +46,8 @@ recoup_test(cli.statistical IN release MERGE COST 30
     PYTHON test_statistical.py ${recoup} ${PROJECT_SOURCE_DIR})
 recoup_test(cli.findings IN release COST 10 PYTHON test_findings.py ${recoup})
 recoup_test(cli.omissions IN quick sanitized PYTHON test_omissions.py ${recoup})
+recoup_test(cli.one_view IN quick sanitized PYTHON test_one_view.py ${recoup})
+recoup_test(cli.misread_input IN quick sanitized PYTHON test_misread_input.py ${recoup})
 recoup_test(cli.untested IN quick sanitized PYTHON test_untested.py ${recoup})
 recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
 recoup_test(cli.guards IN quick sanitized COST 5 PYTHON test_guards.py ${recoup})

@@ -82,13 +82,14 @@ class Features(OutputCase):
         self.assertEqual(self.codes(), (1, 1))
 
     def test_sink_v2_needs_iceberg_1_8(self):
-        for rule, statement in ('ICEBERG-OVERWRITE', OVERWRITE), ('SINK-TWICE', INTO):
+        for rule, statement, old in (('ICEBERG-OVERWRITE', OVERWRITE, 'error'),
+                                     ('SINK-TWICE', INTO, 'warning')):
             self.given(catalog('iceberg') + statement)
             self.assertIn('Iceberg 1.8 or later', self.findings()[rule]['remedy'])
             script = assign(V2) + catalog('iceberg') + statement
-            for versions, severity in ((['1.7.2'], 'error'), (['1.8.0'], None), ([], 'note'),
+            for versions, severity in ((['1.7.2'], old), (['1.8.0'], None), ([], 'note'),
                                        (['1.10.1'], None), (['latest'], 'note'),
-                                       (['1.9.2', '1.7.0', '1.8.1'], 'error')):
+                                       (['1.9.2', '1.7.0', '1.8.1'], old)):
                 jars = [iceberg_jar(each) for each in versions]
                 with self.subTest(rule=rule, jars=jars):
                     self.given(''.join(f"ADD JAR '{each}';" for each in jars) + script)
@@ -109,7 +110,7 @@ class Features(OutputCase):
             for script in lake, assign(V2) + lake, jar + assign(V2) + lake:
                 with self.subTest(version=version, script=script):
                     found = finding(script, version)
-                    self.assertEqual(found['severity'], 'error')
+                    self.assertEqual(found['severity'], 'warning')
                     self.assertIn('upgrade to Flink 1.19', found['remedy'])
         self.assertIsNone(finding(jar + assign(V2) + lake, 'v1_19'))
         self.assertNotIn('Flink 1.19', finding(lake, 'v1_19')['remedy'])

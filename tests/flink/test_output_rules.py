@@ -159,7 +159,8 @@ class Sinks(OutputCase):
                 # Only a stage with one subtask can be Iceberg's committer.
                 self.given(script, job=JOB.replace('parallelism: 8', 'parallelism: 1'))
                 self.assertEqual(self.sinks(), [sink])
-                self.assertEqual(self.codes()[1], int(duplicates))
+                # Iceberg's risk is only its final commit, which is a warning.
+                self.assertEqual(self.codes()[1], int(duplicates and sink != 'iceberg-append'))
                 for found in (self.findings(), self.user.lint('flink.yaml', 'job.sql')):
                     self.assertEqual('SINK-TWICE' in found, duplicates)
                     self.assertNotIn('OVERWRITE', found)

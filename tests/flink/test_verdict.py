@@ -85,12 +85,6 @@ class Verdict(OutputCase):
                               '--set=job.stages.write.sink=paimon', '--runs=2').stdout
         self.assertIn('That is stage write,', ' '.join(drill.split()))
 
-    def test_a_script_is_not_dropped_silently(self):
-        self.given(table('filesystem') + OVERWRITE)
-        for overlay in [], ['--overlay=job.sql']:
-            done = self.user.run('run', 'job.yaml', '--config=flink.yaml', *overlay, codes=(0, 1))
-            self.assertEqual("replaces the scenario's SQL script" in done.stderr, not overlay)
-
     def test_a_configuration_alone_is_not_tested(self):
         self.given()
         output = self.user.json('lint', '--config=flink.yaml')['configurations'][0]['output']

@@ -39,6 +39,7 @@ enum fleet_state {
 };
 
 #define FLEET_MESSAGE_SIZE 400u
+#define FLEET_RULES_MAX 128u
 #define FLEET_NO_TIME INT64_MIN
 
 // What a file contains. Plain data: it is copied between processes.
@@ -51,6 +52,9 @@ struct fleet_facts {
     bool is_inexact;          // the imported scenario does not reproduce the recorded duration
     bool is_incomplete;       // the record has only a part of the job
     bool has_own_faults;      // it needs the failure type SCENARIO
+    bool has_script;
+    bool has_risky_script; // it brings in a rule about the output that `properties` do not show
+    bool suppresses[FLEET_RULES_MAX]; // by the index of a rule
     struct hazard_job properties;
     char content_key[RESULTS_KEY_SIZE]; // of the resolved scenario, with its bases and traces
     char message[FLEET_MESSAGE_SIZE];

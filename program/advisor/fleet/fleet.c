@@ -23,11 +23,73 @@ static void simulate(void *context, const struct advise_variant *variant,
     fleet_pass_simulate(s->fleet, s->store, &(struct fleet_request){variant, trials, n});
 }
 
-// Gives the advice the merged properties of all jobs. The longest job supplies what the
-// configuration leaves open, such as the storage. Returns false without a job or after an error.
+// The rules see the script of only one job. That must be a script that can damage the output.
+// Otherwise none is best, because its options would seem to be those of all jobs.
+static bool is_better_example(const struct fleet_facts *job, const struct fleet_facts *best)
+{
+    if (job->has_risky_script != best->has_risky_script) {
+        return job->has_risky_script;
+    }
+    if (job->has_script != best->has_script) {
+        return !job->has_script;
+    }
+    return job->properties.max_duration_ns > best->properties.max_duration_ns;
+}
+
+// Whether every job that the rule at `index` can concern suppresses it, and at least one does.
+static bool is_suppressed_by_all(const struct campaign_fleet *fleet, uint32_t index)
+{
+    const bool is_for_sinks = hazard_at(index) == hazard_of_root(MODEL_ROOT_SINK_TWICE);
+    bool is_suppressed = false;
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        const struct fleet_facts *facts = &fleet->jobs[i].facts;
+        if (facts->state != FLEET_JOB ||
+            (is_for_sinks && !hazard_can_duplicate(&facts->properties))) {
+            continue;
+        }
+        if (!facts->suppresses[index]) {
+            return false;
+        }
+        is_suppressed = true;
+    }
+    return is_suppressed;
+}
+
+// One job's comments must not accept a risk for the others.
+static void share_comments(struct campaign_fleet *fleet)
+{
+    const struct config *shared = fleet->options.input.config;
+    struct advise_job *job = &fleet->advice.job;
+    struct hazard_context of_shared = job->context;
+    uint32_t n = 0;
+    of_shared.config = shared;
+    fleet->comments =
+        util_calloc((size_t)shared->n_allowances + hazard_count(), sizeof(*fleet->comments));
+    for (; n < shared->n_allowances; n++) {
+        fleet->comments[n] = shared->allowances[n];
+    }
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        if (is_suppressed_by_all(fleet, i) && !hazard_is_suppressed(&of_shared, hazard_at(i))) {
+            const struct config_allowance *own =
+                hazard_find_suppression(&job->context, hazard_at(i));
+            const struct config_allowance others = {.rule = hazard_at(i)->name,
+                                                    .until = "9999-12-31",
+                                                    .reason = "the jobs accept it",
+                                                    .path = fleet->options.folder};
+            fleet->comments[n++] = own != NULL ? *own : others;
+        }
+    }
+    fleet->config = *job->scenario.flink;
+    fleet->config.allowances = fleet->comments;
+    fleet->config.n_allowances = n;
+    job->context.config = job->scenario.flink = &fleet->config;
+}
+
+// Gives the advice the merged properties of all jobs. One job supplies what the configuration
+// leaves open, such as the storage. Returns false without a job or after an error.
 static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulation)
 {
-    const struct fleet_job *longest = NULL;
+    const struct fleet_job *example = NULL;
     struct hazard_job all = {0};
     bool has_own_faults = false;
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
@@ -35,18 +97,21 @@ static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulatio
         if (facts->state != FLEET_JOB) {
             continue;
         }
-        if (longest == NULL || facts->properties.max_duration_ns > all.max_duration_ns) {
-            longest = &fleet->jobs[i];
+        if (example == NULL || is_better_example(facts, &example->facts)) {
+            example = &fleet->jobs[i];
         }
         hazard_job_merge(&all, &facts->properties);
         has_own_faults = has_own_faults || facts->has_own_faults;
     }
-    if (longest == NULL || fleet->advice.job.status != ADVISE_OK) {
+    if (example == NULL || fleet->advice.job.status != ADVISE_OK) {
         return false;
     }
     advise_job_release(&fleet->advice.job);
-    enum advise_status status = fleet_job_open(fleet, longest, &fleet->longest, &fleet->advice.job);
+    enum advise_status status = fleet_job_open(fleet, example, &fleet->example, &fleet->advice.job);
     fleet->advice.job.context.job = all;
+    if (status == ADVISE_OK) {
+        share_comments(fleet);
+    }
     fleet->advice.job.fleet =
         (struct advise_fleet){fleet->n_jobs, has_own_faults, simulate, simulation};
     return status == ADVISE_OK;
@@ -269,7 +334,8 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
 void campaign_fleet_release(struct campaign_fleet *fleet)
 {
     advice_release(&fleet->advice);
-    fleet_source_release(&fleet->longest);
+    fleet_source_release(&fleet->example);
+    free(fleet->comments);
     results_text_release(&fleet->probe_text);
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         free(fleet->jobs[i].name);

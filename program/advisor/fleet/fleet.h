@@ -33,8 +33,10 @@ struct campaign_fleet {
     struct campaign_fleet_options options;
     struct fleet_job *jobs;
     uint32_t n_jobs;
-    struct advice advice; // its job is the longest one, with the merged properties of all
-    struct fleet_source longest;
+    struct advice advice; // its job is one of them, with the merged properties of all
+    struct fleet_source example;
+    struct config config; // that job's, with the comments that count for all
+    struct config_allowance *comments;
     struct results_text probe_text; // a trivial job, with which the configuration is checked
     struct scenario_overrides probe;
     bool lacks_memory; // a job was skipped for that reason

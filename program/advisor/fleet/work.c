@@ -8,6 +8,7 @@
 #include "campaigns/scenario_files.h"
 #include "importers/import.h"
 #include "results/database/identity.h"
+#include "sim/assert.h"
 #include "util/memory_limit.h"
 
 // A worker is one of several processes already, so it makes its runs itself.
@@ -144,6 +145,31 @@ static void read_recording(const char *path, struct results_import_job *recorded
     results_text_release(&errors);
 }
 
+static bool concerns_output(const struct hazard_finding *finding)
+{
+    const struct hazard *rule = finding->held_by != NULL ? finding->held_by : finding->hazard;
+    return finding->accepted == NULL && finding->severity != HAZARD_NOTE && !rule->is_manual &&
+           (rule->impact == HAZARD_WRONG_OUTPUT || rule->rules_out_recovery);
+}
+
+// What the job's own files add to the configuration that all jobs share.
+static void describe_files(const struct advise_job *job, struct fleet_facts *facts)
+{
+    struct hazard_report report = {0};
+    SIM_ALWAYS(hazard_count() <= FLEET_RULES_MAX);
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        facts->suppresses[i] = hazard_is_suppressed(&job->context, hazard_at(i));
+    }
+    facts->has_script = job->scenario.cluster->script.text != NULL;
+    if (facts->has_script) {
+        hazard_lint(&job->context, &report);
+    }
+    for (uint32_t i = 0; i < report.n_findings; i++) {
+        facts->has_risky_script = facts->has_risky_script || concerns_output(&report.findings[i]);
+    }
+    hazard_report_release(&report);
+}
+
 static void describe(const struct campaign_fleet *fleet, struct fleet_job *job)
 {
     struct fleet_facts *facts = &job->facts;
@@ -164,6 +190,7 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job)
     }
     if (facts->state == FLEET_JOB) {
         find_content_key(&opened, facts->content_key);
+        describe_files(&opened, facts);
     }
     facts->properties = opened.context.job;
     facts->has_own_faults =

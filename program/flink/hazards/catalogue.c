@@ -128,11 +128,17 @@ static void find_suppression(const struct hazard_context *context, struct hazard
     }
 }
 
-bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard)
+const struct config_allowance *hazard_find_suppression(const struct hazard_context *context,
+                                                       const struct hazard *hazard)
 {
     struct hazard_finding finding = {.hazard = hazard};
     find_suppression(context, &finding);
-    return finding.accepted != NULL;
+    return finding.accepted;
+}
+
+bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard)
+{
+    return hazard_find_suppression(context, hazard) != NULL;
 }
 
 // An incomplete configuration may set a missing option elsewhere. The hazards of the options that
@@ -382,20 +388,30 @@ void hazard_report_release(struct hazard_report *report)
     memset(report, 0, sizeof(*report));
 }
 
+// Whether the scenario's `config` or --set has another value for a setting of a file.
+static bool is_replaced_by_scenario(const struct config *config,
+                                    const struct config_setting *setting)
+{
+    const struct config_setting *last = config_find(config, CONFIG_ALL, setting->key);
+    return last != NULL && last != setting &&
+           config->blocks[last->block].wrapper == CONFIG_WRAPPER_SCENARIO;
+}
+
 static void lint_rule(const struct hazard_context *context, const struct hazard *hazard,
                       struct hazard_report *report)
 {
-    // The loader has checked the settings that are in the scenario itself.
-    const struct config *file = hazard->applies_to != NULL ? hazard_file(context) : NULL;
+    const struct config *config = context->config;
     uint32_t before = report->n_findings;
     struct hazard_finding finding;
-    for (uint32_t i = 0; file != NULL && i < file->n_settings; i++) {
+    for (uint32_t i = 0; hazard->applies_to != NULL && i < config->n_settings; i++) {
+        const struct config_setting *setting = &config->settings[i];
         struct hazard_check check = begin(context, hazard, &finding);
-        if (file->settings[i].overridden || !hazard->applies_to(&check, &file->settings[i])) {
+        if (setting->overridden || !hazard->applies_to(&check, setting) ||
+            is_replaced_by_scenario(config, setting)) {
             continue;
         }
-        finding.line = file->settings[i].line;
-        finding.path = hazard_path(context, &file->blocks[file->settings[i].block]);
+        finding.line = setting->line != 0 ? setting->line : 1;
+        finding.path = hazard_path(context, &config->blocks[setting->block]);
         complete(&check);
         hazard_report_add(report, &finding);
     }

@@ -280,6 +280,9 @@ bool hazard_finding_is_open(const struct hazard_finding *finding);
 bool hazard_finding_is_always_shown(const struct hazard_finding *finding);
 // Whether a comment of the configuration suppresses the hazard, even if that does not apply now.
 bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard);
+// That comment, or NULL.
+const struct config_allowance *hazard_find_suppression(const struct hazard_context *context,
+                                                       const struct hazard *hazard);
 
 // The processes that read an option, for a change that no entry computes.
 unsigned hazard_processes_of(const char *key);

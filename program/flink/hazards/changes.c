@@ -133,8 +133,9 @@ const struct hazard *hazard_suppression_text(const struct hazard_context *contex
     }
     char *month = NULL;
     long year = strtol(context->today, &month, 10);
-    (void)snprintf(text, HAZARD_TEXT_SIZE, "# recoup: allow %s until %ld%.3s-01, %s", rule->name,
-                   year + 1, month, reason);
+    (void)snprintf(text, HAZARD_TEXT_SIZE, "%s recoup: allow %s until %ld%.3s-01, %s",
+                   block->style == CONFIG_STYLE_SQL ? "--" : "#", rule->name, year + 1, month,
+                   reason);
     return rule;
 }
 

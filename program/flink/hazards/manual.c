@@ -97,9 +97,11 @@ void hazard_print_help(const struct hazard *hazard, struct results_page *page)
     if (is_lint_rule(hazard)) {
         results_text_format(
             page->text,
-            "\nTo suppress this rule in lint, add a comment to the configuration file:\n"
-            "# recoup: allow %s until YYYY-MM-DD, the reason\n",
-            hazard->name);
+            "\nTo suppress this rule in lint, add a comment to the configuration or scenario:\n"
+            "# recoup: allow %s until YYYY-MM-DD, the reason\n"
+            "In a SQL script:\n"
+            "-- recoup: allow %s until YYYY-MM-DD, the reason\n",
+            hazard->name, hazard->name);
     }
 }
 

@@ -8,6 +8,7 @@
 
 #include "flink/hazards/check.h"
 #include "scenarios/loader/loader.h"
+#include "util/names.h"
 #include "util/shown.h"
 
 const char *hazard_severity_name(enum hazard_severity severity)
@@ -260,20 +261,40 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
     }
 }
 
+// "line 3", and the comment's file unless the finding is in the same one.
+static void print_comment_place(const struct hazard_finding *finding,
+                                const struct config_allowance *comment, struct results_text *text)
+{
+    results_text_format(text, "line %" PRIu32, comment->line);
+    if (strcmp(util_base_name(comment->path), util_base_name(finding->path)) != 0) {
+        results_text_add(text, " of ");
+        results_shown(text, comment->path);
+    }
+}
+
 static void print_suppression(const struct hazard_finding *finding, struct results_text *text)
 {
     const struct config_allowance *expired = finding->expired;
     if (finding->accepted != NULL) {
-        results_text_format(text, "  Suppressed until %s in line %" PRIu32 ": ",
-                            finding->accepted->until, finding->accepted->line);
+        results_text_format(text, "  Suppressed until %s in ", finding->accepted->until);
+        print_comment_place(finding, finding->accepted, text);
+        results_text_add(text, ": ");
         results_shown(text, finding->accepted->reason);
         results_text_char(text, '\n');
-    } else if (expired != NULL && expired->until[0] != '\0' && expired->reason[0] != '\0') {
-        results_text_format(text, "  The suppression in line %" PRIu32 " expired on %s.\n",
-                            expired->line, expired->until);
     } else if (expired != NULL) {
-        results_text_format(text, "  The suppression in line %" PRIu32 " needs a %s.\n",
-                            expired->line, expired->until[0] == '\0' ? "date" : "reason");
+        results_text_add(text, "  The suppression in ");
+        print_comment_place(finding, expired, text);
+        if (expired->until[0] != '\0' && expired->reason[0] != '\0') {
+            results_text_format(text, " expired on %s.\n", expired->until);
+        } else {
+            results_text_format(text, " needs a %s.\n",
+                                expired->until[0] == '\0' ? "date" : "reason");
+        }
+    } else if (finding->hazard->is_manual && finding->severity == HAZARD_ERROR) {
+        // No option removes such a risk.
+        results_text_format(
+            text, "  To accept the risk: %s recoup: allow %s until YYYY-MM-DD, REASON\n",
+            util_ends_with(finding->path, ".sql") ? "--" : "#", finding->hazard->name);
     }
 }
 

@@ -118,7 +118,7 @@ static void judge_sinks(const struct hazard_context *context, struct verdict *ve
     const struct hazard_job *job = &context->job;
     const struct config_sink *sinks = hazard_script(context)->sinks;
     for (const struct config_sink *at = sinks; at != NULL; at = at->next) {
-        if (at->connector == NULL) {
+        if (at->connector == NULL || at->has_doubtful_key) {
             verdict->lacks[GAP_SINK] = true;
         } else {
             find_run(config_sink_connector(context->config, at), at, verdict);

@@ -139,6 +139,7 @@ struct config_allowance {
     const char *rule;   // "K8S-RACE"
     const char *until;  // "2027-03-01"; "" where none is given
     const char *reason; // "" where none is given
+    const char *path;
     uint32_t line;
 };
 
@@ -228,6 +229,8 @@ struct config_table {
 struct config_sink {
     const struct scenario_connector *connector; // of its table or catalog; NULL: unknown
     bool overwrites, upserts, is_transactional;
+    bool keeps_no_rows;     // print or blackhole
+    bool has_doubtful_key;  // it upserts, but a retry may give its rows other keys
     bool compacts;          // Hive's auto-compaction
     bool is_unpartitioned;  // the script defines the table, and without partitions
     bool is_rebalanced;     // sink.parallelism gives several writers their rows by round robin
@@ -382,6 +385,8 @@ const struct config_setting *config_find(const struct config *config, enum confi
 // A setting whose key is a parent of `key`, as env.java.opts is of env.java.opts.all; or NULL.
 const struct config_setting *config_find_above(const struct config *config, const char *key);
 
+// Whether a file with this path and text is a SQL script that submits a job.
+bool config_has_sql_job(const char *path, const char *text);
 // Whether a layer is a SQL script, which may be a copy of `unread_sql`.
 bool config_has_sql_layer(const struct config *config);
 
@@ -442,8 +447,8 @@ bool config_shows(const struct config *config, const struct config_block *block)
 const char *config_missing(const struct config *config);
 // Adds the comments of another text that suppress rules. The text must end with a zero byte.
 struct scenario_memory;
-void config_add_allowances(struct config *config, struct scenario_memory *memory, const char *text,
-                           size_t size);
+void config_add_allowances(struct config *config, struct scenario_memory *memory, const char *path,
+                           const char *text, size_t size);
 
 // The configuration with this name or number, or the only one if `name` is NULL; otherwise NULL.
 const struct config *config_named(const struct config_file *file, const char *name);

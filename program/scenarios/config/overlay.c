@@ -330,6 +330,9 @@ static struct config merge_jobs(struct scenario_memory *memory, const struct con
             }
         }
     }
+    // Each job has all comments of the script.
+    all.allowances = script->configs[0].allowances;
+    all.n_allowances = script->configs[0].n_allowances;
     return all;
 }
 

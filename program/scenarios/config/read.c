@@ -220,13 +220,13 @@ static bool starts_like(const char *text, const char *form)
     return *form == '\0';
 }
 
-// "recoup: allow RULE until 2027-03-01, reason", behind a '#'. False: it is something else.
+// "recoup: allow RULE until 2027-03-01, reason", in a comment. False: it is something else.
 static bool allowance_read(struct scenario_memory *memory, const char *at, const char *end,
                            uint32_t line, struct config_allowance *out)
 {
     static const char mark[] = "recoup:";
     static const char verb[] = "allow ";
-    at += strspn(at, "# ");
+    at += strspn(at, "#-/* ");
     if (at >= end || !util_starts_with(at, mark)) {
         return false;
     }
@@ -242,6 +242,7 @@ static bool allowance_read(struct scenario_memory *memory, const char *at, const
         at += strlen("until ");
         out->until = word_take(memory, &at);
     }
+    at = at < end ? at : end;
     while (end > at && (end[-1] == '\r' || end[-1] == ' ')) {
         end--;
     }
@@ -263,16 +264,39 @@ static struct config *config_at(struct config *configs, uint32_t n, uint32_t lin
 
 #define ALLOWANCES_MAX 256u
 
+// The first of a pair of characters between `at` and `end`, or NULL.
+static const char *find_pair(const char *at, const char *end, const char *pair)
+{
+    while (at + 1 < end && (at[0] != pair[0] || at[1] != pair[1])) {
+        at++;
+    }
+    return at + 1 < end ? at : NULL;
+}
+
+// The comment in the line from `at` to *end, or NULL. If it closes earlier, *end is moved.
+static const char *find_comment(const char *at, const char **end, bool is_sql)
+{
+    const char *dashes = is_sql ? find_pair(at, *end, "--") : NULL;
+    const char *block = is_sql ? find_pair(at, dashes != NULL ? dashes : *end, "/*") : NULL;
+    if (block != NULL) {
+        const char *closing = find_pair(block + 2, *end, "*/");
+        *end = closing != NULL ? closing : *end;
+        return block;
+    }
+    return dashes != NULL ? dashes : memchr(at, '#', (size_t)(*end - at));
+}
+
 // Without a reader, a wrong date counts as a missing one.
 static void read_allowances(struct config_reader *reader, struct scenario_memory *memory,
-                            const char *text, size_t size, struct config *configs, uint32_t n)
+                            const struct config_include *file, struct config *configs, uint32_t n)
 {
+    const bool is_sql = reader != NULL && configs[0].script.text != NULL;
     uint32_t line = 1;
-    for (const char *at = text, *stop; at < text + size; at = stop + 1, line++) {
-        stop = at + strcspn(at, "\n");
-        const char *comment = memchr(at, '#', (size_t)(stop - at));
+    for (const char *at = file->text, *stop; at < file->text + file->size; at = stop + 1, line++) {
+        const char *end = stop = at + strcspn(at, "\n");
+        const char *comment = find_comment(at, &end, is_sql);
         struct config_allowance allowance;
-        if (comment == NULL || !allowance_read(memory, comment, stop, line, &allowance)) {
+        if (comment == NULL || !allowance_read(memory, comment, end, line, &allowance)) {
             continue;
         }
         bool is_date =
@@ -285,6 +309,7 @@ static void read_allowances(struct config_reader *reader, struct scenario_memory
             continue;
         }
         allowance.until = is_date ? allowance.until : "";
+        allowance.path = file->path;
         struct config *config = config_at(configs, n, line);
         struct config_allowance *list =
             scenario_allocate_array(memory, config->n_allowances + 1, sizeof(*list));
@@ -303,10 +328,10 @@ bool config_allowance_holds(const struct config_allowance *comment, const char *
            (today == NULL || strcmp(comment->until, today) >= 0);
 }
 
-void config_add_allowances(struct config *config, struct scenario_memory *memory, const char *text,
-                           size_t size)
+void config_add_allowances(struct config *config, struct scenario_memory *memory, const char *path,
+                           const char *text, size_t size)
 {
-    read_allowances(NULL, memory, text, size, config, 1);
+    read_allowances(NULL, memory, &(struct config_include){path, text, size, NULL}, config, 1);
 }
 
 // --- the result ----------------------------------------------------------------------------------
@@ -435,12 +460,15 @@ static void publish(struct config_reader *reader)
         }
     }
     // The processes of the clusters of a `whole` can be in any order, so all share the comments.
-    const bool is_split = reader->n_clusters != 0 && configs[0].whole != NULL;
+    // So do the jobs of a script, which share its tables.
+    const bool is_shared =
+        reader->n_clusters != 0 && (configs[0].whole != NULL || configs[0].script.text != NULL);
+    const struct config_include file = {reader->file->path, reader->file->text, reader->file->size,
+                                        NULL};
     if (reader->n_clusters != 0) {
-        read_allowances(reader, reader->memory, reader->file->text, reader->file->size, configs,
-                        is_split ? 1 : reader->n_clusters);
+        read_allowances(reader, reader->memory, &file, configs, is_shared ? 1 : reader->n_clusters);
     }
-    for (uint32_t i = 1; is_split && i < reader->n_clusters; i++) {
+    for (uint32_t i = 1; is_shared && i < reader->n_clusters; i++) {
         configs[i].allowances = configs[0].allowances;
         configs[i].n_allowances = configs[0].n_allowances;
     }

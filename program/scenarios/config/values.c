@@ -169,6 +169,30 @@ static bool map_read(const struct places *places, const struct config_document *
     return true;
 }
 
+// A chart's values often leave the operator's map empty, for the user to fill.
+static bool empty_place_read(const struct places *places, const struct config_document *document,
+                             uint32_t parent, uint32_t child, const char *path)
+{
+    struct config_reader *reader = places->reader;
+    const struct config_node *node = &document->nodes[child];
+    const bool is_map = node->kind == CONFIG_NODE_MAP && node->n == 0;
+    if (child != config_node_value(document, parent, "flinkConfiguration") ||
+        (!is_map && (node->kind != CONFIG_NODE_SCALAR || !node->plain || node->size > 0))) {
+        return false;
+    }
+    const struct config_node *key = config_node_key(document, parent, "flinkConfiguration");
+    const struct config_block block = {.wrapper = CONFIG_WRAPPER_VALUES,
+                                       .style = config_manifest_style(reader),
+                                       .role = role_of_path(path),
+                                       .path = path,
+                                       .line = key->line,
+                                       .indent = key->column + 1,
+                                       .writable = true,
+                                       .layout = is_map ? CONFIG_LAYOUT_FLOW : CONFIG_LAYOUT_LINES};
+    (void)config_block_add(reader, the_cluster(places, key->line), &block);
+    return true;
+}
+
 // Whether Flink's own keys stand in this map, not only in maps below it.
 static bool is_place(struct config_reader *reader, const struct config_document *document,
                      uint32_t map)
@@ -296,6 +320,10 @@ void config_values_read(struct config_reader *reader, const struct config_docume
             continue;
         }
         note_fields(&places, document, stack[depth - 1].node, child, key);
+        if (strcmp(key, "flinkConfiguration") == 0 &&
+            empty_place_read(&places, document, stack[depth - 1].node, child, path)) {
+            continue;
+        }
         if (node->kind == CONFIG_NODE_SCALAR) {
             version = strcmp(key, "flinkVersion") == 0 ? node->text : version;
             is_complete = is_complete || strcmp(node->text, "flink-conf") == 0 ||

@@ -26,6 +26,12 @@ static void walk_start(struct walk *walk, const struct config_document *document
     walk->stack[0].prefix = "";
 }
 
+// YAML reads the unquoted template {{ name }} as a map whose only key is a map.
+static bool is_template(const struct config_document *document, const struct config_node *node)
+{
+    return node->flow && node->n == 2 && document->nodes[node->items[0]].flow;
+}
+
 // The next value that is no map of its own; false at the end. *key is the dotted one.
 static bool walk_next(struct config_reader *reader, struct walk *walk, const char **key,
                       const struct config_node **key_node, const struct config_node **value)
@@ -46,7 +52,7 @@ static bool walk_next(struct config_reader *reader, struct walk *walk, const cha
                    ? (*key_node)->text
                    : scenario_print(reader->memory, "%s.%s", prefix, (*key_node)->text);
         if ((*value)->kind != CONFIG_NODE_MAP || (*value)->n == 0 ||
-            walk->depth == CONFIG_DEPTH_MAX) {
+            walk->depth == CONFIG_DEPTH_MAX || is_template(walk->document, *value)) {
             return true;
         }
         walk->stack[walk->depth].map = map->items[at + 1];
@@ -68,16 +74,24 @@ static const char *empty_key_name(struct config_reader *reader, const char *key,
     return is_flink && !is_below_secret ? key : "***";
 }
 
+static const char *item_text(const struct config_document *document, const struct config_node *item,
+                             bool is_unmasked)
+{
+    if (is_template(document, item)) {
+        return "{{ }}";
+    }
+    return is_unmasked && item->unmasked != NULL ? item->unmasked : item->text;
+}
+
 static const char *value_text(struct config_reader *reader, const struct config_document *document,
                               const struct config_node *value, bool is_unmasked)
 {
     struct scenario_buffer text = {0};
     if (value->kind != CONFIG_NODE_LIST) {
-        return is_unmasked && value->unmasked != NULL ? value->unmasked : value->text;
+        return item_text(document, value, is_unmasked);
     }
     for (uint32_t i = 0; i < value->n; i++) {
-        const struct config_node *item = &document->nodes[value->items[i]];
-        const char *part = is_unmasked && item->unmasked != NULL ? item->unmasked : item->text;
+        const char *part = item_text(document, &document->nodes[value->items[i]], is_unmasked);
         scenario_buffer_append(reader->memory, &text, ";", i == 0 ? 0 : 1);
         scenario_buffer_append(reader->memory, &text, part, strlen(part));
     }

@@ -8,13 +8,20 @@
 
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "util/names.h"
 
 #define KEY_RECOVERY "execution.batch.job-recovery.enabled"
 #define KEY_WORKER_RECOVERY "recoup.worker.recovery-enabled"
+#define KEYS_OF_AUTO_STAGES                                                                        \
+    "parallelism.default|" SCENARIO_SQL_PARALLELISM_KEY                                            \
+    "|execution.batch.adaptive.auto-parallelism.avg-data-volume-per-task"                          \
+    "|execution.batch.adaptive.auto-parallelism.default-source-parallelism"
 
 struct layer {
     struct scenario_file file;
     struct config_file read;
+    struct scenario_place place; // where it is named
+    bool is_kept;                // a script of the replaced configuration, whose warnings are known
 };
 
 // The file at `path` that a layer includes, for messages; NULL if it includes no such file.
@@ -199,9 +206,9 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
     return map;
 }
 
-// Reads the file that `node` names and reports its problems. Returns false after an error.
-static bool layer_read(struct scenario_loader *loader, const struct scenario_node *node,
-                       const char *written, bool is_layer, bool is_overlay, struct layer *layer)
+// Reads the text of the file that `node` names. Returns false after an error.
+static bool layer_open(struct scenario_loader *loader, const struct scenario_node *node,
+                       const char *written, struct layer *layer)
 {
     const char *path = scenario_path_join(loader, node->place.file, written);
     struct stat found;
@@ -212,17 +219,79 @@ static bool layer_read(struct scenario_loader *loader, const struct scenario_nod
     }
     const struct scenario_file *file =
         scenario_file_read(loader, path, written, CONFIG_FILE_BYTES_MAX, node->place);
-    if (file == NULL) {
-        return false;
+    if (file != NULL) {
+        *layer = (struct layer){.file = *file, .place = node->place};
     }
-    layer->file = *file;
+    return file != NULL;
+}
+
+static bool has_layer(const struct layer *layers, uint32_t n, const char *text)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (strcmp(layers[i].file.text, text) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static uint32_t count_scripts(const struct config *config)
+{
+    uint32_t n = 0;
+    for (const struct config_script *at = config != NULL ? &config->script : NULL;
+         at != NULL && at->text != NULL; at = at->previous) {
+        n++;
+    }
+    return n;
+}
+
+// A script is the job itself, and may be all that shows that it can damage its output. So only
+// another job's script replaces it. Returns the new number of layers.
+static uint32_t keep_scripts(struct scenario_loader *loader, const struct config *replaced,
+                             struct layer *layers, uint32_t n_given)
+{
+    for (uint32_t i = 0; replaced != NULL && i < n_given; i++) {
+        if (config_has_sql_job(layers[i].file.name, layers[i].file.text)) {
+            return n_given;
+        }
+    }
+    uint32_t n = n_given;
+    for (uint32_t later = count_scripts(replaced); later-- > 0;) {
+        const struct config_script *script = &replaced->script;
+        for (uint32_t i = 0; i < later; i++) {
+            script = script->previous;
+        }
+        if (!has_layer(layers, n_given, script->text)) {
+            const struct scenario_file *file = scenario_file_text(
+                loader, script->text_path, "", script->text, strlen(script->text));
+            layers[n++] = (struct layer){.file = *file, .place = layers[0].place, .is_kept = true};
+        }
+    }
+    return n;
+}
+
+// Parses the layer at `index` of `n`, and lays it over the first. Returns false after an error.
+static bool layer_apply(struct scenario_loader *loader, struct layer *layers, uint32_t index,
+                        uint32_t n)
+{
+    struct layer *layer = &layers[index];
     layer->file.is_config = true;
-    int code = (is_layer ? config_parse_layer_into : config_parse_into)(
-        &layer->read, &loader->memory, path, file->text, file->size);
-    if (code != CONFIG_OK || !is_overlay || !layer->read.has_client) {
+    const int code = (n > 1 ? config_parse_layer_into : config_parse_into)(
+        &layer->read, &loader->memory, layer->file.name, layer->file.text, layer->file.size);
+    if (code != CONFIG_OK || index == 0) {
         take_problems(loader, &layer->file, &layer->read);
+        return code == CONFIG_OK;
     }
-    return code == CONFIG_OK;
+    const bool is_used = config_overlay(&layers[0].read, &loader->memory, &layer->read,
+                                        layer->read.path, index + 1 == n);
+    if (!layer->is_kept) {
+        take_problems(loader, &layer->file,
+                      layer->read.has_client ? layers[0].read.last_overlay : &layer->read);
+    }
+    if (!is_used) {
+        scenario_error(loader, layer->place, CONFIG_OVERLAY_UNUSED);
+    }
+    return is_used;
 }
 
 bool scenario_config_file_is_valid(const struct scenario_node *named)
@@ -235,34 +304,32 @@ bool scenario_config_file_is_valid(const struct scenario_node *named)
     return is_list || named->kind == SCENARIO_NODE_SCALAR;
 }
 
+// `replaced` may be NULL.
 static struct scenario_node *config_file_read(struct scenario_loader *loader,
                                               const struct scenario_node *named,
+                                              const struct config *replaced,
                                               enum scenario_origin origin)
 {
-    bool is_list = named->kind == SCENARIO_NODE_LIST;
+    const bool is_list = named->kind == SCENARIO_NODE_LIST;
     const struct scenario_node *node = is_list ? named->first : named;
     uint32_t n = is_list ? named->count : 1;
-    struct layer *layers = scenario_allocate_array(&loader->memory, n, sizeof(*layers));
+    struct layer *layers =
+        scenario_allocate_array(&loader->memory, n + count_scripts(replaced), sizeof(*layers));
     const char *written;
     const char *name = cluster_name(loader, node->text, &written);
-    if (!layer_read(loader, node, written, n > 1, false, &layers[0])) {
-        return NULL;
+    const struct scenario_node *item = node;
+    for (uint32_t i = 0; i < n; i++, item = item->next) {
+        if (!layer_open(loader, item, i == 0 ? written : item->text, &layers[i])) {
+            return NULL;
+        }
+    }
+    n = keep_scripts(loader, replaced, layers, n);
+    for (uint32_t i = 0; i < n; i++) {
+        if (!layer_apply(loader, layers, i, n)) {
+            return NULL;
+        }
     }
     struct config_file *read = &layers[0].read;
-    const struct scenario_node *item = node->next;
-    for (uint32_t i = 1; i < n; i++, item = item->next) {
-        if (!layer_read(loader, item, item->text, true, true, &layers[i])) {
-            return NULL;
-        }
-        if (!config_overlay(read, &loader->memory, &layers[i].read, layers[i].read.path,
-                            i + 1 == n)) {
-            scenario_error(loader, item->place, CONFIG_OVERLAY_UNUSED);
-            return NULL;
-        }
-        if (layers[i].read.has_client) {
-            take_problems(loader, &layers[i].file, read->last_overlay);
-        }
-    }
     read->path = written;
     const struct config *config = choose(loader, node, read, name);
     return config != NULL ? config_nodes(loader, layers, config, origin) : NULL;
@@ -297,7 +364,8 @@ void scenario_config_file_lay(struct scenario_loader *loader, struct scenario_no
                               const struct scenario_node *named, enum scenario_origin origin)
 {
     struct scenario_node *config = scenario_node_find(root, "config");
-    struct scenario_node *file = config_file_read(loader, named, origin);
+    struct scenario_node *file =
+        config_file_read(loader, named, config != NULL ? config->cluster : NULL, origin);
     if (file == NULL) {
         return;
     }
@@ -445,22 +513,57 @@ void scenario_check_differences(struct scenario_loader *loader)
     }
 }
 
-// The scenario or --set can supply the value of a template.
-static void drop_supplied_keys(struct scenario_loader *loader, const struct scenario_node *config,
-                               struct config *all)
+static bool has_auto_stage(const struct model_config *config)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (config->stages[i].is_auto) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether the value of an option can change the runs of the bound job.
+static bool job_uses(const struct model_config *config, const char *key)
+{
+    static const char *const strategies[] = {
+        [MODEL_RESTART_FIXED_DELAY] = "restart-strategy.fixed-delay.",
+        [MODEL_RESTART_FAILURE_RATE] = "restart-strategy.failure-rate.",
+        [MODEL_RESTART_EXPONENTIAL_DELAY] = "restart-strategy.exponential-delay."};
+    for (size_t i = MODEL_RESTART_FIXED_DELAY; i <= MODEL_RESTART_EXPONENTIAL_DELAY; i++) {
+        if (util_starts_with(key, strategies[i])) {
+            // Without a strategy, the advice can choose this one.
+            return config->restart.kind == i || config->restart.kind == MODEL_RESTART_NONE;
+        }
+    }
+    return has_auto_stage(config) || scenario_choice_index(KEYS_OF_AUTO_STAGES, key, false) < 0;
+}
+
+// The scenario or --set can supply the value of a template, and the job may not need it.
+static void keep_needed_templates(struct scenario_loader *loader,
+                                  const struct scenario_node *config, struct config *all)
 {
     const char **keys =
         scenario_allocate_array(&loader->memory, all->n_later_keys + 1, sizeof(*keys));
     uint32_t n = 0;
     for (uint32_t i = 0; i < all->n_later_keys; i++) {
-        const struct scenario_node *own =
-            scenario_config_node(config, scenario_flink_name(all->later_keys[i]));
-        if (own == NULL || own->from_file) {
+        const char *key = scenario_flink_name(all->later_keys[i]);
+        const struct scenario_node *own = scenario_config_node(config, key);
+        if ((own == NULL || own->from_file) && job_uses(&loader->draft.config, key)) {
             keys[n++] = all->later_keys[i];
         }
     }
     all->later_keys = keys;
     all->n_later_keys = n;
+}
+
+// `file` may be NULL.
+static void add_comments(struct scenario_loader *loader, const struct scenario_file *file,
+                         struct config *all)
+{
+    if (file != NULL) {
+        config_add_allowances(all, &loader->memory, file->name, file->text, file->size);
+    }
 }
 
 const struct config *scenario_config_combine(struct scenario_loader *loader,
@@ -490,11 +593,10 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
                 .block = all->n_blocks};
         }
     }
-    drop_supplied_keys(loader, config, all);
-    // With a Flink file, suppressions belong there, where lint finds them without the job.
-    if (file == NULL && own != NULL) {
-        config_add_allowances(all, &loader->memory, own->text, own->size);
-    }
+    keep_needed_templates(loader, config, all);
+    const struct scenario_node *base = scenario_node_find(loader->root, "base");
+    add_comments(loader, base != NULL ? base->named_file : NULL, all);
+    add_comments(loader, own, all);
     all->blocks = blocks;
     all->n_blocks++;
     all->settings = settings;

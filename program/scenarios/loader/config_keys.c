@@ -299,10 +299,8 @@ static void bind_flink_key(struct scenario_loader *loader, const struct scenario
     }
     if (node != NULL && row->type == SCENARIO_SIZE && node->kind == SCENARIO_NODE_SCALAR
         && scenario_units_flink_refuses(node->text)) {
-        // Only a cluster's own file keeps it from starting.
-        (node->from_file ? scenario_error : scenario_warning)(
-            loader, node->place, "Flink rejects '%s'; use the unit b, kb, mb, gb or tb",
-            scenario_quote(loader, node->text));
+        scenario_error(loader, node->place, "Flink rejects '%s'; use the unit b, kb, mb, gb or tb",
+                       scenario_quote(loader, node->text));
     }
     if (node != NULL && key->bind != NULL) {
         key->bind(loader, row, node);

@@ -223,8 +223,7 @@ static void merge(struct scenario_loader *loader, struct scenario_node *under,
     under->place = over->place;
 }
 
-static struct scenario_node *base_read(struct scenario_loader *loader,
-                                       const struct scenario_node *named)
+static struct scenario_node *base_read(struct scenario_loader *loader, struct scenario_node *named)
 {
     if (named->kind != SCENARIO_NODE_SCALAR) {
         scenario_error(loader, named->place, "expected the path of a scenario file, found %s",
@@ -244,6 +243,7 @@ static struct scenario_node *base_read(struct scenario_loader *loader,
         scenario_error(loader, again->key_place, "a base cannot have a base of its own");
         return NULL;
     }
+    named->named_file = file;
     normalise_config(loader, root, SCENARIO_BASE);
     scenario_expect_normalise(loader, scenario_node_find(root, "expect"));
     return root;
@@ -259,7 +259,7 @@ struct scenario_node *scenario_read(struct scenario_loader *loader,
     }
     normalise_config(loader, root, SCENARIO_GIVEN);
     scenario_expect_normalise(loader, scenario_node_find(root, "expect"));
-    const struct scenario_node *named = scenario_node_find(root, "base");
+    struct scenario_node *named = scenario_node_find(root, "base");
     if (named == NULL) {
         return root;
     }

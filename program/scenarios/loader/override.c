@@ -200,24 +200,6 @@ static void put_value(const struct path *path, uint32_t i, struct scenario_node 
     scenario_node_put(map, value);
 }
 
-static bool has_script(const struct scenario_loader *loader)
-{
-    const struct scenario_node *options = scenario_node_find(loader->root, "config");
-    return options != NULL && options->cluster != NULL && options->cluster->script.text != NULL;
-}
-
-// The script may be all that shows that the job can lose rows.
-static void replace_config_file(struct scenario_loader *loader, struct scenario_node *value)
-{
-    const bool had_script = has_script(loader);
-    scenario_config_file_apply(loader, value, SCENARIO_CONFIG);
-    if (had_script && !has_script(loader)) {
-        scenario_warning(loader, value->place,
-                         "this replaces the scenario's SQL script too, so its tables are not "
-                         "checked; add the script with --overlay");
-    }
-}
-
 // An input that is only the name of a stage stands for {from: NAME}.
 static void expand_input(struct scenario_loader *loader, struct scenario_node *input)
 {
@@ -258,7 +240,7 @@ static void path_apply(const struct path *path, struct scenario_node *value)
             }
             if (i == 0 && strcmp(value->key, "config-file") == 0 &&
                 scenario_config_file_is_valid(value)) {
-                replace_config_file(path->loader, value);
+                scenario_config_file_apply(path->loader, value, SCENARIO_CONFIG);
             }
             return;
         }

@@ -33,12 +33,28 @@ static void add_damage(struct scenario_loader *loader, const char *damage, const
 static void check_templates(struct scenario_loader *loader)
 {
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
-    const char *key = scenario_flink_find_template(scenario_config_combine(loader, config));
-    if (key != NULL && (scenario_config_find(key)->flags & SCENARIO_NOT_MODELLED) == 0) {
+    struct config one = *scenario_config_combine(loader, config);
+    const uint32_t n_keys = one.n_later_keys;
+    struct scenario_buffer keys = {0};
+    struct scenario_buffer sets = {0};
+    uint32_t n = 0;
+    one.n_later_keys = 1;
+    for (uint32_t i = 0; i < n_keys; i++, one.later_keys++) {
+        const char *key = scenario_flink_find_template(&one);
+        if (key == NULL || (scenario_config_find(key)->flags & SCENARIO_NOT_MODELLED) != 0) {
+            continue;
+        }
+        const char *set = scenario_print(&loader->memory, " --set %s=VALUE", key);
+        if (n == 0 || strstr(sets.text, set) == NULL) {
+            scenario_buffer_print(&loader->memory, &keys, "%s%s", n++ > 0 ? " and " : "", key);
+            scenario_buffer_print(&loader->memory, &sets, "%s", set);
+        }
+    }
+    if (n > 0) {
         scenario_error(loader, scenario_no_place(),
-                       "the value of %s is unknown, so the job cannot be simulated; use the "
-                       "rendered file, or add --set %s=VALUE (TEMPLATE)",
-                       key, key);
+                       "the value%s of %s %s unknown, so the job cannot be simulated; use the "
+                       "rendered file, or add%s (TEMPLATE)",
+                       n > 1 ? "s" : "", keys.text, n > 1 ? "are" : "is", sets.text);
     }
 }
 
@@ -140,23 +156,70 @@ static void check_sink(struct scenario_loader *loader, const struct scenario_con
     }
 }
 
-static void check_stages(struct scenario_loader *loader, const struct config *file)
+static void check_stages(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
-    bool names_sink = false;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         check_forward_edge(loader, stage);
         if (stage->sink_connector != NULL) {
             check_sink(loader, scenario_connectors_find(stage->sink_connector));
-            names_sink = true;
         }
     }
-    for (const struct config_sink *at = file != NULL && !names_sink ? file->script.sinks : NULL;
-         at != NULL; at = at->next) {
-        if (at->connector != NULL) {
-            check_sink(loader, config_sink_connector(file, at));
+}
+
+static bool script_has_sink(const struct config *file, const char *name)
+{
+    for (const struct config_sink *at = file->script.sinks; at != NULL; at = at->next) {
+        if (at->connector != NULL && strcmp(config_sink_connector(file, at)->name, name) == 0) {
+            return true;
         }
+    }
+    return false;
+}
+
+// Whether a stage has this sink of the script, which may be NULL. A stage with a sink that the
+// script does not show states what the script's other tables are.
+static bool is_sink_of_a_stage(const struct model_config *config, const struct config *file,
+                               const struct scenario_connector *sink)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const char *name = config->stages[i].sink_connector;
+        if (name != NULL &&
+            ((sink != NULL && strcmp(name, sink->name) == 0) || !script_has_sink(file, name))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void check_script_sink(struct scenario_loader *loader, const struct config *file,
+                              const struct config_sink *table)
+{
+    const struct scenario_connector *sink = config_sink_connector(file, table);
+    const bool is_covered = is_sink_of_a_stage(&loader->draft.config, file, sink);
+    const char *place =
+        scenario_print(&loader->memory, "%s:%u", table->place.path, (unsigned)table->place.line);
+    if (sink != NULL && table->has_doubtful_key && !scenario_stage_names_sink(loader, sink)) {
+        add_damage(loader,
+                   scenario_print(&loader->memory,
+                                  "a retry may give the rows at %s other keys and so write them "
+                                  "twice, which is not simulated",
+                                  place),
+                   scenario_print(&loader->memory,
+                                  "if the keys stay the same, give that stage 'sink: %s'",
+                                  sink->name));
+    }
+    if (sink != NULL && !is_covered) {
+        check_sink(loader, sink);
+    } else if (sink == NULL && !is_covered && !table->keeps_no_rows) {
+        add_damage(
+            loader,
+            scenario_print(&loader->memory,
+                           "a retry of the unknown sink at %s may write rows twice, which "
+                           "is not simulated",
+                           place),
+            "if it works like a sink in `recoup list connectors`, give its stage that 'sink'");
     }
 }
 
@@ -192,6 +255,9 @@ static void check_script(struct scenario_loader *loader, const struct config *fi
     const struct config_script *script = &file->script;
     const struct config_unread_sql *sql = &file->unread_sql;
     const bool is_recovered = recovers(&loader->draft.config);
+    for (const struct config_sink *at = script->sinks; at != NULL; at = at->next) {
+        check_script_sink(loader, file, at);
+    }
     check_input_format(loader, file);
     if ((sql->is_embedded || sql->starts_client) && !config_has_sql_layer(file)) {
         add_damage(loader,
@@ -218,7 +284,7 @@ void scenario_check_unsimulated(struct scenario_loader *loader)
 {
     const struct config *file = scenario_config_file(loader);
     check_overwrite(loader);
-    check_stages(loader, file);
+    check_stages(loader);
     check_hangs(loader);
     if (file != NULL) {
         check_templates(loader);

@@ -22,7 +22,7 @@ static bool is_forbidden_by_operator(struct hazard_check *check,
 {
     static const char *const keys[] = {"kubernetes.cluster-id", "kubernetes.namespace",
                                        "high-availability.cluster-id"};
-    const struct config *config = hazard_file(check->context);
+    const struct config *config = check->context->config;
     for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
         if (config->blocks[setting->block].wrapper == CONFIG_WRAPPER_DEPLOYMENT &&
             strcmp(setting->key, keys[i]) == 0) {
@@ -203,6 +203,10 @@ static const struct hazard bad_value = {
 static bool unknown_key_applies_to(struct hazard_check *check, const struct config_setting *setting)
 {
     char clause[SCENARIO_CLAUSE_SIZE];
+    // The loader refuses a misspelled key of the scenario itself.
+    if (check->context->config->blocks[setting->block].wrapper == CONFIG_WRAPPER_SCENARIO) {
+        return false;
+    }
     if (scenario_flink_ignores(hazard_file(check->context), setting, clause, sizeof(clause))) {
         clause[0] = (char)toupper((unsigned char)clause[0]);
         hazard_describe(check, setting->key, "%s.", clause);
@@ -279,7 +283,7 @@ static const struct hazard unrendered = {
     .description =
         "Recoup cannot simulate a job or compute a fix from a template variable, or "
         "from a value that Flink masks as `******`. `lint` then cannot tell, and a "
-        "simulation is refused. Addresses may stay unknown.",
+        "simulation is refused. Addresses, and values that the job does not use, may stay unknown.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`. Supply a "
               "masked value with `--overlay`.",

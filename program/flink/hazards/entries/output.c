@@ -7,8 +7,12 @@
 #include "util/text.h"
 
 #define DIRECT_REMEDY                                                                              \
-    "Give a table or index a primary key that does not come from UUID(); with JDBC, the database " \
-    "needs it too. For a stream, let the readers remove duplicates."
+    "Give a table or index a primary key that a retry repeats; with JDBC, the database needs it "  \
+    "too. For a stream, let the readers remove duplicates."
+#define FILE_REMEDY                                                                                \
+    "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "         \
+    "ConcatFileCompactor for row formats. No file is then committed before all writers have "      \
+    "finished."
 
 // `import` names the newer versions of a connector "other".
 static bool is_recorded_with_source_api(const struct hazard_job *job)
@@ -126,25 +130,39 @@ static bool waits_for_all_writers(const struct hazard_job *job)
     return !hazard_job_has(job, JOB_EARLY_COMMITTER) && !hazard_job_has(job, JOB_SCRIPT_SINK);
 }
 
-static void describe_early_commit(struct hazard_check *check)
+// Flink 2.x then creates the committers only after all writers have finished.
+static bool plans_committers_late(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    const char *risk =
-        "A crash while the sink commits can duplicate rows. Check the output after a failover.";
     struct hazard_check reading = *check; // the rule applies whatever these values are
+    const bool is_complete = context->scenario != NULL || config_missing(context->config) == NULL;
+    return hazard_version(check) >= 200 && is_complete &&
+           hazard_value(&reading, KEY_RECOVERY).number == 0 &&
+           !hazard_value_is(&reading, KEY_SCHEDULER, "Default|Ng") && !reading.is_unknown;
+}
+
+static void describe_committer(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    struct hazard_finding *finding = check->finding;
+    const bool is_kafka = hazard_has_sink(context, "kafka-exactly-once");
+    const char *risk = "The sink commits while other writers run, so a failure can duplicate rows. "
+                       "Check the output after a failover.";
+    struct hazard_check reading = *check; // the rule applies whatever these values are
+    finding->remedy = is_kafka ? "Let the topic's readers remove duplicates. On Flink 2.x, "
+                                 "disabling job recovery limits the risk to the final commit."
+                               : FILE_REMEDY;
     if (hazard_version(check) >= 200 && hazard_recovers(&reading)) {
-        check->finding->damage = HAZARD_DAMAGE_BY_RECOVERY;
+        finding->damage = HAZARD_DAMAGE_BY_RECOVERY;
         risk = "With job recovery, Flink 2.x commits while other writers run, so a crash can "
                "duplicate rows. Check the output after a failover.";
     }
-    if (hazard_has_sink(context, "kafka-exactly-once")) {
-        check->finding->remedy = "Let the topic's readers remove duplicates. On Flink 2.x, "
-                                 "disabling job recovery limits the risk to the final commit.";
-    }
-    if (commits_files(context) && waits_for_all_writers(&context->job)) {
-        check->finding->remedy = "The committer already waits for all writers, so only a failure "
-                                 "during the commit itself is a risk.";
-        check->finding->severity = HAZARD_WARNING;
+    if ((commits_files(context) && waits_for_all_writers(&context->job)) ||
+        plans_committers_late(check)) {
+        finding->severity = HAZARD_WARNING;
+        finding->remedy = "The committer already waits for all writers, so duplicates are rare.";
+        risk = "A failure just before or during the final commit can duplicate rows. Check the "
+               "output after a failover.";
     }
     if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,
@@ -201,19 +219,23 @@ static bool sink_twice_applies(struct hazard_check *check)
     struct hazard_finding *finding = check->finding;
     struct hazard_check reading = *check;
     bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER);
-    if (appends_again(context)) {
+    // Of several sinks, the one with the widest window decides.
+    if (writes_without_transactions(context)) {
+        finding->remedy = DIRECT_REMEDY;
+        hazard_describe(check, KEY_RECOVERY,
+                        "The sink has no transactions, so every writer that runs again repeats its "
+                        "rows, with or without job recovery.");
+    } else if (appends_again(context)) {
+        const bool has_other = hazard_has_sink(context, SCENARIO_FILESYSTEM) ||
+                               hazard_has_sink(context, "kafka-exactly-once");
+        finding->severity = has_other ? HAZARD_ERROR : HAZARD_WARNING;
         finding->remedy = hazard_iceberg_remedy(context->config);
         hazard_describe(check, KEY_MIN_PAUSE,
                         "A failure during Iceberg's commit can append all rows again. "
                         "With Sink V2 of Iceberg 1.8 or later (sink: iceberg), it does not.");
         hazard_mention_old_iceberg(check);
     } else if (has_committer || hazard_has_sink(context, "kafka-exactly-once")) {
-        describe_early_commit(check);
-    } else if (writes_without_transactions(context)) {
-        finding->remedy = DIRECT_REMEDY;
-        hazard_describe(check, KEY_RECOVERY,
-                        "The sink has no transactions, so every writer that runs again repeats its "
-                        "rows, with or without job recovery.");
+        describe_committer(check);
     } else if (publishes_rebalanced_rows(context) && hazard_ha(check) != MODEL_HA_NONE) {
         finding->severity = HAZARD_WARNING;
         finding->remedy = "Remove sink.parallelism, or check the output after a failover at the "
@@ -276,9 +298,11 @@ static const struct hazard sink_twice = {
         "A FileSink commits the files of one writer while other writers still run. A "
         "writer that runs again after that writes the same rows under new file names, "
         "and the job ends as FINISHED. So does Kafka with transactions. On Flink 2.x, only "
-        "job recovery makes them commit that early. Kafka's default sink, Kinesis and Firehose "
+        "job recovery makes them commit that early. Without it, duplicates are rare, but a failure "
+        "near the start of the commit still causes them. "
+        "Kafka's default sink, Kinesis and Firehose "
         "repeat the rows of every writer that runs again. So do JDBC, Elasticsearch and OpenSearch "
-        "without a primary key, or if the script calls UUID(). "
+        "without a primary key, or with one from a function such as UUID() or RAND(). "
         "Iceberg's default sink appends all rows again if its committer runs twice. "
         "INSERT INTO a filesystem or Hive table can duplicate rows after a crash during "
         "its publication, if the writers also read the source or the table has sink.parallelism. "
@@ -291,13 +315,13 @@ static const struct hazard sink_twice = {
         "commit on 2.3.0, 2 of 2 TaskManager losses did, and 3 of 3 crashes failed the job. "
         "Iceberg's FlinkSink doubled all rows after a crash just after its commit, on 1.20.5 and "
         "2.3.0, with and without job recovery. On 2.3.0, a FileSink or Kafka duplicated rows in 8 "
-        "of 8 crashes among the writers, and in 0 of 8 without job recovery. JDBC appends, Kafka's "
+        "of 8 crashes among the writers, and in 0 of 8 without job recovery. Without it, 2 of 6 "
+        "failures that were aimed at the start of the commit left or duplicated rows. "
+        "JDBC appends, Kafka's "
         "default sink and an interrupted publication duplicated rows either way. So did "
         "sink.parallelism on 1.20.5, in 2 of 3 runs with job recovery and 2 of 2 without.",
-    .remedy = "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "
-              "ConcatFileCompactor for row formats. No file is then committed before all writers "
-              "have finished. " HAZARD_ICEBERG_REMEDY
-              " That sink needs Flink 1.19 or later. " DIRECT_REMEDY,
+    .remedy = FILE_REMEDY " " HAZARD_ICEBERG_REMEDY
+                          " That sink needs Flink 1.19 or later. " DIRECT_REMEDY,
     .caveat = "A failure during the commit of the compacted files still duplicates rows or fails "
               "the job, so check the output after a failover. Recoup cannot change the job's code. "
               "With the event log on replicated HDFS, it may therefore narrow the window with "

@@ -109,6 +109,9 @@ void sql_define_table(struct scanner *s, struct name name, struct name parent,
     table->has_primary_key = is_redefined && connector != NULL
                                  ? table->has_primary_key && has_primary_key(rest)
                                  : table->has_primary_key || has_primary_key(rest);
+    if (!sql_is(rest, "SET RESET RENAME")) {
+        table->columns = is_redefined && connector == NULL ? rest.at : NULL;
+    }
     table->has_partitions |= sql_is(sql_find(rest, "PARTITIONED AS"), "PARTITIONED");
     table->is_described |= is_own_parent && sql_is(rest, "( WITH AS");
     table->is_ambiguous |= connector != NULL && !sql_option_is(s, table, "connector", connector);

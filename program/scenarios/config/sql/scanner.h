@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The state of a scan for the tables that SQL scripts read (tables.c), write (sinks.c), and create
-// or delete (catalog.c).
+// The state of a scan for the tables that SQL scripts read (tables.c), write (sinks.c, keys.c), and
+// create or delete (catalog.c).
 #ifndef RECOUP_SCENARIOS_CONFIG_SQL_SCANNER_H
 #define RECOUP_SCENARIOS_CONFIG_SQL_SCANNER_H
 
@@ -17,6 +17,7 @@ struct option_clause {
 
 struct table {
     const struct option_clause *options;
+    const char *columns; // the parenthesis before them, if one statement has them all; or NULL
     bool has_primary_key, has_partitions;
     bool is_described; // a script has its whole definition
     bool is_ambiguous; // its definitions name different connectors
@@ -59,6 +60,15 @@ struct level {
     struct symbol *expression; // that its WITH clause is defining
 };
 
+// The calls of functions that give a row another value in each attempt.
+struct changing_calls {
+    uint32_t count;
+    bool has_uuid;
+};
+
+// Whether a retry gives the rows of a table the keys that they had before.
+enum key_kind { KEY_REPEATS, KEY_IS_DOUBTFUL, KEY_CHANGES };
+
 struct scanner {
     struct scenario_memory *memory;
     struct config_script *result;
@@ -66,8 +76,7 @@ struct scanner {
     struct config_position position;
     struct config_symbols *symbols; // of struct symbol
     const struct config_assignment *precommit_sets; // in force after the statements so far
-    // This statement, or a definition, calls UUID(). Without a parser, any key may come from it.
-    bool draws_keys, defines_drawn_keys;
+    struct changing_calls in_statement, in_definitions;
     struct level *levels;
     uint32_t depth, capacity;
 };
@@ -103,6 +112,11 @@ void sql_note_paimon_option(struct scanner *s, const char *key, const char *valu
 // Completes `written`, which has its name, with what decides Paimon's precommit-compact.
 void sql_read_paimon_options(struct scanner *s, const struct table *table,
                              struct config_table *written);
+
+// Adds the calls from `token` to the end of its statement.
+void sql_count_changing_calls(struct sql_token token, struct changing_calls *calls);
+// Judges the key that the current statement writes. `rest` follows the table's name.
+enum key_kind sql_judge_key(struct scanner *s, const struct table *table, struct sql_token rest);
 
 // Adds the table at `target` to the sinks.
 void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites);

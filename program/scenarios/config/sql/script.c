@@ -194,6 +194,35 @@ bool config_is_sql(const struct config_file *file)
                                          "RESET SELECT SET SHOW TABLE TRUNCATE UPDATE USE WITH"));
 }
 
+bool config_has_sql_job(const char *path, const char *text)
+{
+    if (!config_is_sql(&(struct config_file){.path = path, .text = text})) {
+        return false;
+    }
+    struct sql_token first = sql_token_at(text);
+    while (*first.at != '\0' && !submits_job(first)) {
+        first = sql_next_statement(first);
+    }
+    return *first.at != '\0';
+}
+
+// Such a line would hide the statement that follows it. Returns whether there is one.
+static bool refuse_yaml_comment(struct config_reader *reader)
+{
+    struct config_position position = config_position_start(reader);
+    for (struct sql_token token = sql_token_at(position.at); *token.at != '\0';
+         token = sql_token_at(token.end)) {
+        if (*token.at == '#' && util_starts_with(sql_token_at(token.end).at, "recoup:")) {
+            config_position_advance(&position, token.at);
+            config_complain(reader, true, position.line,
+                            (uint32_t)(position.at - position.line_start) + 1,
+                            "'#' does not start a comment in SQL; write '-- recoup: allow ...'");
+            return true;
+        }
+    }
+    return false;
+}
+
 bool config_sql_read(struct config_reader *reader)
 {
     const struct config_file *file = reader->file;
@@ -217,6 +246,9 @@ bool config_sql_read(struct config_reader *reader)
             found = found || config_key_is_flink(key);
             target = strcmp(key, CONFIG_TARGET) == 0 ? value : target;
         }
+    }
+    if (config_is_sql(file) && refuse_yaml_comment(reader)) {
+        return true;
     }
     if (!found) {
         return false;

@@ -64,15 +64,25 @@ static void read_write_mode(struct scanner *s, const struct table *table, struct
     } else {
         sink->upserts = table->has_primary_key || sql_option_of(s, table, "primary-key") != NULL;
     }
-    // Each attempt makes new keys, so it replaces no row.
-    if (s->draws_keys) {
-        sink->upserts = false;
-        if (is_connector(connector, "kafka-upsert")) {
-            sink->connector = scenario_connectors_find("kafka");
-        }
-    }
     const char *parallelism = sql_option_of(s, table, "sink.parallelism");
     sink->is_rebalanced = parallelism != NULL && read_count(parallelism) != 1;
+}
+
+// A retry replaces the rows of an earlier attempt only if they get the same keys.
+static void read_key(struct scanner *s, const struct table *table, struct sql_token rest,
+                     struct config_sink *sink)
+{
+    const bool is_kafka = is_connector(sink->connector, "kafka-upsert");
+    const bool needs_key =
+        is_kafka || (sink->upserts && sink->connector != NULL &&
+                     (sink->connector->upsert != NULL || is_connector(sink->connector, "iceberg")));
+    const enum key_kind kind =
+        sink->upserts || is_kafka ? sql_judge_key(s, table, rest) : KEY_REPEATS;
+    sink->has_doubtful_key = needs_key && kind == KEY_IS_DOUBTFUL;
+    if (kind == KEY_CHANGES) {
+        sink->upserts = false;
+        sink->connector = is_kafka ? scenario_connectors_find("kafka") : sink->connector;
+    }
 }
 
 static bool is_same_kind(const struct config_sink *a, const struct config_sink *b)
@@ -80,7 +90,8 @@ static bool is_same_kind(const struct config_sink *a, const struct config_sink *
     return a->connector == b->connector && a->overwrites == b->overwrites &&
            a->upserts == b->upserts && a->is_transactional == b->is_transactional &&
            a->compacts == b->compacts && a->is_unpartitioned == b->is_unpartitioned &&
-           a->is_rebalanced == b->is_rebalanced && a->has_commit_option == b->has_commit_option;
+           a->is_rebalanced == b->is_rebalanced && a->has_commit_option == b->has_commit_option &&
+           a->keeps_no_rows == b->keeps_no_rows && a->has_doubtful_key == b->has_doubtful_key;
 }
 
 static void add_sink(struct scanner *s, struct name name, const struct table *table,
@@ -111,17 +122,20 @@ void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites)
     struct config_sink sink = {.overwrites = overwrites, .place = {s->path, s->position.line}};
     sql_add_options(s, &table, target.hint);
     const char *identifier = sql_option_of(s, &table, "connector");
-    if (identifier == NULL) {
+    // A table of the legacy factories is not one of its catalog, nor of today's connector.
+    if (identifier == NULL && sql_option_of(s, &table, "connector.type") == NULL) {
         identifier = sql_option_of(s, &sql_catalog_of(s, name.catalog)->table, "type");
     }
     if (identifier != NULL && !table.is_ambiguous) {
         sink.connector = scenario_connectors_find_sql(identifier);
+        sink.keeps_no_rows = equals(identifier, "print") || equals(identifier, "blackhole");
     }
     // Iceberg's connector uses a table that exists already, with the partitions that it has.
     sink.is_unpartitioned = table.is_described && !table.has_partitions &&
                             !sql_is(target, "PARTITION") &&
                             !sql_option_is(s, &table, "connector", "iceberg");
     read_write_mode(s, &table, &sink);
+    read_key(s, &table, target, &sink);
     if (sink.is_transactional) {
         note_transaction_timeout(s, &table);
     }

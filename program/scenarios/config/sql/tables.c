@@ -262,17 +262,6 @@ static void read_reset(struct scanner *s, struct sql_token operand)
     }
 }
 
-static bool calls_uuid(struct sql_token token)
-{
-    for (struct sql_token next; strchr(";", *token.at) == NULL; token = next) {
-        next = sql_token_at(token.end);
-        if (sql_is(token, "UUID") && *next.at == '(') {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void read_statement(struct scanner *s, struct sql_token first, bool defines)
 {
     struct sql_token kind = sql_skip(first, "CREATE OR REPLACE ALTER TEMPORARY MATERIALIZED");
@@ -297,10 +286,9 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         }
         config_note_iceberg_jars(sql_text(s->memory, path), &s->result->iceberg_version);
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
-        s->defines_drawn_keys = s->defines_drawn_keys || calls_uuid(kind);
+        sql_count_changing_calls(kind, &s->in_definitions);
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET")) {
-        s->draws_keys = s->defines_drawn_keys || calls_uuid(first);
         read_query(s, kind.at != first.at ? sql_find_query(kind) : first);
     }
 }
@@ -318,6 +306,8 @@ static void read_scripts(struct scanner *s, const struct config_script *script, 
          first = sql_next_statement(first)) {
         config_position_advance(&s->position, first.at);
         if (!defines) {
+            s->in_statement = (struct changing_calls){0};
+            sql_count_changing_calls(first, &s->in_statement);
             sql_read_catalog_change(s, first);
         }
         read_statement(s, first, defines);

@@ -23,8 +23,8 @@ static const struct scenario_node *first_stage(const struct scenario_loader *loa
 
 // --- sinks ---------------------------------------------------------------------------------------
 
-static bool is_named_by_a_stage(const struct scenario_loader *loader,
-                                const struct scenario_connector *sink)
+bool scenario_stage_names_sink(const struct scenario_loader *loader,
+                               const struct scenario_connector *sink)
 {
     for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
          stage = stage->next) {
@@ -66,7 +66,7 @@ static struct script_sink find_script_sink(const struct scenario_loader *loader)
     for (const struct config_sink *at = file->script.sinks; at != NULL; at = at->next) {
         const struct scenario_connector *sink = config_sink_connector(file, at);
         is_mixed = is_mixed || sink != first;
-        if (rank_risk(sink) > rank_risk(riskiest) && !is_named_by_a_stage(loader, sink)) {
+        if (rank_risk(sink) > rank_risk(riskiest) && !scenario_stage_names_sink(loader, sink)) {
             riskiest = sink;
         }
     }
