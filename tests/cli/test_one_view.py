@@ -4,6 +4,11 @@
 
     test_one_view.py RECOUP
 """
+import json
+import re
+import shutil
+import subprocess
+
 import workspace
 
 JOB = '''version: 1
@@ -85,6 +90,19 @@ class Scripts(Job):
                       for words in ([], ['--config=flink.yaml']))
         self.assertEqual(own['output']['verdict'], 'can-be-wrong')
         self.assertEqual(given['output'], own['output'])
+
+    def test_the_page_of_play_has_its_tables(self):
+        module = self.folder / 'share/recoup/play/recoup-play.js'
+        module.parent.mkdir(parents=True)
+        module.write_text('// a stand-in for the simulator\n')
+        subprocess.run([shutil.copy(workspace.RECOUP, self.folder), 'play', 'job.yaml', '--no-tune',
+                        '-o', 'page.html'], cwd=self.folder, capture_output=True, check=True)
+        page = (self.folder / 'page.html').read_text()
+        sets = json.loads(re.search(r'"sets": ?(\[.*?\])', page, re.DOTALL)[1])
+        self.write('bare.yaml', JOB.replace(', job.sql', ''))
+        self.assertEqual(
+            self.json('run', 'bare.yaml', *(f'--set={each}' for each in sets), codes=(1,))['job'],
+            self.json('run', 'job.yaml', codes=(1,))['job'])
 
     def fleet(self, *comments):
         (self.folder / 'jobs').mkdir(exist_ok=True)

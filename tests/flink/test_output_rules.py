@@ -160,11 +160,12 @@ class Sinks(OutputCase):
                 self.given(script, job=JOB.replace('parallelism: 8', 'parallelism: 1'))
                 self.assertEqual(self.sinks(), [sink])
                 # Iceberg's risk is only its final commit, which is a warning.
-                self.assertEqual(self.codes()[1], int(duplicates and sink != 'iceberg-append'))
+                code = int(duplicates and sink != 'iceberg-append')
+                self.assertEqual(self.codes()[1], code)
                 for found in (self.findings(), self.user.lint('flink.yaml', 'job.sql')):
                     self.assertEqual('SINK-TWICE' in found, duplicates)
                     self.assertNotIn('OVERWRITE', found)
-                done = self.user.run('lint', 'job.yaml', codes=(int(duplicates),))
+                done = self.user.run('lint', 'job.yaml', codes=(code,))
                 self.assertNotIn('enableCompact', done.stderr)
 
     def test_runs_and_stored_sweeps_have_that_sink(self):

@@ -49,12 +49,13 @@ static bool accepts_duplicates(const struct cli_arguments *arguments,
                                const struct scenario_sweep *sweep)
 {
     struct scenario scenario = {0};
-    const bool accepts =
-        cli_arguments_value(arguments, "accept") != NULL ||
-        (sweep->n_points > 0 &&
-         scenario_or_exit(scenario_point_load(sweep, sweep->points, 0, &scenario)) == SCENARIO_OK &&
-         scenario_accepts_duplicates(&scenario));
+    bool accepts = cli_arguments_value(arguments, "accept") != NULL;
 
+    if (!accepts && sweep->n_points > 0 &&
+        scenario_or_exit(scenario_point_load(sweep, sweep->points, 0, &scenario)) == SCENARIO_OK) {
+        (void)cli_today(scenario.today); // a comment can have expired
+        accepts = scenario_accepts_duplicates(&scenario);
+    }
     scenario_release(&scenario);
     return accepts;
 }

@@ -118,6 +118,7 @@ void scenario_record_unkeyed(struct scenario_loader *loader, const char *path, c
     record->origin_detail = origin_detail(loader, node);
     record->source = node->note != NULL ? node->note->source : NULL;
     record->assumed = node->note != NULL && node->note->assumed;
+    record->is_from_script = node->note != NULL && node->note->is_from_script;
 }
 
 void scenario_record(struct scenario_loader *loader, const char *path, const char *value,

@@ -269,6 +269,11 @@ static void bind_connector(struct scenario_loader *loader, const struct scenario
                         named);
         return;
     }
+    // No key of the scenario shows it, but only its effects are a part of the identity.
+    if (named->note != NULL && named->note->is_from_script) {
+        scenario_record_unkeyed(loader, scenario_key_path(loader, path, "connector"),
+                                connector->name, named);
+    }
     struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
     note->detail = scenario_print(&loader->memory, "connector %s", connector->name);
     note->source = connector->source_evidence;

@@ -126,7 +126,9 @@ static void put_overrides(const struct scenario *scenario, struct results_json *
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];
         struct results_text set = {0};
-        if (option_of(value) != NULL && value->origin == SCENARIO_OVERRIDE) {
+        // The script is not exported, because its options can hold secrets.
+        if (value->is_from_script ||
+            (option_of(value) != NULL && value->origin == SCENARIO_OVERRIDE)) {
             results_text_format(&set, "%s=", value->path);
             util_json_quote(&set, value->value);
             results_json_string(json, results_text_string(&set));

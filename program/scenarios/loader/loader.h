@@ -59,6 +59,7 @@ struct scenario_note {       // where a default or a preset's value comes from
     const char *detail;
     const char *source;
     bool assumed;
+    bool is_from_script;
 };
 
 struct scenario_node {

@@ -48,6 +48,7 @@ struct scenario_value {
     const char *
         source; // where a default or preset value comes from ("Flink 1.20 HeartbeatManagerOptions")
     bool assumed; // not given by the user and no fact of Flink: belongs to the result's "assumed"
+    bool is_from_script;  // a SQL script supplies it
     const char *loadable; // of a fault whose `value` has only the digest of a list; else NULL
 };
 

@@ -59,6 +59,7 @@ static void bind_overwrite(struct scenario_loader *loader, const struct scenario
     // A stored scenario has no script, so it needs the key.
     struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
     note->source = "INSERT OVERWRITE in the SQL script";
+    note->is_from_script = true;
     config->overwrites = config->knows_overwrites = true;
     loader->has_script_overwrite = true;
     scenario_record(loader, "job.overwrite", "true",

@@ -160,6 +160,7 @@ const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
     }
     struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
     note->source = "the table that the SQL script writes";
+    note->is_from_script = true;
     loader->has_script_sink = loader->has_script_sink || !stage->commits;
     return scenario_node_default(loader, sink->name, SCENARIO_DEFAULT, note);
 }
@@ -203,7 +204,8 @@ const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
                                                  const struct scenario_node *map,
                                                  const struct model_stage *stage)
 {
-    static const struct scenario_note note = {.source = "the table that the SQL script reads"};
+    static const struct scenario_note note = {.source = "the table that the SQL script reads",
+                                              .is_from_script = true};
     const struct config *file = scenario_config_file(loader);
     if (stage->n_inputs > 0 || scenario_node_find(map, "source") != NULL || file == NULL ||
         scenario_node_find(map, "coordinator") != NULL || !shows_all_sources(file) ||
