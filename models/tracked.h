@@ -20,7 +20,6 @@
     X(RETENTION, int64_t, timeouts.worker_registration_timeout_ns)                                 \
     X(SLOT_TIMEOUT, int64_t, timeouts.slot_timeout_ns)                                             \
     X(ASK_TIMEOUT, int64_t, timeouts.ask_timeout_ns)                                               \
-    X(MASTER_ASK_TIMEOUT, int64_t, timeouts.master_ask_timeout_ns)                                 \
     X(SESSION_TIMEOUT, int64_t, ha.session_timeout_ns)                                             \
     X(TOLERATES_SUSPENDED, bool, ha.tolerates_suspended)                                           \
     X(LEASE_DURATION, int64_t, ha.lease_duration_ns)                                               \

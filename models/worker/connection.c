@@ -363,7 +363,7 @@ void workers_leader_published(struct model_world *w)
 
 int64_t workers_ask_timeout_ns(const struct model_world *w)
 {
-    const int64_t own_ns = world_option(w, MODEL_OPTION_MASTER_ASK_TIMEOUT);
+    const int64_t own_ns = w->config->timeouts.master_ask_timeout_ns;
 
     return own_ns > 0 ? own_ns : world_option(w, MODEL_OPTION_ASK_TIMEOUT);
 }

@@ -152,10 +152,11 @@ class Clusters(workspace.Workspace):
         self.compose({'jm': service('jobmanager', {**HEALTHY, **jobmanager}),
                       'tm': service('taskmanager', {**HEALTHY, **taskmanager})})
 
-    def test_the_jobmanagers_timeout_decides_when_a_taskmanager_is_lost(self):
+    def test_the_shorter_timeout_decides_when_a_paused_taskmanager_is_lost(self):
         short = {'heartbeat.interval': '1 s', 'heartbeat.timeout': '5 s'}
         for jobmanager, taskmanager, words, is_lost in (
-                (short, {}, [], True), ({}, {'heartbeat.timeout': '10 s'}, [], False),
+                (short, {}, [], True), ({}, {'heartbeat.timeout': '10 s'}, [], True),
+                ({}, {}, [], False),
                 (short, {}, ['--set', 'heartbeat.timeout=50s'], False)):
             self.roles(jobmanager, taskmanager)
             job = self.json('run', 'job.yaml', '--config', 'cluster.yaml', *words)['job']

@@ -399,8 +399,8 @@ static void other_files_are_refused_and_left_alone(void **state)
 
     support_run_init(&s);
     add(support_path(path, "version.db"), &s);
-    execute(path, "PRAGMA user_version = 15");
-    assert_refused(path, "version 15");
+    execute(path, "PRAGMA user_version = 16");
+    assert_refused(path, "version 16");
     assert_refused(RECOUP_BINARY_DIR "/no-such-folder/x.db", "cannot be opened");
 }
 
