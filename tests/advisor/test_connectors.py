@@ -83,7 +83,7 @@ class Connectors(Case):
         self.assertIsNone(self.recovery_cost('imported.yaml'))
         self.assertNotIn('input-format', self.imported([], LOCAL_SCAN, 'NaN', subtasks=1))
 
-    def test_only_a_file_sink_holds_the_restart_strategy(self):
+    def test_every_sink_gets_a_restart_strategy_and_only_a_file_sink_has_wrong_output(self):
         for jars, sink, expected in [
                 ([ICEBERG], ICEBERG_SINK, 'sink: iceberg\n'),
                 ([PAIMON], ['Writer : t', 'Global Committer : t -> end: Writer'], 'sink: paimon\n'),
@@ -91,10 +91,9 @@ class Connectors(Case):
                 ([KAFKA], FILE_SINK, 'commits: true  # assumed: an unknown committer')]:
             self.assertIn(expected, self.imported(jars, busy=9.0, sink=sink))
             advice = self.advice('imported.yaml')
-            self.assertEqual('NO-RESTART' in [line['rule'] for line in advice['lines']],
-                             sink != FILE_SINK, sink)
-            self.assertEqual(any(row['needs_acceptance'] for row in advice['choices']),
-                             sink == FILE_SINK)
+            self.assertIn('NO-RESTART', [line['rule'] for line in advice['lines']], sink)
+            self.assertEqual(any(cell['wrong_output'] for row in advice['choices']
+                                 for cell in row['failures'].values()), sink == FILE_SINK, sink)
 
     def test_the_source_of_a_scenario(self):
         legacy = '--set=config.table.exec.iceberg.use-flip27-source=false'

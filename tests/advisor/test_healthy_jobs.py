@@ -309,7 +309,8 @@ class Commits(Advising):
     def test_compaction_is_recommended_only_if_it_helps(self):
         wording.check('Compaction is the first remedy',
                       wording.sentence(self.advise('config.yaml').stdout, 'enableCompact'))
-        screen = self.advise('config.yaml', '--set', 'job.stages.b.inputs=[{from: a}]').stdout
+        screen = self.advise('config.yaml', '--set', 'job.stages.b.inputs=[{from: a}]',
+                             '--set', 'job.stages.w.duration=5 min').stdout
         self.assertNotIn('is best', screen)
 
 
@@ -339,7 +340,7 @@ class Checked(Advising):
         screen = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--no-tune',
                                '--write').stdout
         self.assertRegex(unwrapped(wording.opening(screen)),
-                         r'after a TaskManager loss.*NO-RESTART')
+                         r'wrong output after a JobManager pause, and some after.*SINK-TWICE')
 
 
 if __name__ == '__main__':

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The advice for jobs whose sinks can write rows twice."""
+import pathlib
 import re
 import tempfile
 import unittest
@@ -13,6 +14,7 @@ RECOVERY = 'execution.batch.job-recovery.enabled'
 RESTART = 'restart-strategy.type'
 TYPES = ('crash', 'node-loss', 'taskmanager-loss', 'pause')
 RUNS = 400
+CLICKS = pathlib.Path(__file__).resolve().parents[1] / 'sweep/jobs/clicks.yaml'
 FILES = ('parallelism: 16, duration: 250 ms, sink: filesystem, '
          'inputs: [{from: write, exchange: pointwise}]')
 # Only a TaskManager that is lost during the short commit repeats rows.
@@ -90,6 +92,12 @@ class Sinks(Case):
         self.user.run('sweep', 'job.yaml', '--db', 'job.db', '--exit-zero')
         self.assertEqual(self.user.json('recommend', 'job.db')['choices'], swept['choices'])
 
+    def test_a_failed_run_leaves_its_commits_so_a_filesink_gets_a_restart_strategy(self):
+        advice = self.advise('--no-tune', committer=FILES, profile='flink-2.3')
+        self.assertGreater(row(advice, 'row', 'as-written')['failures']['worker-lost']
+                           ['wrong_output'], 0)
+        self.assertEqual(pasted(advice)[RESTART], 'exponential-delay')
+
     def test_other_commands_refer_to_advise_for_a_fix_that_can_repeat_rows(self):
         self.user.write('job.yaml', job(sink='kafka', storage='s3').replace(
             '  fixed-parallelism: true\n', ''))
@@ -107,7 +115,8 @@ class Sinks(Case):
             self.assertLessEqual(after['wrong_output'] - before['wrong_output'], 0.05 * RUNS)
 
     def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
-        advice = self.advise('--no-tune', **RARE_DUPLICATES)
+        self.user.write('job.yaml', CLICKS.read_text())
+        advice = self.user.json('advise', 'job.yaml', '--no-tune')
         before, after = (each['failures'] for each in (row(advice, 'row', 'as-written'),
                                                        row(advice)))
         added, name = max((after[name]['wrong_output'] - before[name]['wrong_output'], name)

@@ -112,9 +112,9 @@ class Screens(Case):
         screen = self.user.run('sweep', 'clicks.yaml', '--runs=40', codes=(1,)).stdout
         self.assertLessEqual(len(screen.splitlines()), 50)
         self.assertRegex(screen, r'\nResult +Fail: rows can be duplicated')
-        # What still fails comes first, and each rule follows its description.
-        self.assertRegex(headline(screen), r'100% of the runs still fail after a TaskManager loss'
-                                           r'[^.]*: [a-zA-Z ]+ \(NO-RESTART\)')
+        # Each rule follows its description.
+        self.assertRegex(headline(screen), r'still have wrong output after a TaskManager loss'
+                                           r'[^.]*: [a-zA-Z ]+ \(SINK-TWICE\)')
         self.assertNotRegex(headline(screen), r'(?<![(\w-])[A-Z]{2,}-[A-Z]+')
         self.assertRegex(screen, r'Failed +Wrong output +Lost .*\nAs written ')
         for choice in 'Recommended', 'Accepting duplicate rows', 'All fixes, with enableCompact':

@@ -189,7 +189,7 @@ static void add_compaction(const struct advice *advice, struct document *documen
     struct results_text text = {0};
 
     advise_add_compaction(&advice->job.scenario.config, &sets);
-    results_text_add(&text, "enableCompact in the job's FileSink is best, but its copying is not "
+    results_text_add(&text, "enableCompact in the FileSink is best. Its copying is not "
                             "simulated. For its options, add");
     for (uint32_t i = 0; i < sets.n_sets; i++) {
         results_text_add(&text, " --set ");
