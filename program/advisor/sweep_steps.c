@@ -7,7 +7,11 @@
 #include <string.h>
 
 #include "advisor/advise/text/text.h"
+#include "advisor/advise/verdict.h"
 #include "importers/import.h"
+#include "results/database/parts.h"
+#include "results/recommend/choice/result.h"
+#include "results/recommend/stored/findings.h"
 #include "util/allocate.h"
 
 // --- before the runs -----------------------------------------------------------------------------
@@ -90,12 +94,16 @@ int advice_conclude_sweep(struct advice *advice, struct survey *survey, struct s
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     struct sweep_advice shown = {0};
     struct sweep_advice stored = {0};
+    struct results_judgement judgement = {0};
 
     if (!study_can_be_advised(study)) {
         return SQLITE_OK;
     }
     advice_take_tuning(advice, study);
     advice_decide(advice);
+    if (advice->job.status == ADVISE_OK) {
+        advice_judge(advice, &judgement);
+    }
     if (advice->job.status != ADVISE_OK) {
         survey_set_interrupted(survey, true);
         study_release(study);
@@ -105,9 +113,74 @@ int advice_conclude_sweep(struct advice *advice, struct survey *survey, struct s
     describe(advice, t, &shown);
     advice_hide_jvm_options(advice);
     describe(advice, t, &stored);
+    results_judgement_add(&stored.judgement, &judgement);
+    shown.judgement = judgement;
     const int code = sweep_advice_store(&stored, survey);
 
     sweep_advice_release(&stored);
     study_adopt(study, &shown);
     return code;
+}
+
+// --- the result ----------------------------------------------------------------------------------
+
+// A point whose files have changed since its runs gets no findings, and so stays unjudged.
+static int store_findings(const struct scenario_sweep *sweep, const struct scenario_point *point,
+                          const struct survey *survey)
+{
+    struct scenario scenario;
+    int code = SQLITE_OK;
+
+    if (scenario_or_exit(scenario_point_load(sweep, point, sweep->seed, &scenario)) == SCENARIO_OK) {
+        struct results_findings findings;
+
+        results_findings_of(&scenario, &findings);
+        code = sweep_findings_store(&findings, survey, point->label);
+        results_findings_release(&findings);
+    }
+    scenario_release(&scenario);
+    return code;
+}
+
+static int compare_labels(const void *left, const void *right)
+{
+    return strcmp(*(const char *const *)left, *(const char *const *)right);
+}
+
+// Returns their number, and sorts them.
+static size_t list_judged_labels(const struct study *study, const char **labels)
+{
+    size_t n = 0;
+
+    for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
+        const struct survey *part = study->tradeoffs[c].survey;
+
+        for (uint32_t i = 0; i < part->n_points; i++) {
+            if (study_judges(study, c, i)) {
+                labels[n++] = part->points[i].stored_label;
+            }
+        }
+    }
+    qsort((void *)labels, n, sizeof(*labels), compare_labels);
+    return n;
+}
+
+int advice_store_findings(const struct scenario_sweep *sweep, struct survey *survey,
+                          const struct study *study, uint32_t shard, uint32_t shards)
+{
+    const char **labels = util_calloc((size_t)survey->n_points + 1, sizeof(*labels));
+    const size_t n_labels = list_judged_labels(study, labels);
+    int code = results_database_execute(&survey->database, "SAVEPOINT findings");
+
+    for (uint32_t p = shard - 1; code == SQLITE_OK && p < sweep->n_points; p += shards) {
+        const struct scenario_point *point = &sweep->points[p];
+
+        if (shards > 1 || bsearch((const void *)&point->label, (const void *)labels, n_labels,
+                                  sizeof(*labels), compare_labels) != NULL) {
+            code = store_findings(sweep, point, survey);
+        }
+    }
+    free((void *)labels);
+    return code == SQLITE_OK ? results_database_execute(&survey->database, "RELEASE findings")
+                             : code;
 }

@@ -25,5 +25,9 @@ void advice_sweep_job_release(struct advice_sweep_job *job);
 // Decides after the runs, if study_can_be_advised. The advice is stored, and the study adopts it.
 // Returns a SQLite code.
 int advice_conclude_sweep(struct advice *advice, struct survey *survey, struct study *study);
+// Stores the findings that study_judge needs. No shard knows the best point, so each stores its
+// share of all points. `shard` counts from 1. Returns a SQLite code.
+int advice_store_findings(const struct scenario_sweep *sweep, struct survey *survey,
+                          const struct study *study, uint32_t shard, uint32_t shards);
 
 #endif

@@ -16,7 +16,7 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
     }
     c->code = cli_many_execute(&c->shared, campaign, 0);
     for (uint32_t i = 0; c->code == CLI_DONE && i < campaign->n_cases; i++) {
-        c->code = cli_many_judge(campaign, i, false) == CLI_OUTSIDE ? CLI_OUTSIDE : CLI_DONE;
+        c->code = cli_many_check_runs(campaign, i) == CLI_OUTSIDE ? CLI_OUTSIDE : CLI_DONE;
     }
     if (c->code != CLI_DONE) {
         return ADVISE_ABORTED;

@@ -92,7 +92,7 @@ static int run_alone(struct curve_command *c)
     cli_signals_watch(&c->shared.signals);
     code = cli_many_execute(&c->shared, &c->alone, 0);
     if (code == CLI_DONE) {
-        code = cli_many_judge(&c->alone, 0, false);
+        code = cli_many_check_runs(&c->alone, 0);
     }
     if (code == CLI_DONE) {
         const struct results_record *record = &c->alone.runs[0].record;
@@ -167,7 +167,7 @@ static int curve_all(struct curve_command *c)
         return code;
     }
     for (uint32_t i = 0; i < c->curve.result.asked; i++) {
-        code = cli_worse(code, cli_many_judge(&c->curve.crashes, i, false));
+        code = cli_worse(code, cli_many_check_runs(&c->curve.crashes, i));
     }
     code = cli_worse(code, print(c));
     if (cli_signals_exit(&c->shared.signals) == CLI_TERMINATED) {

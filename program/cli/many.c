@@ -144,7 +144,7 @@ int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint
     return CLI_DONE;
 }
 
-int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expectations)
+int cli_many_check_runs(const struct campaign_many *campaign, uint32_t one)
 {
     uint32_t shown = 0;
     int code = CLI_DONE;
@@ -166,7 +166,6 @@ int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expe
             continue;
         }
         code = cli_worse(code, facts->unexplained ? CLI_BUG : CLI_DONE);
-        code = cli_worse(code, expectations && !facts->expectations_met ? CLI_FAILED : CLI_DONE);
         code = cli_worse(code, facts->limited ? CLI_INCOMPLETE : CLI_DONE);
     }
     if (shown > FAILURES_SHOWN) {

@@ -51,8 +51,9 @@ void cli_many_close_line(struct cli_many *many);
 // Makes the runs of the cases from `first` on. CLI_DONE: at least one has been made, and all unless
 // `drained`.
 int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint32_t first);
-// The worst code of a case's runs, after a message where a run has no result.
-int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expectations);
+// The exit code for a case's runs that have no result, show a bug or met the event limit. It prints
+// a message for the first kind.
+int cli_many_check_runs(const struct campaign_many *campaign, uint32_t one);
 
 // `recoup run` with --runs.
 int cli_run_many(const struct cli_program *program, const struct cli_arguments *arguments);

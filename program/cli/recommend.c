@@ -7,6 +7,7 @@
 #include "cli/output.h"
 #include "cli/stale.h"
 #include "results/database/parts.h"
+#include "results/recommend/choice/result.h"
 #include "results/recommend/objective/recommend.h"
 #include "results/recommend/text/text.h"
 
@@ -116,6 +117,7 @@ static int print_study(const struct cli_arguments *arguments, struct recommendat
     struct cli_screen screen;
     int error = study_decide(&study, survey, NULL);
 
+    error = error == 0 ? study_judge(&study) : error;
     cli_warn_if_stale(survey);
     cli_screen_open(&screen, arguments);
     if (error != 0) {

@@ -88,8 +88,10 @@ static int explain_error(const struct run_command *c, int error)
 
 static int judge(struct run_command *c)
 {
-    int code = util_verdict_exit_code(results_run_judge(&c->single.run, NULL));
+    struct results_judgement judgement = results_judge_run(&c->single.run);
+    int code = util_verdict_exit_code(results_judgement_verdict(&judgement));
 
+    results_judgement_release(&judgement);
     if (c->single.verdict.unexplained) {
         code = cli_worse(code, CLI_BUG);
     }

@@ -119,7 +119,10 @@ static int print(struct many_command *c)
     }
     many.faults.hits.needed = results_history_runs(many.scenario);
     results_many_summarize(&many, &summary);
-    const int code = util_verdict_exit_code(results_many_judge(&many, &summary, NULL));
+    struct results_judgement judgement = results_judge_many(&many);
+    const int code = util_verdict_exit_code(results_judgement_verdict(&judgement));
+
+    results_judgement_release(&judgement);
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
         results_many_json(&many, &summary, &screen.text);
@@ -174,7 +177,7 @@ static int run_all(struct many_command *c)
     if (code != CLI_DONE) {
         return code;
     }
-    code = cli_many_judge(&c->campaign, 0, true);
+    code = cli_many_check_runs(&c->campaign, 0);
     code = cli_worse(code, print(c));
     code = cli_worse(code, c->storing ? store(c) : CLI_DONE);
     return cli_worse(code, cli_signals_exit(&c->shared.signals));

@@ -10,12 +10,12 @@
 
 #include "advisor/advise/sweep_file.h"
 #include "advisor/sweep_steps.h"
-#include "advisor/advise/verdict.h"
 #include "campaigns/pool/pool.h"
 #include "cli/inputs/sweep.h"
 #include "cli/output.h"
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
+#include "results/recommend/choice/result.h"
 #include "results/recommend/text/text.h"
 #include "util/names.h"
 #include "util/shell.h"
@@ -67,7 +67,6 @@ struct sweep_command {
     struct results_text resume_command;
     struct results_text screen;
     enum util_verdict verdict;
-    struct results_text reason; // unless it passes
 };
 
 // --- what was asked for --------------------------------------------------------------------------
@@ -204,11 +203,6 @@ static void add_closing(struct sweep_command *c, struct document *document)
                                 ? " draws charts."
                                 : " draws charts. --verbose has all rows and reasons.");
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Next", &text);
-    if (c->verdict != UTIL_PASS) {
-        results_text_format(&text, "%s: %s.", c->verdict == UTIL_FAIL ? "Fail" : "Cannot tell",
-                            results_text_string(&c->reason));
-    }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
 }
 
 static int describe_results(void *context, struct survey *survey, struct study *study)
@@ -221,13 +215,17 @@ static int describe_results(void *context, struct survey *survey, struct study *
     struct results_page page;
 
     cli_trials_attach(&c->trials, &survey->database);
-    // A shard has made its part, and the sweep on the merged database gives the verdict.
-    const int code = options->shards > 1 ? 0 : advice_conclude_sweep(advice, survey, study);
+    // A shard has made its part, and the merged database gives the verdict.
+    int code = options->shards > 1 ? 0 : advice_conclude_sweep(advice, survey, study);
 
-    if (code == 0 && options->shards == 1) {
-        c->verdict = advice_judge_sweep(advice, study, &c->reason);
-    }
     cli_trials_detach(&c->trials);
+    if (code == 0) {
+        code = advice_store_findings(&c->sweep, survey, study, options->shard, options->shards);
+    }
+    if (code == 0 && options->shards == 1) {
+        code = study_judge(study);
+        c->verdict = study->is_judged ? results_judgement_verdict(&study->result) : UTIL_CANNOT_TELL;
+    }
     if (code == 0) {
         cli_style(&style, c->arguments);
         results_page_init(&page, &c->screen, &style);
@@ -437,7 +435,6 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     results_text_release(&c.kept);
     results_text_release(&c.resume_command);
     results_text_release(&c.screen);
-    results_text_release(&c.reason);
     advice_sweep_job_release(&c.advised);
     cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);
@@ -457,8 +454,8 @@ const struct cli_command cli_sweep = {
         "interval, buffer size and timeouts. It prints the effect of each, and the options "
         "to paste, which it chooses as `recoup advise` does.\n\n"
         "The exit code is 1 if what the sweep recommends misses the scenario's expectations, or "
-        "has "
-        "wrong output that no file accepts. It is 4 if the runs cannot tell.\n\n"
+        "has wrong output that no file accepts. By default, the job must finish under the "
+        "scenario's own faults. The code is 4 if the runs cannot tell.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
         "--set, --fixes, --runs, --seed, --failure and --longest-pause override its keys. --vary "
         "and --print-sweep apply only to a JOB.\n\n"

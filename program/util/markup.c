@@ -148,3 +148,14 @@ void results_markup_annotation(struct results_text *text, const char *string, bo
         }
     }
 }
+
+void results_markup_hidden_annotations(struct results_text *text, uint32_t count, const char *kind)
+{
+    const unsigned shown = 10; // of each kind in one step
+
+    if (count > shown) {
+        results_text_format(
+            text, "GitHub annotates only %u of these %u %ss; the other %u are only in this log.\n",
+            shown, (unsigned)count, kind, (unsigned)count - shown);
+    }
+}

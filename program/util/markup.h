@@ -24,5 +24,7 @@ void results_markup_markdown(struct results_text *text, const char *string);
 // Appends `string` for a workflow command of GitHub Actions, which is one line. The value of a
 // property also has ':' and ',' escaped.
 void results_markup_annotation(struct results_text *text, const char *string, bool is_property);
+// Appends a line if GitHub shows fewer than `count` annotations of a kind, such as "error".
+void results_markup_hidden_annotations(struct results_text *text, uint32_t count, const char *kind);
 
 #endif

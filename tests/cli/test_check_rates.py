@@ -5,8 +5,8 @@
     test_check_rates.py RECOUP
 
 Every second generated job has a committing sink, whose duplicates a comment accepts. A change
-counts as harmful if 1,000 runs with other seeds show a fifth more lost work, or a twentieth of
-the runs newly ending badly.
+counts as harmful if 1,000 runs with other seeds show a fifth more lost work, a twentieth of the
+runs newly ending badly, or a job that is a tenth slower. A shorter job meets fewer failures.
 `scripts/test --full` makes the published measurement.
 """
 import collections
@@ -17,7 +17,8 @@ import random
 from workspace import ADVISED, DUPLICATES, FULL, Workspace, main
 
 JOBS, HARMLESS_CHANGES = (28, 8) if FULL else (2, 4)
-FIRST_SEED = 9400  # the jobs below it were used to find faults in `check`
+HARMLESS_FACTORS = (0.97, 1.03), (0.5, 0.9), (1.02, 1.04), (0.5, 0.9)
+FIRST_SEED = 9500  # the jobs below it were used to find faults in `check`
 TRUTH_RUNS, TRUTH_SEED = 1000, 987
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 FLUSH = 'job-event.store.write-buffer.flush-interval'
@@ -46,14 +47,23 @@ def generate_job(generator, has_sink):
             'cluster': {'workers': generator.randint(2, 5), 'slots': generator.randint(1, 3)}}
 
 
-def harmless_change(generator, job):
-    """Moves two timers by up to 8%, and one stage's duration by up to 3% and its size by 10%."""
-    options = {key: f'{round(TIMERS_MS[key] * generator.uniform(0.92, 1.08))} ms'
-               for key in generator.sample(sorted(TIMERS_MS), 2)}
+def scale_stage(generator, job, low, high):
+    """Returns a copy of the job, in which one stage's duration is scaled, and that stage."""
     job = copy.deepcopy(job)
     stage = generator.choice([one for one in job['job']['stages'] if 'output' in one])
     law = stage['duration']['lognormal']
-    law['median'] = f'{int(law["median"].split()[0]) * generator.uniform(0.97, 1.03):.1f} s'
+    law['median'] = f'{int(law["median"].split()[0]) * generator.uniform(low, high):.1f} s'
+    return job, stage
+
+
+def harmless_change(generator, job, index):
+    """Moves two timers by up to 8%, and one stage's size by up to 10%.
+
+    That stage's duration moves by up to 3%, falls by up to a half, or rises by up to 4%.
+    """
+    options = {key: f'{round(TIMERS_MS[key] * generator.uniform(0.92, 1.08))} ms'
+               for key in generator.sample(sorted(TIMERS_MS), 2)}
+    job, stage = scale_stage(generator, job, *HARMLESS_FACTORS[index % len(HARMLESS_FACTORS)])
     stage['output'] = f'{round(int(stage["output"].split()[0]) * generator.uniform(0.9, 1.1))} mb'
     return job, options
 
@@ -82,24 +92,32 @@ class Rates(Workspace):
         summary = self.json('run', 'job.yaml', '--failure', failure, '--runs', TRUTH_RUNS, '--seed',
                             TRUTH_SEED, '--invariants', 'off', codes=(0, 1))['summary']
         return (summary['metrics']['lost_work_ns']['mean'],
-                1 - summary['outcomes']['finished'] / TRUTH_RUNS)
+                1 - summary['outcomes']['finished'] / TRUTH_RUNS,
+                summary['metrics']['faultless_makespan_ns']['mean'])
 
     def measure(self, generator, job, counts):
         self.put(job, {})
         self.recoup('bless', 'job.yaml', '--why', 'A test.')
         changes = suspect_changes(generator)
         before = {failure: self.truth(failure) for failure in {failure for _, failure in changes}}
-        for _ in range(HARMLESS_CHANGES):
-            self.put(*harmless_change(generator, job))
+        for index in range(HARMLESS_CHANGES):
+            self.put(*harmless_change(generator, job, index))
             checked = self.check()
             counts['harmless'] += 1
             counts['harmless', checked['status']] += 1
             if checked['status'] != 'passed':
                 print(checked['details'])
-        for options, failure in changes:
-            self.put(job, options)
-            (lost, bad), (old_lost, old_bad) = self.truth(failure), before[failure]
-            if lost >= 1.2 * old_lost or bad - old_bad >= 0.05:
+        # Each change also comes with a faster stage, which must not hide it. One only slows a stage.
+        trials = [(variant, options, failure) for options, failure in changes
+                  for variant in (job, scale_stage(generator, job, 0.5, 0.9)[0])]
+        trials.append((scale_stage(generator, job, 1.5, 2)[0], {}, 'crash'))
+        for variant, options, failure in trials:
+            self.put(variant, options)
+            lost, bad, duration = self.truth(failure)
+            old_lost, old_bad, old_duration = before[failure]
+            exposure = min(1, duration / old_duration)
+            if (lost * exposure >= 1.2 * old_lost or bad * exposure - old_bad >= 0.05
+                    or duration >= 1.1 * old_duration):
                 status = self.check()['status']
                 counts['harmful'] += 1
                 counts['harmful', status] += 1

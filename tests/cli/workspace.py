@@ -32,6 +32,7 @@ class Workspace(unittest.TestCase):
         self.folder = pathlib.Path(folder.name)
         (self.folder / '.git').mkdir()
         self.errors = ''
+        self.code = None
 
     def write(self, name, text):
         (self.folder / name).write_text(text)
@@ -44,6 +45,7 @@ class Workspace(unittest.TestCase):
         done = subprocess.run([RECOUP, *map(str, words)], cwd=self.folder, text=True, check=False,
                               capture_output=True, env={**os.environ, 'GITHUB_ACTIONS': 'false'})
         self.assertIn(done.returncode, codes, f'{words}\n{done.stdout}{done.stderr}')
+        self.code = done.returncode
         self.errors = ' '.join(done.stderr.split())
         return done.stdout
 

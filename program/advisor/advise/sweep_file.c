@@ -436,6 +436,7 @@ int advice_load_sweep(struct advice *advice, const struct results_text *text,
         sweep, ADVICE_SWEEP_NAME, text, plan.size > 0 ? results_text_string(&plan) : NULL, importer,
         advice->job.input.overrides->held));
 
+    memcpy(sweep->today, advice->job.input.overrides->today, sizeof(sweep->today));
     sweep->accepts_duplicates = advice_accepts_duplicates(advice);
     results_text_release(&plan);
     return status;

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "campaigns/regression/own_run.h"
 #include "campaigns/regression/trend.h"
 #include "models/version.h"
 #include "results/database/source_digest.h"
@@ -293,7 +292,7 @@ static void put_wrong_output_causes(struct results_text *text, const struct camp
     struct results_causes causes = campaign_sample_wrong_causes(sample);
     uint32_t n = 0;
 
-    causes.runs[sample->own->cause] += sample->own->outcome == MODEL_OUTCOME_WRONG_OUTPUT;
+    causes.runs[sample->own_cause] += sample->own_outcome == MODEL_OUTCOME_WRONG_OUTPUT;
     results_text_add(text, "wrong-output-causes: [");
     for (enum model_root_cause root = MODEL_ROOT_UNKNOWN + 1; root < MODEL_ROOT_COUNT; root++) {
         if (causes.runs[root] > 0) {
@@ -315,7 +314,7 @@ void results_baseline_sample_text(const struct results_baseline_new *baseline,
     put_tolerances(text, baseline->old);
     scenario_units_duration_text(sample->request.pause_ns, pause);
     results_text_format(text, "longest-pause: %s\n", pause);
-    results_text_format(text, "own-outcome: %s\n", model_outcome_name(sample->own->outcome));
+    results_text_format(text, "own-outcome: %s\n", model_outcome_name(sample->own_outcome));
     put_wrong_output_causes(text, sample);
     results_text_add(text, "settings:\n");
     for (uint32_t i = 0; i < sample->settings.count; i++) {

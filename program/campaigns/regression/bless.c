@@ -9,9 +9,8 @@
 #include <sys/stat.h>
 
 #include "campaigns/regression/baseline_text.h"
-#include "campaigns/regression/bounds.h"
+#include "campaigns/regression/judged.h"
 #include "campaigns/regression/notes.h"
-#include "campaigns/regression/own_run.h"
 #include "campaigns/regression/owner.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/unsimulated.h"
@@ -62,9 +61,14 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
 
     for (uint32_t i = 0; ok && i < n; i++) {
         struct results_trail *trail = &b->trails[b->n_trails++];
-        uint32_t code =
-            campaign_check_run(b->item, seeds[i], b->bless->arena, trail, &details, &warnings);
+        struct campaign_judged judged;
 
+        campaign_judge_seed(&judged, b->item, seeds[i], b->bless->arena, trail);
+        const uint32_t code = judged.code;
+
+        campaign_judged_failures(&judged, &details);
+        campaign_judged_warnings(&judged, code == CAMPAIGN_CODE_INCOMPLETE ? &details : &warnings);
+        campaign_judged_release(&judged);
         ok = code == CAMPAIGN_CODE_DONE;
         if (!ok) {
             results_text_format(b->text, "      seed %" PRIu64 ": %s", seeds[i],
@@ -327,22 +331,6 @@ static void tell_replaced(const struct blessing *b, const struct campaign_sample
     results_text_add(lines, lines->size > size ? "\n" : "");
 }
 
-static void tell_misses(const struct campaign_sample *sample, struct campaign_own_run *own,
-                        struct results_text *lines)
-{
-    struct campaign_bounds bounds;
-
-    campaign_bounds_judge(&bounds, sample, NULL);
-    if (own->fails || bounds.misses.size > 0) {
-        results_text_format(lines,
-                            "warning: check fails until the scenario meets its 'expect':\n%s%s",
-                            own->fails ? results_text_string(&own->unmet) : "",
-                            results_text_string(&bounds.misses));
-    }
-    results_text_add(lines, results_text_string(&bounds.warnings));
-    campaign_bounds_release(&bounds);
-}
-
 // Describes the sample against the old baseline and sets `changed`.
 static void compare_sample(struct blessing *b, const struct campaign_sample *sample,
                            struct results_text *lines)
@@ -357,7 +345,7 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&
                          old->n_failure_types == request->n_types;
     b->changed = !has_same_runs || paired.n_changed > 0 || paired.scenario_changed ||
-                 paired.model_changed || old->own_outcome != sample->own->outcome ||
+                 paired.model_changed || old->own_outcome != sample->own_outcome ||
                  old->pause_ns != request->pause_ns ||
                  !campaign_known_issues_match(&sample->issues, old);
     b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
@@ -383,19 +371,26 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     }
 }
 
+// A baseline may record a scenario that misses its `expect`, so that a fix can be compared with it.
 static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample,
-                                                struct campaign_own_run *own)
+                                                struct campaign_judged *judged)
 {
     struct results_text lines = {0};
 
-    if (campaign_sample_rejects_output(sample, &lines) || own->rejects_output) {
-        tell_lines(b, results_text_string(lines.size > 0 ? &lines : &own->unmet));
+    if (judged->judgement.rejects_output || judged->code == CAMPAIGN_CODE_BUG) {
+        campaign_judged_failures(judged, &lines);
+        tell_lines(b, results_text_string(&lines));
         results_text_release(&lines);
         return CAMPAIGN_BLESS_REFUSED;
     }
+    sample->own_outcome = judged->outcome;
+    sample->own_cause = judged->cause;
     compare_sample(b, sample, &lines);
-    results_text_bytes(&lines, sample->own->warnings.data, sample->own->warnings.size);
-    tell_misses(sample, own, &lines);
+    if (judged->code != CAMPAIGN_CODE_DONE) {
+        results_text_add(&lines, "warning: check fails until the scenario meets its 'expect':\n");
+        campaign_judged_failures(judged, &lines);
+    }
+    campaign_judged_warnings(judged, &lines);
     if (b->changed && sample->request.runs < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
         results_text_format(&lines,
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
@@ -428,7 +423,7 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
         .events = b->bless->events};
     struct results_text problems = {0};
     struct campaign_sample sample;
-    struct campaign_own_run own = {0};
+    struct campaign_judged judged = {0};
     enum campaign_bless_status status;
     uint32_t code;
 
@@ -439,14 +434,13 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
     code = campaign_sample_run(&sample, b->item, &request, &problems);
     tell_lines(b, results_text_string(&problems));
     if (code == CAMPAIGN_CODE_DONE) {
-        campaign_own_run_make(&own, b->item);
-        sample.own = &own;
+        campaign_judge_sample(&judged, b->item, &sample, NULL);
     }
-    status = code == CAMPAIGN_CODE_DONE         ? accept_sample(b, &sample, &own)
+    status = code == CAMPAIGN_CODE_DONE         ? accept_sample(b, &sample, &judged)
              : code == CAMPAIGN_CODE_INCOMPLETE ? CAMPAIGN_BLESS_INTERRUPTED
              : code == CAMPAIGN_CODE_OUTSIDE    ? CAMPAIGN_BLESS_FAILED
                                                 : CAMPAIGN_BLESS_REFUSED;
-    campaign_own_run_release(&own);
+    campaign_judged_release(&judged);
     campaign_sample_release(&sample);
     results_text_release(&problems);
     return status;

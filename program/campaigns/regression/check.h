@@ -141,28 +141,6 @@ uint32_t campaign_check_execute(struct campaign_check *check, uint32_t workers,
 // The seeds to run: those of the baseline, and the scenario's own. Returns how many.
 uint32_t campaign_check_seeds(const struct campaign_check_item *item,
                               uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX + 1]);
-// One run with that seed: judged by expectations and invariants alone. Adds what is wrong to
-// `details`, and to `warnings` what fails nothing, and returns its code; `trail` (zeroed) is to be
-// released.
-uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
-                            struct sim_arena *arena, struct results_trail *trail,
-                            struct results_text *details, struct results_text *warnings);
-
-// Warns of the expectations that the run cannot test, and notes them in the report.
-void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
-                                       const struct model_result *result,
-                                       struct results_text *warnings);
-// Warns of the faults that the run did not inject, and marks the item as not tested.
-void campaign_check_warn_of_absent_faults(struct campaign_check_item *item,
-                                          const struct model_result *result,
-                                          struct results_text *warnings);
-// Makes the run for campaign_check_run. `result` (zeroed) must be released; it and `faultless_ns`
-// are valid if the trail has metrics.
-uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,
-                                 struct sim_arena *arena, struct results_trail *trail,
-                                 struct model_result *result, int64_t *faultless_ns,
-                                 struct results_text *details);
-
 // If an item that did not load is a sweep, a Flink configuration or a log, appends a line with the
 // command that takes it, and returns true.
 bool campaign_check_is_misplaced(const struct campaign_check_item *item, struct results_text *text);

@@ -307,20 +307,37 @@ static const char *warnings_of(const char *details)
     return *details == '\0' ? NULL : details;
 }
 
-void results_check_annotations(const struct results_check_case *cases, uint32_t count,
-                               struct results_text *text)
+// Returns the number of annotations.
+static uint32_t annotate(const struct results_check_case *cases, uint32_t count,
+                         enum util_verdict verdict, struct results_text *text)
 {
+    uint32_t n = 0;
+
     for (uint32_t i = 0; i < count; i++) {
-        enum util_verdict verdict = cases[i].verdict;
         const char *said = verdict == UTIL_PASS ? warnings_of(cases[i].details) : cases[i].details;
 
-        if (said != NULL && is_judged(&cases[i])) {
+        if (cases[i].verdict == verdict && said != NULL && is_judged(&cases[i])) {
             results_text_add(text, verdict == UTIL_PASS ? "::warning file=" : "::error file=");
             results_markup_annotation(text, cases[i].path, true);
             results_text_add(text, ",line=1,title=recoup check::");
             results_text_add(text, verdict == UTIL_CANNOT_TELL ? "cannot tell: " : "");
             results_markup_annotation(text, said, false);
             results_text_char(text, '\n');
+            n++;
         }
     }
+    return n;
+}
+
+// GitHub keeps only the first annotations of each kind, so the failures come first.
+void results_check_annotations(const struct results_check_case *cases, uint32_t count,
+                               struct results_text *text)
+{
+    uint32_t n_errors = annotate(cases, count, UTIL_FAIL, text);
+
+    n_errors += annotate(cases, count, UTIL_CANNOT_TELL, text);
+    const uint32_t n_warnings = annotate(cases, count, UTIL_PASS, text);
+
+    results_markup_hidden_annotations(text, n_errors, "error");
+    results_markup_hidden_annotations(text, n_warnings, "warning");
 }

@@ -5,20 +5,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "campaigns/regression/bounds.h"
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/extension.h"
+#include "campaigns/regression/judged.h"
 #include "campaigns/regression/notes.h"
-#include "campaigns/regression/own_run.h"
 #include "campaigns/regression/owner.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/unsimulated.h"
-#include "campaigns/trail/record.h"
-#include "flink/hazards/print.h"
 #include "models/version.h"
-#include "results/run/judge.h"
-#include "scenarios/loader/metrics.h"
-#include "sim/error.h"
 #include "util/shell.h"
 #include "util/shown.h"
 
@@ -50,169 +44,6 @@ static uint32_t worse(uint32_t a, uint32_t b)
         }
     }
     return CAMPAIGN_CODE_DONE;
-}
-
-// A fault that is never injected tests nothing, and no expectation shows it. One with a random time
-// may stay away by chance, which matters only if all faults do. Several seeds say it once.
-void campaign_check_warn_of_absent_faults(struct campaign_check_item *item,
-                                          const struct model_result *result,
-                                          struct results_text *warnings)
-{
-    const struct model_config *config = &item->scenario.config;
-    const bool lacks_injection = results_lacks_injection(result);
-
-    for (uint32_t i = 0; i < result->n_fired; i++) {
-        const struct model_fault *fault = &config->faults[result->fired[i].fault];
-        char head[MODEL_NAME_MAX + 48];
-
-        if (result->fired[i].fired ||
-            (results_fault_has_random_time(config, fault) && !lacks_injection)) {
-            continue;
-        }
-        item->report.has_untested_bound |= results_lacks_fault(config, result, &result->fired[i]);
-        (void)snprintf(head, sizeof(head), "warning: the fault '%s' was not injected, ",
-                       fault->name);
-        if (strstr(results_text_string(warnings), head) == NULL) {
-            results_text_add(warnings, head);
-            results_why_not_fired(config, result, &result->fired[i], warnings);
-            results_text_char(warnings, '\n');
-        }
-    }
-}
-
-// Several seeds say it once.
-static void note_untested(struct campaign_check_item *item, struct results_text *line,
-                          struct results_text *warnings)
-{
-    if (strstr(results_text_string(warnings), results_text_string(line)) == NULL) {
-        results_text_add(warnings, results_text_string(line));
-    }
-    item->report.has_untested_bound = true;
-}
-
-static void tell_untested(struct campaign_check_item *item,
-                          const struct scenario_expectation *expectation, const char *reason,
-                          struct results_text *warnings)
-{
-    const struct results_bound bound = results_bound_untested(expectation, reason);
-    struct results_text line = {0};
-
-    results_bound_describe(&bound, &line);
-    results_text_char(&line, '\n');
-    note_untested(item, &line, warnings);
-    results_text_release(&line);
-}
-
-void campaign_check_warn_of_unmeasured(struct campaign_check_item *item,
-                                       const struct model_result *result,
-                                       struct results_text *warnings)
-{
-    struct results_text line = {0};
-
-    if (results_doubt_scenario(&item->scenario, result->jobmanager.heap_needed_bytes, &line)) {
-        note_untested(item, &line, warnings);
-    }
-    results_text_release(&line);
-    for (uint32_t i = 0; i < item->scenario.n_expectations; i++) {
-        const struct scenario_expectation *expectation = &item->scenario.expectations[i];
-
-        if (!scenario_metric_is_measured(result, expectation->metric)) {
-            tell_untested(item, expectation, SCENARIO_UNMEASURED_REASON, warnings);
-        } else if (model_is_cut_off(result->diagnosis.root) &&
-                   expectation->bound != SCENARIO_AT_LEAST) {
-            tell_untested(item, expectation, "the run was cut off", warnings);
-        }
-    }
-}
-
-// One bug can violate an invariant hundreds of times in a run.
-static bool is_first_unexplained(const struct model_result *result, uint32_t index)
-{
-    for (uint32_t i = 0; i < index; i++) {
-        if (result->findings[i].hazard == NULL &&
-            strcmp(result->findings[i].invariant, result->findings[index].invariant) == 0) {
-            return false;
-        }
-    }
-    return result->findings[index].hazard == NULL;
-}
-
-static uint32_t judge(const struct campaign_check_item *item, const struct model_result *result,
-                      int64_t faultless_ns, struct results_text *details)
-{
-    struct scenario_verdict verdict;
-    uint32_t code = CAMPAIGN_CODE_DONE;
-
-    (void)scenario_or_exit(scenario_evaluate(&item->scenario, result, faultless_ns, &verdict));
-    for (uint32_t i = 0; i < verdict.n_outcomes; i++) {
-        if (!verdict.outcomes[i].ok) {
-            results_text_format(details, "%s\n", verdict.outcomes[i].text);
-        }
-    }
-    code = verdict.ok ? code : CAMPAIGN_CODE_FAILED;
-    if (!verdict.ok && result->diagnosis.incident != MODEL_INCIDENT_NONE) {
-        results_text_format(details, "the outcome is %s.",
-                            model_outcome_name(model_result_outcome(result)));
-        results_diagnosis_describe(&item->scenario.config, &result->diagnosis, details);
-        results_text_char(details, '\n');
-    }
-    for (uint32_t i = 0; verdict.unexplained && i < result->n_findings; i++) {
-        const struct model_finding *finding = &result->findings[i];
-
-        if (is_first_unexplained(result, i)) {
-            results_text_format(details,
-                                "invariant %s is violated at event %" PRIu64 ", which is "
-                                "a bug in Recoup: %s\n",
-                                finding->invariant, finding->event, finding->message);
-            code = CAMPAIGN_CODE_BUG;
-        }
-    }
-    if (result->limited) {
-        results_text_add(details, "the run stopped at its event limit; raise events-max\n");
-        code = worse(code, CAMPAIGN_CODE_INCOMPLETE);
-    }
-    scenario_verdict_release(&verdict);
-    return code;
-}
-
-uint32_t campaign_check_simulate(struct campaign_check_item *item, uint64_t seed,
-                                 struct sim_arena *arena, struct results_trail *trail,
-                                 struct model_result *result, int64_t *faultless_ns,
-                                 struct results_text *details)
-{
-    struct campaign_recording recording = {.points_max = RESULTS_TRAIL_POINTS_FEW, .at = 1};
-    int error = scenario_reseed(&item->scenario, seed) == SCENARIO_OK ? 0 : SIM_ENOMEM;
-
-    if (error == 0) {
-        error = campaign_record(&item->scenario, &recording, arena, result, faultless_ns, trail);
-    }
-    if (error == 0) {
-        return judge(item, result, *faultless_ns, details);
-    }
-    results_text_format(details, "seed %" PRIu64 ": the run has no result: %s\n", seed,
-                        sim_strerror(error));
-    return error == SIM_ENOMEM ? CAMPAIGN_CODE_OUTSIDE : CAMPAIGN_CODE_FAILED;
-}
-
-uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
-                            struct sim_arena *arena, struct results_trail *trail,
-                            struct results_text *details, struct results_text *warnings)
-{
-    struct model_result result = {0};
-    int64_t faultless_ns;
-    uint32_t code =
-        campaign_check_simulate(item, seed, arena, trail, &result, &faultless_ns, details);
-
-    if (trail->metrics != NULL) {
-        campaign_check_warn_of_absent_faults(item, &result, warnings);
-        campaign_check_warn_of_unmeasured(item, &result, warnings);
-        for (uint32_t i = 0; i < item->scenario.n_statistical_bounds; i++) {
-            tell_untested(item, &item->scenario.statistical_bounds[i],
-                          "it needs a statistical baseline; use bless --runs 200", warnings);
-        }
-    }
-    model_result_release(&result);
-    return code;
 }
 
 void campaign_check_command(const struct campaign_check_options *options, const char *command,
@@ -298,11 +129,16 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
 {
     struct results_text *details = &item->report.details;
     struct results_baseline_check compared;
-    uint32_t code;
-    bool compare;
+    struct campaign_judged judged;
 
-    code = campaign_check_run(item, seed, arena, trail, details, warnings);
-    compare = item->has_baseline && trail->metrics != NULL;
+    campaign_judge_seed(&judged, item, seed, arena, trail);
+    const bool compare = item->has_baseline && trail->metrics != NULL;
+    uint32_t code = judged.code;
+
+    campaign_judged_failures(&judged, details);
+    campaign_judged_warnings(&judged, warnings);
+    item->report.has_untested_bound |= judged.judgement.doubts.size > 0;
+    campaign_judged_release(&judged);
     if (compare) {
         results_baseline_check(&item->baseline, trail, check->options.strict, &compared);
         results_baseline_check_text(&compared, &item->baseline, trail, 0, details);
@@ -500,18 +336,6 @@ static bool check_unsimulated(const struct campaign_check *check, struct campaig
     return is_in_doubt;
 }
 
-static void warn_of_output_risks(const struct scenario *scenario, struct results_text *details)
-{
-    const struct hazard_context context = hazard_context_of_scenario(scenario);
-    struct results_text text = {0};
-
-    hazard_print_output_risks(&context, &text);
-    if (text.size > 0) {
-        results_text_format(details, "warning: %sRun recoup advise.\n", text.data);
-    }
-    results_text_release(&text);
-}
-
 static void tell_owner(const struct campaign_check *check, struct campaign_check_item *item)
 {
     if (item->other_owner != NULL) {
@@ -566,9 +390,6 @@ static void end_report(const struct campaign_check *check, struct campaign_check
     if (is_compared) {
         tell_owner(check, item);
     }
-    if (item->loaded) {
-        warn_of_output_risks(&item->scenario, &report->details);
-    }
     results_json_put_string(json, "status", statuses[report->verdict]);
     results_json_put_bool(json, "no_baseline", item->lacks_baseline);
     results_json_put_bool(json, "not_tested", report->has_untested_bound);
@@ -605,23 +426,14 @@ static void put_tables(struct campaign_check_report *report, const struct campai
     campaign_paired_tables(paired, true, &report->tables);
 }
 
-// Returns whether the run fails the check; `own->unmet` then has the reasons.
-static bool judge_own_run(const struct campaign_check *check, struct campaign_check_item *item,
-                          const struct campaign_paired *paired, struct campaign_own_run *own)
+// The runs of a sample have other seeds, so they can miss what the scenario's own run shows.
+static bool has_turned_wrong(const struct campaign_check_item *item,
+                             const struct campaign_paired *paired,
+                             const struct campaign_judged *judged)
 {
-    campaign_own_run_make(own, item);
-    if (own->fails) {
-        return true;
-    }
-    if (own->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-        item->baseline.own_outcome == MODEL_OUTCOME_FINISHED &&
-        campaign_paired_is_new_cause(paired, own->cause)) {
-        results_text_clear(&own->unmet);
-        results_text_add(&own->unmet, "the scenario's own run " RESULTS_TURNED_WRONG "\n");
-        tell_reproduce(check, item, item->scenario.config.seed, &own->unmet);
-        return true;
-    }
-    return false;
+    return judged->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
+           item->baseline.own_outcome == MODEL_OUTCOME_FINISHED &&
+           campaign_paired_is_new_cause(paired, judged->cause);
 }
 
 // Returns whether an update would add failure types that matter to this scenario.
@@ -682,50 +494,47 @@ static void tell_more_runs(const struct campaign_check *check, struct campaign_c
     }
 }
 
-static uint32_t judge_sample(const struct campaign_check *check, struct campaign_check_item *item,
-                             const struct campaign_paired *paired, struct campaign_bounds *bounds)
+// Joins the judge's verdict and the comparison with the baseline.
+static uint32_t report_sample(const struct campaign_check *check, struct campaign_check_item *item,
+                              const struct campaign_paired *paired, struct campaign_judged *judged)
 {
     struct results_text *details = &item->report.details;
-    struct campaign_own_run own;
-    bool breaks_expect = judge_own_run(check, item, paired, &own);
-    bool differs = paired->n_changed > 0 || paired->scenario_changed;
+    const struct campaign_sample *sample = paired->sample;
+    const bool is_rejected = judged->code != CAMPAIGN_CODE_DONE;
+    const bool differs = paired->n_changed > 0 || paired->scenario_changed;
     bool fails = paired->verdict == CAMPAIGN_VERDICT_REGRESSION;
 
-    // The first line is the headline in CI systems. No baseline can accept these two.
-    bool rejects_output = campaign_sample_rejects_output(paired->sample, details);
-    results_text_add(details, results_text_string(&bounds->misses));
-    if (!fails && !breaks_expect && differs && check->options.strict) {
+    // The first line is the headline in CI systems, so what no baseline can accept comes first.
+    campaign_judged_failures(judged, details);
+    if (!is_rejected && !fails && has_turned_wrong(item, paired, judged)) {
+        results_text_add(details, "the scenario's own run " RESULTS_TURNED_WRONG "\n");
+        tell_reproduce(check, item, item->scenario.config.seed, details);
+        fails = true;
+    }
+    if (!is_rejected && !fails && differs && check->options.strict) {
         results_text_add(details, "the scenario or its runs changed, which fails with --strict\n");
         fails = true;
     }
-    if (breaks_expect && !fails) {
-        results_text_add(details, results_text_string(&own.unmet));
-    }
     campaign_paired_text(paired, details);
     put_tables(&item->report, paired);
-    if (breaks_expect && fails) {
-        results_text_add(details, results_text_string(&own.unmet));
+    if (paired->has_worse_runs && !is_rejected) {
+        campaign_sample_repeat(sample, paired->main_type, sample->many.seeds[paired->worst_run],
+                               details);
     }
-    if (paired->has_worse_runs && !rejects_output) {
-        campaign_sample_repeat(paired->sample, paired->main_type, paired->worst_run, details);
-    }
-    fails = fails || breaks_expect;
     item->report.is_unclear = paired->is_unclear;
-    if (paired->is_unclear) {
+    if (paired->is_unclear && !is_rejected) {
         tell_more_runs(check, item, paired);
     }
+    item->report.has_untested_bound |= judged->judgement.doubts.size > 0;
     item->report.needs_update = tell_missing_types(item, details);
     item->report.needs_update |= campaign_paired_tell_unknown_issues(paired, details);
-    if (!rejects_output && !own.fails &&
+    if (!is_rejected &&
         (item->report.needs_update || fails || (paired->n_changed > 0 && !paired->is_unclear))) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
     }
     campaign_paired_warnings(paired, details);
-    results_text_add(details, results_text_string(&own.warnings));
-    results_text_add(details, results_text_string(&bounds->warnings));
-    campaign_own_run_release(&own);
-    return fails || rejects_output || bounds->misses.size > 0 ? CAMPAIGN_CODE_FAILED
-                                                              : CAMPAIGN_CODE_DONE;
+    campaign_judged_warnings(judged, details);
+    return worse(judged->code, fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE);
 }
 
 static uint32_t check_sample(const struct campaign_check *check, struct campaign_check_item *item,
@@ -734,7 +543,7 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
     struct campaign_sample sample;
     struct campaign_extension extension = {0};
     struct campaign_paired paired;
-    struct campaign_bounds bounds;
+    struct campaign_judged judged;
     uint32_t code;
 
     request->runs = check->options.runs > 0 ? check->options.runs : item->baseline.n_crashes;
@@ -761,10 +570,9 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
     }
     if (code == CAMPAIGN_CODE_DONE) {
         campaign_paired_compare(&paired, &extension.baseline, &sample);
-        campaign_bounds_judge(&bounds, &sample, json);
-        code = judge_sample(check, item, &paired, &bounds);
-        item->report.has_untested_bound |= bounds.has_untested;
-        campaign_bounds_release(&bounds);
+        campaign_judge_sample(&judged, item, &sample, json);
+        code = report_sample(check, item, &paired, &judged);
+        campaign_judged_release(&judged);
         results_json_key(json, "comparison");
         campaign_paired_json(&paired, json);
         const struct scenario_baseline_means now = campaign_means_of_sample(&sample);

@@ -193,8 +193,38 @@ static double allowance(const struct campaign_paired *paired,
            fabs(difference->baseline_mean);
 }
 
+// A shorter job meets fewer failures, so each may do so much more harm without any loss.
+static double exposure_allowance(const struct campaign_paired_type *type, double baseline)
+{
+    return fabs(baseline) * (1 / type->exposure - 1);
+}
+
+// Returns a shift without the added runs that this allowance covers.
+static struct results_shift discount(const struct campaign_paired_type *type,
+                                     const struct results_shift *shift)
+{
+    struct results_shift rest = *shift;
+
+    if (shift->added > shift->removed) {
+        const uint32_t covered = (uint32_t)fmin(round(exposure_allowance(type, shift->before)),
+                                                shift->added - shift->removed);
+
+        rest.added -= covered;
+        rest.share.mean -= (double)covered / shift->n_after;
+    }
+    return rest;
+}
+
+static bool is_suspect(const struct campaign_paired_type *type, const struct results_shift *shift)
+{
+    const struct results_shift rest = discount(type, shift);
+
+    return campaign_rise_is_suspect(&rest);
+}
+
 struct shift_context {
     const struct campaign_paired *paired;
+    const struct campaign_paired_type *type;
     const struct results_comparison *comparison;
 };
 
@@ -202,21 +232,24 @@ struct shift_context {
 static bool exceeds_tolerance(const struct shift_context *context,
                               const struct results_shift *shift)
 {
-    return shift->added > shift->removed &&
+    const struct results_shift rest = discount(context->type, shift);
+
+    return rest.added > rest.removed &&
            (shift == &context->comparison->wrong ||
-            shift->share.mean >
-                allowance(context->paired, &shift->share, SCENARIO_MEASURE_OUTCOME));
+            rest.share.mean > allowance(context->paired, &rest.share, SCENARIO_MEASURE_OUTCOME) /
+                                  context->type->exposure);
 }
 
 static enum results_preference test_shift(const struct results_shift *shift, const void *data)
 {
     const struct shift_context *context = data;
+    const struct results_shift rest = discount(context->type, shift);
 
     if (shift->added < shift->removed && shift->share.clear) {
         return RESULTS_CLEARLY_BETTER;
     }
     return exceeds_tolerance(context, shift) &&
-                   campaign_levels_confirm_rise(&context->paired->levels, shift)
+                   campaign_levels_confirm_rise(&context->paired->levels, &rest)
                ? RESULTS_CLEARLY_WORSE
                : RESULTS_NO_CLEAR_DIFFERENCE;
 }
@@ -266,7 +299,7 @@ static enum campaign_rating rate_shifts(const struct shift_context *context,
         const struct results_shift *shift = shift_of(context->comparison, quoted[i]);
 
         if (preference == RESULTS_NO_CLEAR_DIFFERENCE && exceeds_tolerance(context, shift)) {
-            if (campaign_rise_is_suspect(shift)) {
+            if (is_suspect(type, shift)) {
                 type->outcome = quoted[i];
                 return CAMPAIGN_RATING_UNCERTAIN;
             }
@@ -320,8 +353,8 @@ static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
 {
     const struct results_shift *wrong = &type->comparison.wrong;
     struct results_comparison comparison;
-    const struct shift_context strict = {paired, &type->comparison};
-    const struct shift_context lenient = {paired, &comparison};
+    const struct shift_context strict = {paired, type, &type->comparison};
+    const struct shift_context lenient = {paired, type, &comparison};
 
     type->wrong_output = rises_clearly(&strict, MODEL_OUTCOME_WRONG_OUTPUT)
                              ? CAMPAIGN_WRONG_OUTPUT_REGRESSION
@@ -338,11 +371,11 @@ static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
     return rate_shifts(&lenient, type);
 }
 
-// A job that fails or hangs commits no rows, so less wrong output cannot offset such a rise.
+// A job that fails or hangs delivers no result, so less wrong output cannot offset such a rise.
 static void rate_unfinished(const struct campaign_paired *paired, struct campaign_paired_type *type)
 {
     struct results_comparison comparison;
-    const struct shift_context context = {paired, &comparison};
+    const struct shift_context context = {paired, type, &comparison};
 
     if (type->ratings[SCENARIO_MEASURE_OUTCOME] == CAMPAIGN_RATING_WORSE ||
         type->comparison.wrong.added + type->comparison.wrong.removed == 0) {
@@ -440,6 +473,9 @@ static enum campaign_rating rate_cost(const struct campaign_paired *paired,
     const struct results_difference *cost = campaign_paired_cost(type, measure);
     double allowed = allowance(paired, cost, measure);
 
+    if (measure == SCENARIO_MEASURE_DELAY || measure == SCENARIO_MEASURE_LOST_WORK) {
+        allowed = allowed / type->exposure + exposure_allowance(type, cost->baseline_mean);
+    }
     if (cost->mean <= allowed) {
         // A job that fails early or logs nothing is cheaper, which is no improvement.
         bool is_deceptive = paired->disables_recovery ||
@@ -543,7 +579,7 @@ static bool is_quotable(const struct campaign_paired_type *type, enum scenario_m
 {
     return measure != SCENARIO_MEASURE_OUTCOME ||
            type->ratings[measure] != CAMPAIGN_RATING_UNCERTAIN ||
-           campaign_rise_is_suspect(campaign_paired_shift(type, type->outcome));
+           is_suspect(type, campaign_paired_shift(type, type->outcome));
 }
 
 // Selects the most serious measure with this rating, and the failure type with the largest change
@@ -592,8 +628,38 @@ static uint32_t find_worst_run(const struct campaign_paired *paired)
     return worst;
 }
 
+// Faults with a rate or a fixed time already spare a shorter job. Others strike each run once.
+static bool strikes_every_run(const struct campaign_paired *paired, enum scenario_failure_type type)
+{
+    const struct model_config *config = &paired->sample->many.cases[type].scenario.config;
+
+    for (uint32_t i = 0; type == SCENARIO_FAILURE_SCENARIO && i < config->n_faults; i++) {
+        if (config->faults[i].trigger != MODEL_TRIGGER_AT_SHARE) {
+            return false;
+        }
+    }
+    return type != SCENARIO_FAILURE_NONE;
+}
+
+static void find_exposure(struct campaign_paired *paired)
+{
+    if (paired->n_types <= SCENARIO_FAILURE_NONE) {
+        return;
+    }
+    const struct results_difference *duration =
+        campaign_paired_cost(&paired->types[SCENARIO_FAILURE_NONE], SCENARIO_MEASURE_DURATION);
+    const double share = 1 + duration->mean / duration->baseline_mean;
+
+    for (uint32_t i = 0; share > 0 && share < 1 && i < paired->n_types; i++) {
+        if (strikes_every_run(paired, paired->types[i].type)) {
+            paired->types[i].exposure = share;
+        }
+    }
+}
+
 static void judge(struct campaign_paired *paired)
 {
+    find_exposure(paired);
     paired->disables_recovery = disables_recovery(paired);
     paired->levels = correct_levels(paired);
     rate(paired);
@@ -657,6 +723,7 @@ void campaign_paired_compare(struct campaign_paired *paired,
         paired->types[i] = (struct campaign_paired_type){.type = (enum scenario_failure_type)i,
                                                          .before = baseline->crashes[i],
                                                          .after = sample->runs[i],
+                                                         .exposure = 1,
                                                          .outcome = MODEL_OUTCOME_FAILED};
         compare_type(paired, &paired->types[i]);
         paired->n_changed += paired->types[i].n_changed;

@@ -38,6 +38,8 @@ struct campaign_paired_type {
     uint32_t n_changed; // pairs with different results
     uint32_t n_turned;  // pairs that turned from right to wrong output, by a new cause
     struct results_comparison comparison;
+    // The failures that the job meets, as a share of those of the baseline's job. At most 1.
+    double exposure;
     // That of a measure which is not judged on this type is TOLERATED.
     enum campaign_rating ratings[SCENARIO_MEASURE_COUNT];
     // What the rating of the outcomes is about. WORSE: exactly this outcome, which rose most.

@@ -80,9 +80,7 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
 {
     const struct campaign_sample_request *request = &sample->request;
     struct campaign_trial trials[SCENARIO_FAILURE_COUNT];
-    const struct scenario *own = &item->scenario;
-    bool adds_own = request->n_types < SCENARIO_FAILURE_COUNT &&
-                    own->n_expectations + own->n_statistical_bounds > 0;
+    const bool adds_own = request->n_types < SCENARIO_FAILURE_COUNT;
     const struct campaign_experiment experiment = {
         .path = item->file->path,
         .overrides = &request->options->overrides,
@@ -135,7 +133,9 @@ static uint32_t check_run(const struct campaign_many_run *run, struct results_te
         results_text_add(problems, "a run violates an invariant, which is a bug in Recoup\n");
         return CAMPAIGN_CODE_BUG;
     }
-    if (!results_record_cost(&run->record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns)) {
+    // The judge cannot tell for a run that stopped at the event limit.
+    if (!run->record.facts.limited &&
+        !results_record_cost(&run->record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns)) {
         results_text_add(problems, "the job does not finish even without a failure, so its delay "
                                    "is unknown; raise or remove 'stop-at'\n");
         return CAMPAIGN_CODE_FAILED;
@@ -152,7 +152,7 @@ static uint32_t observe(struct campaign_sample *sample, enum scenario_failure_ty
         uint32_t code = check_run(&many->runs[(uint64_t)type * many->n_seeds + i], problems);
 
         if (code != CAMPAIGN_CODE_DONE) {
-            campaign_sample_repeat(sample, type, i, problems);
+            campaign_sample_repeat(sample, type, many->seeds[i], problems);
             return code;
         }
     }
@@ -167,15 +167,12 @@ static uint32_t list_own_records(struct campaign_sample *sample, struct results_
     const struct campaign_many_run *runs =
         &many->runs[(uint64_t)(many->n_cases - 1) * many->n_seeds];
 
-    if (!many->cases[many->n_cases - 1].has_own_faults) {
-        return CAMPAIGN_CODE_DONE;
-    }
     sample->own_records = util_calloc(many->n_seeds, sizeof(const struct results_record *));
     for (uint32_t i = 0; i < many->n_seeds; i++) {
         uint32_t code = check_run(&runs[i], problems);
 
         if (code != CAMPAIGN_CODE_DONE) {
-            campaign_sample_repeat(sample, SCENARIO_FAILURE_SCENARIO, i, problems);
+            campaign_sample_repeat(sample, SCENARIO_FAILURE_SCENARIO, many->seeds[i], problems);
             return code;
         }
         sample->own_records[i] = &runs[i].record;
@@ -282,85 +279,15 @@ struct results_causes campaign_sample_wrong_causes(const struct campaign_sample 
     return causes;
 }
 
-struct rejected_output {
-    enum scenario_failure_type type;
-    uint32_t runs, first;
-    uint32_t left_rows; // runs that failed or hung
-    struct results_causes causes;
-};
-
-static struct rejected_output count_rejected(const struct campaign_sample *sample, uint32_t index)
-{
-    const struct campaign_many *many = &sample->many;
-    // The case after the failure types has the scenario's own faults.
-    struct rejected_output found = {.type = index < sample->request.n_types
-                                                ? (enum scenario_failure_type)index
-                                                : SCENARIO_FAILURE_SCENARIO};
-
-    for (uint32_t i = 0; i < many->n_seeds; i++) {
-        const struct results_record *record =
-            &many->runs[(uint64_t)index * many->n_seeds + i].record;
-
-        if (record->facts.rejects_output) {
-            bool leaves_rows = results_record_leaves_rows(record);
-
-            found.first = found.runs++ == 0 ? i : found.first;
-            found.left_rows += leaves_rows;
-            found.causes.runs[leaves_rows ? MODEL_ROOT_SINK_TWICE : record->facts.diagnosis.root]++;
-        }
-    }
-    return found;
-}
-
-bool campaign_sample_rejects_output(const struct campaign_sample *sample, struct results_text *text)
-{
-    struct rejected_output most = {0};
-
-    for (uint32_t i = 0; i < sample->many.n_cases; i++) {
-        const struct rejected_output found = count_rejected(sample, i);
-
-        most = found.runs > most.runs ? found : most;
-    }
-    if (most.runs == 0) {
-        return false;
-    }
-    results_text_format(
-        text, "wrong output in %" PRIu32 " of %" PRIu32 " runs %s%s", most.runs,
-        sample->request.runs, most.type == SCENARIO_FAILURE_NONE ? "without a failure" : "after ",
-        most.type == SCENARIO_FAILURE_NONE ? "" : scenario_failure_info(most.type)->phrase);
-    results_causes_describe(&most.causes, text);
-    results_text_char(text, '\n');
-    if (most.left_rows > 0) {
-        results_text_format(
-            text, "%" PRIu32 " of them failed or hung, and left rows that a resubmission repeats\n",
-            most.left_rows);
-    }
-    campaign_sample_repeat(sample, most.type, most.first, text);
-    const bool is_due_to_sink = most.causes.runs[MODEL_ROOT_SINK_TWICE] == most.runs;
-
-    results_text_format(text, "to avoid it, run recoup advise%s; " SCENARIO_OUTPUT_ADVICE "\n",
-                        is_due_to_sink ? " or change the sink (recoup help SINK-TWICE)" : "");
-    if (is_due_to_sink) {
-        results_text_add(text, "to accept only these duplicates, add a comment to the Flink "
-                               "configuration:\n"
-                               "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
-        results_text_add(text,
-                         sample->expired_allowance != NULL
-                             ? "the existing comment has expired, or lacks a date or a reason\n"
-                             : "");
-    }
-    return true;
-}
-
 void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,
-                            uint32_t run, struct results_text *text)
+                            uint64_t seed, struct results_text *text)
 {
     char pause[SCENARIO_UNITS_TEXT];
 
     results_text_add(text, "reproduce: ");
     campaign_check_command(sample->request.options, "run", sample->scenario->path, text);
     results_text_format(text, " --failure %s --seed %" PRIu64, scenario_failure_info(type)->word,
-                        sample->many.seeds[run]);
+                        seed);
     if (type == SCENARIO_FAILURE_PAUSED) {
         scenario_units_duration_text(sample->request.pause_ns, pause);
         results_text_add(text, " --longest-pause ");

@@ -14,7 +14,6 @@
 
 struct campaign_check_item;
 struct campaign_check_options;
-struct campaign_own_run;
 
 struct campaign_sample_request {
     const struct campaign_check_options *options;
@@ -30,10 +29,10 @@ struct campaign_sample_request {
 
 struct campaign_sample {
     struct campaign_sample_request request;
-    // The number of a case is its failure type. A last one has the scenario's own faults if these
-    // are a type or if it has bounds.
+    // The number of a case is its failure type. The last one has the scenario's own faults, even if
+    // these are no type of the baseline.
     struct campaign_many many;
-    const struct results_record **own_records; // of that case; or NULL
+    const struct results_record **own_records; // of that case
     const struct scenario *scenario;       // with a crash in place of its JobManager faults
     char digest[SCENARIO_BASELINE_DIGEST]; // of the scenario as written
     struct campaign_settings settings;
@@ -41,8 +40,10 @@ struct campaign_sample {
     struct results_observation *runs[SCENARIO_FAILURE_COUNT];
     // The comment that allows SINK-TWICE, and one that is incomplete or has expired; or NULL.
     const struct config_allowance *allowance, *expired_allowance;
-    bool allows_no_recovery;            // a comment suppresses RECOVERY-OFF
-    const struct campaign_own_run *own; // the caller sets it before a baseline is written
+    bool allows_no_recovery; // a comment suppresses RECOVERY-OFF
+    // Of the run with the scenario's own seed. The caller sets them before a baseline is written.
+    enum model_outcome own_outcome;
+    enum model_root_cause own_cause;
 };
 
 // Returns the number of failure types that a new baseline of the scenario has.
@@ -70,12 +71,8 @@ void campaign_sample_warn_of_cut_off(const struct campaign_sample *sample,
                                      struct results_text *text);
 // Counts the runs with wrong output by their cause.
 struct results_causes campaign_sample_wrong_causes(const struct campaign_sample *sample);
-// Whether runs have wrong output that no file accepts. If so, appends lines that count them for the
-// failure type with the most, and say how to accept them.
-bool campaign_sample_rejects_output(const struct campaign_sample *sample,
-                                    struct results_text *text);
 // Appends a line with the command that repeats one run.
 void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,
-                            uint32_t run, struct results_text *text);
+                            uint64_t seed, struct results_text *text);
 
 #endif

@@ -102,6 +102,7 @@ static int load_file(struct cli_advisor *advisor, struct advice_sweep_job *advis
                    ? add_advised_fixes(advisor, advised, &flags, sweep)
                    : print_messages(sweep, status);
     free((void *)paths);
+    memcpy(sweep->today, overrides->scenario.today, sizeof(sweep->today));
     sweep->accepts_duplicates = code == CLI_DONE && accepts_duplicates(arguments, sweep);
     return code;
 }

@@ -287,22 +287,6 @@ void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct resu
 
 // --- GitHub --------------------------------------------------------------------------------------
 
-#define GITHUB_SHOWN_MAX 10u // annotations of each kind in one step
-
-static void describe_hidden(const uint32_t counts[HAZARD_NOTE + 1], struct results_text *text)
-{
-    for (enum hazard_severity kind = HAZARD_ERROR; kind <= HAZARD_NOTE; kind++) {
-        if (counts[kind] > GITHUB_SHOWN_MAX) {
-            results_text_format(text,
-                                "GitHub annotates only %u of these %u %ss; the other %u are only "
-                                "in this log.\n",
-                                GITHUB_SHOWN_MAX, (unsigned)counts[kind],
-                                hazard_severity_name(kind),
-                                (unsigned)(counts[kind] - GITHUB_SHOWN_MAX));
-        }
-    }
-}
-
 void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct results_text *text)
 {
     static const char *const commands[] = {"error", "warning", "notice"};
@@ -324,5 +308,7 @@ void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct res
             counts[finding->severity]++;
         }
     }
-    describe_hidden(counts, text);
+    for (enum hazard_severity kind = HAZARD_ERROR; kind <= HAZARD_NOTE; kind++) {
+        results_markup_hidden_annotations(text, counts[kind], hazard_severity_name(kind));
+    }
 }

@@ -5,6 +5,7 @@
 
 #include "results/run/history.h"
 #include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/metrics.h"
 #include "util/json.h"
 
 const char *results_axis_kind_name(enum scenario_axis_kind kind)
@@ -72,9 +73,22 @@ static uint32_t count_history_runs(const struct scenario_sweep *sweep)
     return runs;
 }
 
+int64_t results_sweep_accepted_causes(const struct scenario_sweep *sweep)
+{
+    struct scenario scenario = {0};
+    const uint64_t causes =
+        sweep->n_points > 0 && scenario_point_load(sweep, sweep->points, 1, &scenario) == SCENARIO_OK
+            ? scenario_accepted_causes(&scenario)
+            : 0;
+
+    scenario_release(&scenario);
+    return (int64_t)(causes & INT64_MAX);
+}
+
 static void define_origin(const struct scenario_sweep *sweep, struct results_json *json)
 {
     const uint32_t history_runs = sweep->n_points > 0 ? count_history_runs(sweep) : 0;
+    const int64_t accepted_causes = results_sweep_accepted_causes(sweep);
 
     results_json_object(json);
     results_json_put_string(json, "scenario", sweep->scenario);
@@ -85,6 +99,9 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
     results_json_put_string(json, "fixed", label_of(sweep, sweep->fixed_point));
     if (sweep->accepts_duplicates) {
         results_json_put_bool(json, "accepts_duplicates", true);
+    }
+    if (accepted_causes != 0) {
+        results_json_put_i64(json, "accepted_causes", accepted_causes);
     }
     if (sweep->is_advised) {
         results_json_put_bool(json, "advised", true);

@@ -49,5 +49,8 @@ const char *results_axis_title(const char *name, const char *path);
     "coalesce(io_server_requests, io_requests_create + io_requests_append + io_requests_flush +"   \
     " io_requests_sync + io_requests_close + io_requests_read + io_requests_list +"                \
     " io_requests_remove + io_requests_mkdir)"
+// Returns scenario_accepted_causes of a sweep's job, as its definition stores them. Only the same
+// build can compare such numbers.
+int64_t results_sweep_accepted_causes(const struct scenario_sweep *sweep);
 
 #endif

@@ -21,6 +21,7 @@ struct held {
     char source_digest[RESULTS_SOURCE_DIGEST_SIZE];
     char random_numbers[16];
     uint64_t seed;
+    int64_t accepted_causes;
     int64_t points; // that the sweep has not, as far as is known
 };
 
@@ -30,7 +31,8 @@ static void read_held(struct results_database *database, const char *name, struc
         RESULTS_PREPARE(database,
                         "SELECT id, model, json_extract(definition, '$.random_numbers'),"
                         " json_extract(definition, '$.seed'),"
-                        " (SELECT count(*) FROM point WHERE sweep_id = sweep.id), source_digest"
+                        " (SELECT count(*) FROM point WHERE sweep_id = sweep.id), source_digest,"
+                        " json_extract(definition, '$.origin.accepted_causes')"
                         " FROM sweep WHERE kind = 'sweep' AND name = ?",
                         name);
     if (results_statement_row(&s)) {
@@ -39,6 +41,7 @@ static void read_held(struct results_database *database, const char *name, struc
         (void)snprintf(held->random_numbers, sizeof(held->random_numbers), "%s",
                        results_column_text(s.statement, 2));
         held->seed = (uint64_t)sqlite3_column_int64(s.statement, 3);
+        held->accepted_causes = sqlite3_column_int64(s.statement, 6);
         held->points = sqlite3_column_int64(s.statement, 4);
         (void)snprintf(held->source_digest, sizeof(held->source_digest), "%s",
                        results_column_text(s.statement, 5));
@@ -280,6 +283,21 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
                         database->path, results_text_string(reason));
 }
 
+// Each stored run says whether it met its expectations, and comments can change that.
+static bool match_acceptance(const struct results_plan *plan, struct results_database *database,
+                             const struct held *held)
+{
+    if (held->accepted_causes == results_sweep_accepted_causes(plan->sweep)) {
+        return true;
+    }
+    results_text_format(&database->reason,
+                        "the job's files accepted other wrong output when the sweep '%s' ran",
+                        plan->sweep->name);
+    results_text_format(&database->message, "%s: %s; use another database or sweep name",
+                        database->path, results_text_string(&database->reason));
+    return false;
+}
+
 static bool match(struct results_plan *plan, struct results_database *database)
 {
     struct held held = {0};
@@ -310,7 +328,7 @@ static bool match(struct results_plan *plan, struct results_database *database)
     }
     results_text_release(&axes);
     results_text_release(&difference);
-    return held.points == 0;
+    return held.points == 0 && match_acceptance(plan, database, &held);
 }
 
 bool results_plan_match(struct results_plan *plan, struct results_database *database, int *code)

@@ -7,6 +7,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "results/recommend/choice/result.h"
 #include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "results/run/columns.h"
@@ -320,6 +321,7 @@ static void json_head(const struct study *study, struct results_json *json)
     results_json_put_string(json, "recoup", survey->versions);
     results_json_put_u64(json, "best", best_beside(study, study->shown) + UINT64_C(1));
     results_json_put_string(json, "status", tradeoff_status_name(study_status(study)));
+    study_result_json(study, json);
     json_conditions(survey, json);
     study_validity_json(survey, json);
     results_json_put_array(json, "points");
@@ -336,6 +338,7 @@ int overview_json(struct survey *survey, struct results_text *text)
     struct study study;
     int code = study_decide(&study, survey, NULL);
 
+    code = code == SQLITE_OK ? study_judge(&study) : code;
     if (code == SQLITE_OK) {
         results_json_begin(&json, text);
         json_head(&study, &json);

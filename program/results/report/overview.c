@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/recommend/choice/result.h"
 #include "results/recommend/text/text.h"
 #include "results/report/parts.h"
 #include "scenarios/loader/sweep/sweep.h"
@@ -147,6 +148,7 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
     struct study *study = &overview->study;
     *overview = (struct overview){.survey = survey, .program = program};
     int code = study_decide(study, survey, NULL);
+    code = code == SQLITE_OK ? study_judge(study) : code;
     if (code != SQLITE_OK) {
         return code;
     }

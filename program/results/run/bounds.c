@@ -17,11 +17,6 @@ struct results_bound results_bound_untested(const struct scenario_expectation *e
     return bound;
 }
 
-struct results_bound results_bound_of_one_run(const struct scenario_expectation *expectation)
-{
-    return results_bound_untested(expectation, "a single run has no statistic; use --runs 200");
-}
-
 void results_bound_set_unmeasured(struct results_bound *bound)
 {
     bound->has_value = false;

@@ -26,14 +26,14 @@ struct results_bound { // it outlives its scenario
     "--failure replaced the scenario's faults; omit it, and give a fault " RESULTS_RANDOM_TIME
 // How a scenario gives a fault a random time.
 #define RESULTS_RANDOM_TIME "`at: {uniform: {from: 0%, to: 100%}}`"
+// Why a bound is untested by `recoup run` without --runs.
+#define RESULTS_BOUND_ONE_RUN "a single run has no statistic; use --runs 200"
 // Why a bound is untested in runs that all stayed free of faults.
 #define RESULTS_BOUND_NO_FAULT "no fault was injected"
 
 // Returns an untested bound. `reason` is a clause.
 struct results_bound results_bound_untested(const struct scenario_expectation *expectation,
                                             const char *reason);
-// Returns a bound as a single run leaves it.
-struct results_bound results_bound_of_one_run(const struct scenario_expectation *expectation);
 // Corrects the result of a bound whose metric the runs do not measure: it is untested.
 void results_bound_set_unmeasured(struct results_bound *bound);
 // Corrects the result of a bound if some runs were cut off: an upper limit that their incomplete

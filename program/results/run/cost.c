@@ -173,12 +173,6 @@ bool results_run_effective_delay(const struct results_run *run, int64_t *delay_n
     return true;
 }
 
-bool results_record_leaves_rows(const struct results_record *record)
-{
-    return record->facts.values[RESULTS_COLUMN_job_wrong_output].value > 0 &&
-           results_record_outcome(record) != MODEL_OUTCOME_WRONG_OUTPUT;
-}
-
 void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
                           enum model_root_cause root)
 {

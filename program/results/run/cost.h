@@ -51,8 +51,6 @@ const char *results_slot_time_like(char buffer[RESULTS_PAGE_WIDTH_MIN], int64_t 
 
 // Returns the outcome of a recorded run.
 enum model_outcome results_record_outcome(const struct results_record *record);
-// Whether it failed or hung, and left rows that a resubmission repeats.
-bool results_record_leaves_rows(const struct results_record *record);
 // Returns a metric of a recorded run, as the database stores it.
 struct results_value results_record_metric(const struct results_record *record,
                                            enum model_metric_id metric);

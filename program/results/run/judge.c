@@ -2,206 +2,380 @@
 #include "results/run/judge.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "flink/hazards/catalogue.h"
-#include "models/heap.h"
+#include "util/allocate.h"
+#include "util/shown.h"
 #include "util/units.h"
 
 #define OUTCOME_UNTESTED "outcome: not tested, because "
 
-// Returns whether the runs cannot show the `outcome` that `expect` states.
-static bool doubt_outcome(const struct scenario *scenario, uint64_t heap_bytes,
+static const char *next_line(const char *line)
+{
+    line += strcspn(line, "\n");
+    return *line == '\n' ? line + 1 : line;
+}
+
+static const char *lines_of(const struct results_text *text)
+{
+    // results_text_string only writes the final zero, for which the text has room.
+    struct results_text view = *text;
+
+    return text->size > 0 ? results_text_string(&view) : "";
+}
+
+void results_add_new_lines(struct results_text *lines, const char *lead, const char *added)
+{
+    for (const char *line = added; *line != '\0'; line = next_line(line)) {
+        char *whole = util_format("%s%.*s\n", lead, (int)strcspn(line, "\n"), line);
+
+        if (strstr(results_text_string(lines), whole) == NULL) {
+            results_text_add(lines, whole);
+        }
+        free(whole);
+    }
+}
+
+// Completes a line about some runs, and adds it.
+static void conclude_line(struct results_text *line, const struct results_tally *tally,
                           struct results_text *lines)
 {
-    const struct model_config *config = &scenario->config;
-    char size[RESULTS_UNITS_SIZE];
-
-    if (!scenario->names_outcome || scenario->expected_outcome != MODEL_OUTCOME_FINISHED) {
-        return false;
+    if (tally->occasion != NULL) {
+        results_text_char(line, ' ');
+        results_shown(line, tally->occasion);
     }
-    if (scenario->unsimulated_damage != NULL) {
-        results_text_format(lines, OUTCOME_UNTESTED "%s\n", scenario->unsimulated_damage);
-        return true;
-    }
-    if (config->master.heap_bytes == 0 && heap_bytes > model_heap_limit_bytes(config)) {
-        results_text_format(lines,
-                            OUTCOME_UNTESTED "the JobManager needs %s of heap, which exceeds "
-                                             "Flink's default; set jobmanager.memory.heap.size\n",
-                            results_size(size, heap_bytes));
-        return true;
-    }
-    return false;
+    results_add_new_lines(lines, "", results_text_string(line));
+    results_text_release(line);
 }
 
-// The simulation passes over errors that keep the cluster itself from starting.
-static void doubt_start(const struct scenario *scenario, struct results_text *lines)
-{
-    struct hazard_report report;
+// --- the output ----------------------------------------------------------------------------------
 
-    if (scenario->cluster == NULL || scenario->missing != NULL ||
-        scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
+static uint32_t count_rejected(const struct results_tally *tally, uint64_t accepted_causes,
+                               struct results_causes *causes)
+{
+    uint32_t n = 0;
+
+    for (enum model_root_cause cause = 0; cause < MODEL_ROOT_COUNT; cause++) {
+        causes->runs[cause] = (accepted_causes >> cause & 1) != 0 ? 0 : tally->wrong.runs[cause];
+        n += causes->runs[cause];
+    }
+    return n;
+}
+
+// Wrong output in a finished run raises no alarm on a cluster, so it fails under every failure.
+static void judge_output(const struct results_findings *findings,
+                         const struct results_tally *tallies, uint32_t n,
+                         struct results_judgement *j)
+{
+    const struct results_tally *worst = NULL;
+    enum model_root_cause sorted[MODEL_ROOT_COUNT];
+    struct results_causes causes;
+    struct results_text line = {0};
+    uint32_t most = 0;
+
+    for (const struct results_tally *tally = tallies; tally < tallies + n; tally++) {
+        const uint32_t rejected = count_rejected(tally, findings->accepted_causes, &causes);
+
+        worst = rejected > most ? tally : worst;
+        most = rejected > most ? rejected : most;
+    }
+    if (worst == NULL) {
         return;
     }
-    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    (void)count_rejected(worst, findings->accepted_causes, &causes);
+    (void)results_causes_sort(&causes, sorted);
+    j->rejects_output = true;
+    j->wrong = worst;
+    j->wrong_cause = sorted[0];
+    j->wrong_seed = worst->wrong_seeds[sorted[0]];
+    // The expectations of a single run say so themselves.
+    if (worst->verdict == NULL) {
+        results_text_format(&line, "wrong output in %" PRIu32 " of %" PRIu32 " runs", most,
+                            worst->runs);
+        if (worst->occasion != NULL) {
+            results_text_char(&line, ' ');
+            results_shown(&line, worst->occasion);
+        }
+        results_causes_describe(&causes, &line);
+        results_add_new_lines(&j->reasons, "", results_text_string(&line));
+        results_text_release(&line);
+    }
+}
 
-    hazard_lint(&context, &report);
-    for (uint32_t i = 0; i < report.n_findings; i++) {
-        const struct hazard_finding *finding = &report.findings[i];
+// A failed job raises an alarm, but its owner must know to clear the output. The screen of a single
+// run names the rows itself.
+static void warn_of_leftovers(const struct results_tally *tallies, uint32_t n,
+                              struct results_judgement *j)
+{
+    const struct results_tally *worst = tallies;
+    struct results_text line = {0};
 
-        if (finding->hazard->prevents_start && hazard_finding_is_open(finding)) {
-            results_text_format(lines, "no job starts until %s is fixed; see recoup help %s\n",
-                                finding->hazard->name, finding->hazard->name);
-            break;
+    for (const struct results_tally *tally = tallies; tally < tallies + n; tally++) {
+        worst = tally->left_rows > worst->left_rows ? tally : worst;
+    }
+    if (n > 0 && worst->left_rows > 0 && worst->verdict == NULL) {
+        results_text_format(&line,
+                            "a resubmission repeats the rows of a failed or hung job in %" PRIu32
+                            " of %" PRIu32 " runs",
+                            worst->left_rows, worst->runs);
+        conclude_line(&line, worst, &j->warnings);
+    }
+}
+
+// --- `expect` ------------------------------------------------------------------------------------
+
+static void add_bound(const struct results_bound *bound, struct results_text *lines)
+{
+    struct results_text line = {0};
+
+    results_bound_describe(bound, &line);
+    results_add_new_lines(lines, "", results_text_string(&line));
+    results_text_release(&line);
+}
+
+static void judge_single_run(const struct scenario *scenario, const struct results_tally *tally,
+                             struct results_judgement *j)
+{
+    for (uint32_t i = 0; i < tally->verdict->n_outcomes; i++) {
+        const struct scenario_outcome *outcome = &tally->verdict->outcomes[i];
+
+        if (!outcome->ok && tally->unmet > 0) {
+            results_add_new_lines(&j->reasons, "", outcome->text);
+        } else if (outcome->ok && !scenario_outcome_is_tested(outcome)) {
+            results_add_new_lines(&j->doubts, "", outcome->text);
         }
     }
-    hazard_report_release(&report);
-}
+    for (uint32_t i = 0; tally->no_statistic != NULL && i < scenario->n_statistical_bounds; i++) {
+        const struct results_bound bound =
+            results_bound_untested(&scenario->statistical_bounds[i], tally->no_statistic);
 
-bool results_doubt_scenario(const struct scenario *scenario, uint64_t heap_bytes,
-                            struct results_text *lines)
-{
-    const size_t size = lines->size;
-
-    doubt_start(scenario, lines);
-    (void)doubt_outcome(scenario, heap_bytes, lines);
-    return lines->size > size;
-}
-
-static void add_bound(const struct results_bound *bound, struct results_text *doubts)
-{
-    results_bound_describe(bound, doubts);
-    results_text_char(doubts, '\n');
-}
-
-// Takes over the lines.
-static enum util_verdict conclude(bool fails, struct results_text *lines,
-                                  struct results_text *doubts)
-{
-    enum util_verdict verdict = lines->size > 0 ? UTIL_CANNOT_TELL : UTIL_PASS;
-
-    if (doubts != NULL) {
-        results_text_add(doubts, results_text_string(lines));
+        add_bound(&bound, &j->doubts);
     }
-    results_text_release(lines);
-    return fails ? UTIL_FAIL : verdict;
 }
 
-static const char *subject_of(const struct scenario *scenario)
+static void describe_misses(const struct scenario *scenario, const struct results_tally *tally,
+                            struct results_judgement *j)
 {
-    return scenario->expects ? "expect:" : "recovery is";
+    struct results_text line = {0};
+
+    results_text_format(&line, "%" PRIu32 " of %" PRIu32 " runs %s", tally->unmet, tally->runs,
+                        scenario->expects                   ? "miss `expect`"
+                        : tally->unfinished == tally->unmet ? "fail or hang"
+                                                            : "do not finish with the right output");
+    conclude_line(&line, tally, &j->reasons);
 }
 
-// --- one run -------------------------------------------------------------------------------------
-
-// Without `expect`, any one fault makes the run a test.
-static const struct model_fired *find_absent_fault(const struct results_run *run)
+static void judge_many_runs(const struct scenario *scenario,
+                            const struct results_findings *findings,
+                            const struct results_tally *tally, struct results_judgement *j)
 {
-    const bool needs_faults = run->scenario->expects || results_lacks_injection(run->result);
+    struct results_causes causes;
 
-    for (uint32_t i = 0; needs_faults && i < run->result->n_fired; i++) {
-        if (results_lacks_fault(&run->scenario->config, run->result, &run->result->fired[i])) {
-            return &run->result->fired[i];
+    // judge_output has reported the runs with wrong output.
+    if (tally->unmet > count_rejected(tally, findings->accepted_causes, &causes)) {
+        describe_misses(scenario, tally, j);
+    }
+    for (uint32_t i = 0; i < scenario->n_expectations; i++) {
+        const struct scenario_expectation *expectation = &scenario->expectations[i];
+        struct results_bound bound = results_bound_untested(expectation, "some runs were cut off");
+
+        if (tally->lacks_heap_model && bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
+            results_bound_set_unmeasured(&bound);
+            add_bound(&bound, &j->doubts);
+        } else if (tally->cut_off > 0 && expectation->bound != SCENARIO_AT_LEAST) {
+            add_bound(&bound, &j->doubts);
         }
     }
-    return NULL;
+    for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
+        const struct results_bound *bound = &tally->bounds[i];
+
+        if (bound->state != RESULTS_BOUND_MET) {
+            add_bound(bound, bound->state == RESULTS_BOUND_MISSED ? &j->reasons : &j->doubts);
+        }
+    }
+}
+
+// Without `expect`, any one fault makes the runs a test.
+static bool lacks_fault(const struct scenario *scenario, const struct results_tally *tally)
+{
+    return tally->absent != NULL && (scenario->expects || tally->lacks_injection);
+}
+
+static void doubt_faults(const struct scenario *scenario, const struct results_tally *tally,
+                         struct results_judgement *j)
+{
+    struct results_text line = {0};
+
+    results_text_format(&line, "%s not tested, because ",
+                        scenario->expects ? "expect:" : "recovery is");
+    if (results_hits_are_few(tally->hits)) {
+        results_hits_describe_lack(tally->hits, &line);
+        results_add_new_lines(&j->doubts, "", results_text_string(&line));
+    } else if (lacks_fault(scenario, tally)) {
+        results_text_char(&line, '\'');
+        results_shown(&line, tally->absent);
+        results_text_format(&line, "' was %s injected", tally->runs == 1 ? "not" : "never");
+        results_add_new_lines(&j->doubts, "", results_text_string(&line));
+    }
+    results_text_release(&line);
+}
+
+static bool expects_right_output(const struct scenario *scenario)
+{
+    return scenario->names_outcome && scenario->expected_outcome == MODEL_OUTCOME_FINISHED;
+}
+
+static bool exceeds_assumed_heap(const struct results_findings *findings,
+                                 const struct results_tally *tally)
+{
+    return findings->assumed_heap_bytes > 0 && tally->heap_bytes > findings->assumed_heap_bytes;
+}
+
+static void judge_expect(const struct scenario *scenario, const struct results_findings *findings,
+                         const struct results_tally *tally, struct results_judgement *j)
+{
+    char size[RESULTS_UNITS_SIZE];
+
+    doubt_faults(scenario, tally, j);
+    if (expects_right_output(scenario) && findings->gap.size == 0 &&
+        exceeds_assumed_heap(findings, tally) &&
+        strstr(results_text_string(&j->doubts), OUTCOME_UNTESTED) == NULL) {
+        results_text_format(&j->doubts,
+                            OUTCOME_UNTESTED "the JobManager needs %s of heap, which exceeds "
+                                             "Flink's default; set jobmanager.memory.heap.size\n",
+                            results_size(size, tally->heap_bytes));
+    }
+    if (tally->verdict != NULL) {
+        judge_single_run(scenario, tally, j);
+    } else {
+        judge_many_runs(scenario, findings, tally, j);
+    }
+    if (tally->has_bug && (tally->verdict == NULL || tally->unmet == 0)) {
+        results_add_new_lines(&j->reasons, "", "a run violates an invariant, which is a bug in Recoup");
+    }
+}
+
+// --- the verdict ---------------------------------------------------------------------------------
+
+static void doubt_completeness(const struct results_tally *tally, struct results_judgement *j)
+{
+    struct results_text line = {0};
+
+    if (tally->missing > 0) {
+        results_text_format(&line, "%" PRIu32 " of %" PRIu32 " runs have no result", tally->missing,
+                            tally->runs + tally->missing);
+        conclude_line(&line, tally, &j->doubts);
+    }
+    if (tally->limited > 0) {
+        results_add_new_lines(&j->doubts, tally->runs == 1 ? "the" : "a",
+                      " run stopped at its event limit; raise events-max");
+    }
+}
+
+static void judge_findings(const struct scenario *scenario, const struct results_findings *findings,
+                           struct results_judgement *j)
+{
+    j->rejects_output |= findings->damage.size > 0;
+    results_add_new_lines(&j->reasons, "", lines_of(&findings->damage));
+    results_add_new_lines(&j->doubts, "", lines_of(&findings->obstacle));
+    results_add_new_lines(&j->warnings, "", lines_of(&findings->risks));
+    if (expects_right_output(scenario)) {
+        results_add_new_lines(&j->doubts, OUTCOME_UNTESTED, lines_of(&findings->gap));
+    } else if (findings->damage.size + findings->risks.size == 0) {
+        results_add_new_lines(&j->warnings, "the output is not tested: ", lines_of(&findings->gap));
+    }
+}
+
+void results_judge(const struct scenario *scenario, const struct results_findings *findings,
+                   const struct results_tally *tallies, uint32_t n,
+                   struct results_judgement *judgement)
+{
+    judge_output(findings, tallies, n, judgement);
+    for (const struct results_tally *tally = tallies; tally < tallies + n; tally++) {
+        doubt_completeness(tally, judgement);
+        if (tally->tests_expect) {
+            judge_expect(scenario, findings, tally, judgement);
+        }
+    }
+    judge_findings(scenario, findings, judgement);
+    warn_of_leftovers(tallies, n, judgement);
+}
+
+void results_judge_scenario(const struct scenario *scenario, const struct results_tally *tallies,
+                            uint32_t n, struct results_judgement *judgement)
+{
+    struct results_findings findings;
+
+    results_findings_of(scenario, &findings);
+    results_judge(scenario, &findings, tallies, n, judgement);
+    results_findings_release(&findings);
+}
+
+struct results_judgement results_judge_run(const struct results_run *run)
+{
+    const struct results_tally tally = results_tally_of_run(run);
+    struct results_judgement judgement = {0};
+
+    results_judge_scenario(run->scenario, &tally, 1, &judgement);
+    judgement.wrong = NULL;
+    return judgement;
+}
+
+struct results_judgement results_judge_many(const struct results_many *many)
+{
+    struct results_tally tally = {
+        .tests_expect = true, .missing = many->asked - many->n, .bounds = many->bounds};
+    struct results_judgement judgement = {0};
+
+    for (uint32_t i = 0; i < many->n; i++) {
+        results_tally_add_record(&tally, many->records[i], many->seeds[i]);
+    }
+    results_tally_note_faults(&tally, &many->faults);
+    results_judge_scenario(many->scenario, &tally, 1, &judgement);
+    judgement.wrong = NULL;
+    return judgement;
+}
+
+void results_judgement_add(struct results_judgement *judgement,
+                           const struct results_judgement *other)
+{
+    results_add_new_lines(&judgement->reasons, "", lines_of(&other->reasons));
+    results_add_new_lines(&judgement->doubts, "", lines_of(&other->doubts));
+    results_add_new_lines(&judgement->warnings, "", lines_of(&other->warnings));
+}
+
+void results_judgement_release(struct results_judgement *judgement)
+{
+    results_text_release(&judgement->reasons);
+    results_text_release(&judgement->doubts);
+    results_text_release(&judgement->warnings);
+    *judgement = (struct results_judgement){0};
+}
+
+enum util_verdict results_judgement_verdict(const struct results_judgement *judgement)
+{
+    return judgement->reasons.size > 0  ? UTIL_FAIL
+           : judgement->doubts.size > 0 ? UTIL_CANNOT_TELL
+                                        : UTIL_PASS;
 }
 
 bool results_run_passes(const struct results_run *run, const struct scenario_outcome *outcome)
 {
-    struct results_text line = {0};
-    bool is_in_doubt =
-        strcmp(outcome->metric, "outcome") == 0 &&
-        doubt_outcome(run->scenario, run->result->jobmanager.heap_needed_bytes, &line);
+    const struct results_tally tally = results_tally_of_run(run);
+    bool is_in_doubt = lacks_fault(run->scenario, &tally);
 
-    results_text_release(&line);
-    return outcome->ok && scenario_outcome_is_tested(outcome) && !is_in_doubt &&
-           find_absent_fault(run) == NULL;
+    if (strcmp(outcome->metric, "outcome") == 0 && expects_right_output(run->scenario)) {
+        struct results_findings findings;
+
+        results_findings_of(run->scenario, &findings);
+        is_in_doubt |= findings.gap.size > 0 || exceeds_assumed_heap(&findings, &tally);
+        results_findings_release(&findings);
+    }
+    return outcome->ok && scenario_outcome_is_tested(outcome) && !is_in_doubt;
 }
 
-enum util_verdict results_run_judge(const struct results_run *run, struct results_text *doubts)
-{
-    const struct scenario *scenario = run->scenario;
-    const struct model_fired *absent = find_absent_fault(run);
-    struct results_text lines = {0};
-
-    if (absent != NULL) {
-        results_text_format(&lines, "%s not tested, because '%s' was not injected\n",
-                            subject_of(scenario), scenario->config.faults[absent->fault].name);
-    }
-    if (run->result->limited) {
-        results_text_add(&lines, "the run stopped at its event limit\n");
-    }
-    (void)results_doubt_scenario(scenario, run->result->jobmanager.heap_needed_bytes, &lines);
-    for (uint32_t i = 0; i < run->verdict->n_outcomes; i++) {
-        const struct scenario_outcome *outcome = &run->verdict->outcomes[i];
-
-        if (outcome->ok && !scenario_outcome_is_tested(outcome)) {
-            results_text_format(&lines, "%s\n", outcome->text);
-        }
-    }
-    for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
-        const struct results_bound bound =
-            results_bound_of_one_run(&scenario->statistical_bounds[i]);
-
-        add_bound(&bound, &lines);
-    }
-    return conclude(!run->verdict->ok || run->verdict->unexplained, &lines, doubts);
-}
-
-// --- many runs -----------------------------------------------------------------------------------
-
-static void doubt_faults(const struct results_many *many,
-                         const struct results_many_summary *summary, struct results_text *lines)
-{
-    const struct results_fault_count *absent = results_fault_counts_find_absent(&many->faults);
-
-    if (results_hits_are_few(summary->hits)) {
-        results_text_format(lines, "%s not tested, because ", subject_of(many->scenario));
-        results_hits_describe_lack(summary->hits, lines);
-        results_text_char(lines, '\n');
-    } else if (absent != NULL &&
-               (summary->lacks_injection || summary->states[MODEL_JOB_FINISHED] > 0)) {
-        // Jobs that an earlier fault has ended need no later one.
-        results_text_format(lines, "%s not tested, because '%s' was never injected\n",
-                            subject_of(many->scenario), absent->name);
-    }
-}
-
-enum util_verdict results_many_judge(const struct results_many *many,
-                                     const struct results_many_summary *summary,
-                                     struct results_text *doubts)
-{
-    const struct scenario *scenario = many->scenario;
-    const struct results_spread *heap = &summary->overall.costs[RESULTS_COST_HEAP];
-    struct results_text lines = {0};
-    struct results_bound bound;
-
-    if (summary->n < many->asked) {
-        results_text_format(&lines, "%" PRIu32 " of %" PRIu32 " runs have no result\n",
-                            many->asked - summary->n, many->asked);
-    }
-    if (summary->limited) {
-        results_text_add(&lines, "a run stopped at its event limit\n");
-    }
-    if (scenario->expects || summary->lacks_injection || results_hits_are_few(summary->hits)) {
-        doubt_faults(many, summary, &lines);
-    }
-    (void)results_doubt_scenario(scenario, heap->n > 0 ? (uint64_t)heap->max : 0, &lines);
-    for (uint32_t i = 0; i < scenario->n_expectations; i++) {
-        if (results_many_leaves_untested(summary, &scenario->expectations[i], &bound)) {
-            add_bound(&bound, &lines);
-        }
-    }
-    for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
-        if (many->bounds[i].state == RESULTS_BOUND_UNTESTED) {
-            add_bound(&many->bounds[i], &lines);
-        }
-    }
-    bool misses =
-        results_bounds_have(many->bounds, scenario->n_statistical_bounds, RESULTS_BOUND_MISSED);
-    return conclude(misses || summary->unmet > 0 || summary->bug, &lines, doubts);
-}
+// --- output --------------------------------------------------------------------------------------
 
 enum results_color results_verdict_color(enum util_verdict verdict)
 {
@@ -210,19 +384,23 @@ enum results_color results_verdict_color(enum util_verdict verdict)
                                   : RESULTS_YELLOW;
 }
 
-void results_verdict_json(enum util_verdict verdict, struct results_text *doubts,
-                          struct results_json *json)
+static void put_lines(struct results_json *json, const char *key, const struct results_text *lines)
 {
-    results_json_put_string(json, "verdict", util_verdict_name(verdict));
-    results_json_put_array(json, "doubts");
-    for (size_t at = 0; at < doubts->size;) {
-        char *line = doubts->data + at;
-        size_t size = strcspn(line, "\n");
+    results_json_put_array(json, key);
+    for (const char *line = lines_of(lines); *line != '\0'; line = next_line(line)) {
+        char *copy = util_format("%.*s", (int)strcspn(line, "\n"), line);
 
-        line[size] = '\0';
-        results_json_string(json, line);
-        at += size + 1;
+        results_json_string(json, copy);
+        free(copy);
     }
     results_json_end_array(json);
-    results_text_release(doubts);
+}
+
+void results_judgement_json(const struct results_judgement *judgement, struct results_json *json)
+{
+    results_json_put_string(json, "verdict",
+                            util_verdict_name(results_judgement_verdict(judgement)));
+    put_lines(json, "reasons", &judgement->reasons);
+    put_lines(json, "doubts", &judgement->doubts);
+    put_lines(json, "risks", &judgement->warnings);
 }

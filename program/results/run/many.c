@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "results/run/cut_off.h"
 #include "results/run/many.h"
 
 #include <string.h>
@@ -74,13 +73,10 @@ static void count_run(struct results_many_summary *s, const struct results_recor
     if (facts->values[RESULTS_COLUMN_job_makespan_ns].value > s->longest_ns) {
         s->longest_ns = facts->values[RESULTS_COLUMN_job_makespan_ns].value;
     }
-    s->limited = s->limited || facts->limited;
     s->bug = s->bug || facts->unexplained;
-    s->lacks_heap_model |= !results_record_has_heap_model(record);
     if (!facts->expectations_met && s->unmet++ == 0) {
         s->unmet_seed = seed;
     }
-    s->rejected_output += facts->rejects_output ? 1 : 0;
     count_causes(s, record);
     results_backlog_add_run(&s->backlog, facts->values);
     count_findings(s, record, seed);
@@ -89,8 +85,6 @@ static void count_run(struct results_many_summary *s, const struct results_recor
 void results_many_count(const struct results_many *many, struct results_many_summary *summary)
 {
     memset(summary, 0, sizeof(*summary));
-    summary->hits = many->faults.hits;
-    summary->lacks_injection = results_fault_counts_are_zero(&many->faults);
     for (uint32_t i = 0; i < many->n; i++) {
         if (many->records[i] != NULL) {
             count_run(summary, many->records[i], many->seeds[i]);
@@ -106,17 +100,4 @@ void results_many_count(const struct results_many *many, struct results_many_sum
     if (summary->n > 0) {
         summary->worst_seed = many->seeds[results_worst_run(many->records, many->n)];
     }
-}
-
-bool results_many_leaves_untested(const struct results_many_summary *summary,
-                                  const struct scenario_expectation *expectation,
-                                  struct results_bound *bound)
-{
-    *bound = results_bound_untested(expectation, SCENARIO_UNMEASURED_REASON);
-    if (summary->lacks_heap_model && bound->metric->known == MODEL_KNOWN_HEAP_MODEL) {
-        return true;
-    }
-    *bound = results_bound_untested(expectation, "some runs were cut off");
-    return results_cut_off_count(&summary->overall.outcomes) > 0 &&
-           expectation->bound != SCENARIO_AT_LEAST;
 }

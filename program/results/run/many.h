@@ -50,15 +50,11 @@ struct results_many_summary {
     uint32_t states[8];               // by enum model_job_state
     uint32_t hit;                     // in which a master died
     uint32_t censored;                // cut by a limit of time or events
-    bool lacks_injection;             // the runs have faults, but none was injected
-    bool lacks_heap_model;            // so bounds on its metrics were not tested
     uint32_t unmet;                   // that did not meet the expectations
-    uint32_t rejected_output;         // of them, because of wrong output
     uint32_t failed;                  // that left no result
     uint64_t unmet_seed, failed_seed; // the first
     uint64_t cause_seeds[MODEL_ROOT_COUNT]; // the first of each cause of a bad outcome
     uint64_t worst_seed;              // the largest delay, or makespan
-    struct results_hits hits;
     int64_t longest_ns;               // of any run, even if it did not finish
     struct results_summary overall;
     struct results_spread hit_delay; // of the random starts that met a failure of the history
@@ -67,7 +63,6 @@ struct results_many_summary {
     struct results_many_finding findings[RESULTS_MANY_FINDINGS_MAX];
     uint32_t n_findings;
     bool bug;     // a finding that no active policy explains
-    bool limited; // a run was cut at its limit of events
 };
 
 // Everything of the summary but `overall` and `hit_delay`, which results_many_summarize adds
@@ -80,9 +75,5 @@ void results_many_report(const struct results_many *many,
 // One object and a line feed.
 void results_many_json(const struct results_many *many, const struct results_many_summary *summary,
                        struct results_text *text);
-// Whether some runs lack the value for a bound on each single run. If so, `bound` has the reason.
-bool results_many_leaves_untested(const struct results_many_summary *summary,
-                                  const struct scenario_expectation *expectation,
-                                  struct results_bound *bound);
 
 #endif

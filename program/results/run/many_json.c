@@ -156,7 +156,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
 void results_many_json(const struct results_many *many, const struct results_many_summary *summary,
                        struct results_text *text)
 {
-    struct results_text doubts = {0};
+    struct results_judgement judgement = results_judge_many(many);
     struct results_json json;
 
     results_json_begin(&json, text);
@@ -165,7 +165,8 @@ void results_many_json(const struct results_many *many, const struct results_man
     results_json_put_string(&json, "scenario", many->scenario->name);
     results_json_put_string(&json, "profile", results_scenario_profile(many->scenario));
     hazard_incomplete_json(many->scenario->missing, &json);
-    results_verdict_json(results_many_judge(many, summary, &doubts), &doubts, &json);
+    results_judgement_json(&judgement, &json);
+    results_judgement_release(&judgement);
     results_json_put_u64(&json, "asked", many->asked);
     results_json_put_u64(&json, "made", many->n);
     put_summary(&json, many, summary);

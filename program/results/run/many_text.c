@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <math.h>
 
-#include "flink/hazards/print.h"
 #include "results/run/assumptions.h"
 #include "results/run/judge.h"
 #include "results/run/loss_causes.h"
@@ -58,10 +57,6 @@ static void verdict(struct results_page *page, const struct results_many *many,
                                       RESULTS_BOUND_MISSED);
     results_text_add(words, misses ? " The runs miss a bound of `expect`." : "");
     results_describe_limits(many->scenario, words);
-    const struct hazard_context context = hazard_context_of_scenario(many->scenario);
-    results_text_char(words, ' ');
-    hazard_print_output_risks(&context, words);
-    words->data[--words->size] = '\0';
     results_page_wrap(page, "", 0, s->bug || s->unmet > 0 || misses ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));
     results_text_clear(words);
@@ -292,35 +287,32 @@ static bool has_fixed_failure_time(const struct model_config *config)
 static void checks(struct results_page *page, const struct results_many *many,
                    const struct results_many_summary *s, struct results_text *words)
 {
-    struct results_text doubts = {0};
-    enum util_verdict result = results_many_judge(many, s, &doubts);
+    struct results_judgement judgement = results_judge_many(many);
+    const enum util_verdict result = results_judgement_verdict(&judgement);
 
-    if (s->unmet > 0) {
-        runs_text(words, s->unmet);
-        results_text_format(words, " failed the scenario's checks (first: seed %" PRIu64 ").",
-                            s->unmet_seed);
-    } else if (result != UTIL_PASS || many->scenario->expects) {
+    results_violations_print(page, "Risk", REPORT_INDENT, &judgement.warnings);
+    if (result != UTIL_PASS || many->scenario->expects) {
         results_text_add(words, result == UTIL_PASS   ? "Passed"
                                 : result == UTIL_FAIL ? "FAILED"
                                                       : "Cannot tell");
-    }
-    if (s->rejected_output > 0) {
-        results_text_format(words, " %" PRIu32 " had wrong output; " SCENARIO_OUTPUT_ADVICE ".",
-                            s->rejected_output);
-    }
-    if (words->size > 0) {
+        if (result == UTIL_FAIL && s->unmet > 0) {
+            results_text_format(words, " (first: seed %" PRIu64 ")", s->unmet_seed);
+        }
         results_report_paragraph(page, "Checks", results_verdict_color(result), words);
     }
+    results_violations_print(page, "", REPORT_INDENT, &judgement.reasons);
+    if (judgement.rejects_output) {
+        results_text_add(words, "to accept any wrong output, add `allow: [wrong-output]` to `expect`");
+        results_report_paragraph(page, "", RESULTS_RED, words);
+    }
     for (uint32_t i = 0; i < many->scenario->n_statistical_bounds; i++) {
-        const enum results_bound_state state = many->bounds[i].state;
-
-        if (state != RESULTS_BOUND_UNTESTED) {
+        if (many->bounds[i].state == RESULTS_BOUND_MET) {
             results_bound_describe(&many->bounds[i], words);
-            results_report_paragraph(
-                page, "", state == RESULTS_BOUND_MET ? RESULTS_GREEN : RESULTS_RED, words);
+            results_report_paragraph(page, "", RESULTS_GREEN, words);
         }
     }
-    results_violations_print(page, "", REPORT_INDENT, &doubts);
+    results_violations_print(page, "", REPORT_INDENT, &judgement.doubts);
+    results_judgement_release(&judgement);
 }
 
 static void describe_late_list(const struct results_many *many,

@@ -89,7 +89,6 @@ void results_record_write(const struct results_run *run, struct results_text *by
                    results_scenario_profile(run->scenario));
     facts.invariants_on = run->invariants_on;
     facts.expectations_met = run->verdict->ok;
-    facts.rejects_output = run->verdict->rejects_output;
     facts.unexplained = run->verdict->unexplained;
     facts.limited = r->limited;
     facts.diagnosis = r->diagnosis;

@@ -46,7 +46,6 @@ struct results_record_facts {
     char profile[16];              // its name
     bool invariants_on;
     bool expectations_met; // none was missed
-    bool rejects_output;   // as in struct scenario_verdict; not stored in the database
     bool unexplained; // a finding that no active policy explains
     bool limited;     // cut at the limit of events
     struct model_diagnosis diagnosis;

@@ -464,7 +464,8 @@ static const char *check_name(const struct results_run *run, const char *metric)
     enum model_outcome outcome = model_result_outcome(run->result);
 
     if (strcmp(metric, "outcome") == 0 && outcome == MODEL_OUTCOME_FINISHED) {
-        return "finished with the right output";
+        return run->scenario->unsimulated_damage == NULL ? "finished with the right output"
+                                                         : "finished";
     }
     return strcmp(metric, "state") == 0 && outcome != MODEL_OUTCOME_WRONG_OUTPUT
                ? "the job ended as expected"
@@ -495,34 +496,37 @@ static void name_checks(const struct results_run *run, struct results_text *word
     results_text_add(words, named > 0 ? ")" : "");
 }
 
-static void report_expectations(struct results_page *page, const struct results_run *run,
-                                struct results_text *words)
+static void report_checks(struct results_page *page, const struct results_run *run,
+                          struct results_text *words)
 {
     const struct scenario_verdict *verdict = run->verdict;
-    struct results_text doubts = {0};
-    enum util_verdict result = results_run_judge(run, &doubts);
+    struct results_judgement judgement = results_judge_run(run);
+    const enum util_verdict result = results_judgement_verdict(&judgement);
+    const char *reason = results_text_string(&judgement.reasons);
     uint32_t met = 0;
-    uint32_t shown = 0;
 
+    results_violations_print(page, "Risk", REPORT_INDENT, &judgement.warnings);
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         met += results_run_passes(run, &verdict->outcomes[i]);
     }
-    if (result == UTIL_CANNOT_TELL) {
-        results_text_add(words, "Cannot tell");
-    } else {
+    if (result == UTIL_PASS || (result == UTIL_FAIL && !verdict->ok)) {
         results_text_format(words, "%" PRIu32 " of %" PRIu32 " passed", met, verdict->n_outcomes);
+    } else {
+        results_text_add(words, result == UTIL_FAIL ? "Not passed" : "Cannot tell");
     }
     if (result == UTIL_PASS) {
         name_checks(run, words);
     }
     results_report_paragraph(page, "Checks", results_verdict_color(result), words);
-    for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
-        if (!verdict->outcomes[i].ok && (shown++ < REPORT_OUTCOMES_MAX || run->is_verbose)) {
-            results_text_format(words, "FAILED: %s", verdict->outcomes[i].text);
-            results_report_paragraph(page, "", RESULTS_RED, words);
-        }
+    for (uint32_t i = 0; *reason != '\0' && (i < REPORT_OUTCOMES_MAX || run->is_verbose); i++) {
+        const int size = (int)strcspn(reason, "\n");
+
+        results_text_format(words, "FAILED: %.*s", size, reason);
+        results_report_paragraph(page, "", RESULTS_RED, words);
+        reason += size + 1;
     }
-    results_violations_print(page, "", REPORT_INDENT, &doubts);
+    results_violations_print(page, "", REPORT_INDENT, &judgement.doubts);
+    results_judgement_release(&judgement);
 }
 
 // --- faults that never fired, what it rests on, how to repeat it ---------------------------------
@@ -702,22 +706,6 @@ static void report_leftovers(struct results_page *page, const struct results_run
     results_report_paragraph(page, "Leftovers", RESULTS_YELLOW, words);
 }
 
-// One run can easily miss the time at which a crash damages the output.
-static void report_output_risks(struct results_page *page, const struct results_run *run,
-                                struct results_text *words)
-{
-    if (model_has_wrong_output(run->result)) {
-        return;
-    }
-    const struct hazard_context context = hazard_context_of_scenario(run->scenario);
-
-    hazard_print_output_risks(&context, words);
-    if (words->size > 0) {
-        results_text_add(words, "Run recoup advise.");
-        results_report_paragraph(page, "Risk", RESULTS_YELLOW, words);
-    }
-}
-
 static void report_next_steps(struct results_page *page, const struct results_run *run,
                               struct results_text *words)
 {
@@ -761,8 +749,7 @@ static void report_page(const struct results_run *run, const struct results_styl
     results_report_heap(&page, run, &words);
     report_findings(&page, run, limits, &words);
     report_leftovers(&page, run, &words);
-    report_output_risks(&page, run, &words);
-    report_expectations(&page, run, &words);
+    report_checks(&page, run, &words);
     report_not_fired(&page, run, &words);
     report_skipped_times(&page, run, &words);
     report_not_modelled(&page, run, &words);

@@ -346,7 +346,7 @@ static void write_untested_bounds(const struct scenario *scenario, struct result
     results_json_put_array(json, "statistical_bounds");
     for (uint32_t i = 0; i < scenario->n_statistical_bounds; i++) {
         const struct results_bound bound =
-            results_bound_of_one_run(&scenario->statistical_bounds[i]);
+            results_bound_untested(&scenario->statistical_bounds[i], RESULTS_BOUND_ONE_RUN);
 
         results_bound_json(&bound, json);
     }
@@ -375,7 +375,7 @@ static void write_basis(const struct scenario *scenario, struct results_json *js
 
 void results_run_json(const struct results_run *run, struct results_text *text)
 {
-    struct results_text doubts = {0};
+    struct results_judgement judgement = results_judge_run(run);
     struct results_json json;
 
     results_json_begin(&json, text);
@@ -389,7 +389,8 @@ void results_run_json(const struct results_run *run, struct results_text *text)
     write_faults(run, &json);
     write_history(run->result, &json);
     write_findings(run, &json);
-    results_verdict_json(results_run_judge(run, &doubts), &doubts, &json);
+    results_judgement_json(&judgement, &json);
+    results_judgement_release(&judgement);
     write_expectations(run, &json);
     write_untested_bounds(run->scenario, &json);
     write_basis(run->scenario, &json);

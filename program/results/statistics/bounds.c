@@ -70,22 +70,6 @@ static bool holds(const struct scenario_expectation *expectation, double value)
     return (!has_least || value >= (double)expectation->a) && (!has_most || value <= (double)most);
 }
 
-uint32_t results_bound_count_misses(const struct scenario_expectation *expectation,
-                                    const struct results_record *const *records, uint32_t n)
-{
-    uint32_t count = 0;
-
-    for (uint32_t i = 0; i < n; i++) {
-        const struct results_value whole = read_whole(records[i], expectation);
-        int64_t value = 0;
-
-        count += scale(expectation, read_metric(records[i], expectation->metric, false), &whole,
-                       &value) &&
-                 !holds(expectation, (double)value);
-    }
-    return count;
-}
-
 // --- statistics ----------------------------------------------------------------------------------
 
 // With fewer runs, less than one is expected beyond a quantile.

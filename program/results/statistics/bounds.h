@@ -22,8 +22,5 @@ struct results_bound results_bound_test(const struct scenario_expectation *expec
 // untested. The caller frees the result.
 struct results_bound *results_bounds_test(const struct scenario *scenario,
                                           const struct results_record *const *records, uint32_t n);
-// Counts the runs that miss a bound on each run.
-uint32_t results_bound_count_misses(const struct scenario_expectation *expectation,
-                                    const struct results_record *const *records, uint32_t n);
 
 #endif

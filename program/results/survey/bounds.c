@@ -89,43 +89,37 @@ static int test_point(struct survey *survey, struct survey_point *point, const c
     return code;
 }
 
-// A path is "expect.METRIC", and may go on with the kind of its bound.
-static bool expects_unmeasured(const struct survey_point *point, const char *canonical)
-{
-    bool is_found = false;
-    for (struct stored_line line; !is_found && stored_next(&canonical, "expect.", &line);) {
-        const char *start = line.path + strlen("expect.");
-        char *name = util_format("%.*s", (int)strcspn(start, ". "), start);
-        const struct model_metric *metric = scenario_metric_find(name);
-        is_found = metric != NULL && !survey_measures(point, metric);
-        free(name);
-    }
-    return is_found;
-}
-
 int survey_load_bounds(struct survey *survey)
 {
     struct results_statement s;
     int code = SQLITE_OK;
     survey_statement(survey, &s,
                      "SELECT id, scenario FROM point"
-                     " WHERE %s AND instr(scenario, char(10) || 'expect.')");
+                     " WHERE %s AND instr(scenario, '.statistic = ')");
     // A sensitivity sweep has failures of its own.
     while (!survey->is_sensitivity && code == SQLITE_OK && results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        const char *canonical = results_column_text(s.statement, 1);
-        if (index == SURVEY_NONE || survey->points[index].n_runs == 0) {
-            continue;
-        }
-        struct survey_point *point = &survey->points[index];
-        point->states_expectations = true;
-        point->has_unmeasured_expectation = expects_unmeasured(point, canonical);
-        if (strstr(canonical, ".statistic = ") != NULL) {
-            code = test_point(survey, point, canonical);
+        if (index != SURVEY_NONE && survey->points[index].n_runs > 0) {
+            code = test_point(survey, &survey->points[index], results_column_text(s.statement, 1));
         }
     }
     int released = results_statement_release(&s);
     return code != SQLITE_OK ? code : released;
+}
+
+int survey_read_expectations(const struct survey *survey, const struct survey_point *point,
+                             struct scenario *scenario)
+{
+    struct results_text canonical = {0};
+    int code = survey_read_scenario(survey, point, &canonical);
+    *scenario = (struct scenario){0};
+    // A zeroed scenario has no `expect`, and most sweeps need no more than that.
+    if (code == SQLITE_OK && strstr(results_text_string(&canonical), "\nexpect.") != NULL &&
+        scenario_or_exit(load_expectations(canonical.data, scenario)) != SCENARIO_OK) {
+        code = SQLITE_CORRUPT;
+    }
+    results_text_release(&canonical);
+    return code;
 }
 
 bool survey_misses_bound(const struct survey_point *point)

@@ -161,9 +161,6 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     point->is_excluded = point->is_excluded || member->is_excluded;
     point->warnings |= member->warnings;
     point->n_bugs += member->n_bugs;
-    point->n_unmet += member->n_unmet;
-    point->has_unmeasured_expectation |= member->has_unmeasured_expectation;
-    point->states_expectations = point->states_expectations || member->states_expectations;
     point->total_failovers += member->total_failovers;
     point->busy_slots += share * member->busy_slots;
     point->faultless_bytes += share * member->faultless_bytes;

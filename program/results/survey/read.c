@@ -195,6 +195,7 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     run->is_hit = sqlite3_column_int64(row, 12) > 0;
     run->has_wrong_output = sqlite3_column_int64(row, 13) != 0;
+    run->misses_expect = sqlite3_column_int64(row, 5) == 0;
     run->lacks_rows = sqlite3_column_int64(row, 14) > 0;
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         int column = FIRST_METRIC_COLUMN + (int)m;
@@ -217,7 +218,6 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
         survey->outcomes.has_early_cut = true;
     }
     point->n_runs++;
-    point->n_unmet += sqlite3_column_int64(row, 5) == 0 ? 1 : 0;
     point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
     point->n_failover += sqlite3_column_int64(row, 3) > 0 ? 1 : 0;
     point->lacks_heap_model |= sqlite3_column_int64(row, 9) != 0;

@@ -85,6 +85,7 @@ struct survey_run {
     uint32_t failovers;
     bool is_hit; // by a failure of a history
     bool has_wrong_output, lacks_rows;
+    bool misses_expect;
     enum model_outcome outcome;
     enum model_root_cause cause; // of a bad outcome
 };
@@ -136,9 +137,6 @@ struct survey_point {
     uint32_t n_failover;      // runs with a failover
     uint32_t n_findings;      // runs with findings
     uint32_t n_bugs;          // runs with findings that no policy explains
-    uint32_t n_unmet;         // runs whose expectations were not met
-    bool states_expectations; // its scenario has `expect`; otherwise a run only has to finish
-    bool has_unmeasured_expectation; // on a metric that its runs lack, which counts as met
     struct results_outcomes outcomes;
     bool lacks_heap_model;                      // in any run; see survey_measures
     const struct results_violation *violations; // most frequent first
@@ -432,6 +430,11 @@ struct survey_totals {
 
 // Counts the runs of a sweep together with those of its sensitivity sweeps.
 struct survey_totals survey_count_runs(const struct survey *survey);
+
+// Loads a scenario that has only the `expect` of a point. It must be released in any case. Returns
+// a SQLite code.
+int survey_read_expectations(const struct survey *survey, const struct survey_point *point,
+                             struct scenario *scenario);
 
 // The axis with this name, or the only one with this title or path; otherwise SURVEY_NONE.
 uint32_t survey_find_axis(const struct survey *survey, const char *name);

@@ -118,42 +118,57 @@ static bool is_allowed(const struct scenario *scenario, enum model_outcome outco
     return (scenario->allowed_outcomes >> outcome & 1) != 0;
 }
 
-static bool expects_wrong_output(const struct scenario *scenario)
+bool scenario_allows_wrong_output(const struct scenario *scenario)
 {
     return is_allowed(scenario, MODEL_OUTCOME_WRONG_OUTPUT) ||
            (scenario->names_outcome && scenario->expected_outcome == MODEL_OUTCOME_WRONG_OUTPUT);
 }
 
-bool scenario_accepts_duplicates(const struct scenario *scenario)
+// A comment on a rule that is not about the output accepts no damage to it.
+uint64_t scenario_accepted_causes(const struct scenario *scenario)
 {
+    static const enum model_root_cause rules[] = {
+        MODEL_ROOT_SINK_TWICE,   MODEL_ROOT_INPUT_TWICE, MODEL_ROOT_TWICE,
+        MODEL_ROOT_FORWARD_EDGE, MODEL_ROOT_OVERWRITE,   MODEL_ROOT_OUTPUT_FORMAT};
     const struct config *config = scenario->flink;
+    uint64_t causes = 0;
     for (uint32_t i = 0; config != NULL && i < config->n_allowances; i++) {
         const struct config_allowance *comment = &config->allowances[i];
-        if (scenario_choice_index("SINK-TWICE", comment->rule, true) == 0 &&
-            config_allowance_holds(comment, scenario->today)) {
-            return true;
+        for (size_t k = 0; k < sizeof(rules) / sizeof(rules[0]); k++) {
+            if (scenario_choice_index(model_root_cause_name(rules[k]), comment->rule, true) == 0 &&
+                config_allowance_holds(comment, scenario->today)) {
+                causes |= UINT64_C(1) << rules[k];
+            }
         }
     }
-    return expects_wrong_output(scenario);
+    return scenario_allows_wrong_output(scenario) ? UINT64_MAX : causes;
 }
 
-bool scenario_rejects_output(const struct scenario *scenario, const struct model_result *result)
+bool scenario_accepts_duplicates(const struct scenario *scenario)
 {
-    bool is_due_to_sink = result->leaves_rows || (result->splits_missing == 0 &&
-                                                  result->diagnosis.root == MODEL_ROOT_SINK_TWICE);
-    return model_has_wrong_output(result) &&
-           !(is_due_to_sink ? scenario_accepts_duplicates(scenario)
-                            : expects_wrong_output(scenario));
+    return (scenario_accepted_causes(scenario) >> MODEL_ROOT_SINK_TWICE & 1) != 0;
 }
 
-static void fail_output(const struct model_result *result, struct scenario_outcome *out)
+enum model_root_cause scenario_output_cause(enum model_root_cause cause, bool lacks_rows)
+{
+    return lacks_rows && cause == MODEL_ROOT_SINK_TWICE ? MODEL_ROOT_UNKNOWN : cause;
+}
+
+// A job that fails or hangs raises an alarm, so the rows that it leaves need no acceptance.
+static bool rejects_output(const struct scenario *scenario, const struct model_result *result)
+{
+    const enum model_root_cause cause =
+        scenario_output_cause(result->diagnosis.root, result->splits_missing > 0);
+    return model_result_outcome(result) == MODEL_OUTCOME_WRONG_OUTPUT &&
+           (scenario_accepted_causes(scenario) >> cause & 1) == 0;
+}
+
+static void fail_output(struct scenario_outcome *out)
 {
     out->kind = SCENARIO_OUTCOME_STATE;
     out->metric = "output";
     out->computed = true;
-    (void)snprintf(out->text, sizeof(out->text), "%s; " SCENARIO_OUTPUT_ADVICE,
-                   result->leaves_rows ? "the output is wrong once the job is resubmitted"
-                                       : "the output is wrong");
+    (void)snprintf(out->text, sizeof(out->text), "the output is wrong; " SCENARIO_OUTPUT_ADVICE);
 }
 
 static void judge_outcome(const struct scenario *scenario, const struct model_result *result,
@@ -167,7 +182,7 @@ static void judge_outcome(const struct scenario *scenario, const struct model_re
     out->metric = "outcome";
     // Unless `outcome` rules it out, a comment can accept it too.
     bool is_accepted = outcome == MODEL_OUTCOME_WRONG_OUTPUT && !scenario->names_outcome &&
-                       !scenario_rejects_output(scenario, result);
+                       !rejects_output(scenario, result);
     out->ok = outcome == scenario->expected_outcome || has_allowed_state || is_accepted ||
               is_allowed(scenario, outcome);
     out->computed = true;
@@ -374,10 +389,9 @@ int scenario_evaluate(const struct scenario *scenario, const struct model_result
     if (scenario->expects_state || !scenario->expects_outcome) {
         judge_state(scenario, result, &verdict->outcomes[n++]);
     }
-    verdict->rejects_output = scenario_rejects_output(scenario, result);
     // A written outcome has already failed a job that finished with wrong output.
-    if (verdict->rejects_output && (!scenario->expects_outcome || result->leaves_rows)) {
-        fail_output(result, &verdict->outcomes[n++]);
+    if (!scenario->expects_outcome && rejects_output(scenario, result)) {
+        fail_output(&verdict->outcomes[n++]);
     }
     for (uint32_t i = 0; i < scenario->n_expectations; i++) {
         judge_bound(&scenario->expectations[i], result, faultless_ns, &verdict->outcomes[n++]);

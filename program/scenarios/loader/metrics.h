@@ -72,10 +72,8 @@ static inline bool scenario_outcome_is_tested(const struct scenario_outcome *out
 struct scenario_verdict {
     struct scenario_outcome *outcomes;
     uint32_t n_outcomes;
-    bool ok;             // every outcome is
-    bool rejects_output; // the output is wrong, and no file accepts that
-    bool unexplained;    // a finding that no active policy explains occurred, expected or not (exit
-                         // code 3)
+    bool ok;          // every outcome is
+    bool unexplained; // a finding that no active policy explains occurred, expected or not
 };
 
 #define SCENARIO_EXPECTATION_NAME_SIZE 160u
@@ -90,10 +88,16 @@ void scenario_expectation_value(const struct scenario_expectation *expectation, 
 // Ends a message about wrong output.
 #define SCENARIO_OUTPUT_ADVICE "to accept it, add `allow: [wrong-output]` to `expect`"
 
-// Whether `expect` accepts wrong output, or a comment that has not expired accepts SINK-TWICE.
+// Whether `expect` accepts any wrong output.
+bool scenario_allows_wrong_output(const struct scenario *scenario);
+// Returns the causes whose wrong output the files accept, with the bit 1 << cause for each. Those
+// are all if `expect` allows it, and otherwise the rules of the comments that have not expired.
+uint64_t scenario_accepted_causes(const struct scenario *scenario);
+// Whether SINK-TWICE is among them.
 bool scenario_accepts_duplicates(const struct scenario *scenario);
-// Whether a run has wrong output that no file accepts.
-bool scenario_rejects_output(const struct scenario *scenario, const struct model_result *result);
+// Returns the cause under which a run's wrong output must be accepted. Accepted duplicates of a
+// sink cover no missing rows.
+enum model_root_cause scenario_output_cause(enum model_root_cause cause, bool lacks_rows);
 
 // Judges a run by the scenario's expectations and the default ones (the job finishes, its output is
 // right, no findings). Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.

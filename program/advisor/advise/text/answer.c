@@ -111,6 +111,10 @@ static void describe_gain(const struct advice *advice, const char *subject,
         results_shown(text, subject);
         results_text_format(text, " then fall from %s to %s.", share_of(before).text,
                             share_of(after).text);
+    } else if (wrong_before > wrong_after &&
+               strcmp(share_of(wrong_before).text, share_of(wrong_after).text) == 0) {
+        results_text_format(text, " Wrong output stays at %s of the runs.",
+                            share_of(wrong_after).text);
     } else if (wrong_before > wrong_after) {
         results_text_format(text, " Wrong output then falls from %s to %s of the runs.",
                             share_of(wrong_before).text, share_of(wrong_after).text);

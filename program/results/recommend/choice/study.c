@@ -235,6 +235,7 @@ void study_release(struct study *study)
         survey_release(study->pooled);
     }
     sweep_advice_release(&study->advice);
+    results_judgement_release(&study->result);
     free(study->pooled);
     free(study->tradeoffs);
     free(study->rows);

@@ -30,6 +30,8 @@ struct study {
     uint32_t common;            // SURVEY_NONE if there is none
     struct tradeoff_row *rows;  // of all trade-offs
     struct sweep_advice advice; // for the shown condition; its screen is empty if there is none
+    bool is_judged;             // by study_judge
+    struct results_judgement result;
 };
 
 // Decides on a survey with runs, by its rule or by an objective, and reads its stored advice. With

@@ -181,6 +181,32 @@ static int choose_point(struct recommendation *r, uint32_t omitted, struct trade
     return code;
 }
 
+static bool is_rejected(const struct recommendation *r, const struct recommend_point *point)
+{
+    return tradeoff_rejecting_rule(r->survey, point->source) != NULL;
+}
+
+// A point that a rule rejects is named only if a rule rejects all. Returns a SQLite code.
+static int find_nearest(struct recommendation *r)
+{
+    int code = SQLITE_OK;
+
+    for (bool is_checked = false; code == SQLITE_OK && !is_checked;) {
+        const struct recommend_point *nearest = r->points;
+
+        for (const struct recommend_point *p = r->points; p < r->points + r->n_points; p++) {
+            if (is_rejected(r, p) != is_rejected(r, nearest) ? is_rejected(r, nearest)
+                                                             : is_nearer(r, p, nearest)) {
+                nearest = p;
+            }
+        }
+        r->nearest = (uint32_t)(nearest - r->points);
+        is_checked = !nearest->source->pending;
+        code = survey_flag_point(r->survey, nearest->source);
+    }
+    return code;
+}
+
 int recommend_judge(struct recommendation *r)
 {
     struct tradeoff_row *others = recommend_alloc(r, r->survey->n_points, sizeof(*others));
@@ -190,10 +216,12 @@ int recommend_judge(struct recommendation *r)
     r->runner_up = RECOMMEND_NONE;
     for (uint32_t i = 0; i < r->n_points; i++) {
         measure_point(r, &r->points[i]);
-        r->nearest = is_nearer(r, &r->points[i], &r->points[r->nearest]) ? i : r->nearest;
     }
     int code = choose_point(r, RECOMMEND_NONE, r->rows, &r->best);
 
+    if (code == SQLITE_OK && r->best == RECOMMEND_NONE) {
+        code = find_nearest(r);
+    }
     if (code == SQLITE_OK && r->best != RECOMMEND_NONE) {
         code = choose_point(r, r->best, others, &r->runner_up);
     }

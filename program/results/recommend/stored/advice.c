@@ -38,7 +38,7 @@ int sweep_advice_store(const struct sweep_advice *advice, const struct survey *s
 
     if (advice == NULL) {
         results_statement_init(&s, survey->database.connection,
-                               "DELETE FROM sweep_advice WHERE sweep_key = ?");
+                               "DELETE FROM sweep_advice WHERE sweep_key = ? AND kind = 'answer'");
         RESULTS_EXECUTE(&s, survey->key);
         return results_statement_release(&s);
     }
@@ -50,6 +50,7 @@ int sweep_advice_store(const struct sweep_advice *advice, const struct survey *s
     results_json_put_string(&json, "status", tradeoff_status_name(advice->status));
     results_json_put_string(&json, "point", advice->point);
     results_json_put_u64(&json, "leading", advice->n_leading);
+    results_judgement_json(&advice->judgement, &json);
     write_screen(&advice->screen, &json);
     results_json_end(&json);
     results_statement_init(&s, survey->database.connection,
@@ -68,6 +69,14 @@ static void add_plain(struct results_text *text, const char *stored, const char 
         const bool is_control = (unsigned char)*at < ' ' || *at == '\x7f';
 
         results_text_char(text, is_control && strchr(permitted, *at) == NULL ? '?' : *at);
+    }
+}
+
+void sweep_add_stored_lines(struct results_text *lines, const char *stored)
+{
+    add_plain(lines, stored, "\n");
+    if (lines->size > 0 && lines->data[lines->size - 1] != '\n') {
+        results_text_char(lines, '\n');
     }
 }
 
@@ -118,11 +127,34 @@ static int read_screen(struct document *screen, const struct survey *survey)
     return results_statement_release(&s);
 }
 
+static int read_lines(struct results_text *lines, const struct survey *survey, const char *path)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, survey->database.connection,
+                           ANSWER_SQL " SELECT value FROM answer, json_each(content, ?)"
+                                      " ORDER BY key");
+    RESULTS_BIND(&s, survey->key, survey->n_runs, path);
+    while (results_statement_row(&s)) {
+        sweep_add_stored_lines(lines, results_column_text(s.statement, 0));
+    }
+    return results_statement_release(&s);
+}
+
+static int read_judgement(struct results_judgement *judgement, const struct survey *survey)
+{
+    int code = read_lines(&judgement->reasons, survey, "$.reasons");
+
+    code = code == SQLITE_OK ? read_lines(&judgement->doubts, survey, "$.doubts") : code;
+    return code == SQLITE_OK ? read_lines(&judgement->warnings, survey, "$.risks") : code;
+}
+
 int sweep_advice_read(struct sweep_advice *advice, const struct survey *survey)
 {
     struct results_statement s;
     int code = read_screen(&advice->screen, survey);
 
+    code = code == SQLITE_OK ? read_judgement(&advice->judgement, survey) : code;
     results_statement_init(&s, survey->database.connection,
                            ANSWER_SQL " SELECT json_extract(content, '$.status'),"
                                       " json_extract(content, '$.point'),"
@@ -155,6 +187,7 @@ void sweep_advice_release(struct sweep_advice *advice)
     free(advice->point);
     document_release(&advice->screen);
     results_text_release(&advice->json);
+    results_judgement_release(&advice->judgement);
     *advice = (struct sweep_advice){0};
 }
 

@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_STORED_ADVICE_H
 #define RECOUP_RESULTS_RECOMMEND_STORED_ADVICE_H
 
+#include "results/run/judge.h"
 #include "results/survey/survey.h"
 #include "util/document.h"
 
@@ -16,6 +17,7 @@ struct sweep_advice { // starts zeroed
     struct document screen;
     uint32_t n_leading;       // the blocks that come before the tables of the sweep
     struct results_text json; // an object, whose members belong to the JSON of the sweep
+    struct results_judgement judgement; // of its options
 };
 
 // The name of a status in JSON and SQL.
@@ -25,6 +27,8 @@ int sweep_advice_store(const struct sweep_advice *advice, const struct survey *s
 // Reads it. It stays zeroed unless it was given for the very runs of the survey. Returns a SQLite
 // code.
 int sweep_advice_read(struct sweep_advice *advice, const struct survey *survey);
+// Appends stored lines, which can come from anywhere, so that they cannot control a terminal.
+void sweep_add_stored_lines(struct results_text *lines, const char *stored);
 // Frees it. Accepts a zeroed one.
 void sweep_advice_release(struct sweep_advice *advice);
 

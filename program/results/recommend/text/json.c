@@ -160,6 +160,17 @@ static void put_advice(struct results_json *json, const struct study *study)
     results_json_put_strings(json, "choices", NULL, 0);
 }
 
+void study_result_json(const struct study *study, struct results_json *json)
+{
+    if (!study->is_judged) {
+        results_json_put_string(json, "result", NULL);
+        return;
+    }
+    results_json_put_object(json, "result");
+    results_judgement_json(&study->result, json);
+    results_json_end_object(json);
+}
+
 void study_json(const struct study *study, struct results_text *text)
 {
     const struct survey *survey = study->survey;
@@ -169,6 +180,7 @@ void study_json(const struct study *study, struct results_text *text)
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "sweep", survey->name);
     put_tradeoff(&json, &study->tradeoffs[study->shown]);
+    study_result_json(study, &json);
     put_advice(&json, study);
     results_json_put_bool(&json, "depends_on_condition", !study->agrees);
     results_json_put_array(&json, "conditions");

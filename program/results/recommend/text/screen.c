@@ -402,6 +402,44 @@ static void add_notes(const struct study *study, struct document *document)
                  "Faults", &text);
 }
 
+static void add_first_line(const char *lead, const struct results_text *lines,
+                           struct results_text *text)
+{
+    const char *end = lines->size > 0 ? memchr(lines->data, '\n', lines->size) : NULL;
+
+    if (end != NULL) {
+        results_text_format(text, "%s: %.*s.", lead, (int)(end - lines->data), lines->data);
+    }
+}
+
+static void add_result(const struct study *study, struct document *document)
+{
+    const struct results_judgement *result = &study->result;
+    const struct survey *survey = study->survey;
+    struct results_text text = {0};
+
+    if (!survey->is_sweep || survey->is_selection || survey->is_sensitivity) {
+        return;
+    }
+    if (!study->is_judged) {
+        results_text_add(&text, "Not judged.");
+        results_text_add(&text, survey->has_earlier_rule ? ""
+                                                         : " Repeat the sweep's command with the "
+                                                           "complete database as --db.");
+    } else if (results_judgement_verdict(result) == UTIL_FAIL) {
+        add_first_line("Fail", &result->reasons, &text);
+    } else if (results_judgement_verdict(result) == UTIL_CANNOT_TELL) {
+        add_first_line("Cannot tell", &result->doubts, &text);
+    } else {
+        results_text_add(&text, study->advice.screen.n_blocks > 0 ? "The advised options pass."
+                                : study->tradeoffs[study->shown].best != SURVEY_NONE
+                                    ? "The best row passes."
+                                    : "Every row passes.");
+        add_first_line(" Risk", &result->warnings, &text);
+    }
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
+}
+
 void study_document(const struct study *study, struct document *document)
 {
     const struct sweep_advice *advice = &study->advice;
@@ -419,6 +457,7 @@ void study_document(const struct study *study, struct document *document)
         document_append(document, &advice->screen, advice->n_leading, advice->screen.n_blocks);
     }
     study_add_command(study, document);
+    add_result(study, document);
 }
 
 // A user who has listed the values expects a row for each.

@@ -91,6 +91,8 @@ void study_validity_json(const struct survey *survey, struct results_json *json)
 
 // Writes the verdict on a point of the whole survey, and its I/O, as members of an object.
 void study_row_json(const struct study *study, uint32_t point, struct results_json *json);
+// Writes the member "result", which is null unless the study is judged.
+void study_result_json(const struct study *study, struct results_json *json);
 // Appends the screen as one JSON object; see docs/results.md.
 void study_json(const struct study *study, struct results_text *text);
 

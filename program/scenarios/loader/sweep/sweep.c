@@ -272,6 +272,7 @@ int scenario_point_load(const struct scenario_sweep *sweep, const struct scenari
     if (status != SCENARIO_OK) {
         return status;
     }
+    memcpy(scenario->today, sweep->today, sizeof(scenario->today));
     scenario_point_key(scenario->canonical, key);
     return strcmp(key, point->key) == 0 ? SCENARIO_OK : point_changed(scenario, point);
 }

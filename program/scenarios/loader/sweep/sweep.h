@@ -127,6 +127,7 @@ struct scenario_sweep {
     int64_t pause_ns;        // of `longest-pause`; 0: not given
     bool is_advised;         // by `fixes: advised`; it has no fixes before scenario_sweep_add_plan
     bool accepts_duplicates; // the caller sets it if the user or the job does
+    char today[UTIL_DATE_TEXT]; // the caller sets it, as in struct scenario_overrides
     bool adds_current; // by that key or by `tune`: the scenario's own values are among the points
     const char *const *fixes; // of `fixes`, likewise
     uint32_t n_fixes;

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/judged.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaigns/trail/record.h"
+#include "results/statistics/bounds.h"
+#include "sim/error.h"
+#include "util/memory_limit.h"
+
+// --- one seed ------------------------------------------------------------------------------------
+
+// A fault with a random time may stay away by chance, which matters only if all faults do.
+static void note_absent_faults(const struct model_config *config, const struct model_result *result,
+                               struct results_text *notes)
+{
+    for (uint32_t i = 0; i < result->n_fired; i++) {
+        const struct model_fault *fault = &config->faults[result->fired[i].fault];
+
+        if (!result->fired[i].fired &&
+            (!results_fault_has_random_time(config, fault) || results_lacks_injection(result))) {
+            results_text_format(notes, "the fault '%s' was not injected, ", fault->name);
+            results_why_not_fired(config, result, &result->fired[i], notes);
+            results_text_char(notes, '\n');
+        }
+    }
+}
+
+// One bug can violate an invariant hundreds of times in a run.
+static bool is_first_unexplained(const struct model_result *result, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++) {
+        if (result->findings[i].hazard == NULL &&
+            strcmp(result->findings[i].invariant, result->findings[index].invariant) == 0) {
+            return false;
+        }
+    }
+    return result->findings[index].hazard == NULL;
+}
+
+static void explain_run(const struct results_run *run, struct results_text *evidence)
+{
+    const struct model_result *result = run->result;
+
+    if (!run->verdict->ok && !result->limited &&
+        result->diagnosis.incident != MODEL_INCIDENT_NONE) {
+        results_text_format(evidence, "the outcome is %s.",
+                            model_outcome_name(model_result_outcome(result)));
+        results_diagnosis_describe(&run->scenario->config, &result->diagnosis, evidence);
+        results_text_add(evidence, result->leaves_rows
+                                       ? " A resubmission repeats the rows that it wrote.\n"
+                                       : "\n");
+    }
+    for (uint32_t i = 0; i < result->n_findings; i++) {
+        const struct model_finding *finding = &result->findings[i];
+
+        if (is_first_unexplained(result, i)) {
+            results_text_format(evidence,
+                                "invariant %s is violated at event %" PRIu64 ", which is "
+                                "a bug in Recoup: %s\n",
+                                finding->invariant, finding->event, finding->message);
+        }
+    }
+}
+
+// Beside a sample, the sample's runs test the faults and the statistical bounds. Returns whether
+// the run misses an expectation.
+static bool judge_run(struct campaign_judged *judged, const struct results_run *run,
+                      bool has_sample)
+{
+    struct results_tally tally = results_tally_of_run(run);
+    const struct results_tally *wrong = judged->judgement.wrong;
+
+    if (has_sample) {
+        tally.absent = tally.no_statistic = NULL;
+    } else {
+        tally.no_statistic = "it needs a statistical baseline; use bless --runs 200";
+        note_absent_faults(&run->scenario->config, run->result, &judged->notes);
+    }
+    results_judge_scenario(run->scenario, &tally, 1, &judged->judgement);
+    judged->judgement.wrong = wrong;
+    judged->outcome = model_result_outcome(run->result);
+    judged->cause = run->result->diagnosis.root;
+    judged->code = tally.has_bug                        ? CAMPAIGN_CODE_BUG
+                   : judged->judgement.reasons.size > 0 ? CAMPAIGN_CODE_FAILED
+                   : tally.limited > 0 && !has_sample   ? CAMPAIGN_CODE_INCOMPLETE
+                                                        : CAMPAIGN_CODE_DONE;
+    explain_run(run, &judged->evidence);
+    return tally.unmet > 0 || tally.has_bug;
+}
+
+// Returns as judge_run does.
+static bool add_seed(struct campaign_judged *judged, struct campaign_check_item *item,
+                     uint64_t seed, struct sim_arena *arena, struct results_trail *trail,
+                     bool has_sample)
+{
+    struct campaign_recording recording = {.points_max = RESULTS_TRAIL_POINTS_FEW, .at = 1};
+    struct model_result result = {0};
+    struct scenario_verdict verdict = {0};
+    const struct results_run run = {
+        .scenario = &item->scenario, .result = &result, .verdict = &verdict};
+    int64_t faultless_ns = 0;
+    bool misses = true;
+
+    (void)scenario_or_exit(scenario_reseed(&item->scenario, seed));
+    const int error =
+        campaign_record(&item->scenario, &recording, arena, &result, &faultless_ns, trail);
+
+    if (error == 0) {
+        (void)scenario_or_exit(scenario_evaluate(&item->scenario, &result, faultless_ns, &verdict));
+        misses = judge_run(judged, &run, has_sample);
+    } else {
+        results_text_format(&judged->evidence, "seed %" PRIu64 ": the run has no result: %s\n",
+                            seed, sim_strerror(error));
+        judged->code = error == SIM_ENOMEM ? CAMPAIGN_CODE_OUTSIDE : CAMPAIGN_CODE_FAILED;
+    }
+    scenario_verdict_release(&verdict);
+    model_result_release(&result);
+    return misses;
+}
+
+void campaign_judge_seed(struct campaign_judged *judged, struct campaign_check_item *item,
+                         uint64_t seed, struct sim_arena *arena, struct results_trail *trail)
+{
+    *judged = (struct campaign_judged){.outcome = MODEL_OUTCOME_FAILED};
+    (void)add_seed(judged, item, seed, arena, trail, false);
+}
+
+// --- a sample ------------------------------------------------------------------------------------
+
+// The case after the failure types has the scenario's own faults.
+static enum scenario_failure_type type_of_case(const struct campaign_sample *sample, uint32_t index)
+{
+    return index + 1 < sample->many.n_cases ? (enum scenario_failure_type)index
+                                            : SCENARIO_FAILURE_SCENARIO;
+}
+
+static void describe_wrong_output(const struct campaign_sample *sample,
+                                  enum scenario_failure_type type, struct campaign_judged *judged)
+{
+    const bool is_due_to_sink = judged->judgement.wrong_cause == MODEL_ROOT_SINK_TWICE;
+    struct results_text *text = &judged->evidence;
+
+    campaign_sample_repeat(sample, type, judged->judgement.wrong_seed, text);
+    results_text_format(text, "to avoid it, run recoup advise%s; " SCENARIO_OUTPUT_ADVICE "\n",
+                        is_due_to_sink ? " or change the sink (recoup help SINK-TWICE)" : "");
+    if (is_due_to_sink) {
+        results_text_add(text, "to accept only these duplicates, add a comment to the Flink "
+                               "configuration:\n"
+                               "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
+    }
+    if (is_due_to_sink && sample->expired_allowance != NULL) {
+        results_text_add(text, "the existing comment has expired, or lacks a date or a reason\n");
+    }
+}
+
+static void note_idle_faults(const struct results_fault_counts *faults, struct results_text *notes)
+{
+    results_fault_counts_describe(faults, notes);
+    results_text_add(notes, notes->size > 0 ? "\n" : "");
+    if (results_hits_are_few(faults->hits)) {
+        results_text_add(notes, "bless --runs records more starts in the history\n");
+    }
+}
+
+// Returns the tally of the scenario's own faults, without its pointers.
+static struct results_tally judge_cases(struct campaign_judged *judged,
+                                        const struct scenario *scenario,
+                                        const struct campaign_sample *sample,
+                                        struct results_json *json)
+{
+    const struct campaign_many *many = &sample->many;
+    struct results_tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
+    struct scenario_failure_occasion occasions[SCENARIO_FAILURE_COUNT];
+    struct results_tally *own = &tallies[many->n_cases - 1];
+    struct results_fault_counts faults = {.hits.needed = results_history_runs(scenario)};
+    struct results_bound *bounds = results_bounds_test(&many->cases[many->n_cases - 1].scenario,
+                                                       sample->own_records, many->n_seeds);
+
+    for (uint32_t c = 0; c < many->n_cases; c++) {
+        occasions[c] = scenario_failure_occasion(type_of_case(sample, c));
+        tallies[c].occasion = occasions[c].text;
+        for (uint32_t i = 0; i < many->n_seeds; i++) {
+            results_tally_add_record(
+                &tallies[c], &many->runs[(uint64_t)c * many->n_seeds + i].record, many->seeds[i]);
+        }
+    }
+    for (uint32_t i = 0; i < many->n_seeds; i++) {
+        results_fault_counts_add(&faults, sample->own_records[i]);
+    }
+    own->tests_expect = true;
+    own->bounds = bounds;
+    results_tally_note_faults(own, &faults);
+    results_judge_scenario(scenario, tallies, many->n_cases, &judged->judgement);
+    if (judged->judgement.wrong != NULL) {
+        describe_wrong_output(
+            sample, type_of_case(sample, (uint32_t)(judged->judgement.wrong - tallies)), judged);
+        judged->judgement.wrong = NULL;
+    }
+    note_idle_faults(&faults, &judged->notes);
+    if (json != NULL) {
+        results_bounds_json(bounds, scenario->n_statistical_bounds, json);
+        results_fault_counts_json(&faults, json);
+    }
+    results_fault_counts_release(&faults);
+    free(bounds);
+    return (struct results_tally){.unmet = own->unmet, .unmet_seed = own->unmet_seed};
+}
+
+// Returns whether the run misses an expectation.
+static bool add_sampled_seed(struct campaign_judged *judged, struct campaign_check_item *item,
+                             const struct campaign_sample *sample, uint64_t seed)
+{
+    struct results_trail trail = {0};
+    struct sim_arena arena;
+
+    sim_arena_init(&arena, results_memory_share(1));
+    const bool misses = add_seed(judged, item, seed, &arena, &trail, true);
+
+    if (misses) {
+        campaign_sample_repeat(sample, SCENARIO_FAILURE_SCENARIO, seed, &judged->evidence);
+    }
+    sim_arena_release(&arena);
+    results_trail_release(&trail);
+    return misses;
+}
+
+void campaign_judge_sample(struct campaign_judged *judged, struct campaign_check_item *item,
+                           const struct campaign_sample *sample, struct results_json *json)
+{
+    const uint64_t own_seed = item->scenario.config.seed;
+
+    *judged = (struct campaign_judged){.outcome = MODEL_OUTCOME_FAILED};
+    const struct results_tally own = judge_cases(judged, &item->scenario, sample, json);
+    const bool is_explained = judged->evidence.size > 0;
+
+    // A record does not say which expectation its run has missed, so one such run is repeated.
+    if (!add_sampled_seed(judged, item, sample, own_seed) && own.unmet > 0 && !is_explained) {
+        const enum model_outcome outcome = judged->outcome;
+        const enum model_root_cause cause = judged->cause;
+
+        (void)add_sampled_seed(judged, item, sample, own.unmet_seed);
+        (void)scenario_or_exit(scenario_reseed(&item->scenario, own_seed));
+        judged->outcome = outcome;
+        judged->cause = cause;
+    }
+}
+
+void campaign_judged_release(struct campaign_judged *judged)
+{
+    results_judgement_release(&judged->judgement);
+    results_text_release(&judged->evidence);
+    results_text_release(&judged->notes);
+}
+
+// --- lines ---------------------------------------------------------------------------------------
+
+void campaign_judged_failures(struct campaign_judged *judged, struct results_text *lines)
+{
+    results_text_add(lines, results_text_string(&judged->judgement.reasons));
+    results_text_add(lines, results_text_string(&judged->evidence));
+}
+
+void campaign_judged_warnings(struct campaign_judged *judged, struct results_text *lines)
+{
+    results_add_new_lines(lines, "", results_text_string(&judged->judgement.doubts));
+    results_add_new_lines(lines, "warning: ", results_text_string(&judged->notes));
+    results_add_new_lines(lines, "warning: ", results_text_string(&judged->judgement.warnings));
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/recommend/choice/result.h"
+
+#include <sqlite3.h>
+#include <stdlib.h>
+
+#include "results/recommend/stored/findings.h"
+#include "util/allocate.h"
+
+static bool has_advice(const struct study *study, uint32_t condition)
+{
+    return condition == study->shown && study->advice.screen.n_blocks > 0;
+}
+
+bool study_judges(const struct study *study, uint32_t condition, uint32_t point)
+{
+    const struct tradeoff *t = &study->tradeoffs[condition];
+
+    if (!study_has_runs(study, condition) || has_advice(study, condition)) {
+        return false;
+    }
+    return t->best == SURVEY_NONE ? tradeoff_is_in_grid(t->survey, point) : point == t->best;
+}
+
+static struct results_tally tally_point(const struct survey_point *point)
+{
+    struct results_tally tally = {.tests_expect = true,
+                                  .missing =
+                                      point->n_broken[SURVEY_CRASHED] + point->n_broken[SURVEY_CUT],
+                                  .has_bug = point->n_bugs > 0,
+                                  .lacks_heap_model = point->lacks_heap_model,
+                                  .heap_bytes = point->heap_needed_bytes,
+                                  .bounds = point->bounds};
+
+    for (const struct survey_run *run = point->runs; run < point->runs + point->n_runs; run++) {
+        results_tally_add(&tally,
+                          (struct results_tallied_run){.seed = (uint64_t)run->seed,
+                                                       .outcome = run->outcome,
+                                                       .cause = run->cause,
+                                                       .has_wrong_output = run->has_wrong_output,
+                                                       .lacks_rows = run->lacks_rows,
+                                                       .misses_expect = run->misses_expect});
+    }
+    results_tally_note_faults(&tally, &point->faults);
+    return tally;
+}
+
+static int judge_point(struct study *study, const struct survey_point *point)
+{
+    struct results_findings findings;
+    struct scenario expected = {0};
+    int code = sweep_findings_read(&findings, study->survey, point->stored_label, &study->is_judged);
+
+    if (code == SQLITE_OK && study->is_judged) {
+        code = survey_read_expectations(study->survey, point, &expected);
+    }
+    if (code == SQLITE_OK && study->is_judged) {
+        struct results_tally tally = tally_point(point);
+        char *occasion = util_format("with %s", point->label);
+
+        tally.occasion = occasion;
+        results_judge(&expected, &findings, &tally, 1, &study->result);
+        study->result.wrong = NULL;
+        free(occasion);
+    }
+    scenario_release(&expected);
+    results_findings_release(&findings);
+    return code;
+}
+
+// One row that fails settles the verdict, and a screen has no room for the reasons of all.
+static bool goes_on(const struct study *study, int code)
+{
+    return code == SQLITE_OK && study->is_judged && study->result.reasons.size == 0;
+}
+
+int study_judge(struct study *study)
+{
+    const struct survey *survey = study->survey;
+    int code = SQLITE_OK;
+
+    results_judgement_release(&study->result);
+    study->is_judged = survey->is_sweep && !survey->is_selection && !survey->is_sensitivity &&
+                       !survey->has_earlier_rule && study->objective == NULL;
+    if (!study->is_judged) {
+        return SQLITE_OK;
+    }
+    if (study_is_incomplete(study)) {
+        results_text_add(&study->result.doubts, "runs are missing\n");
+        return SQLITE_OK;
+    }
+    // The advice has runs of its own, which only the sweep's command can make.
+    study->is_judged = !study_can_be_advised(study) || has_advice(study, study->shown);
+    if (has_advice(study, study->shown)) {
+        results_judgement_add(&study->result, &study->advice.judgement);
+    }
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        const struct survey *part = study->tradeoffs[c].survey;
+
+        for (uint32_t i = 0; goes_on(study, code) && i < part->n_points; i++) {
+            code = study_judges(study, c, i) ? judge_point(study, &part->points[i]) : code;
+        }
+    }
+    return code;
+}

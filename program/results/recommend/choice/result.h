@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Puts a stored sweep before the judge: the options of its advice, and the best row of every other
+// condition. A condition without a best row is judged by all its rows.
+#ifndef RECOUP_RESULTS_RECOMMEND_CHOICE_RESULT_H
+#define RECOUP_RESULTS_RECOMMEND_CHOICE_RESULT_H
+
+#include "results/recommend/choice/study.h"
+
+// Whether the stored runs of a point in a condition's survey are judged.
+bool study_judges(const struct study *study, uint32_t condition, uint32_t point);
+// Sets `result` and `is_judged`, if the study is of a whole sweep. It stays unjudged if the database
+// lacks the findings of such a point. Returns a SQLite code.
+int study_judge(struct study *study);
+
+#endif
