@@ -78,6 +78,17 @@ class Roles(unittest.TestCase):
             self.configure(taskmanager=option)
             self.assertEqual(self.ending(SOURCE, JOBMANAGER_PAUSE), ('finished', None))
 
+    def test_a_deployment_uses_the_timeout_of_the_jobmanager(self):
+        # The second TaskManager is idle when its node is lost, and gets a subtask at 10 min.
+        words = ('--set=job.stages=[{name: a, parallelism: 1, duration: 10 min}, '
+                 '{name: b, parallelism: 2, duration: 10 min, inputs: [a]}]',
+                 '--set=heartbeat.timeout=5 min',
+                 '--fault={at: 9 min, node-loss: taskmanager, target: 1}')
+        for roles, waited_s in ((ASK, ''), 60), (('', ASK), 10), ((ASK, ASK), 60):
+            self.configure(*roles)
+            job = self.recoup('run', 'j.yaml', *words)['job']
+            self.assertAlmostEqual(job['makespan_ns'] / 1e9, 600 + waited_s, delta=2, msg=roles)
+
     def test_lint_raises_a_timeout_that_only_the_jobmanager_has(self):
         for roles, expected in (((ASK, ''), [('taskmanager', '1 min')]), (('', ASK), []),
                                 ((ASK, ASK), []), (('', ''), [])):

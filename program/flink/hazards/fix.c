@@ -332,6 +332,23 @@ static void follow_option(struct hazard_overrides *overrides, const struct scena
     }
 }
 
+// An override of pekko.ask.timeout applies to both roles, but a fix can raise only one of them.
+static void follow_ask_timeout(struct hazard_overrides *overrides,
+                               const struct hazard_context *context, const struct hazard_fix *fix)
+{
+    const char *masters = hazard_lookup(context, CONFIG_MASTER, KEY_ASK_TIMEOUT).text;
+    unsigned processes = 0;
+    for (const struct hazard_option *at = fix->options; at < fix->options + fix->n_options; at++) {
+        if (hazard_option_is(at, KEY_ASK_TIMEOUT)) {
+            processes |= at->processes;
+            masters = (at->processes & HAZARD_JOBMANAGER) != 0 ? at->value : masters;
+        }
+    }
+    if (processes == HAZARD_JOBMANAGER || processes == HAZARD_TASKMANAGER) {
+        hazard_overrides_add(overrides, "master.ask-timeout=%s", masters);
+    }
+}
+
 void hazard_overrides_add_fix(struct hazard_overrides *overrides,
                               const struct hazard_context *context, const struct hazard_fix *fix)
 {
@@ -353,6 +370,7 @@ void hazard_overrides_add_fix(struct hazard_overrides *overrides,
             follow_option(overrides, context->scenario, option, key);
         }
     }
+    follow_ask_timeout(overrides, context, fix);
 }
 
 void hazard_overrides_release(struct hazard_overrides *overrides)

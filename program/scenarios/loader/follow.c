@@ -128,10 +128,11 @@ static void follow_process(struct scenario_loader *loader, const struct config *
     }
 }
 
-// heartbeat.timeout is the TaskManagers' value. The scenario's own replaces those of both roles.
-static void follow_heartbeat(struct scenario_loader *loader, const struct scenario_node *config)
+// The option `key` is the TaskManagers' value, and `master_key` gets the JobManager's. The
+// scenario's own option replaces those of both roles.
+static void follow_timeout(struct scenario_loader *loader, const struct scenario_node *config,
+                           const char *key, const char *master_key)
 {
-    static const char key[] = "heartbeat.timeout";
     const struct scenario_node *node = scenario_config_node(config, key);
     const struct scenario_flink_value own =
         scenario_flink_value(config->cluster, CONFIG_MASTER, key);
@@ -147,8 +148,8 @@ static void follow_heartbeat(struct scenario_loader *loader, const struct scenar
         return;
     }
     scenario_units_duration_text(own.number, text);
-    follow_master(loader, "heartbeat-timeout", scenario_copy_text(&loader->memory, text),
-                  "config-file: the JobManager's heartbeat.timeout");
+    follow_master(loader, master_key, scenario_copy_text(&loader->memory, text),
+                  scenario_print(&loader->memory, "config-file: the JobManager's %s", key));
 }
 
 bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node)
@@ -181,7 +182,8 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
     }
     loader->draft.standby = config->cluster->masters > 1;
     follow_process(loader, config->cluster);
-    follow_heartbeat(loader, config);
+    follow_timeout(loader, config, "heartbeat.timeout", "heartbeat-timeout");
+    follow_timeout(loader, config, "pekko.ask.timeout", "ask-timeout");
     const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
     bool none = type == NULL || (type->kind == SCENARIO_NODE_SCALAR &&
                                  scenario_choice_index("none", type->text, true) == 0);

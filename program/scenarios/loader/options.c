@@ -384,6 +384,11 @@ static const struct scenario_option rows[] = {
      "The JobManager's heartbeat.timeout, if it differs from the TaskManagers'. It decides when a "
      "TaskManager is lost. A config-file sets it.",
      NULL},
+    {SCENARIO_SECTION_MASTER, "ask-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
+     CONFIG(timeouts.master_ask_timeout_ns), NONE,
+     "The JobManager's pekko.ask.timeout, if it differs from the TaskManagers'. It decides when a "
+     "call to a TaskManager fails. A config-file sets it.",
+     NULL},
     {SCENARIO_SECTION_MASTER, "uptime", SCENARIO_DURATION, NULL, 1, TIME_MAX, "30 d", 0,
      CONFIG(master.uptime_ns), NONE,
      "Uptime of the JobManager hosts when the job starts. Flink skips a JobManager's first "
