@@ -66,7 +66,7 @@ static uint32_t find_point(const struct advice *advice, const struct tradeoff *t
         return t->survey->current;
     }
     const bool lacks_only_xrs =
-        advice->chosen == ADVICE_LEVEL_3 && t->setup.failure == SCENARIO_FAILURE_KILLED;
+        advice->chosen == ADVICE_NO_XRS && t->setup.failure == SCENARIO_FAILURE_KILLED;
 
     if (!lacks_only_xrs && !advice_rows_agree(advice, advice->chosen, ADVICE_TUNED) &&
         !advice_rows_agree(advice, advice->chosen, ADVICE_ALL_FIXES)) {

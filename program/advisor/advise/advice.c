@@ -3,6 +3,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "advisor/advise/experiments/sequence.h"
 #include "scenarios/loader/metrics.h"
@@ -45,6 +46,32 @@ bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum a
 bool advice_offers_duplicates(const struct advice *advice)
 {
     return !advice_rows_agree(advice, advice->with_duplicates, advice->chosen);
+}
+
+struct choice_shares advice_row_shares(const struct advice *advice, enum advice_row_id id)
+{
+    struct choice_cell cells[SCENARIO_FAILURE_COUNT];
+
+    memcpy(cells, advice->rows[id].cells, sizeof(cells));
+    cells[SCENARIO_FAILURE_NONE] = (struct choice_cell){0};
+    return choice_mean(cells, SCENARIO_FAILURE_COUNT);
+}
+
+bool advice_asks_to_decide(const struct advice *advice)
+{
+    return choice_needs_owner(advice_row_shares(advice, advice->chosen),
+                              advice_row_shares(advice, advice->with_duplicates));
+}
+
+enum tradeoff_status advice_status(const struct advice *advice)
+{
+    if (advice->job.status != ADVISE_OK) {
+        return TRADEOFF_NONE;
+    }
+    if (advice->plan.n_findings > 0) {
+        return TRADEOFF_CHANGE;
+    }
+    return advice_asks_to_decide(advice) ? TRADEOFF_NONE : TRADEOFF_KEEP;
 }
 
 bool advice_offers_row(const struct advice *advice, enum advice_row_id id)

@@ -11,6 +11,7 @@
 #include "advisor/advise/experiments/trial.h"
 #include "advisor/advise/timeout_options.h"
 #include "results/recommend/choice/choose.h"
+#include "results/recommend/stored/advice.h"
 #include "results/statistics/claim.h"
 
 #define ADVICE_ALTERNATIVES_MAX 8u
@@ -18,14 +19,12 @@
 #define ADVICE_TITLE_SIZE 64u
 #define ADVICE_LEFT_OUT_MAX 8u
 
-enum advice_row_id { // in the order of preference
+enum advice_row_id {
+    // The five choices, in the order of preference.
     ADVICE_TUNED,
     ADVICE_ALL_FIXES,
-    ADVICE_LEVEL_3,
+    ADVICE_NO_XRS, // tuned
     ADVICE_NO_RECOVERY,
-    ADVICE_LEVEL_2,
-    ADVICE_LEVEL_1,
-    ADVICE_LEVEL_1_NO_RECOVERY,
     ADVICE_CURRENT, // with the fixes that belong to every row
     // These are only shown.
     ADVICE_AS_WRITTEN,
@@ -76,7 +75,8 @@ struct advice_remedy {
 
 // A plan is a function of these choices.
 struct advice_choice {
-    enum hazard_level level; // HAZARD_LEVEL_UNSTATED: only the fixes that belong to every row
+    bool has_fixes; // false: only those that belong to every row
+    bool lacks_xrs;
     bool lacks_recovery;
     bool raises_parallelism; // to what the job has in the simulation
     // The fixes that make the job slower without a failure.
@@ -146,7 +146,7 @@ void advice_take_tuning(struct advice *advice, const struct study *study);
 void advice_add_tuning(const struct advice *advice, struct hazard_report *plan);
 // Measures the rows and chooses one. Fills `plan` and `effects`, unless the job's status changes.
 void advice_decide(struct advice *advice);
-// Whether other options do no harm, by the first step of the decision.
+// Whether the first three steps of the decision keep other options beside those as written.
 bool advice_is_harmless(struct advice *advice, const struct hazard_report *plan);
 // Fills `changes` and `risks` from the plan.
 void advice_review_plan(struct advice *advice);
@@ -171,6 +171,13 @@ struct hazard_context advice_context_with_all_fixes(const struct advice *advice)
 bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum advice_row_id b);
 // Whether accepting duplicate rows would change the options.
 bool advice_offers_duplicates(const struct advice *advice);
+// Whether the answer is "Decide": the owner must choose between the rows `chosen` and
+// `with_duplicates`, because the second one fails far less often.
+bool advice_asks_to_decide(const struct advice *advice);
+// A row's shares of runs as means over the failure types, whatever the user accepts.
+struct choice_shares advice_row_shares(const struct advice *advice, enum advice_row_id id);
+// The status of the answer. It describes the row `chosen`, even if the owner must decide.
+enum tradeoff_status advice_status(const struct advice *advice);
 // Whether the screen shows a row without --verbose.
 bool advice_offers_row(const struct advice *advice, enum advice_row_id id);
 // The name of a row on screens, and in JSON.

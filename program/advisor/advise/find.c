@@ -10,7 +10,7 @@ static void choose_without_job(struct advice *advice)
 {
     struct advice_choice choice = advice->choice;
 
-    choice.level = advice_lacks_output_test(advice) ? HAZARD_LEVEL_UNSTATED : choice.level;
+    choice.has_fixes = !advice_lacks_output_test(advice);
     advice_build_plan(advice, &choice, &advice->plan);
 }
 

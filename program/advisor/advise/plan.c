@@ -45,7 +45,8 @@ static bool skips(const struct advice *advice, const struct advice_choice *choic
         }
     }
     return (choice->lacks_recovery && hazard->enables_recovery) ||
-           (hazard_level(hazard) > choice->level && !is_required(advice, hazard));
+           (choice->lacks_xrs && hazard == hazard_find("STOP")) ||
+           (!choice->has_fixes && !is_required(advice, hazard));
 }
 
 // It comes first, because it makes the fixes of a recovery unnecessary. A rule that demands it
@@ -237,7 +238,7 @@ void advice_propose(struct advice *advice, const struct scenario_sweep *sweep)
         advise_exposure_of(&job->input.rates, NS_PER_HOUR, job->context.job.workers);
 
     hazard_lint(&job->context, &advice->findings);
-    advice->choice.level = HAZARD_LEVEL_SHUTDOWN;
+    advice->choice.has_fixes = true;
     if (job->input.path != NULL) {
         job->context.job.losses_per_hour =
             hour.total - hour.of[SCENARIO_FAILURE_KILLED] - hour.of[SCENARIO_FAILURE_STOPPED];

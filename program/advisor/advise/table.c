@@ -12,19 +12,14 @@
 
 static const struct {
     const char *label, *name;
-    enum hazard_level level;
-    bool is_tuned, lacks_recovery;
-} kinds[ADVICE_ROWS] = {
-    {"All fixes, tuned", "all-fixes-tuned", HAZARD_LEVEL_SHUTDOWN, true, false},
-    {"All fixes", "all-fixes", HAZARD_LEVEL_SHUTDOWN, false, false},
-    {"All fixes but -Xrs", "level-3", HAZARD_LEVEL_RETRIES, true, false},
-    {"All fixes, no job recovery", "no-recovery", HAZARD_LEVEL_SHUTDOWN, false, true},
-    {"Fixes without retries", "level-2", HAZARD_LEVEL_RECOVERY, false, false},
-    {"Only timeouts", "level-1", HAZARD_LEVEL_TIMEOUTS, false, false},
-    {"Only timeouts, no job recovery", "level-1-no-recovery", HAZARD_LEVEL_TIMEOUTS, false, true},
-    {"Only indispensable fixes", "current", HAZARD_LEVEL_UNSTATED, false, false},
-    {"As written", "as-written", HAZARD_LEVEL_UNSTATED, false, false},
-    {"All fixes, with enableCompact", "compacted", HAZARD_LEVEL_SHUTDOWN, true, false}};
+    bool is_tuned;
+} kinds[ADVICE_ROWS] = {[ADVICE_TUNED] = {"All fixes, tuned", "all-fixes-tuned", true},
+                        [ADVICE_ALL_FIXES] = {"All fixes", "all-fixes", false},
+                        [ADVICE_NO_XRS] = {"All fixes but -Xrs", "no-xrs", true},
+                        [ADVICE_NO_RECOVERY] = {"All fixes, no job recovery", "no-recovery", false},
+                        [ADVICE_CURRENT] = {"Only indispensable fixes", "current", false},
+                        [ADVICE_AS_WRITTEN] = {"As written", "as-written", false},
+                        [ADVICE_COMPACTED] = {"All fixes, with enableCompact", "compacted", true}};
 
 const char *advice_row_label(enum advice_row_id id)
 {
@@ -77,7 +72,7 @@ static void count_cells(const struct advice *advice, const struct advise_trials 
                         bool accepts_duplicates, struct choice_cell cells[SCENARIO_FAILURE_COUNT])
 {
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        cells[type] = (struct choice_cell){.only_guards = !advice_has_type(advice, type)};
+        cells[type] = (struct choice_cell){0};
         for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
             const struct advise_runs *runs = advise_trial_runs(trials->of[type], job);
 
@@ -99,8 +94,9 @@ static void build_row(struct advice *advice, enum advice_row_id id)
 {
     struct advice_choice choice = advice->choice;
 
-    choice.level = kinds[id].level;
-    choice.lacks_recovery = kinds[id].lacks_recovery;
+    choice.has_fixes = id != ADVICE_CURRENT;
+    choice.lacks_xrs = id == ADVICE_NO_XRS;
+    choice.lacks_recovery = id == ADVICE_NO_RECOVERY;
     if (id != ADVICE_AS_WRITTEN) {
         advice_build_plan(advice, &choice, &advice->rows[id].plan);
     }
@@ -261,6 +257,7 @@ static void fill_choices(const struct advice *advice, bool accepts_duplicates,
             lost_ns += advice_has_type(advice, type) ? wasted_ns_of(advice, row, type) : 0;
         }
         count_cells(advice, &row->trials, accepts_duplicates, choices->cells[id]);
+        choices->cells[id][NONE] = (struct choice_cell){0};
         choices->rows[id] = (struct choice_row){.cells = choices->cells[id],
                                                 .slowdown = row->slowdown,
                                                 .cost = lost_ns,
@@ -280,28 +277,12 @@ static enum advice_row_id choose_row(const struct advice *advice, bool accepts_d
                                       ADVICE_CURRENT);
 }
 
-static bool are_all_ruled_out(const struct choices *choices, enum advice_row_id end)
-{
-    for (enum advice_row_id id = 0; id < end; id++) {
-        if (choices->rows[id].is_candidate && !choice_rules_out(choices->rows[id].step)) {
-            return false;
-        }
-    }
-    return true;
-}
-
 static void choose_among_rows(struct advice *advice)
 {
     const bool accepts = advice_accepts_duplicates(advice);
     struct choices choices;
 
     advice->chosen = choose_row(advice, accepts, &choices);
-    if (are_all_ruled_out(&choices, ADVICE_LEVEL_2)) {
-        for (enum advice_row_id id = ADVICE_LEVEL_2; id < ADVICE_CURRENT; id++) {
-            measure_row(advice, id);
-        }
-        advice->chosen = choose_row(advice, accepts, &choices);
-    }
     for (enum advice_row_id id = 0; id < CANDIDATES; id++) {
         advice->rows[id].step = choices.rows[id].step;
         advice->rows[id].failure = (enum scenario_failure_type)choices.rows[id].cell;
@@ -365,7 +346,7 @@ void advice_decide(struct advice *advice)
     count_runs(advice, first);
     measure_row(advice, ADVICE_CURRENT);
     measure_row(advice, ADVICE_AS_WRITTEN);
-    for (enum advice_row_id id = first; id < ADVICE_LEVEL_2; id++) {
+    for (enum advice_row_id id = first; id < ADVICE_CURRENT; id++) {
         measure_row(advice, id);
         if (id == ADVICE_ALL_FIXES && first == ADVICE_TUNED) {
             test_tuning(advice);
@@ -387,11 +368,15 @@ bool advice_is_harmless(struct advice *advice, const struct hazard_report *plan)
     const struct advise_trials *written = &advice->rows[ADVICE_AS_WRITTEN].trials;
     struct choice_cell before[SCENARIO_FAILURE_COUNT];
     struct choice_cell after[SCENARIO_FAILURE_COUNT];
-    struct choice_row row = {.cells = after,
-                             .slowdown =
-                                 advise_slowdown(&advice->job, written->of[NONE], trials.of[NONE])};
+    struct choice_row pair[] = {
+        {.cells = after,
+         .slowdown = advise_slowdown(&advice->job, written->of[NONE], trials.of[NONE]),
+         .cost = 1,
+         .is_candidate = true},
+        {.cells = before, .cost = 1, .is_candidate = true}};
 
     count_cells(advice, written, advice_accepts_duplicates(advice), before);
     count_cells(advice, &trials, advice_accepts_duplicates(advice), after);
-    return !choice_is_harmful(&row, &(struct choice_row){.cells = before}, SCENARIO_FAILURE_COUNT);
+    before[NONE] = after[NONE] = (struct choice_cell){0};
+    return choose(pair, 2, SCENARIO_FAILURE_COUNT, 1) == 0;
 }

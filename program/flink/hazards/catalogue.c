@@ -263,11 +263,6 @@ static void complete(struct hazard_check *check)
     find_suppression(check->context, finding);
 }
 
-enum hazard_level hazard_level(const struct hazard *hazard)
-{
-    return hazard->level != HAZARD_LEVEL_UNSTATED ? hazard->level : HAZARD_LEVEL_RECOVERY;
-}
-
 bool hazard_is_simulated(const struct hazard *hazard)
 {
     const struct hazard_bug *bug = hazard_bug_next(hazard, NULL);
@@ -340,7 +335,7 @@ void hazard_defer_to_advice(const struct hazard_context *context, struct hazard_
     // The options of a manual fix break another rule, so the general remedy takes their place.
     if (!hazard->is_manual) {
         finding->remedy = "With this job's sink, the fix can add duplicate rows. `recoup advise` "
-                          "includes it if it adds none, or with --accept SINK-TWICE.";
+                          "measures that risk.";
     }
 }
 

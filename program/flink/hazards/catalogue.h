@@ -39,15 +39,6 @@ enum hazard_severity {
 // The processes that must see an option, as a bit set.
 enum hazard_process { HAZARD_JOBMANAGER = 1, HAZARD_TASKMANAGER = 2, HAZARD_CLIENT = 4 };
 
-// The rows of the advice have the fixes up to a level. A higher one can do more harm.
-enum hazard_level {
-    HAZARD_LEVEL_UNSTATED,
-    HAZARD_LEVEL_TIMEOUTS, // the job survives a pause
-    HAZARD_LEVEL_RECOVERY, // that of an entry which states none
-    HAZARD_LEVEL_RETRIES,  // a job continues that would have failed, and can repeat its writes
-    HAZARD_LEVEL_SHUTDOWN  // a graceful shutdown leads to a recovery
-};
-
 // The worst that an issue can do, from the most to the least harmful. Every entry must state it.
 enum hazard_impact {
     HAZARD_WRONG_OUTPUT = 1,
@@ -95,7 +86,6 @@ struct hazard {
     const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
     const char *estimate_event; // of which that key is the probability, as a clause
     const char *estimate_overrides; // keys ("a|b") with which a scenario replaces that estimate
-    enum hazard_level level;        // of the fix
     bool is_verified;               // the fix was seen to work on real Flink
     bool is_partial;                // the fix only makes it rarer or less harmful
     bool is_milder_if_shorter;      // any shorter value of its option has less of the problem
@@ -206,8 +196,6 @@ uint32_t hazard_count(void);
 const struct hazard *hazard_at(uint32_t index);
 // The entry with this name, in any case; NULL if there is none.
 const struct hazard *hazard_find(const char *name);
-// The level of an entry's fix.
-enum hazard_level hazard_level(const struct hazard *hazard);
 // Whether a scenario shows the hazard: its example, or that of one of its bugs.
 bool hazard_is_simulated(const struct hazard *hazard);
 // Whether `number`, in any case, is a word of `numbers`. Either may be NULL.

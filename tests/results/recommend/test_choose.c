@@ -17,19 +17,25 @@ struct table {
     uint32_t n_rows;
 };
 
-// Adds a row whose first cell has these runs, none of which is both failed and wrong.
-static struct choice_row *add(struct table *t, uint32_t failed, uint32_t wrong, double cost)
+// Adds a row with these runs in every cell. Its wrong output is in finished runs.
+static struct choice_row *add(struct table *t, uint32_t failed, uint32_t silent, double cost)
 {
     struct choice_cell *cells = t->cells[t->n_rows];
 
     for (uint32_t c = 0; c < CELLS; c++) {
-        cells[c] = (struct choice_cell){.runs = RUNS};
+        cells[c] =
+            (struct choice_cell){.runs = RUNS, .failed = failed, .wrong = silent, .silent = silent};
     }
-    cells[0].failed = failed;
-    cells[0].wrong = wrong;
-    cells[0].bad = failed + wrong;
     t->rows[t->n_rows] = (struct choice_row){.cells = cells, .cost = cost, .is_candidate = true};
     return &t->rows[t->n_rows++];
+}
+
+// Lets failed runs of the last row leave rows behind.
+static void leave_rows(struct table *t, uint32_t runs)
+{
+    for (uint32_t c = 0; c < CELLS; c++) {
+        t->cells[t->n_rows - 1][c].wrong += runs;
+    }
 }
 
 // The last row is the current one.
@@ -38,33 +44,32 @@ static uint32_t decide(struct table *t)
     return choose(t->rows, t->n_rows, CELLS, t->n_rows - 1);
 }
 
-static void failures_are_not_traded_for_wrong_output(void **state)
+static void duplicates_of_a_sound_job_do_not_become_silent(void **state)
 {
     struct table t = {0};
 
     (void)state;
-    // One run in a hundred is free, and preventing 100 failures pays for two more.
-    add(&t, 0, 5, 1);
-    add(&t, 0, 4, 2);
-    add(&t, 100, 0, 3);
+    add(&t, 0, 3, 1);
+    add(&t, 100, 2, 2);
+    add(&t, RUNS, 0, 3);
+    leave_rows(&t, 50);
     assert_u64(decide(&t), 1);
     assert_int_equal(t.rows[0].step, CHOICE_ADDS_WRONG_OUTPUT);
-    assert_int_equal(t.rows[2].step, CHOICE_LESS_SAFE);
+    assert_int_equal(t.rows[2].step, CHOICE_MORE_WRONG_OUTPUT);
+    // Without a current row, nothing says that the job is sound.
+    assert_u64(choose(t.rows, t.n_rows, CELLS, CHOICE_NONE), 0);
 }
 
-static void one_failure_type_rules_a_row_out(void **state)
+static void one_failure_type_vetoes_nothing(void **state)
 {
     struct table t = {0};
 
     (void)state;
-    add(&t, 0, 0, 1);
-    add(&t, 0, 0, 2);
-    add(&t, RUNS, 0, 3);
-    t.cells[0][2].failed = t.cells[0][2].bad = 7;
-    t.cells[1][2].failed = t.cells[1][2].bad = 6;
-    assert_u64(decide(&t), 1);
-    assert_int_equal(t.rows[0].step, CHOICE_ADDS_BAD_RUNS);
-    assert_u64(t.rows[0].cell, 2);
+    add(&t, 0, 60, 1);
+    add(&t, 130, 60, 1);
+    t.cells[0][2].wrong = t.cells[0][2].silent = 98;
+    assert_u64(decide(&t), 0);
+    assert_int_equal(t.rows[1].step, CHOICE_MORE_FAILURES);
 }
 
 static void a_slower_job_is_ruled_out(void **state)
@@ -79,16 +84,19 @@ static void a_slower_job_is_ruled_out(void **state)
     assert_int_equal(t.rows[0].step, CHOICE_SLOWS_JOB);
 }
 
-static void wrong_output_counts_twice(void **state)
+static void wrong_output_comes_before_failures(void **state)
 {
     struct table t = {0};
 
     (void)state;
-    add(&t, 0, 20, 1);
-    add(&t, 30, 0, 9);
-    add(&t, 30, 20, 1);
+    add(&t, 0, 52, 1);
+    add(&t, 30, 52, 9);
+    add(&t, 90, 20, 1);
+    leave_rows(&t, 20);
+    t.cells[0][1].wrong++;
     assert_u64(decide(&t), 1);
-    assert_int_equal(t.rows[0].step, CHOICE_LESS_SAFE);
+    assert_int_equal(t.rows[0].step, CHOICE_MORE_WRONG_OUTPUT);
+    assert_u64(t.rows[0].cell, 1);
 }
 
 static void less_lost_work_does_not_pay_for_the_first_wrong_output(void **state)
@@ -96,11 +104,23 @@ static void less_lost_work_does_not_pay_for_the_first_wrong_output(void **state)
     struct table t = {0};
 
     (void)state;
-    add(&t, 0, 1, 1);
-    add(&t, 0, 0, 2);
+    add(&t, 0, 0, 1);
+    add(&t, 0, 1, 2);
+    add(&t, 2, 0, 3);
     add(&t, 50, 0, 3);
+    t.cells[0][2].wrong = t.cells[0][2].silent = 2;
     assert_u64(decide(&t), 1);
-    assert_int_equal(t.rows[0].step, CHOICE_LESS_SAFE);
+    assert_int_equal(t.rows[0].step, CHOICE_RARE_WRONG_OUTPUT);
+    assert_u64(t.rows[0].cell, 2);
+}
+
+static void the_owner_decides_on_over_five_points(void **state)
+{
+    const struct choice_shares accepting = {.failed = 0.10};
+
+    (void)state;
+    assert_false(choice_needs_owner((struct choice_shares){.failed = 0.15}, accepting));
+    assert_true(choice_needs_owner((struct choice_shares){.failed = 0.16}, accepting));
 }
 
 static void close_costs_go_by_preference(void **state)
@@ -121,7 +141,7 @@ static void nothing_is_chosen_without_a_harmless_candidate(void **state)
     struct table t = {0};
 
     (void)state;
-    add(&t, 50, 0, 1);
+    add(&t, 0, 5, 1);
     struct choice_row *current = add(&t, 0, 0, 1);
 
     current->is_candidate = false;
@@ -143,6 +163,7 @@ static void accepted_duplicates_do_not_excuse_missing_rows(void **state)
     choice_count(&cell, MODEL_OUTCOME_FAILED, true, false, false);
     assert_u64(cell.failed, 1);
     assert_u64(cell.wrong, 2);
+    assert_u64(cell.silent, 1);
     assert_u64(cell.bad, 2);
     assert_u64(cell.runs, 3);
 }
@@ -161,12 +182,12 @@ static void generate(struct table *t, uint64_t seed)
         for (struct choice_cell *c = t->cells[r]; c < t->cells[r] + CELLS; c++, bits >>= 6) {
             c->failed = counts[bits & 7];
             c->wrong = counts[bits >> 3 & 7];
-            c->bad = c->failed + c->wrong;
+            c->silent = r % 2 == 0 ? c->wrong : 0;
         }
     }
 }
 
-static void every_choice_is_harmless_and_ignores_harmful_rows(void **state)
+static void a_sound_job_always_gets_a_choice_within_the_limits(void **state)
 {
     uint32_t n_changes = 0;
 
@@ -178,16 +199,10 @@ static void every_choice_is_harmless_and_ignores_harmful_rows(void **state)
         const uint32_t chosen = decide(&t);
 
         assert_true(chosen < ROWS);
-        for (uint32_t c = 0; c < CELLS; c++) {
-            const struct choice_cell *now = &t.cells[ROWS - 1][c];
+        const struct choice_shares now = choice_mean(t.cells[ROWS - 1], CELLS);
+        const struct choice_shares then = choice_mean(t.cells[chosen], CELLS);
 
-            assert_true(t.cells[chosen][c].bad <= now->bad + 6);
-            assert_true(t.cells[chosen][c].wrong <= now->wrong + 2 + now->failed / 50);
-        }
-        for (uint32_t r = 0; r < ROWS; r++) {
-            t.rows[r].is_candidate = !choice_rules_out(t.rows[r].step);
-        }
-        assert_u64(decide(&t), chosen);
+        assert_true(then.silent <= 0.0101 && then.wrong <= 1.25 * now.wrong + 0.0101);
         n_changes += chosen != ROWS - 1;
     }
     assert_true(n_changes > TABLES / 10);
@@ -196,15 +211,16 @@ static void every_choice_is_harmless_and_ignores_harmful_rows(void **state)
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
-        cmocka_unit_test(failures_are_not_traded_for_wrong_output),
-        cmocka_unit_test(one_failure_type_rules_a_row_out),
+        cmocka_unit_test(duplicates_of_a_sound_job_do_not_become_silent),
+        cmocka_unit_test(one_failure_type_vetoes_nothing),
         cmocka_unit_test(a_slower_job_is_ruled_out),
-        cmocka_unit_test(wrong_output_counts_twice),
+        cmocka_unit_test(wrong_output_comes_before_failures),
+        cmocka_unit_test(the_owner_decides_on_over_five_points),
         cmocka_unit_test(less_lost_work_does_not_pay_for_the_first_wrong_output),
         cmocka_unit_test(close_costs_go_by_preference),
         cmocka_unit_test(nothing_is_chosen_without_a_harmless_candidate),
         cmocka_unit_test(accepted_duplicates_do_not_excuse_missing_rows),
-        cmocka_unit_test(every_choice_is_harmless_and_ignores_harmful_rows),
+        cmocka_unit_test(a_sound_job_always_gets_a_choice_within_the_limits),
     };
 
     return check_main(argc, argv, "results_choose", tests);

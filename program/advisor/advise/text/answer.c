@@ -40,13 +40,6 @@ static double share_in(const struct choice_cell *cell, bool is_wrong)
     return choice_share(cell, is_wrong ? cell->wrong : cell->failed);
 }
 
-enum tradeoff_status advice_status(const struct advice *advice)
-{
-    return advice->job.status != ADVISE_OK ? TRADEOFF_NONE
-           : advice->plan.n_findings > 0   ? TRADEOFF_CHANGE
-                                           : TRADEOFF_KEEP;
-}
-
 // --- what to do ----------------------------------------------------------------------------------
 
 static void describe_action(const struct advice *advice, struct results_text *text)

@@ -24,8 +24,6 @@ void advice_sweep_json(const struct advice *advice, struct results_text *text);
 
 // --- the parts of the screen, in order -----------------------------------------------------------
 
-// Whether to change the options, or to keep them. It is neither if runs are missing.
-enum tradeoff_status advice_status(const struct advice *advice);
 // Appends the answer, what it adds, and what still fails. `subject` names the job or the jobs.
 void advice_add_answer(const struct advice *advice, const char *subject, struct document *document);
 // Appends the rows that the user can choose between, and how to get them.

@@ -483,7 +483,6 @@ static const struct hazard tuning = {
 
 static const struct hazard timeouts = {
     .name = "TIMEOUTS",
-    .level = HAZARD_LEVEL_TIMEOUTS,
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_PAUSED,

@@ -139,7 +139,6 @@ static void registration_fix(struct hazard_check *check)
 
 static const struct hazard registration = {
     .name = "REG-TWICE",
-    .level = HAZARD_LEVEL_RETRIES,
     .impact = HAZARD_FAILED_JOB,
     .basis = HAZARD_WAS_RUN,
     .numbers = "H30",
@@ -567,7 +566,6 @@ static void zookeeper_break_fix(struct hazard_check *check)
 
 static const struct hazard zookeeper_break = {
     .name = "ZOOKEEPER-BREAK",
-    .level = HAZARD_LEVEL_TIMEOUTS,
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_PAUSED,

@@ -245,7 +245,6 @@ static void no_restart_fix(struct hazard_check *check)
 
 static const struct hazard no_restart = {
     .name = "NO-RESTART",
-    .level = HAZARD_LEVEL_RETRIES,
     .impact = HAZARD_FAILED_JOB,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_WORKER_LOST,

@@ -139,7 +139,6 @@ static void stop_fix(struct hazard_check *check)
 
 static const struct hazard stop = {
     .name = "STOP",
-    .level = HAZARD_LEVEL_SHUTDOWN,
     .impact = HAZARD_LOST_WORK,
     .basis = HAZARD_WAS_RUN,
     .failure = SCENARIO_FAILURE_STOPPED,

@@ -2,14 +2,15 @@
 #include "results/recommend/choice/choose.h"
 
 #include <math.h>
+#include <stddef.h>
 
-#define SAME_SHARE 0.01       // of the runs
-#define ADDED_BAD_MAX 0.03    // likewise
-#define SAME_COST 0.05        // relative
-#define SLOWDOWN_MAX 0.05     // likewise
-#define FAILURES_PER_WRONG 50 // that one added run with wrong output must prevent
-#define WRONG_WEIGHT 2        // against a failed run, which at least raises an alarm
-#define ROUNDING 1e-9         // a share that equals its limit is within it
+#define SAME_SHARE 0.01   // of the runs
+#define SILENT_MAX 0.01   // likewise
+#define OWNER_SHARE 0.05  // likewise
+#define SAME_WRONG 1.25   // as a factor
+#define SAME_COST 0.05    // relative
+#define SLOWDOWN_MAX 0.05 // likewise
+#define ROUNDING 1e-9     // a share that equals its limit is within it
 
 void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has_wrong_output,
                   bool lacks_rows, bool accepts_duplicates)
@@ -20,6 +21,7 @@ void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has
     cell->runs++;
     cell->failed += has_failed;
     cell->wrong += is_wrong;
+    cell->silent += is_wrong && !has_failed;
     cell->bad += has_failed || is_wrong;
 }
 
@@ -28,43 +30,34 @@ double choice_share(const struct choice_cell *cell, uint32_t count)
     return cell->runs > 0 ? (double)count / cell->runs : 0;
 }
 
-static enum choice_step find_harm(const struct choice_cell *old, const struct choice_cell *new)
+struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells)
 {
-    const double prevented = choice_share(old, old->failed) - choice_share(new, new->failed);
-    const double added_wrong = choice_share(new, new->wrong) - choice_share(old, old->wrong);
-    const double added_bad = choice_share(new, new->bad) - choice_share(old, old->bad);
-
-    if (added_wrong > SAME_SHARE + fmax(0, prevented) / FAILURES_PER_WRONG + ROUNDING) {
-        return CHOICE_ADDS_WRONG_OUTPUT;
-    }
-    return added_bad > ADDED_BAD_MAX + ROUNDING ? CHOICE_ADDS_BAD_RUNS : CHOICE_NOT_COMPARED;
-}
-
-bool choice_is_harmful(struct choice_row *row, const struct choice_row *current, uint32_t n_cells)
-{
-    for (row->cell = 0; row->cell < n_cells; row->cell++) {
-        row->step = find_harm(&current->cells[row->cell], &row->cells[row->cell]);
-        if (row->step != CHOICE_NOT_COMPARED) {
-            return true;
-        }
-    }
-    row->cell = 0;
-    row->step = row->slowdown > SLOWDOWN_MAX ? CHOICE_SLOWS_JOB : CHOICE_NOT_COMPARED;
-    return row->step == CHOICE_SLOWS_JOB;
-}
-
-static double risk_of(const struct choice_row *row, uint32_t n_cells)
-{
-    double sum = 0;
+    struct choice_shares sum = {0};
     uint32_t n = 0;
 
-    for (const struct choice_cell *cell = row->cells; cell < row->cells + n_cells; cell++) {
-        if (!cell->only_guards) {
-            sum += choice_share(cell, cell->failed + WRONG_WEIGHT * cell->wrong);
-            n++;
-        }
+    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
+        sum.failed += choice_share(cell, cell->failed);
+        sum.wrong += choice_share(cell, cell->wrong);
+        sum.silent += choice_share(cell, cell->silent);
+        n += cell->runs > 0;
     }
-    return n > 0 ? sum / n : 0;
+    return n > 0 ? (struct choice_shares){sum.failed / n, sum.wrong / n, sum.silent / n} : sum;
+}
+
+// --- the steps -----------------------------------------------------------------------------------
+
+struct table {
+    struct choice_row *rows, *end;
+    uint32_t n_cells;
+};
+
+enum measure { FAILED, WRONG, SILENT };
+
+static double mean_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
+{
+    const struct choice_shares shares = choice_mean(cells, n_cells);
+
+    return measure == FAILED ? shares.failed : measure == WRONG ? shares.wrong : shares.silent;
 }
 
 static bool is_left(const struct choice_row *row)
@@ -72,64 +65,135 @@ static bool is_left(const struct choice_row *row)
     return row->is_candidate && row->step == CHOICE_EQUALLY_GOOD;
 }
 
-static bool has_wrong_output(const struct choice_row *row, uint32_t n_cells)
+static bool is_sound(const struct choice_row *row, uint32_t n_cells)
 {
-    for (const struct choice_cell *cell = row->cells; cell < row->cells + n_cells; cell++) {
-        if (cell->wrong > 0) {
-            return true;
-        }
-    }
-    return false;
+    return !(mean_of(row->cells, n_cells, SILENT) > 0);
 }
 
-// No saving justifies the first wrong output of a job, which would also fail its checks.
-static void drop_needless_wrong_output(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells)
+// Notes the cell in which the row is furthest behind a better one.
+static void drop(const struct table *table, struct choice_row *row, const struct choice_row *better,
+                 enum measure measure, enum choice_step step)
 {
-    bool has_right_row = false;
+    double largest = 0;
 
-    for (const struct choice_row *row = rows; row < rows + n_rows; row++) {
-        has_right_row = has_right_row || (is_left(row) && !has_wrong_output(row, n_cells));
+    row->step = step;
+    for (uint32_t i = 0; i < table->n_cells; i++) {
+        const double excess =
+            mean_of(&row->cells[i], 1, measure) - mean_of(&better->cells[i], 1, measure);
+
+        row->cell = excess > largest ? i : row->cell;
+        largest = fmax(largest, excess);
     }
-    for (struct choice_row *row = rows; has_right_row && row < rows + n_rows; row++) {
-        if (is_left(row) && has_wrong_output(row, n_cells)) {
-            row->step = CHOICE_LESS_SAFE;
+}
+
+// Duplicates that come with a failure alert the owner. Only the owner may make them silent.
+static void drop_harmful(const struct table *table, const struct choice_row *current)
+{
+    const bool is_job_sound = is_sound(current, table->n_cells);
+
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && row->slowdown > SLOWDOWN_MAX) {
+            row->step = CHOICE_SLOWS_JOB;
+        } else if (is_left(row) && is_job_sound &&
+                   mean_of(row->cells, table->n_cells, SILENT) > SILENT_MAX + ROUNDING) {
+            drop(table, row, current, SILENT, CHOICE_ADDS_WRONG_OUTPUT);
         }
     }
+}
+
+// Returns the first remaining row with the lowest share, or NULL.
+static const struct choice_row *find_least(const struct table *table, enum measure measure)
+{
+    const struct choice_row *least = NULL;
+
+    for (const struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && (least == NULL || mean_of(row->cells, table->n_cells, measure) <
+                                                  mean_of(least->cells, table->n_cells, measure))) {
+            least = row;
+        }
+    }
+    return least;
+}
+
+static void keep_least(const struct table *table, enum measure measure, double factor,
+                       enum choice_step step)
+{
+    const struct choice_row *least = find_least(table, measure);
+
+    if (least == NULL) {
+        return;
+    }
+    const double limit = factor * mean_of(least->cells, table->n_cells, measure) + SAME_SHARE;
+
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && mean_of(row->cells, table->n_cells, measure) > limit + ROUNDING) {
+            drop(table, row, least, measure, step);
+        }
+    }
+}
+
+// No saving justifies the first wrong output of a job. A single run does not count, because it can
+// come from a risk that every row has.
+static void prefer_sound(const struct table *table)
+{
+    const struct choice_row *least = find_least(table, SILENT);
+
+    if (least == NULL || !is_sound(least, table->n_cells)) {
+        return;
+    }
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        for (uint32_t i = 0; is_left(row) && i < table->n_cells; i++) {
+            if (row->cells[i].silent >= 2) {
+                row->step = CHOICE_RARE_WRONG_OUTPUT;
+                row->cell = i;
+            }
+        }
+    }
+}
+
+static uint32_t take_cheap(const struct table *table)
+{
+    double least_cost = HUGE_VAL;
+    uint32_t chosen = CHOICE_NONE;
+
+    for (const struct choice_row *row = table->rows; row < table->end; row++) {
+        least_cost = is_left(row) ? fmin(least_cost, row->cost) : least_cost;
+    }
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && row->cost > (1 + SAME_COST) * least_cost) {
+            row->step = CHOICE_COSTS_MORE;
+        } else if (is_left(row) && chosen == CHOICE_NONE) {
+            row->step = CHOICE_CHOSEN;
+            chosen = (uint32_t)(row - table->rows);
+        }
+    }
+    return chosen;
 }
 
 uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint32_t current)
 {
-    double least_risk = HUGE_VAL;
-    double least_cost = HUGE_VAL;
-    uint32_t chosen = CHOICE_NONE;
+    const struct table table = {rows, rows + n_rows, n_cells};
 
-    for (struct choice_row *row = rows; row < rows + n_rows; row++) {
-        if (row->is_candidate &&
-            (current == CHOICE_NONE || !choice_is_harmful(row, &rows[current], n_cells))) {
+    for (struct choice_row *row = rows; row < table.end; row++) {
+        if (row->is_candidate) {
             row->step = CHOICE_EQUALLY_GOOD;
-            least_risk = fmin(least_risk, risk_of(row, n_cells));
+            row->cell = 0;
         }
     }
-    for (struct choice_row *row = rows; row < rows + n_rows; row++) {
-        if (is_left(row) && risk_of(row, n_cells) > least_risk + SAME_SHARE + ROUNDING) {
-            row->step = CHOICE_LESS_SAFE;
-        }
+    if (current != CHOICE_NONE) {
+        drop_harmful(&table, &rows[current]);
     }
-    if (current == CHOICE_NONE || !has_wrong_output(&rows[current], n_cells)) {
-        drop_needless_wrong_output(rows, n_rows, n_cells);
+    keep_least(&table, WRONG, SAME_WRONG, CHOICE_MORE_WRONG_OUTPUT);
+    keep_least(&table, FAILED, 1, CHOICE_MORE_FAILURES);
+    if (current == CHOICE_NONE || is_sound(&rows[current], n_cells)) {
+        prefer_sound(&table);
     }
-    for (const struct choice_row *row = rows; row < rows + n_rows; row++) {
-        least_cost = is_left(row) ? fmin(least_cost, row->cost) : least_cost;
-    }
-    for (uint32_t i = 0; i < n_rows; i++) {
-        if (is_left(&rows[i]) && rows[i].cost > (1 + SAME_COST) * least_cost) {
-            rows[i].step = CHOICE_COSTS_MORE;
-        } else if (is_left(&rows[i]) && chosen == CHOICE_NONE) {
-            rows[i].step = CHOICE_CHOSEN;
-            chosen = i;
-        }
-    }
-    return chosen;
+    return take_cheap(&table);
+}
+
+bool choice_needs_owner(struct choice_shares chosen, struct choice_shares accepting)
+{
+    return chosen.failed - accepting.failed > OWNER_SHARE + ROUNDING;
 }
 
 // --- words ---------------------------------------------------------------------------------------
@@ -141,17 +205,18 @@ static const struct {
     [CHOICE_REJECTED] = {"flagged", "a rule rejects it"},
     [CHOICE_EXCEEDS_BOUND] = {"exceeds-bound", "it misses a requirement"},
     [CHOICE_HARMFUL_TUNING] = {"harmful-tuning", "its tuning adds delay or lost work"},
-    [CHOICE_ADDS_WRONG_OUTPUT] = {"wrong-output", "it adds wrong output"},
-    [CHOICE_ADDS_BAD_RUNS] = {"more-failures", "more runs fail or have wrong output"},
     [CHOICE_SLOWS_JOB] = {"slows-job", "it makes every run over 5% slower"},
-    [CHOICE_LESS_SAFE] = {"less-safe", "another row has fewer failed or wrong runs"},
+    [CHOICE_ADDS_WRONG_OUTPUT] = {"wrong-output", "it lets the job finish with wrong output"},
+    [CHOICE_MORE_WRONG_OUTPUT] = {"less-safe", "another row has less wrong output"},
+    [CHOICE_MORE_FAILURES] = {"more-failures", "another row has fewer failed runs"},
+    [CHOICE_RARE_WRONG_OUTPUT] = {"rare-wrong-output", "a few runs finish with wrong output"},
     [CHOICE_COSTS_MORE] = {"costs-more", "another row costs over 5% less"},
     [CHOICE_EQUALLY_GOOD] = {"equally-good", "it is no better than the chosen row"},
     [CHOICE_CHOSEN] = {"best", "it is among the safest rows, and none of them costs 5% less"}};
 
 bool choice_rules_out(enum choice_step step)
 {
-    return step >= CHOICE_REJECTED && step <= CHOICE_SLOWS_JOB;
+    return step >= CHOICE_REJECTED && step < CHOICE_COSTS_MORE;
 }
 
 const char *choice_step_name(enum choice_step step)

@@ -12,12 +12,17 @@
 
 #define CHOICE_NONE UINT32_MAX
 
-struct choice_cell { // one row under one failure type, or under one condition
+// One row under one failure type, or under one condition. A cell without runs does not count.
+struct choice_cell {
     uint32_t runs;
-    uint32_t failed;  // or hung
-    uint32_t wrong;   // output, whether or not the run has finished
-    uint32_t bad;     // either of them
-    bool only_guards; // it counts in the first step alone
+    uint32_t failed; // or hung
+    uint32_t wrong;  // output, which includes what a failed run has left
+    uint32_t silent; // those of them that have finished, so that nothing alerts the owner
+    uint32_t bad;    // failed or wrong
+};
+
+struct choice_shares { // means over the cells
+    double failed, wrong, silent;
 };
 
 enum choice_step { // what became of a row
@@ -27,10 +32,13 @@ enum choice_step { // what became of a row
     CHOICE_EXCEEDS_BOUND, // of the user
     CHOICE_HARMFUL_TUNING,
     // The first step, against the current row.
-    CHOICE_ADDS_WRONG_OUTPUT,
-    CHOICE_ADDS_BAD_RUNS,
     CHOICE_SLOWS_JOB,
-    CHOICE_LESS_SAFE, // the second step
+    CHOICE_ADDS_WRONG_OUTPUT, // in finished runs
+    // The second and the third, against the other rows.
+    CHOICE_MORE_WRONG_OUTPUT,
+    CHOICE_MORE_FAILURES,
+    CHOICE_RARE_WRONG_OUTPUT,
+    // The fourth.
     CHOICE_COSTS_MORE,
     CHOICE_EQUALLY_GOOD,
     CHOICE_CHOSEN,
@@ -45,7 +53,7 @@ struct choice_row {
 
     // The result. A row that is no candidate keeps what the caller has set.
     enum choice_step step;
-    uint32_t cell; // that has decided in the first step
+    uint32_t cell; // that counts most against a row which its runs rule out
 };
 
 // Counts a run. Wrong output that lacks no rows does not count if the user accepts duplicates.
@@ -53,11 +61,13 @@ void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has
                   bool lacks_rows, bool accepts_duplicates);
 // The share of a cell's runs that a count of it makes up; 0 without runs.
 double choice_share(const struct choice_cell *cell, uint32_t count);
-// Whether a row does harm by the first step. If so, its `step` and `cell` say which.
-bool choice_is_harmful(struct choice_row *row, const struct choice_row *current, uint32_t n_cells);
+// The shares of a row's cells; 0 without runs.
+struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells);
 // Returns the row to take, or CHOICE_NONE if no candidate passes the first step. The rows are in
 // the order of preference, and have `n_cells` each. `current` may be CHOICE_NONE.
 uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint32_t current);
+// Whether a choice that accepts duplicates prevents so many failures that the owner must decide.
+bool choice_needs_owner(struct choice_shares chosen, struct choice_shares accepting);
 
 // Whether a step says that a row must not be used.
 bool choice_rules_out(enum choice_step step);

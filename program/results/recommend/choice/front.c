@@ -27,10 +27,11 @@ static const char *find_exclusion(const struct tradeoff *t, uint32_t index)
 {
     static const char *const reasons[CHOICE_STEPS] = {
         [CHOICE_EXCEEDS_BOUND] = "misses a requirement",
-        [CHOICE_ADDS_WRONG_OUTPUT] = "adds wrong output",
-        [CHOICE_ADDS_BAD_RUNS] = "more runs end badly",
         [CHOICE_SLOWS_JOB] = "slows the job",
-        [CHOICE_LESS_SAFE] = "more runs end badly"};
+        [CHOICE_ADDS_WRONG_OUTPUT] = "adds wrong output",
+        [CHOICE_MORE_WRONG_OUTPUT] = "more runs end badly",
+        [CHOICE_MORE_FAILURES] = "more runs end badly",
+        [CHOICE_RARE_WRONG_OUTPUT] = "adds wrong output"};
     const struct survey *survey = t->survey;
     const struct survey_point *point = &survey->points[index];
     const struct tradeoff_row row = t->rows[index];

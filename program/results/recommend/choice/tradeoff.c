@@ -38,6 +38,7 @@ struct choice_cell tradeoff_count(const struct survey_point *point)
         sum.runs += cell.runs;
         sum.failed += cell.failed;
         sum.wrong += cell.wrong;
+        sum.silent += cell.silent;
         sum.bad += cell.bad;
     }
     return sum;

@@ -55,7 +55,7 @@ static uint32_t find_least_loss(const struct tradeoff *t)
     uint32_t least = t->center;
 
     for (uint32_t i = 0; i < t->survey->n_points; i++) {
-        if (t->rows[i].step > CHOICE_LESS_SAFE &&
+        if (t->rows[i].step >= CHOICE_COSTS_MORE &&
             points[i].all[SURVEY_LOST_WORK].mean < points[least].all[SURVEY_LOST_WORK].mean) {
             least = i;
         }
