@@ -13,6 +13,7 @@
 #include "results/recommend/choice/result.h"
 #include "results/recommend/stored/findings.h"
 #include "util/allocate.h"
+#include "util/sort.h"
 
 // --- before the runs -----------------------------------------------------------------------------
 
@@ -131,7 +132,8 @@ static int store_findings(const struct scenario_sweep *sweep, const struct scena
     struct scenario scenario;
     int code = SQLITE_OK;
 
-    if (scenario_or_exit(scenario_point_load(sweep, point, sweep->seed, &scenario)) == SCENARIO_OK) {
+    if (scenario_or_exit(scenario_point_load(sweep, point, sweep->seed, &scenario)) ==
+        SCENARIO_OK) {
         struct results_findings findings;
 
         results_findings_of(&scenario, &findings);
@@ -142,9 +144,10 @@ static int store_findings(const struct scenario_sweep *sweep, const struct scena
     return code;
 }
 
-static int compare_labels(const void *left, const void *right)
+static bool is_before(const void *left, const void *right, const void *context)
 {
-    return strcmp(*(const char *const *)left, *(const char *const *)right);
+    (void)context;
+    return strcmp(*(const char *const *)left, *(const char *const *)right) < 0;
 }
 
 // Returns their number, and sorts them.
@@ -161,8 +164,24 @@ static size_t list_judged_labels(const struct study *study, const char **labels)
             }
         }
     }
-    qsort((void *)labels, n, sizeof(*labels), compare_labels);
+    util_sort((void *)labels, n, sizeof(*labels), is_before, NULL);
     return n;
+}
+
+static bool has_label(const char *const *sorted, size_t n, const char *label)
+{
+    size_t from = 0;
+
+    for (size_t to = n; from < to;) {
+        const size_t middle = from + (to - from) / 2;
+
+        if (strcmp(sorted[middle], label) < 0) {
+            from = middle + 1;
+        } else {
+            to = middle;
+        }
+    }
+    return from < n && strcmp(sorted[from], label) == 0;
 }
 
 int advice_store_findings(const struct scenario_sweep *sweep, struct survey *survey,
@@ -175,8 +194,7 @@ int advice_store_findings(const struct scenario_sweep *sweep, struct survey *sur
     for (uint32_t p = shard - 1; code == SQLITE_OK && p < sweep->n_points; p += shards) {
         const struct scenario_point *point = &sweep->points[p];
 
-        if (shards > 1 || bsearch((const void *)&point->label, (const void *)labels, n_labels,
-                                  sizeof(*labels), compare_labels) != NULL) {
+        if (shards > 1 || has_label(labels, n_labels, point->label)) {
             code = store_findings(sweep, point, survey);
         }
     }

@@ -295,6 +295,37 @@ static void examine(struct checkup *checkup, uint32_t index)
     }
 }
 
+static bool is_reported(const struct checkup *checkup, const struct hazard_finding *finding)
+{
+    for (uint32_t i = 0; i < checkup->n_cases; i++) {
+        const struct hazard_finding *earlier =
+            hazard_report_find(&checkup->cases[i].report, finding->hazard);
+        if (earlier != NULL && earlier->line == finding->line &&
+            earlier->severity == finding->severity && strcmp(earlier->path, finding->path) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// A script is judged with its scenario, whose findings are otherwise only printed as messages.
+static void add_script_case(struct checkup *checkup, const struct scenario *scenario)
+{
+    struct hazard_case item = {.context = hazard_context_of_scenario(scenario)};
+    uint32_t n = 0;
+    item.context.today = cli_today(checkup->today);
+    hazard_lint_case(&item, checkup->all->is_strict);
+    for (uint32_t i = 0; i < item.report.n_findings; i++) {
+        if (is_reported(checkup, &item.report.findings[i])) {
+            hazard_report_uncount(&item.report, &item.report.findings[i]);
+        } else {
+            item.report.findings[n++] = item.report.findings[i];
+        }
+    }
+    item.report.n_findings = n;
+    add_case(checkup, &item);
+}
+
 static int print(struct checkup *checkup)
 {
     struct results_text *text = &checkup->text;
@@ -364,6 +395,12 @@ int cli_lint_config(const struct cli_arguments *arguments, struct cli_lint_files
     }
     for (uint32_t i = 0; i < checkup.n_files; i++) {
         examine(&checkup, i);
+    }
+    for (uint32_t i = 0; strcmp(checkup.format, "text") != 0 && i < checkup.users.n_scenarios;
+         i++) {
+        if (checkup.users.scenarios[i].cluster->script.text != NULL) {
+            add_script_case(&checkup, &checkup.users.scenarios[i]);
+        }
     }
     if (checkup.n_foreign != 0) {
         cli_complain("skipped files without Flink options: %u",

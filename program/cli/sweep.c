@@ -224,7 +224,8 @@ static int describe_results(void *context, struct survey *survey, struct study *
     }
     if (code == 0 && options->shards == 1) {
         code = study_judge(study);
-        c->verdict = study->is_judged ? results_judgement_verdict(&study->result) : UTIL_CANNOT_TELL;
+        c->verdict =
+            study->is_judged ? results_judgement_verdict(&study->result) : UTIL_CANNOT_TELL;
     }
     if (code == 0) {
         cli_style(&style, c->arguments);

@@ -107,7 +107,7 @@ class Rates(Workspace):
             counts['harmless', checked['status']] += 1
             if checked['status'] != 'passed':
                 print(checked['details'])
-        # Each change also comes with a faster stage, which must not hide it. One only slows a stage.
+        # Each change also comes with a faster stage, which must not hide it.
         trials = [(variant, options, failure) for options, failure in changes
                   for variant in (job, scale_stage(generator, job, 0.5, 0.9)[0])]
         trials.append((scale_stage(generator, job, 1.5, 2)[0], {}, 'crash'))

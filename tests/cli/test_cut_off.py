@@ -60,7 +60,7 @@ class CutOff(Workspace):
 
     def test_the_event_limit_is_named(self):
         self.assertIn('Raise events-max in',
-                      self.recoup(*MANY, '--set', 'events-max=2', codes=CODES))
+                      self.recoup(*MANY, '--set', 'events-max=2', codes=(4,)))
 
     def test_a_job_that_hangs_is_not_marked(self):
         self.write('job.yaml', JOB.replace('jobmanager', 'taskmanager'))

@@ -88,17 +88,14 @@ class Expectations(unittest.TestCase):
             self.bless('--runs', '4', code=code)
             self.recoup('check', code=code)
 
-    def test_rows_that_a_failed_job_leaves_are_wrong_output(self):
+    def test_rows_that_a_failed_job_leaves_are_named_and_need_no_acceptance(self):
         self.job.write_text(WRITER % 'none' + 'expect: {outcome: failed}\n')
-        self.assertIn('a resubmission repeats', self.recoup('run', code=1))
-        answer = json.loads(self.recoup('run', '--runs', '3', '--format', 'json', code=1))
+        self.assertIn('a resubmission repeats', self.recoup('run'))
+        answer = json.loads(self.recoup('run', '--runs', '3', '--format', 'json'))
         summary = answer['summary']
         self.assertEqual((answer['verdict'], summary['outcomes']['failed'],
-                          summary['wrong_output']), ('fail', 3, 3))
-        self.assertIn('left rows', self.bless('--runs', '4', code=1))
-        self.job.write_text(self.job.read_text() + COMMENT % '2999-01-01')
-        self.recoup('run', '--runs', '3')
-        self.bless('--runs', '4')
+                          summary['wrong_output']), ('pass', 3, 3))
+        self.assertIn('a resubmission repeats', answer['risks'][0])
 
     def test_a_hint_for_a_job_with_a_sink_refers_to_advise(self):
         self.job.write_text(WRITER % 'none')
@@ -130,7 +127,7 @@ class Expectations(unittest.TestCase):
         for said in (self.recoup('run', code=1), self.recoup('check', code=1),
                      self.bless('--seed', '1', code=1)):
             self.assertIn('outcome is wrong-output, expected finished', said)
-        self.assertIn('2 runs failed the', self.recoup('run', '--runs', '2', code=1))
+        self.assertIn('wrong output in 2 of 2 runs', self.recoup('run', '--runs', '2', code=1))
         (check,) = json.loads(self.recoup('run', '--format', 'json', code=1))['expectations']
         self.assertEqual((check['metric'], check['ok']), ('outcome', False))
         self.assertNotIn(ADVICE, self.recoup('run', '--set', 'expect.outcome=wrong-output'))

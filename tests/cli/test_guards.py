@@ -151,7 +151,8 @@ class Guards(workspace.Workspace):
 
     def test_a_sweep_is_judged_under_the_fault_of_the_scenario(self):
         self.scenario('{at: 70%, freeze: jobmanager, for: 20 min}', 'delay: {at-most: 15 min}')
-        self.assertIn("Fail: under the scenario's own faults", self.recoup(*SWEEP, codes=(1,)))
+        self.assertIn("miss `expect` after the scenario's faults",
+                      self.recoup(*SWEEP, codes=(1,)))
 
     def test_a_plain_sweep_file_cannot_tell_without_its_fault(self):
         self.scenario(LATE)

@@ -227,7 +227,8 @@ class Answers(Case):
 
     def test_a_sweep_tunes_nothing_from_a_few_hits(self):
         words = 'sweep', 'job.yaml', '--vary', 'min-pause=10s'
-        screen = self.recoup(*words, '--runs', 10, '--db', 'few.db', codes=(4,))
+        # The advice has runs of its own, so the verdict does not depend on these.
+        screen = self.recoup(*words, '--runs', 10, '--db', 'few.db')
         self.assertEqual(self.sql('few.db', 'SELECT verdict FROM decision'), [('few-hits',)])
         self.assertNotIn('snapshot.min-pause', screen)
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
@@ -261,7 +262,7 @@ class Answers(Case):
         for runs, code in (('--seed', 1), 4), (('--runs', 20), 4), (('--runs', 400), 0):
             self.output('bless', 'job.yaml', '--why', 'Test.', *runs)
             screen = self.recoup('check', 'job.yaml', codes=(code,))
-            self.assertEqual('the history is not tested' in screen, code == 4)
+            self.assertEqual('is not tested' in screen, code == 4)
         self.configure({**workspace.ADVISED, 'restart-strategy.type': 'none'})
         self.assertIn("Scenario's faults", self.recoup('check', 'job.yaml', codes=(1,)))
 

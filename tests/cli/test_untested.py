@@ -36,10 +36,10 @@ class WithoutExpect(workspace.Workspace):
         self.write('job.yaml', JOB % '{at: 5 h, kill: taskmanager}, {at: 50%, kill: jobmanager}')
         self.assertEqual(self.json('run', 'job.yaml')['verdict'], 'pass')
 
-    def test_failed_runs_do_not_fail_the_sweep_of_a_job(self):
+    def test_failed_runs_fail_the_sweep_of_a_job(self):
         self.write('job.yaml', JOB % '{every: 20 s, kill: jobmanager}')
         self.recoup('run', 'job.yaml', codes=(1,))
-        self.assertNotIn('expect', self.recoup(*SWEEP))
+        self.assertNotIn('expect', self.recoup(*SWEEP, codes=(1,)))
 
     def test_both_spellings_of_a_committers_input_get_the_same_advice(self):
         answers = []

@@ -194,7 +194,7 @@ expect: {allow: [failed, hung, wrong-output, known-issues]}
             self.output('run', 'job.yaml', codes=(1,))
             self.job(FAILURE_AFTER_ROWS, alone + 'expect: {allow: [failed, hung]}', sink, commit,
                      options)
-            self.assertIs(self.json('run', 'job.yaml')['job']['wrong_output'], True)
+            self.assertGreater(self.json('run', 'job.yaml')['job']['leftover_writers'], 0)
             self.assertIn('resubmission', self.json('run', 'job.yaml', '--runs', 9)['risks'][0])
             (self.folder / 'baselines' / 'job.yaml').unlink(missing_ok=True)
             self.assert_all_exit_with(0)
@@ -216,7 +216,7 @@ expect: {allow: [failed, hung, wrong-output, known-issues]}
         self.output('bless', 'job.yaml', '--why', 'A test.')
         self.job(sink='kafka', options=workspace.DUPLICATES, read='90 s')
         crash = self.json('check', 'job.yaml')['scenarios'][0]['comparison']['failures']['killed']
-        self.assertGreater(crash['wrong_output']['after'], 1.2 * crash['wrong_output']['before'])
+        self.assertGreater(crash['failed_runs']['after'], 1.2 * crash['failed_runs']['before'])
         self.job(sink='kafka', options=workspace.DUPLICATES | NO_RESTARTS, read='90 s')
         self.output('check', 'job.yaml', codes=(1,))
         self.job(sink='kafka', options=workspace.DUPLICATES, read='4 min')
@@ -239,13 +239,25 @@ expect: {allow: [failed, hung, wrong-output, known-issues]}
         self.assertIn('GitHub annotates only 10 of these 17 errors; the other 7 are only in this '
                       'log.', lines)
 
+    def test_lint_reports_a_script_with_its_scenario_in_every_format(self):
+        self.job()
+        (self.folder / 'grid.yaml').unlink()
+        self.write('job.yaml', (self.folder / 'job.yaml').read_text().replace(
+            'flink.yaml', '[flink.yaml, job.sql]'))
+        self.write('job.sql', "SET 'execution.runtime-mode' = 'batch';\n"
+                   "CREATE TABLE s (k STRING) WITH ('connector' = 'filesystem');\n"
+                   "CREATE TABLE t (k STRING) WITH ('connector' = 'kafka');\n"
+                   'INSERT INTO t SELECT k FROM s;\n')
+        for form in 'sarif', 'json', 'github':
+            self.assertIn('SINK-TWICE', self.output('lint', '.', '--format', form, codes=(1,)))
+
     def test_the_closest_row_is_one_that_no_rule_rejects(self):
         self.job(LOSS.replace('taskmanager', 'jobmanager'))
         source = 'job.stages.read.source={connector: filesystem, splits: 100}'
         self.sweep('job.yaml', '--set', source, '--vary', 'min-pause=0s,1min', code=0)
         self.assertRegex(self.recoup('recommend', 's.db', '--minimize', 'lost-work', '--at-most',
                                      'lost-work 1 s', codes=(1,)),
-                         'closest is: min-pause=(1|3) min')
+                         'closest is: min-pause=(1|3) ?min')
 
 
 if __name__ == '__main__':

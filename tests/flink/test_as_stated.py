@@ -70,7 +70,7 @@ class Scripts(Case):
                 (SOURCE + PAIMON + INTO, {}, JOB, 0),
                 (table('hudi') + INTO, {}, JOB, 4),
                 ('', {}, JOB.replace('write,', 'write, sink: hudi,'), 4),
-                (catalog('iceberg') + OVERWRITE, {}, JOB, 4),
+                (catalog('iceberg') + OVERWRITE, {}, JOB, 1),
                 (catalog('iceberg') + OVERWRITE, OFF, JOB, 0),
                 ('', {}, JOB.replace('job:\n', 'job:\n  caches-result: true\n'), 4),
                 ('', {'execution.batch.speculative.enabled': 'true'}, JOB, 4)):

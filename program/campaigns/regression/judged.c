@@ -13,14 +13,19 @@
 // --- one seed ------------------------------------------------------------------------------------
 
 // A fault with a random time may stay away by chance, which matters only if all faults do.
-static void note_absent_faults(const struct model_config *config, const struct model_result *result,
+// A sample counts such faults itself.
+static void note_absent_faults(const struct results_run *run, bool has_sample,
                                struct results_text *notes)
 {
+    const struct model_config *config = &run->scenario->config;
+    const struct model_result *result = run->result;
+    const bool counts_chance = !has_sample && results_lacks_injection(result);
+
     for (uint32_t i = 0; i < result->n_fired; i++) {
         const struct model_fault *fault = &config->faults[result->fired[i].fault];
 
         if (!result->fired[i].fired &&
-            (!results_fault_has_random_time(config, fault) || results_lacks_injection(result))) {
+            (!results_fault_has_random_time(config, fault) || counts_chance)) {
             results_text_format(notes, "the fault '%s' was not injected, ", fault->name);
             results_why_not_fired(config, result, &result->fired[i], notes);
             results_text_char(notes, '\n');
@@ -73,12 +78,10 @@ static bool judge_run(struct campaign_judged *judged, const struct results_run *
     struct results_tally tally = results_tally_of_run(run);
     const struct results_tally *wrong = judged->judgement.wrong;
 
-    if (has_sample) {
-        tally.absent = tally.no_statistic = NULL;
-    } else {
-        tally.no_statistic = "it needs a statistical baseline; use bless --runs 200";
-        note_absent_faults(&run->scenario->config, run->result, &judged->notes);
-    }
+    tally.absent = has_sample ? NULL : tally.absent;
+    tally.no_statistic =
+        has_sample ? NULL : "it needs a statistical baseline; use bless --runs 200";
+    note_absent_faults(run, has_sample, &judged->notes);
     results_judge_scenario(run->scenario, &tally, 1, &judged->judgement);
     judged->judgement.wrong = wrong;
     judged->outcome = model_result_outcome(run->result);

@@ -108,6 +108,8 @@ struct hazard_case {
 };
 // Fills the report and the verdict of a case that has its context. With `is_strict`, warnings fail.
 void hazard_lint_case(struct hazard_case *item, bool is_strict);
+// Takes a finding out of the counts of its report.
+void hazard_report_uncount(struct hazard_report *report, const struct hazard_finding *finding);
 // Prints the findings of a case and a summary line.
 void hazard_print_case(const struct hazard_case *item, struct results_page *page);
 // Writes the members of a lint finding into the open object.

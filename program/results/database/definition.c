@@ -76,10 +76,10 @@ static uint32_t count_history_runs(const struct scenario_sweep *sweep)
 int64_t results_sweep_accepted_causes(const struct scenario_sweep *sweep)
 {
     struct scenario scenario = {0};
-    const uint64_t causes =
-        sweep->n_points > 0 && scenario_point_load(sweep, sweep->points, 1, &scenario) == SCENARIO_OK
-            ? scenario_accepted_causes(&scenario)
-            : 0;
+    const uint64_t causes = sweep->n_points > 0 && scenario_point_load(sweep, sweep->points, 1,
+                                                                       &scenario) == SCENARIO_OK
+                                ? scenario_accepted_causes(&scenario)
+                                : 0;
 
     scenario_release(&scenario);
     return (int64_t)(causes & INT64_MAX);

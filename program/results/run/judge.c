@@ -160,9 +160,10 @@ static void describe_misses(const struct scenario *scenario, const struct result
     struct results_text line = {0};
 
     results_text_format(&line, "%" PRIu32 " of %" PRIu32 " runs %s", tally->unmet, tally->runs,
-                        scenario->expects                   ? "miss `expect`"
-                        : tally->unfinished == tally->unmet ? "fail or hang"
-                                                            : "do not finish with the right output");
+                        scenario->expects ? "miss `expect`"
+                        : tally->unfinished == tally->unmet
+                            ? "fail or hang"
+                            : "do not finish with the right output");
     conclude_line(&line, tally, &j->reasons);
 }
 
@@ -252,7 +253,8 @@ static void judge_expect(const struct scenario *scenario, const struct results_f
         judge_many_runs(scenario, findings, tally, j);
     }
     if (tally->has_bug && (tally->verdict == NULL || tally->unmet == 0)) {
-        results_add_new_lines(&j->reasons, "", "a run violates an invariant, which is a bug in Recoup");
+        results_add_new_lines(&j->reasons, "",
+                              "a run violates an invariant, which is a bug in Recoup");
     }
 }
 
@@ -269,7 +271,7 @@ static void doubt_completeness(const struct results_tally *tally, struct results
     }
     if (tally->limited > 0) {
         results_add_new_lines(&j->doubts, tally->runs == 1 ? "the" : "a",
-                      " run stopped at its event limit; raise events-max");
+                              " run stopped at its event limit; raise events-max");
     }
 }
 

@@ -54,7 +54,7 @@ struct results_many_summary {
     uint32_t failed;                  // that left no result
     uint64_t unmet_seed, failed_seed; // the first
     uint64_t cause_seeds[MODEL_ROOT_COUNT]; // the first of each cause of a bad outcome
-    uint64_t worst_seed;              // the largest delay, or makespan
+    uint64_t worst_seed;                    // the largest delay, or makespan
     int64_t longest_ns;               // of any run, even if it did not finish
     struct results_summary overall;
     struct results_spread hit_delay; // of the random starts that met a failure of the history
@@ -62,7 +62,7 @@ struct results_many_summary {
     struct results_backlog backlog;
     struct results_many_finding findings[RESULTS_MANY_FINDINGS_MAX];
     uint32_t n_findings;
-    bool bug;     // a finding that no active policy explains
+    bool bug; // a finding that no active policy explains
 };
 
 // Everything of the summary but `overall` and `hit_delay`, which results_many_summarize adds

@@ -302,7 +302,7 @@ static void checks(struct results_page *page, const struct results_many *many,
     }
     results_violations_print(page, "", REPORT_INDENT, &judgement.reasons);
     if (judgement.rejects_output) {
-        results_text_add(words, "to accept any wrong output, add `allow: [wrong-output]` to `expect`");
+        results_text_add(words, "the output can be wrong; " SCENARIO_OUTPUT_ADVICE);
         results_report_paragraph(page, "", RESULTS_RED, words);
     }
     for (uint32_t i = 0; i < many->scenario->n_statistical_bounds; i++) {

@@ -39,14 +39,14 @@ void results_tally_add_record(struct results_tally *tally, const struct results_
     const struct results_record_facts *facts = &record->facts;
     int64_t heap_bytes = 0;
 
-    results_tally_add(tally,
-                      (struct results_tallied_run){
-                          .seed = seed,
-                          .outcome = results_record_outcome(record),
-                          .cause = facts->diagnosis.root,
-                          .has_wrong_output = facts->values[RESULTS_COLUMN_job_wrong_output].value > 0,
-                          .lacks_rows = facts->values[RESULTS_COLUMN_job_splits_missing].value > 0,
-                          .misses_expect = !facts->expectations_met});
+    results_tally_add(
+        tally, (struct results_tallied_run){
+                   .seed = seed,
+                   .outcome = results_record_outcome(record),
+                   .cause = facts->diagnosis.root,
+                   .has_wrong_output = facts->values[RESULTS_COLUMN_job_wrong_output].value > 0,
+                   .lacks_rows = facts->values[RESULTS_COLUMN_job_splits_missing].value > 0,
+                   .misses_expect = !facts->expectations_met});
     tally->has_bug |= facts->unexplained;
     tally->lacks_heap_model |= !results_record_has_heap_model(record);
     if (results_record_cost(record, RESULTS_COST_HEAP, &heap_bytes) &&
@@ -79,13 +79,13 @@ struct results_tally results_tally_of_run(const struct results_run *run)
                                   .verdict = run->verdict,
                                   .no_statistic = RESULTS_BOUND_ONE_RUN};
 
-    results_tally_add(&tally,
-                      (struct results_tallied_run){.seed = config->seed,
-                                                   .outcome = model_result_outcome(result),
-                                                   .cause = result->diagnosis.root,
-                                                   .has_wrong_output = model_has_wrong_output(result),
-                                                   .lacks_rows = result->splits_missing > 0,
-                                                   .misses_expect = !run->verdict->ok});
+    results_tally_add(
+        &tally, (struct results_tallied_run){.seed = config->seed,
+                                             .outcome = model_result_outcome(result),
+                                             .cause = result->diagnosis.root,
+                                             .has_wrong_output = model_has_wrong_output(result),
+                                             .lacks_rows = result->splits_missing > 0,
+                                             .misses_expect = !run->verdict->ok});
     for (uint32_t i = 0; tally.absent == NULL && i < result->n_fired; i++) {
         if (results_lacks_fault(config, result, &result->fired[i])) {
             tally.absent = config->faults[result->fired[i].fault].name;

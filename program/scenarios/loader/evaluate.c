@@ -127,9 +127,9 @@ bool scenario_allows_wrong_output(const struct scenario *scenario)
 // A comment on a rule that is not about the output accepts no damage to it.
 uint64_t scenario_accepted_causes(const struct scenario *scenario)
 {
-    static const enum model_root_cause rules[] = {
-        MODEL_ROOT_SINK_TWICE,   MODEL_ROOT_INPUT_TWICE, MODEL_ROOT_TWICE,
-        MODEL_ROOT_FORWARD_EDGE, MODEL_ROOT_OVERWRITE,   MODEL_ROOT_OUTPUT_FORMAT};
+    static const enum model_root_cause rules[] = {MODEL_ROOT_SINK_TWICE, MODEL_ROOT_INPUT_TWICE,
+                                                  MODEL_ROOT_TWICE,      MODEL_ROOT_FORWARD_EDGE,
+                                                  MODEL_ROOT_OVERWRITE,  MODEL_ROOT_OUTPUT_FORMAT};
     const struct config *config = scenario->flink;
     uint64_t causes = 0;
     for (uint32_t i = 0; config != NULL && i < config->n_allowances; i++) {

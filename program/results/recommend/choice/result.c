@@ -49,7 +49,8 @@ static int judge_point(struct study *study, const struct survey_point *point)
 {
     struct results_findings findings;
     struct scenario expected = {0};
-    int code = sweep_findings_read(&findings, study->survey, point->stored_label, &study->is_judged);
+    int code =
+        sweep_findings_read(&findings, study->survey, point->stored_label, &study->is_judged);
 
     if (code == SQLITE_OK && study->is_judged) {
         code = survey_read_expectations(study->survey, point, &expected);
