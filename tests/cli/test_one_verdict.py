@@ -99,7 +99,8 @@ class OneVerdict(Workspace):
                            ('inline', script | {'config': case.options})):
             self.write(f'{name}.yaml', head + ''.join(
                 f'{key}: {json.dumps(value)}\n' for key, value in (case.scenario | more).items()))
-        self.write('grid.yaml', 'version: 1\nname: grid\nscenario: job.yaml\nseed: 1\n'
+        self.write('grid.yaml', 'version: 1\nname: grid\nscenario: job.yaml\n'
+                   'random-numbers: stratified\n'
                    f'replications: {RUNS}\naxes: [{{path: min-pause, values: [20 s]}}]\n')
 
     def exit_verdict(self, *words):

@@ -34,7 +34,7 @@ axes: [{path: min-pause, values: [10 s, 3 min]}]
 NO_RESTARTS = {'restart-strategy.type': 'none',
                'restart-strategy.exponential-delay.attempts-before-reset-backoff': None}
 EXPIRED = {'# recoup': 'allow SINK-TWICE until 2001-01-01, a test'}
-FAILURE_AFTER_ROWS = '{at: 90%, kill: taskmanager}'
+FAILURE_AFTER_ROWS = '{at: 98%, kill: taskmanager}'
 
 
 class Verdicts(workspace.Workspace):

@@ -166,7 +166,7 @@ static void every_scalar_of_the_result_is_a_column(void **state)
 {
     static const char *const skipped[] = {
         "lost_work_by_cause", "failovers",    "faults",  "findings", "expectations", "assumed",
-        "incomplete",         "not_modelled", "verdict", "doubts"};
+        "incomplete",         "not_modelled", "verdict", "reasons",  "risks",        "doubts"};
     struct support_run s;
     struct results_text text;
     char path[512];

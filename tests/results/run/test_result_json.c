@@ -85,7 +85,8 @@ static void every_key_of_the_contract_is_there(void **state)
     assert_keys(result, "",
                 "schema recoup scenario profile seed events fingerprint fingerprint_layers job "
                 "lost_work_by_cause failovers io protection jobmanager taskmanager faults findings "
-                "findings_total verdict doubts "
+                "findings_total verdict reasons doubts risks "
+                ""
                 "expectations assumed incomplete not_modelled");
     assert_keys(result, "fingerprint_layers", "F1 F2 F3 F4 F5 F6");
     assert_keys(result, "job",
