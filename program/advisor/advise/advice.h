@@ -146,6 +146,8 @@ void advice_take_tuning(struct advice *advice, const struct study *study);
 void advice_add_tuning(const struct advice *advice, struct hazard_report *plan);
 // Measures the rows and chooses one. Fills `plan` and `effects`, unless the job's status changes.
 void advice_decide(struct advice *advice);
+// Its last part: fills `plan`, `effects` and `faults` from the chosen row.
+void advice_describe_effects(struct advice *advice);
 // Whether the first three steps of the decision keep other options beside those as written.
 bool advice_is_harmless(struct advice *advice, const struct hazard_report *plan);
 // Fills `changes` and `risks` from the plan.

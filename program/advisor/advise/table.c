@@ -317,7 +317,7 @@ static void weigh_compaction(struct advice *advice)
     advice->prefers_compaction = choose(pair, 2, SCENARIO_FAILURE_COUNT, 0) == 1;
 }
 
-static void describe_effects(struct advice *advice)
+void advice_describe_effects(struct advice *advice)
 {
     struct advise_job *job = &advice->job;
     const struct advise_trials *current = &advice->rows[ADVICE_AS_WRITTEN].trials;
@@ -358,7 +358,7 @@ void advice_decide(struct advice *advice)
     }
     // Options that were not measured must not be printed.
     if (advice->job.status == ADVISE_OK) {
-        describe_effects(advice);
+        advice_describe_effects(advice);
     }
 }
 

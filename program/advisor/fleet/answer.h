@@ -5,7 +5,7 @@
 #ifndef RECOUP_ADVISOR_FLEET_ANSWER_H
 #define RECOUP_ADVISOR_FLEET_ANSWER_H
 
-#include "advisor/advise/advice.h"
+#include "advisor/fleet/decision.h"
 #include "results/database/database.h"
 
 #define FLEET_TOP 20u // rows of a list in the text
@@ -13,7 +13,7 @@
 // The configurations with which each job is simulated.
 enum fleet_configuration {
     FLEET_TODAY,
-    FLEET_LINES,  // with the whole plan
+    FLEET_LINES,  // with the whole plan; a job of another kind has its own options instead
     FLEET_WITHOUT // FLEET_WITHOUT + i: with the plan except its fix i
 };
 
@@ -57,6 +57,7 @@ struct fleet_facts {
     bool suppresses[FLEET_RULES_MAX]; // by the index of a rule
     struct hazard_job properties;
     char content_key[RESULTS_KEY_SIZE]; // of the resolved scenario, with its bases and traces
+    char files_key[RESULTS_KEY_SIZE];   // of what only the rules see: its comments and scripts
     char message[FLEET_MESSAGE_SIZE];
 };
 
@@ -66,6 +67,7 @@ struct fleet_job {
     int64_t modified_ns;
     struct fleet_facts facts;
     char *scenario;           // imported from a recording; NULL: the file is a scenario
+    struct fleet_decision *decision; // of its own advice; NULL until that is known
     struct fleet_case *cases; // by configuration; NULL until all are simulated
 };
 
@@ -73,6 +75,12 @@ struct fleet_harm {
     uint32_t job;
     uint32_t fix;     // index in the plan
     int64_t later_ns; // mean additional delay per crash
+};
+
+struct fleet_exception { // a job that needs other options than the shared ones
+    uint32_t job;
+    struct fleet_difference *differences;
+    uint32_t n_differences;
 };
 
 struct fleet_answer {
@@ -85,7 +93,10 @@ struct fleet_answer {
     uint32_t runs;          // per job and configuration
     bool interrupted;
     const struct advice *advice; // has no alternatives and no monthly estimate
+    enum fleet_kind shared;      // the kind of the jobs that the advice is for
     // fleet_answer_find sets the rest.
+    struct fleet_exception *exceptions; // in the order of `order`
+    uint32_t n_exceptions;
     uint32_t *order; // the simulated jobs, the most affected first
     uint32_t n_order;
     struct fleet_harm *harms; // the largest first
@@ -100,6 +111,9 @@ void fleet_answer_find(struct fleet_answer *answer);
 // Frees what fleet_answer_find allocated.
 void fleet_answer_release(struct fleet_answer *answer);
 
+// Print the lines that name the jobs which need other options or a decision, and those options.
+void fleet_print_exception_names(const struct fleet_answer *answer, struct results_page *page);
+void fleet_print_exceptions(const struct fleet_answer *answer, struct results_page *page);
 // Appends the answer as text.
 void fleet_text(const struct fleet_answer *answer, const struct results_style *style,
                 struct results_text *text);

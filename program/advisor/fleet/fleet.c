@@ -23,6 +23,28 @@ static void simulate(void *context, const struct advise_variant *variant,
     fleet_pass_simulate(s->fleet, s->store, &(struct fleet_request){variant, trials, n});
 }
 
+static bool shares_options(const struct campaign_fleet *fleet, const struct fleet_job *job)
+{
+    return job->facts.state == FLEET_JOB && job->decision != NULL &&
+           job->decision->kind == fleet->shared;
+}
+
+// Of equally common kinds, that with the most fixes.
+static enum fleet_kind find_common_kind(const struct campaign_fleet *fleet)
+{
+    uint32_t counts[FLEET_KINDS] = {0};
+    enum fleet_kind common = 0;
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        if (fleet->jobs[i].facts.state == FLEET_JOB && fleet->jobs[i].decision != NULL) {
+            counts[fleet->jobs[i].decision->kind]++;
+        }
+    }
+    for (enum fleet_kind kind = 0; kind < FLEET_KINDS; kind++) {
+        common = counts[kind] > counts[common] ? kind : common;
+    }
+    return common;
+}
+
 // The rules see the script of only one job. That must be a script that can damage the output.
 // Otherwise none is best, because its options would seem to be those of all jobs.
 static bool is_better_example(const struct fleet_facts *job, const struct fleet_facts *best)
@@ -40,17 +62,20 @@ static bool is_better_example(const struct fleet_facts *job, const struct fleet_
 static bool is_suppressed_by_all(const struct campaign_fleet *fleet, uint32_t index)
 {
     const bool is_for_sinks = hazard_at(index) == hazard_of_root(MODEL_ROOT_SINK_TWICE);
+    // A job that keeps its recovery cannot have such a rule without suppressing it.
+    const bool is_settled =
+        hazard_at(index)->rules_out_recovery && fleet->shared < FLEET_NO_RECOVERY;
     bool is_suppressed = false;
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         const struct fleet_facts *facts = &fleet->jobs[i].facts;
-        if (facts->state != FLEET_JOB ||
+        if (!shares_options(fleet, &fleet->jobs[i]) ||
             (is_for_sinks && !hazard_can_duplicate(&facts->properties))) {
             continue;
         }
-        if (!facts->suppresses[index]) {
+        if (!facts->suppresses[index] && !is_settled) {
             return false;
         }
-        is_suppressed = true;
+        is_suppressed |= facts->suppresses[index];
     }
     return is_suppressed;
 }
@@ -85,26 +110,27 @@ static void share_comments(struct campaign_fleet *fleet)
     job->context.config = job->scenario.flink = &fleet->config;
 }
 
-// Gives the advice the merged properties of all jobs. One job supplies what the configuration
-// leaves open, such as the storage. Returns false without a job or after an error.
-static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulation)
+// Gives the advice the merged properties of the jobs that share its options. One of them supplies
+// what the configuration leaves open, such as the storage, and is returned. Returns NULL without a
+// job or after an error.
+static const struct fleet_job *open_jobs(struct campaign_fleet *fleet,
+                                         struct simulation *simulation)
 {
     const struct fleet_job *example = NULL;
     struct hazard_job all = {0};
     bool has_own_faults = false;
-    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
-        const struct fleet_facts *facts = &fleet->jobs[i].facts;
-        if (facts->state != FLEET_JOB) {
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        has_own_faults |= job->facts.state == FLEET_JOB && job->facts.has_own_faults;
+        if (!shares_options(fleet, job)) {
             continue;
         }
-        if (example == NULL || is_better_example(facts, &example->facts)) {
-            example = &fleet->jobs[i];
+        if (example == NULL || is_better_example(&job->facts, &example->facts)) {
+            example = job;
         }
-        hazard_job_merge(&all, &facts->properties);
-        has_own_faults = has_own_faults || facts->has_own_faults;
+        hazard_job_merge(&all, &job->facts.properties);
     }
     if (example == NULL || fleet->advice.job.status != ADVISE_OK) {
-        return false;
+        return NULL;
     }
     advise_job_release(&fleet->advice.job);
     enum advise_status status = fleet_job_open(fleet, example, &fleet->example, &fleet->advice.job);
@@ -114,15 +140,17 @@ static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulatio
     }
     fleet->advice.job.fleet =
         (struct advise_fleet){fleet->n_jobs, has_own_faults, simulate, simulation};
-    return status == ADVISE_OK;
+    return status == ADVISE_OK ? example : NULL;
 }
 
-// Returns false and leaves no plan if the choice could not be completed.
-static bool choose_plan(struct advice *advice)
+// The pooled runs only describe the choice, because they would let many jobs outvote the harm to
+// one. Returns false and leaves no plan if the runs could not be completed.
+static bool adopt_plan(struct advice *advice, const struct fleet_job *example)
 {
     advice_propose(advice, NULL);
     advice_decide(advice);
     if (advice->job.status == ADVISE_OK) {
+        advice_set_outcome(advice, &example->decision->outcome);
         advice_review_plan(advice);
     }
     return advice->job.status == ADVISE_OK;
@@ -318,7 +346,10 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
         answer->period_ns = options->input.rates.period_ns > 0
                                 ? options->input.rates.period_ns
                                 : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);
-        if (open_jobs(fleet, &simulation) && choose_plan(&fleet->advice)) {
+        fleet_pass_decide(fleet, &store);
+        answer->shared = fleet->shared = find_common_kind(fleet);
+        const struct fleet_job *example = open_jobs(fleet, &simulation);
+        if (example != NULL && adopt_plan(&fleet->advice, example)) {
             measure(fleet, answer->period_ns);
         }
     }
@@ -340,6 +371,7 @@ void campaign_fleet_release(struct campaign_fleet *fleet)
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         free(fleet->jobs[i].name);
         free(fleet->jobs[i].scenario);
+        free(fleet->jobs[i].decision);
         free(fleet->jobs[i].cases);
     }
     free(fleet->jobs);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup advise --jobs`: finds one plan for all jobs of a folder and simulates each job with it.
-// Results are cached in a database, so a repeated command resumes.
+// `recoup advise --jobs`: advises each job of a folder alone, and finds one plan for the jobs of
+// the most common kind. Results are cached in a database, so a repeated command resumes.
 #ifndef RECOUP_ADVISOR_FLEET_FLEET_H
 #define RECOUP_ADVISOR_FLEET_FLEET_H
 
@@ -33,7 +33,8 @@ struct campaign_fleet {
     struct campaign_fleet_options options;
     struct fleet_job *jobs;
     uint32_t n_jobs;
-    struct advice advice; // its job is one of them, with the merged properties of all
+    enum fleet_kind shared; // that most jobs have
+    struct advice advice;   // its job is one of those, with their merged properties
     struct fleet_source example;
     struct config config; // that job's, with the comments that count for all
     struct config_allowance *comments;
@@ -44,7 +45,7 @@ struct campaign_fleet {
     char message[512]; // after a failure, or a warning
 };
 
-// Sets `jobs`, `advice`, `period_ns` and `interrupted` in the answer. Returns false with a
+// Sets the members of the answer that fleet_answer_find needs. Returns false with a
 // `message`. The fleet must be released in both cases.
 bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_fleet_options *options,
                         struct fleet_answer *answer);

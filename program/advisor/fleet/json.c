@@ -43,6 +43,8 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
 {
     results_json_object(json);
     results_json_put_string(json, "job", job->name);
+    results_json_put_string(json, "choice", advice_row_name(fleet_kind_row(job->decision->kind)));
+    results_json_put_bool(json, "must_decide", job->decision->must_decide);
     results_json_put_u64(json, "stages", job->facts.stages);
     results_json_put_u64(json, "subtasks", job->facts.subtasks);
     results_json_put_u64(json, "slots", job->facts.slots);
@@ -55,6 +57,26 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
     put_case(json, "crash_today", &job->cases[FLEET_TODAY]);
     put_case(json, "crash_with_lines", &job->cases[FLEET_LINES]);
     results_json_end_object(json);
+}
+
+static void put_exceptions(struct results_json *json, const struct fleet_answer *a)
+{
+    results_json_put_array(json, "exceptions");
+    for (const struct fleet_exception *one = a->exceptions; one < a->exceptions + a->n_exceptions;
+         one++) {
+        results_json_object(json);
+        results_json_put_string(json, "job", a->jobs[one->job].name);
+        results_json_put_array(json, "lines");
+        for (uint32_t i = 0; i < one->n_differences; i++) {
+            results_json_object(json);
+            results_json_put_string(json, "key", one->differences[i].key);
+            results_json_put_string(json, "value", one->differences[i].value);
+            results_json_end_object(json);
+        }
+        results_json_end_array(json);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
 }
 
 static void put_harms(struct results_json *json, const struct fleet_answer *a)
@@ -110,6 +132,7 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
     advice_choices_json(a->advice, &json);
     advice_effects_json(a->advice, &json);
     put_lines(&json, a);
+    put_exceptions(&json, a);
     advice_caveats_json(a->advice, &json);
     results_json_put_array(&json, "jobs");
     for (uint32_t i = 0; i < a->n_order; i++) {

@@ -24,9 +24,16 @@ struct fleet_request {
 void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job *job,
                      struct campaign_reply *reply);
 // Replies with FLEET_MESSAGE_SIZE bytes that say why the job cannot be simulated. If they are "",
-// the struct advise_runs of each trial follow.
+// its struct fleet_decision follows.
+void fleet_work_decide(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                       struct campaign_reply *reply);
+// The same, with the struct advise_runs of each trial.
 void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
                          const struct fleet_request *request, struct campaign_reply *reply);
+
+// Whether a job is simulated with the options of its own advice in place of a variant's fixes.
+bool fleet_has_own_options(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                           const struct advise_variant *variant);
 
 // Copies the first of the errors about the job at `path`, without that path.
 void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,
@@ -41,6 +48,8 @@ void fleet_source_release(struct fleet_source *source);
 // pass.c: distributes jobs among workers. Errors go to the status of the advice's
 // job, and nothing is done unless that is ADVISE_OK. Reads all files.
 void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store);
+// Advises each job alone.
+void fleet_pass_decide(struct campaign_fleet *fleet, struct fleet_store *store);
 // Simulates all jobs in the trials of a request.
 void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
                          const struct fleet_request *request);

@@ -11,12 +11,15 @@
 
 #define ITEM_WALL_NS INT64_C(900000000000) // 15 min
 
+enum pass_kind { PASS_READ, PASS_DECIDE, PASS_SIMULATE };
+
 // An item is the index of a job.
 struct pass {
+    enum pass_kind kind;
     struct campaign_fleet *fleet;
     struct fleet_store *store;
-    const struct fleet_request *request; // NULL: the pass reads the files
-    char key[RESULTS_KEY_SIZE];          // of the request in the cache
+    const struct fleet_request *request; // of PASS_SIMULATE
+    char key[RESULTS_KEY_SIZE];          // of that request in the cache
     uint64_t n_missing, n_ended; // items for the workers
 };
 
@@ -28,10 +31,26 @@ static struct fleet_job *job_of(const struct pass *pass, uint64_t item)
 static bool is_missing(void *context, uint64_t item)
 {
     const struct pass *pass = context;
-    uint32_t state = job_of(pass, item)->facts.state;
-    return pass->request == NULL
-               ? state == FLEET_NEW
-               : state == FLEET_JOB && pass->request->trials[0]->jobs[item] == NULL;
+    const struct fleet_job *job = job_of(pass, item);
+    if (pass->kind == PASS_READ) {
+        return job->facts.state == FLEET_NEW;
+    }
+    return job->facts.state == FLEET_JOB &&
+           (pass->kind == PASS_DECIDE ? job->decision == NULL
+                                      : pass->request->trials[0]->jobs[item] == NULL);
+}
+
+// A job's own options follow from its decision, so that key stands for them.
+static void find_key(const struct pass *pass, const struct fleet_job *job,
+                     char key[RESULTS_KEY_SIZE])
+{
+    char own[RESULTS_KEY_SIZE] = "";
+    const char *const parts[] = {pass->key, own};
+    if (pass->kind == PASS_DECIDE ||
+        fleet_has_own_options(pass->fleet, job, pass->request->variant)) {
+        fleet_store_decision_key(pass->store, &pass->fleet->options.input, job, own);
+    }
+    results_key(parts, 2, key);
 }
 
 static void skip(struct fleet_job *job, const char *reason)
@@ -75,10 +94,6 @@ static void take_runs(struct pass *pass, uint64_t item, const char *bytes, size_
 {
     const struct fleet_request *request = pass->request;
     size_t at = FLEET_MESSAGE_SIZE;
-    if (size >= at && bytes[0] != '\0') {
-        skip(job_of(pass, item), bytes);
-        return;
-    }
     for (uint32_t i = 0; i < request->n_trials; i++) {
         size_t part = size > at ? size_of_runs(bytes + at, size - at) : 0;
         if (part == 0) {
@@ -95,10 +110,17 @@ static void take_runs(struct pass *pass, uint64_t item, const char *bytes, size_
     }
 }
 
-static void take_reply(struct pass *pass, uint64_t item, const void *bytes, size_t size)
+static void take_reply(struct pass *pass, uint64_t item, const char *bytes, size_t size)
 {
-    if (pass->request == NULL) {
-        take_facts(job_of(pass, item), bytes, size);
+    struct fleet_job *job = job_of(pass, item);
+    if (pass->kind == PASS_READ) {
+        take_facts(job, bytes, size);
+    } else if (size < FLEET_MESSAGE_SIZE) {
+        return;
+    } else if (bytes[0] != '\0') {
+        skip(job, bytes);
+    } else if (pass->kind == PASS_DECIDE) {
+        job->decision = fleet_decision_read(bytes + FLEET_MESSAGE_SIZE, size - FLEET_MESSAGE_SIZE);
     } else {
         take_runs(pass, item, bytes, size);
     }
@@ -110,8 +132,10 @@ static void work(void *context, void *worker, uint64_t item, struct campaign_rep
 {
     const struct pass *pass = context;
     (void)worker;
-    if (pass->request == NULL) {
+    if (pass->kind == PASS_READ) {
         fleet_work_read(pass->fleet, job_of(pass, item), reply);
+    } else if (pass->kind == PASS_DECIDE) {
+        fleet_work_decide(pass->fleet, job_of(pass, item), reply);
     } else {
         fleet_work_simulate(pass->fleet, (uint32_t)item, pass->request, reply);
     }
@@ -124,9 +148,11 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     struct fleet_job *job = job_of(pass, item);
     pass->n_ended++;
     if (outcome->end == CAMPAIGN_ANSWERED) {
-        take_reply(pass, item, outcome->bytes, outcome->size);
-        if (pass->request != NULL && job->facts.state == FLEET_JOB) {
-            fleet_store_put(pass->store, pass->key, job, outcome->bytes, outcome->size);
+        take_reply(pass, item, (const char *)outcome->bytes, outcome->size);
+        if (pass->kind != PASS_READ && job->facts.state == FLEET_JOB) {
+            char key[RESULTS_KEY_SIZE];
+            find_key(pass, job, key);
+            fleet_store_put(pass->store, key, job, outcome->bytes, outcome->size);
         }
         return !pass->store->failed;
     }
@@ -167,8 +193,12 @@ static void run_pass(struct pass *pass)
     struct advise_job *job = &fleet->advice.job;
     for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->fleet->n_jobs; item++) {
         struct results_text reply = {0};
-        if (pass->request != NULL && is_missing(pass, item) &&
-            fleet_store_get(pass->store, pass->key, job_of(pass, item), &reply)) {
+        char key[RESULTS_KEY_SIZE];
+        if (pass->kind == PASS_READ || !is_missing(pass, item)) {
+            continue;
+        }
+        find_key(pass, job_of(pass, item), key);
+        if (fleet_store_get(pass->store, key, job_of(pass, item), &reply)) {
             take_reply(pass, item, reply.data, reply.size);
         }
         results_text_release(&reply);
@@ -198,13 +228,18 @@ static void run_pass(struct pass *pass)
 
 void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store)
 {
-    run_pass(&(struct pass){.fleet = fleet, .store = store});
+    run_pass(&(struct pass){.kind = PASS_READ, .fleet = fleet, .store = store});
+}
+
+void fleet_pass_decide(struct campaign_fleet *fleet, struct fleet_store *store)
+{
+    run_pass(&(struct pass){.kind = PASS_DECIDE, .fleet = fleet, .store = store});
 }
 
 void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
                          const struct fleet_request *request)
 {
-    struct pass pass = {.fleet = fleet, .store = store, .request = request};
+    struct pass pass = {.kind = PASS_SIMULATE, .fleet = fleet, .store = store, .request = request};
     unsigned types = 0;
     for (uint32_t i = 0; i < request->n_trials; i++) {
         types |= ADVISE_ONLY(request->trials[i]->type);

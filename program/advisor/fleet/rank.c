@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Ranks the jobs of a fleet, and finds the fixes that delay one of them.
+// Ranks the jobs of a fleet, and finds those that need other options or that a fix delays.
 #include <stdlib.h>
 
 #include "advisor/fleet/answer.h"
@@ -103,6 +103,22 @@ static void find_harms(struct fleet_answer *a)
     util_sort(a->harms, a->n_harms, sizeof(*a->harms), is_more_harmful, NULL);
 }
 
+static void find_exceptions(struct fleet_answer *a)
+{
+    a->exceptions = util_calloc((size_t)a->n_order + 1, sizeof(*a->exceptions));
+    for (uint32_t i = 0; i < a->n_order; i++) {
+        struct fleet_exception one = {.job = a->order[i]};
+
+        one.differences = fleet_decision_compare(a->jobs[one.job].decision, &a->advice->plan,
+                                                 a->shared, &one.n_differences);
+        if (one.n_differences > 0) {
+            a->exceptions[a->n_exceptions++] = one;
+        } else {
+            free(one.differences);
+        }
+    }
+}
+
 void fleet_answer_find(struct fleet_answer *a)
 {
     size_t n_fixes = a->advice->plan.n_findings;
@@ -116,11 +132,18 @@ void fleet_answer_find(struct fleet_answer *a)
         }
     }
     util_sort(a->order, a->n_order, sizeof(*a->order), is_more_affected, a);
+    find_exceptions(a);
     find_harms(a);
 }
 
 void fleet_answer_release(struct fleet_answer *a)
 {
+    for (uint32_t i = 0; i < a->n_exceptions; i++) {
+        free(a->exceptions[i].differences);
+    }
+    free(a->exceptions);
+    a->exceptions = NULL;
+    a->n_exceptions = 0;
     free(a->order);
     free(a->harms);
     free(a->total);

@@ -144,6 +144,19 @@ void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
     make_key(&text, key);
 }
 
+void fleet_store_decision_key(struct fleet_store *store, const struct advise_input *input,
+                              const struct fleet_job *job, char key[RESULTS_KEY_SIZE])
+{
+    struct results_text text = {0};
+    results_text_format(&text, "%s decision %s %d %" PRId64 " %zu", store->key,
+                        job->facts.files_key, input->accepts_duplicates, input->failure.pause_ns,
+                        sizeof(struct fleet_decision));
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        results_text_format(&text, " %a", input->rates.per_month[type]);
+    }
+    make_key(&text, key);
+}
+
 static void put_cache_keys(struct results_statement *s, const char *key,
                            const struct fleet_job *job)
 {

@@ -25,6 +25,9 @@ bool fleet_store_open(struct fleet_store *store, const char *path,
 void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
                      const struct advise_variant *variant, unsigned types,
                      char key[RESULTS_KEY_SIZE]);
+// Computes the key of a job's own advice.
+void fleet_store_decision_key(struct fleet_store *store, const struct advise_input *input,
+                              const struct fleet_job *job, char key[RESULTS_KEY_SIZE]);
 // Appends the cached reply for an unchanged job. Returns false if it is absent or damaged.
 bool fleet_store_get(struct fleet_store *store, const char *key, const struct fleet_job *job,
                      struct results_text *reply);

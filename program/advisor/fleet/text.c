@@ -236,12 +236,14 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
     print_import_warning(a, is_inexact,
                          "the simulation does not reproduce the recorded duration of these jobs",
                          &page);
+    fleet_print_exception_names(a, &page);
     print_headline(a, &page);
     print_month(a, &page);
     struct document document = {0};
 
     advice_add_options(a->advice, &document);
     print_part(&document, &page);
+    fleet_print_exceptions(a, &page);
     print_contributions(a, &page);
     print_harms(a, &page);
     advice_add_notes(a->advice, &document);

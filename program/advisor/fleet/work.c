@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The work of a worker process: reading one file, or simulating one job with one set of options.
+// The work of a worker process: reading one file, advising one job, or simulating it with one set
+// of options.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "advisor/fleet/parts.h"
@@ -10,6 +12,8 @@
 #include "results/database/identity.h"
 #include "sim/assert.h"
 #include "util/memory_limit.h"
+
+#define CHANGED "it changed during the simulation"
 
 // A worker is one of several processes already, so it makes its runs itself.
 static enum advise_status execute_here(void *context, struct campaign_many *campaign)
@@ -33,8 +37,8 @@ static enum advise_status execute_here(void *context, struct campaign_many *camp
     return ADVISE_OK;
 }
 
-enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                                  struct fleet_source *source, struct advise_job *opened)
+static struct advise_input input_of(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                                    struct fleet_source *source)
 {
     struct advise_input input = fleet->options.input;
     results_text_format(&source->path, "%s/%s", fleet->options.folder, job->name);
@@ -49,6 +53,13 @@ enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const stru
     input.chooses_failure = false; // the options for several jobs are not tuned
     input.execute = execute_here;
     input.execute_context = source;
+    return input;
+}
+
+enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                                  struct fleet_source *source, struct advise_job *opened)
+{
+    const struct advise_input input = input_of(fleet, job, source);
     return advise_job_open(opened, &input);
 }
 
@@ -152,6 +163,21 @@ static bool concerns_output(const struct hazard_finding *finding)
            (rule->impact == HAZARD_WRONG_OUTPUT || rule->rules_out_recovery);
 }
 
+static void find_files_key(const struct advise_job *job, struct fleet_facts *facts)
+{
+    struct results_text text = {0};
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        results_text_char(&text, facts->suppresses[i] ? '1' : '0');
+    }
+    for (const struct config_script *at = &job->scenario.cluster->script;
+         at != NULL && at->text != NULL; at = at->previous) {
+        results_text_add(&text, at->text);
+    }
+    const char *whole = results_text_string(&text);
+    results_key(&whole, 1, facts->files_key);
+    results_text_release(&text);
+}
+
 // What the job's own files add to the configuration that all jobs share.
 static void describe_files(const struct advise_job *job, struct fleet_facts *facts)
 {
@@ -191,6 +217,7 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job)
     if (facts->state == FLEET_JOB) {
         find_content_key(&opened, facts->content_key);
         describe_files(&opened, facts);
+        find_files_key(&opened, facts);
     }
     facts->properties = opened.context.job;
     facts->has_own_faults =
@@ -228,6 +255,37 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
 
 // --- simulating ----------------------------------------------------------------------------------
 
+void fleet_work_decide(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                       struct campaign_reply *reply)
+{
+    struct fleet_source source = {.has_fixes = true};
+    const struct advise_input input = input_of(fleet, job, &source);
+    struct advice *advice = util_malloc(sizeof(*advice));
+    struct results_text bytes = {0};
+    const enum advise_status status = advice_find_plan(advice, &input);
+    if (status == ADVISE_OK && has_changed(&advice->job, job)) {
+        (void)snprintf(source.failure, sizeof(source.failure), CHANGED);
+    } else if (status == ADVISE_OK) {
+        advice_hide_jvm_options(advice);
+        fleet_decision_write(advice, &bytes);
+    } else if (status != ADVISE_ABORTED) {
+        explain(&advice->job, source.failure);
+    }
+    campaign_reply_add(reply, source.failure, sizeof(source.failure));
+    campaign_reply_add(reply, results_text_string(&bytes), bytes.size);
+    results_text_release(&bytes);
+    advice_release(advice);
+    free(advice);
+    fleet_source_release(&source);
+}
+
+bool fleet_has_own_options(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                           const struct advise_variant *variant)
+{
+    return job->decision->kind != fleet->shared && variant->plan != NULL &&
+           variant->plan->n_findings > 0;
+}
+
 void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
                          const struct fleet_request *request, struct campaign_reply *reply)
 {
@@ -243,8 +301,13 @@ void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
     variant.job_index = index;
     variant.usual = advise_trial_runs(request->trials[0]->usual, index);
     if (fleet_job_open(fleet, job, &source, &opened) == ADVISE_OK && has_changed(&opened, job)) {
-        (void)snprintf(source.failure, sizeof(source.failure), "it changed during the simulation");
+        (void)snprintf(source.failure, sizeof(source.failure), CHANGED);
     } else {
+        if (fleet_has_own_options(fleet, job, &variant)) {
+            variant.plan = NULL;
+            variant.omitted = NULL;
+            fleet_decision_overrides(job->decision, &opened.base);
+        }
         trials = advise_simulate(&opened, &variant, types);
     }
     if (opened.status != ADVISE_OK && opened.status != ADVISE_ABORTED) {
