@@ -73,9 +73,10 @@ static uint32_t find_point(const struct advice *advice, const struct tradeoff *t
         !advice_rows_agree(advice, advice->chosen, ADVICE_ALL_FIXES)) {
         return SURVEY_NONE;
     }
-    return advice_has_tuning(advice) || (advice->is_tuned && advice->tuning.n_sets == 0)
-               ? t->best
-               : t->survey->fixed;
+    if (advice_has_tuning(advice)) {
+        return advice->tunings[advice->tuning].point;
+    }
+    return advice->is_tuned && advice->n_tunings == 0 ? t->best : t->survey->fixed;
 }
 
 static void describe(const struct advice *advice, const struct tradeoff *t,

@@ -59,8 +59,7 @@ struct choice_shares advice_row_shares(const struct advice *advice, enum advice_
 
 bool advice_asks_to_decide(const struct advice *advice)
 {
-    return choice_needs_owner(advice_row_shares(advice, advice->chosen),
-                              advice_row_shares(advice, advice->with_duplicates));
+    return advice->asks_to_decide;
 }
 
 enum tradeoff_status advice_status(const struct advice *advice)
@@ -76,8 +75,11 @@ enum tradeoff_status advice_status(const struct advice *advice)
 
 bool advice_offers_row(const struct advice *advice, enum advice_row_id id)
 {
-    if (id == ADVICE_AS_WRITTEN || id == ADVICE_COMPACTED) {
-        return id == ADVICE_AS_WRITTEN || advice->prefers_compaction;
+    if (id == ADVICE_COMPACTED || id == ADVICE_HELD_BACK) {
+        return id == ADVICE_COMPACTED ? advice->prefers_compaction : advice->prefers_held_back;
+    }
+    if (id == ADVICE_AS_WRITTEN) {
+        return true;
     }
     return !advice_rows_agree(advice, id, ADVICE_AS_WRITTEN) &&
            (id == advice->chosen ||
@@ -240,7 +242,9 @@ void advice_release(struct advice *advice)
     hazard_report_release(&advice->findings);
     hazard_report_release(&advice->plan);
     hazard_report_release(&advice->proposed);
-    hazard_overrides_release(&advice->tuning);
+    for (uint32_t i = 0; i < ADVICE_TUNINGS_MAX; i++) {
+        hazard_overrides_release(&advice->tunings[i].options);
+    }
     for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
         hazard_report_release(&advice->rows[id].plan);
     }

@@ -3,7 +3,7 @@
 // The advice: the options to change for a job, and their simulated effect on each failure type.
 //
 // Data flows one way. plan.c proposes the fixes, a sweep tunes the settings for them (tuning.c),
-// table.c measures some fixed rows and chooses one, and text/ prints the result.
+// table.c chooses one of the rows that rows.c measures, and text/ prints the result.
 #ifndef RECOUP_ADVISOR_ADVISE_ADVICE_H
 #define RECOUP_ADVISOR_ADVISE_ADVICE_H
 
@@ -11,6 +11,7 @@
 #include "advisor/advise/experiments/trial.h"
 #include "advisor/advise/timeout_options.h"
 #include "results/recommend/choice/choose.h"
+#include "results/recommend/choice/prefer.h"
 #include "results/recommend/stored/advice.h"
 #include "results/statistics/claim.h"
 
@@ -18,6 +19,7 @@
 #define ADVICE_REMEDIES_MAX 6u
 #define ADVICE_TITLE_SIZE 64u
 #define ADVICE_LEFT_OUT_MAX 8u
+#define ADVICE_TUNINGS_MAX 3u
 
 enum advice_row_id {
     // The five choices, in the order of preference.
@@ -29,6 +31,7 @@ enum advice_row_id {
     // These are only shown.
     ADVICE_AS_WRITTEN,
     ADVICE_COMPACTED,
+    ADVICE_HELD_BACK, // all fixes without the comment `holding_comment`; measured only if it exists
     ADVICE_ROWS
 };
 
@@ -78,11 +81,21 @@ struct advice_choice {
     bool has_fixes; // false: only those that belong to every row
     bool lacks_xrs;
     bool lacks_recovery;
+    bool delays_restarts;
+    bool keeps_restart_strategy; // because a sweep varies one of its options
+    bool ignores_comment;        // that suppresses RECOVERY-OFF
     bool raises_parallelism; // to what the job has in the simulation
     // The fixes that make the job slower without a failure.
     const struct hazard *left_out[ADVICE_LEFT_OUT_MAX];
     uint32_t n_left_out;
     struct advice_tolerances timeouts;
+};
+
+// The values of one point of a sweep.
+struct advice_tuning {
+    struct hazard_overrides options; // pairs of a key and a value
+    char values[HAZARD_TEXT_SIZE];   // "min-pause to 10 s"
+    uint32_t point;                  // in the survey of the shown condition
 };
 
 // Where most of the work is lost with the recommended options.
@@ -97,9 +110,12 @@ struct advice {
     struct advice_choice choice;   // with all fixes
     struct hazard_report proposed; // its plan, for which the settings are tuned
 
-    // The tuned options, as pairs of a key and a value.
-    struct hazard_overrides tuning;
-    char tuned_values[HAZARD_TEXT_SIZE]; // "min-pause to 10 s"
+    // The best values and the next best. If the table drops them all, the row ADVICE_TUNED has the
+    // best ones, and its `step` and `failure` say why.
+    struct advice_tuning tunings[ADVICE_TUNINGS_MAX];
+    uint32_t n_tunings;
+    uint32_t tuning;                     // the index of those in the tuned rows
+    char tuned_values[HAZARD_TEXT_SIZE]; // their `values`
     bool is_tuned;                       // a sweep has chosen, even if it changed nothing
     char untuned[HAZARD_TEXT_SIZE];      // a sentence on why it has not, or ""
     char ruled_out[HAZARD_TEXT_SIZE];    // a sentence on the pauses that it omits, or ""
@@ -108,7 +124,12 @@ struct advice {
     struct advice_row rows[ADVICE_ROWS];
     enum advice_row_id chosen;
     enum advice_row_id with_duplicates; // the choice if the user accepted them
+    bool asks_to_decide;                // see advice_asks_to_decide
+    bool is_close;                      // even after more runs, chance may have decided
     bool prefers_compaction;            // that row would be chosen over `chosen`
+    // A comment that suppresses RECOVERY-OFF and so holds fixes back, or NULL.
+    const struct config_allowance *holding_comment;
+    bool prefers_held_back; // without it, the row ADVICE_HELD_BACK would be chosen over `chosen`
 
     struct hazard_report plan;    // the recommended fixes
     struct hazard_report changes; // the plan, and the exempt errors to suppress
@@ -142,6 +163,8 @@ void advice_build_plan(const struct advice *advice, const struct advice_choice *
 void advice_tune(struct advice *advice);
 // Takes the best values of a sweep that has the proposed fixes.
 void advice_take_tuning(struct advice *advice, const struct study *study);
+// Puts the values with this index into the tuned rows that are built from now on.
+void advice_select_tuning(struct advice *advice, uint32_t index);
 // Adds those values to a plan.
 void advice_add_tuning(const struct advice *advice, struct hazard_report *plan);
 // Measures the rows and chooses one. Fills `plan` and `effects`, unless the job's status changes.

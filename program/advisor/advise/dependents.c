@@ -74,6 +74,27 @@ bool advice_has_unlisted_timeout(const struct scenario_sweep *sweep)
     return false;
 }
 
+bool advice_varies_restart_strategy(const struct hazard_context *context,
+                                    const struct scenario_sweep *sweep)
+{
+    const char *delay = hazard_restart_delay_key(&(struct hazard_check){.context = context});
+
+    // The fixes replace every strategy but this one.
+    if (sweep == NULL || delay == NULL || strcmp(delay, KEY_INITIAL_BACKOFF) == 0) {
+        return false;
+    }
+    const size_t length = (size_t)(strrchr(delay, '.') - delay) + 1;
+
+    for (uint32_t a = 0; a < sweep->n_axes; a++) {
+        const char *key = scenario_flink_key_of_path(sweep->axes[a].path);
+
+        if (key != NULL && strncmp(key, delay, length) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool moves_other_timeouts(const struct advice *advice, const struct scenario_sweep *sweep,
                                  const char *key)
 {

@@ -14,5 +14,9 @@ bool advice_has_unlisted_timeout(const struct scenario_sweep *sweep);
 // with it.
 void advice_write_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
                              const struct scenario_axis *axis, struct results_text *text);
+// Whether a sweep, which may be NULL, varies an option of a restart strategy that the job has and
+// that the fixes would replace.
+bool advice_varies_restart_strategy(const struct hazard_context *context,
+                                    const struct scenario_sweep *sweep);
 
 #endif

@@ -2,8 +2,8 @@
 //
 // Proposes the fixes. The catalogue (flink/hazards/) derives them from the job, the configuration
 // and the rates, until no rule asks for another one. A rule needs no run that shows its problem,
-// because a few dozen runs miss rare failures. Only the heap, the restart limit and the duration of
-// the run without a failure are measured.
+// because a few dozen runs miss rare failures. Only the heap, the restart limit and delay, and the
+// duration of the run without a failure are measured.
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -46,6 +46,7 @@ static bool skips(const struct advice *advice, const struct advice_choice *choic
     }
     return (choice->lacks_recovery && hazard->enables_recovery) ||
            (choice->lacks_xrs && hazard == hazard_find("STOP")) ||
+           (choice->keeps_restart_strategy && hazard == hazard_find("NO-RESTART")) ||
            (!choice->has_fixes && !is_required(advice, hazard));
 }
 
@@ -71,11 +72,45 @@ static void disable_recovery(const struct hazard_context *context, struct hazard
     }
 }
 
+// For fixes that no rule of `lint` asks for.
+static void add_remedy(const struct hazard_context *context, const struct hazard *hazard,
+                       struct hazard_report *plan)
+{
+    struct hazard_context fixed = *context;
+    struct hazard_finding finding;
+
+    fixed.applied = plan;
+    hazard_remedy(&fixed, hazard, &finding);
+    if (finding.accepted == NULL && finding.fix.n_options > 0) {
+        hazard_report_add(plan, &finding);
+    }
+}
+
+// ZooKeeper's client suspends its connection in a pause of a third of the session, which the
+// servers limit. The longer timeouts then gain nothing unless the JobManager tolerates that.
+static bool pause_suspends_connection(const struct hazard_context *context,
+                                      const struct advice_choice *choice,
+                                      const struct hazard_report *plan)
+{
+    struct hazard_context fixed = *context;
+    struct hazard_check check = {.context = &fixed};
+    const int64_t granted_ns = context->job.session_granted_max_ns;
+
+    fixed.applied = plan;
+    const int64_t asked_ns = hazard_value(&check, KEY_SESSION_TIMEOUT).number;
+    const int64_t session_ns = granted_ns > 0 && granted_ns < asked_ns ? granted_ns : asked_ns;
+
+    return hazard_ha(&check) == MODEL_HA_ZOOKEEPER &&
+           choice->timeouts.split_wait_ns > session_ns / 3;
+}
+
 static void add_fixes(const struct advice *advice, const struct hazard_context *context,
                       const struct advice_choice *choice, struct hazard_report *plan)
 {
     const struct hazard **skipped = util_calloc((size_t)hazard_count() + 1, sizeof(void *));
     const struct hazard *restart = hazard_find("NO-RESTART");
+    const struct hazard *suspension = hazard_find("ZOOKEEPER-BREAK");
+    const struct hazard *delay = hazard_find("RESTART-DELAY");
 
     for (uint32_t i = 0, n = 0; i < hazard_count(); i++) {
         if (skips(advice, choice, hazard_at(i))) {
@@ -86,14 +121,15 @@ static void add_fixes(const struct advice *advice, const struct hazard_context *
         disable_recovery(context, plan);
     }
     if (!skips(advice, choice, restart) && hazard_restart_limit_is_low(context)) {
-        struct hazard_finding finding;
-
-        hazard_remedy(context, restart, &finding);
-        if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0) {
-            hazard_report_add(plan, &finding);
-        }
+        add_remedy(context, restart, plan);
     }
     hazard_plan_extend(context, skipped, plan);
+    if (!skips(advice, choice, suspension) && pause_suspends_connection(context, choice, plan)) {
+        add_remedy(context, suspension, plan);
+    }
+    if (!skips(advice, choice, delay) && choice->delays_restarts) {
+        add_remedy(context, delay, plan);
+    }
     free((void *)skipped);
 }
 
@@ -105,6 +141,7 @@ void advice_build_plan(const struct advice *advice, const struct advice_choice *
     struct hazard_finding timeouts;
 
     context.job.needs_parallelism = choice->raises_parallelism;
+    context.unsuppressed = choice->ignores_comment ? hazard_find("RECOVERY-OFF") : NULL;
     hazard_report_release(plan);
     add_fixes(advice, &context, choice, plan);
     advice_timeouts_fix(&context, plan, &choice->timeouts, &timeouts);
@@ -121,18 +158,23 @@ void advice_build_plan(const struct advice *advice, const struct advice_choice *
 
 // --- what is measured ----------------------------------------------------------------------------
 
-static const struct advise_trial *try_usual(struct advice *advice,
-                                            const struct advice_choice *choice, uint32_t runs)
+static struct advise_trials try_failures(struct advice *advice, const struct advice_choice *choice,
+                                         uint32_t runs, unsigned types)
 {
     struct hazard_report plan = {0};
 
     advice_build_plan(advice, choice, &plan);
-    const struct advise_variant variant = {.plan = &plan, .runs = runs};
-    const struct advise_trial *trial =
-        advise_simulate(&advice->job, &variant, ADVISE_ONLY(NONE)).of[NONE];
+    const struct advise_trials trials =
+        advise_simulate(&advice->job, &(struct advise_variant){.plan = &plan, .runs = runs}, types);
 
     hazard_report_release(&plan);
-    return trial;
+    return trials;
+}
+
+static const struct advise_trial *try_usual(struct advice *advice,
+                                            const struct advice_choice *choice, uint32_t runs)
+{
+    return try_failures(advice, choice, runs, ADVISE_ONLY(NONE)).of[NONE];
 }
 
 static double slowdown_of(struct advice *advice, const struct advice_choice *choice)
@@ -231,6 +273,44 @@ static void leave_out_slow_fixes(struct advice *advice)
     hazard_report_release(&plan);
 }
 
+// The delay gains only if subtasks are long, and every other restart pays for it.
+static bool restart_delay_helps(struct advice *advice)
+{
+    const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
+    struct advise_job *job = &advice->job;
+    struct advice_choice delayed = advice->choice;
+
+    delayed.delays_restarts = true;
+    const struct results_comparison change = advise_compare(
+        job,
+        try_failures(advice, &advice->choice, advise_many_runs(job), ADVISE_ONLY(lost)).of[lost],
+        try_failures(advice, &delayed, advise_many_runs(job), ADVISE_ONLY(lost)).of[lost]);
+    const struct results_difference *delay = &change.costs[RESULTS_COST_EFFECTIVE_DELAY];
+
+    if (!delay->clear || delay->mean >= 0) {
+        return false;
+    }
+    const unsigned types = advise_tested_types(job);
+    const struct advise_trials before =
+        try_failures(advice, &advice->choice, advise_many_runs(job), types);
+    const struct advise_trials after = try_failures(advice, &delayed, advise_many_runs(job), types);
+
+    return advise_find_harm(job, &before, &after) == SCENARIO_FAILURE_COUNT;
+}
+
+static bool can_delay_restarts(const struct advice *advice)
+{
+    struct advice_choice delayed = advice->choice;
+    struct hazard_report plan = {0};
+
+    delayed.delays_restarts = true;
+    advice_build_plan(advice, &delayed, &plan);
+    const bool has_fix = hazard_report_find(&plan, hazard_find("RESTART-DELAY")) != NULL;
+
+    hazard_report_release(&plan);
+    return has_fix;
+}
+
 void advice_propose(struct advice *advice, const struct scenario_sweep *sweep)
 {
     struct advise_job *job = &advice->job;
@@ -239,6 +319,7 @@ void advice_propose(struct advice *advice, const struct scenario_sweep *sweep)
 
     hazard_lint(&job->context, &advice->findings);
     advice->choice.has_fixes = true;
+    advice->choice.keeps_restart_strategy = advice_varies_restart_strategy(&job->context, sweep);
     if (job->input.path != NULL) {
         job->context.job.losses_per_hour =
             hour.total - hour.of[SCENARIO_FAILURE_KILLED] - hour.of[SCENARIO_FAILURE_STOPPED];
@@ -250,6 +331,7 @@ void advice_propose(struct advice *advice, const struct scenario_sweep *sweep)
         advice->choice.raises_parallelism =
             slowdown_of(advice, &advice->choice) > RESULTS_SLOWDOWN_MAX;
         leave_out_slow_fixes(advice);
+        advice->choice.delays_restarts = can_delay_restarts(advice) && restart_delay_helps(advice);
     }
     advice_build_plan(advice, &advice->choice, &advice->proposed);
 }

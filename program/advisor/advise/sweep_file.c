@@ -292,8 +292,8 @@ static void write_buffer_sizes(const struct advice *advice, struct results_text 
     write_axis(advice, "buffer-size", KEY_BUFFER_SIZE, &values, text);
 }
 
-// The sweep chooses the last axis first. The pause comes last, because a buffer that holds the
-// snapshots can save the same work without the bytes of a shorter pause.
+// The sweep chooses the last axis first. The buffer comes before the pause, because one that holds
+// the snapshots can save the same work without the bytes of a shorter pause.
 static void write_default_axes(struct advice *advice, bool has_tables, struct results_text *text)
 {
     struct axis_values timeouts = {0};

@@ -13,63 +13,89 @@
 #include "results/recommend/text/text.h"
 
 // Returns false if the path is no option that can be pasted.
-static bool add_option(struct advice *advice, const char *path, const char *stored)
+static bool add_option(struct hazard_overrides *options, const char *path, const char *stored)
 {
     const char *key = tradeoff_option_of(path, stored);
     char value[HAZARD_VALUE_SIZE];
 
     if (key != NULL) {
         tradeoff_option_value(key, stored, value);
-        hazard_overrides_add(&advice->tuning, "%s", key);
-        hazard_overrides_add(&advice->tuning, "%s", value);
+        hazard_overrides_add(options, "%s", key);
+        hazard_overrides_add(options, "%s", value);
     }
     return key != NULL;
 }
 
-static bool add_setting(struct advice *advice, const struct survey_axis *axis,
+static bool add_setting(struct hazard_overrides *options, const struct survey_axis *axis,
                         const struct survey_setting *setting, const struct survey_setting *before)
 {
-    bool is_option = add_option(advice, axis->path, setting->text);
+    bool is_option = add_option(options, axis->path, setting->text);
 
     for (uint32_t i = 0; is_option && i < setting->n_with; i++) {
         if (before == NULL || i >= before->n_with ||
             strcmp(before->with[i].text, setting->with[i].text) != 0) {
-            is_option = add_option(advice, setting->with[i].path, setting->with[i].text);
+            is_option = add_option(options, setting->with[i].path, setting->with[i].text);
         }
     }
     return is_option;
 }
 
+// Returns false, and leaves no options, if some value of the point cannot be pasted.
+static bool read_point(const struct survey *survey, uint32_t index, struct advice_tuning *tuning)
+{
+    const struct survey_point *point = &survey->points[index];
+    const struct survey_point *fixed =
+        survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed] : NULL;
+    struct results_text text = {0};
+    bool can_paste = true;
+
+    for (uint32_t a = 0; can_paste && a < survey->n_axes; a++) {
+        if (!tradeoff_is_given(&survey->axes[a]) && point->values[a] != SURVEY_NONE &&
+            (fixed != NULL ? fixed->values[a] != point->values[a]
+                           : !point->settings[a].is_current)) {
+            can_paste = add_setting(&tuning->options, &survey->axes[a], &point->settings[a],
+                                    fixed != NULL ? &fixed->settings[a] : NULL);
+        }
+    }
+    if (!can_paste) {
+        hazard_overrides_release(&tuning->options);
+    }
+    tradeoff_describe_values(survey, point, fixed, " to ", &text);
+    (void)snprintf(tuning->values, sizeof(tuning->values), "%s", results_text_string(&text));
+    tuning->point = index;
+    results_text_release(&text);
+    return can_paste;
+}
+
+void advice_select_tuning(struct advice *advice, uint32_t index)
+{
+    advice->tuning = index;
+    memcpy(advice->tuned_values, advice->tunings[index].values, sizeof(advice->tuned_values));
+}
+
 void advice_take_tuning(struct advice *advice, const struct study *study)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const struct survey *survey = t->survey;
-    struct results_text text = {0};
+    uint32_t points[ADVICE_TUNINGS_MAX];
 
     advice->is_tuned = t->best != SURVEY_NONE && t->gap != TRADEOFF_ONE_MOMENT;
-    if (!advice->is_tuned) {
-        return;
-    }
-    const struct survey_point *best = &survey->points[t->best];
-    const struct survey_point *fixed =
-        survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed] : NULL;
+    const uint32_t n = advice->is_tuned ? tradeoff_rank(t, points, ADVICE_TUNINGS_MAX) : 0;
 
-    for (uint32_t a = 0; advice->is_tuned && a < survey->n_axes; a++) {
-        if (!tradeoff_is_given(&survey->axes[a]) && best->values[a] != SURVEY_NONE &&
-            (fixed != NULL ? fixed->values[a] != best->values[a] : !best->settings[a].is_current)) {
-            advice->is_tuned = add_setting(advice, &survey->axes[a], &best->settings[a],
-                                           fixed != NULL ? &fixed->settings[a] : NULL);
+    for (uint32_t i = 0; i < n; i++) {
+        if (!read_point(t->survey, points[i], &advice->tunings[i])) {
+            advice->is_tuned = i > 0;
+            break;
         }
+        if (advice->tunings[i].options.n_sets == 0) {
+            break;
+        }
+        advice->n_tunings++;
     }
-    if (!advice->is_tuned) {
-        hazard_overrides_release(&advice->tuning);
+    if (n > 0 && !advice->is_tuned) {
         (void)snprintf(advice->untuned, sizeof(advice->untuned),
                        "The options omit the best row's values, because some are not Flink's.");
     }
-    tradeoff_describe_values(survey, best, fixed, " to ", &text);
-    (void)snprintf(advice->tuned_values, sizeof(advice->tuned_values), "%s",
-                   results_text_string(&text));
-    results_text_release(&text);
+    advice_select_tuning(advice, 0);
 }
 
 static void remove_option(struct hazard_report *plan, const char *key)
@@ -97,13 +123,14 @@ static void remove_option(struct hazard_report *plan, const char *key)
 void advice_add_tuning(const struct advice *advice, struct hazard_report *plan)
 {
     struct hazard_finding finding = {.hazard = hazard_find("TUNING"), .severity = HAZARD_NOTE};
+    const struct hazard_overrides *options = &advice->tunings[advice->tuning].options;
 
-    for (uint32_t i = 0; i < advice->tuning.n_sets; i += 2) {
-        const char *key = advice->tuning.sets[i];
+    for (uint32_t i = 0; i < options->n_sets; i += 2) {
+        const char *key = options->sets[i];
 
         remove_option(plan, key);
         hazard_fix_set(&advice->job.context, &finding.fix, hazard_processes_of(key), key,
-                       advice->tuning.sets[i + 1]);
+                       options->sets[i + 1]);
     }
     hazard_cost(&finding.fix, "The best balance of failures, lost work and I/O in a sweep.");
     if (finding.fix.n_options > 0) {

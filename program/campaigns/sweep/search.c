@@ -32,7 +32,7 @@ static uint32_t point_of(const struct sweep_campaign *campaign, const struct sur
 }
 
 // Moves each condition to the choice of a step.
-static bool choose_centers(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
+static bool choose_centers(struct sweep_campaign *campaign, uint32_t step, struct search *search)
 {
     struct survey survey;
     int code = survey_read_alone(&survey, &campaign->database, campaign->plan.sweep_id);
@@ -40,8 +40,8 @@ static bool choose_centers(struct sweep_campaign *campaign, uint32_t axis, struc
         const struct survey *part = survey.conditions[c].survey;
         struct tradeoff t = {.survey = part, .rows = util_calloc(part->n_points, sizeof(*t.rows))};
 
-        code = tradeoff_follow_steps(&t);
-        uint32_t point = point_of(campaign, part, axis > 0 ? t.centers[axis - 1] : t.best);
+        code = tradeoff_follow_steps(&t, step + 1);
+        uint32_t point = point_of(campaign, part, t.best);
 
         free(t.rows);
         if (code == SQLITE_OK && point != SCENARIO_SWEEP_NO_POINT) {
@@ -89,9 +89,20 @@ void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs)
     }
 }
 
-static bool take_step(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
+static uint32_t axis_of(const struct scenario_sweep *sweep, uint32_t step)
+{
+    uint32_t last = sweep->n_axes;
+
+    for (uint32_t axis = 0; axis < sweep->n_axes; axis++) {
+        last = results_axis_is_tuned_last(sweep->axes[axis].path) ? axis : last;
+    }
+    return results_step_axis(step, sweep->n_axes, last);
+}
+
+static bool take_step(struct sweep_campaign *campaign, uint32_t step, struct search *search)
 {
     const struct scenario_sweep *sweep = search->sweep;
+    const uint32_t axis = axis_of(sweep, step);
     struct campaign_sweep_outcome *outcome = campaign->outcome;
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         if (results_point_is_in_step(sweep, search->centers[sweep->points[p].condition], axis, p)) {
@@ -103,7 +114,7 @@ static bool take_step(struct sweep_campaign *campaign, uint32_t axis, struct sea
     memset(outcome->states, 0, sizeof(outcome->states));
     outcome->bugs = 0;
     outcome->wrong = 0;
-    return sweep_run_one(campaign, sweep, search->runs) && choose_centers(campaign, axis, search);
+    return sweep_run_one(campaign, sweep, search->runs) && choose_centers(campaign, step, search);
 }
 
 bool sweep_search(struct sweep_campaign *campaign)
@@ -117,8 +128,8 @@ bool sweep_search(struct sweep_campaign *campaign)
         search.centers[c] = sweep->conditions[c].fixed_point;
     }
     bool ok = sweep_search_count_steps(sweep) > 0 || sweep_run_one(campaign, sweep, search.runs);
-    for (uint32_t axis = sweep->n_axes; ok && !campaign->outcome->drained && axis-- > 0;) {
-        ok = !has_step(sweep, axis) || take_step(campaign, axis, &search);
+    for (uint32_t step = 0; ok && !campaign->outcome->drained && step < sweep->n_axes; step++) {
+        ok = !has_step(sweep, axis_of(sweep, step)) || take_step(campaign, step, &search);
     }
     free(search.runs);
     free(search.centers);

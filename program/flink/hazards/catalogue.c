@@ -115,7 +115,8 @@ static void find_suppression(const struct hazard_context *context, struct hazard
 {
     for (uint32_t i = 0; i < context->config->n_allowances; i++) {
         const struct config_allowance *comment = &context->config->allowances[i];
-        if (scenario_choice_index(finding->hazard->name, comment->rule, true) != 0) {
+        if (finding->hazard == context->unsuppressed ||
+            scenario_choice_index(finding->hazard->name, comment->rule, true) != 0) {
             continue;
         }
         if (is_refuted(context, finding, comment)) {

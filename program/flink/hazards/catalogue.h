@@ -181,6 +181,7 @@ struct hazard_context {
     const char *today;                   // "2026-12-18"; NULL: suppressions do not expire
     const struct hazard_report *applied; // fixes that count as made; may be NULL
     bool accepts_duplicates;             // as if a comment suppressed SINK-TWICE
+    const struct hazard *unsuppressed;   // as if no comment suppressed it; may be NULL
 };
 
 // The context of a configuration without a job. NULL stands for Flink's defaults.

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "flink/hazards/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "results/run/history.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/metrics.h"
@@ -132,6 +134,24 @@ bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t cente
     }
     return point == center ||
            (!varied->is_condition && strcmp(varied->path, SCENARIO_SWEEP_FIXES_AXIS) != 0);
+}
+
+// The gain of a short flush interval shows only once the snapshot pause is short.
+bool results_axis_is_tuned_last(const char *path)
+{
+    const char *key = scenario_flink_key_of_path(path);
+
+    return key != NULL && strcmp(key, KEY_FLUSH_INTERVAL) == 0;
+}
+
+uint32_t results_step_axis(uint32_t step, uint32_t n_axes, uint32_t last)
+{
+    const uint32_t axis = n_axes - 1 - step;
+
+    if (last >= n_axes || axis > last) {
+        return axis;
+    }
+    return axis > 0 ? axis - 1 : last;
 }
 
 bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point)

@@ -13,6 +13,10 @@
 // step on a condition axis or on the fixes has only its center.
 bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t center, uint32_t axis,
                               uint32_t point);
+// Whether a stepwise sweep varies the axis with this path after all others.
+bool results_axis_is_tuned_last(const char *path);
+// The axis of a step. They go from the last to the first, but `last` ends them if it is an axis.
+uint32_t results_step_axis(uint32_t step, uint32_t n_axes, uint32_t last);
 // Whether a point runs if each condition keeps its current values. Only a stepwise sweep omits
 // some.
 bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point);

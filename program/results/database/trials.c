@@ -25,6 +25,7 @@ enum {
     IS_CUT_EARLY,
     IS_WRONG,
     LACKS_ROWS,
+    IS_HIT,
     BUSY,
     HAS_COSTS,
     FIRST_COST
@@ -59,6 +60,7 @@ static void encode_run(const struct results_observation *run, unsigned char *byt
                              [IS_CUT_EARLY] = run->is_cut_early,
                              [IS_WRONG] = run->has_wrong_output,
                              [LACKS_ROWS] = run->lacks_rows,
+                             [IS_HIT] = run->is_hit,
                              [BUSY] = (uint64_t)run->busy_ns};
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         words[HAS_COSTS] |= (uint64_t)run->has_cost[cost] << cost;
@@ -86,6 +88,7 @@ static bool decode_run(const unsigned char *bytes, struct results_observation *r
                                         .is_cut_early = words[IS_CUT_EARLY] != 0,
                                         .has_wrong_output = words[IS_WRONG] != 0,
                                         .lacks_rows = words[LACKS_ROWS] != 0,
+                                        .is_hit = words[IS_HIT] != 0,
                                         .busy_ns = (int64_t)words[BUSY]};
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run->has_cost[cost] = (words[HAS_COSTS] >> cost & 1) != 0;

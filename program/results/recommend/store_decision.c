@@ -9,6 +9,7 @@
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
+#include "results/recommend/choice/result.h"
 #include "results/recommend/text/text.h"
 
 #define OF_SWEEP_SQL                                                                               \
@@ -203,6 +204,7 @@ int study_store_all(struct results_database *database, bool is_missing_only)
         int code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
 
         code = code == SQLITE_OK && survey.n_runs > 0 ? study_decide(&study, &survey, NULL) : code;
+        code = code == SQLITE_OK && survey.n_runs > 0 ? study_judge(&study) : code;
         s.code = code == SQLITE_OK ? study_store(&survey, survey.n_runs > 0 ? &study : NULL) : code;
         study_release(&study);
         survey_release(&survey);

@@ -260,15 +260,19 @@ static void compare_cost(const struct pairing *p, uint32_t cost,
 }
 
 static void compare_outcomes(const struct pairing *p, enum model_outcome least,
-                             struct results_shift *shift)
+                             bool counts_leftovers, struct results_shift *shift)
 {
     uint32_t counts[SIDES] = {0, 0};
 
     for (int side = 0; side < SIDES; side++) {
         for (size_t i = 0; i < p->n[side]; i++) {
-            p->values[side][i] = p->runs[side][i]->outcome >= least;
-            p->positions[i] = p->runs[side][i]->position;
-            counts[side] += p->runs[side][i]->outcome >= least;
+            const struct results_observation *run = p->runs[side][i];
+            const bool is_counted =
+                run->outcome >= least || (counts_leftovers && run->has_wrong_output);
+
+            p->values[side][i] = is_counted;
+            p->positions[i] = run->position;
+            counts[side] += is_counted;
         }
     }
     *shift = (struct results_shift){.before = counts[BASELINE],
@@ -298,9 +302,10 @@ static void compare_pairing(struct pairing *p, unsigned parts,
     comparison->is_paired = p->is_paired;
     comparison->pairs = (uint32_t)p->n[p->n[BASELINE] < p->n[CANDIDATE] ? BASELINE : CANDIDATE];
     if ((parts & RESULTS_COMPARE_OUTCOMES) != 0) {
-        compare_outcomes(p, MODEL_OUTCOME_FAILED, &comparison->bad);
-        compare_outcomes(p, MODEL_OUTCOME_HUNG, &comparison->hung);
-        compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, &comparison->wrong);
+        compare_outcomes(p, MODEL_OUTCOME_FAILED, false, &comparison->bad);
+        compare_outcomes(p, MODEL_OUTCOME_HUNG, false, &comparison->hung);
+        compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, false, &comparison->wrong);
+        compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, true, &comparison->any_wrong);
     }
 
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
@@ -366,40 +371,6 @@ enum results_preference results_judge_outcomes_by(const struct results_compariso
     }
     return test(&comparison->hung, context) == RESULTS_CLEARLY_WORSE ? RESULTS_CLEARLY_WORSE
                                                                      : RESULTS_NO_CLEAR_DIFFERENCE;
-}
-
-// A single pair has no interval. It is all that the user asked for, so it decides.
-static enum results_preference test_clearly(const struct results_shift *shift, const void *context)
-{
-    (void)context;
-    if (!shift->share.clear && !(shift->share.n == 1 && shift->share.any)) {
-        return RESULTS_NO_CLEAR_DIFFERENCE;
-    }
-    return shift->share.mean < 0.0 ? RESULTS_CLEARLY_BETTER : RESULTS_CLEARLY_WORSE;
-}
-
-enum results_preference results_judge_outcomes(const struct results_comparison *comparison)
-{
-    return results_judge_outcomes_by(comparison, test_clearly, NULL);
-}
-
-enum results_preference results_prefer(const struct results_comparison *comparison,
-                                       enum results_cost cost)
-{
-    const struct results_difference *difference = &comparison->costs[cost];
-    enum results_preference outcomes = results_judge_outcomes(comparison);
-
-    if (outcomes != RESULTS_NO_CLEAR_DIFFERENCE || !difference->clear) {
-        return outcomes;
-    }
-    if (difference->mean < 0.0) {
-        return rises(&comparison->bad) || rises(&comparison->wrong) ? RESULTS_NO_CLEAR_DIFFERENCE
-                                                                    : RESULTS_CLEARLY_BETTER;
-    }
-    bool has_fewer = comparison->bad.added < comparison->bad.removed ||
-                     comparison->wrong.added < comparison->wrong.removed;
-
-    return has_fewer ? RESULTS_NO_CLEAR_DIFFERENCE : RESULTS_CLEARLY_WORSE;
 }
 
 double results_slowdown(const struct results_comparison *comparison)

@@ -20,6 +20,7 @@ struct results_observation {
     bool is_cut_early;           // see results_is_cut_early
     bool has_wrong_output;       // also of a failed or hung run; see model_has_wrong_output
     bool lacks_rows;             // otherwise wrong output consists of duplicates
+    bool is_hit;                 // by a failure of a history
     int64_t busy_ns;             // the slot time of all attempts
     bool has_cost[RESULTS_COST_COUNT];
     int64_t costs[RESULTS_COST_COUNT];
@@ -85,6 +86,7 @@ struct results_comparison {
     struct results_shift bad;   // failed, hung or wrong output
     struct results_shift hung;  // hung or wrong output, which raise no alarm on a cluster
     struct results_shift wrong; // wrong output
+    struct results_shift any_wrong; // that, or what a failed run has left
     struct results_difference costs[RESULTS_COST_COUNT];
 };
 
@@ -126,11 +128,5 @@ typedef enum results_preference results_shift_test(const struct results_shift *s
 // balance, however many failures it prevents.
 enum results_preference results_judge_outcomes_by(const struct results_comparison *comparison,
                                                   results_shift_test *test, const void *context);
-// The definition of "fewer failures" and "more failures": that judgement for clear differences.
-enum results_preference results_judge_outcomes(const struct results_comparison *comparison);
-// Judges the candidate. Its outcomes decide if they differ clearly. Otherwise a clear difference in
-// the cost decides, unless the outcomes point the other way.
-enum results_preference results_prefer(const struct results_comparison *comparison,
-                                       enum results_cost cost);
 
 #endif

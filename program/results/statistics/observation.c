@@ -14,6 +14,7 @@ struct results_observation results_observe(const struct results_record *record, 
     run.busy_ns = record->facts.values[RESULTS_COLUMN_job_busy_ns].value;
     run.has_wrong_output = record->facts.values[RESULTS_COLUMN_job_wrong_output].value > 0;
     run.lacks_rows = record->facts.values[RESULTS_COLUMN_job_splits_missing].value > 0;
+    run.is_hit = record->facts.values[RESULTS_COLUMN_history_failures].value > 0;
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
     }

@@ -285,25 +285,21 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
 
 // --- all of it -----------------------------------------------------------------------------------
 
-bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
-                         double cost_b)
+// A run that fails early loses little work, so bad outcomes and flagged values come first.
+static bool loses_less(const struct survey_point *a, const struct survey_point *b)
 {
     double bad_a = results_outcomes_bad_share(&a->outcomes);
     double bad_b = results_outcomes_bad_share(&b->outcomes);
     int order = results_rank(bad_a, a->flagged != NULL, bad_b, b->flagged != NULL);
 
     if (order == 0) {
-        order = results_rank(bad_a, cost_a, bad_b, cost_b);
+        order = results_rank(bad_a, a->all[SURVEY_LOST_WORK].mean, bad_b,
+                             b->all[SURVEY_LOST_WORK].mean);
     }
     return order != 0 ? order < 0 : a->all[SURVEY_BYTES].mean < b->all[SURVEY_BYTES].mean;
 }
 
-static bool loses_less(const struct survey_point *a, const struct survey_point *b)
-{
-    return survey_ranks_before(a, a->all[SURVEY_LOST_WORK].mean, b, b->all[SURVEY_LOST_WORK].mean);
-}
-
-static int find_best(struct survey *survey)
+static int find_least_lost_work(struct survey *survey)
 {
     int code = SQLITE_OK;
 
@@ -418,7 +414,7 @@ static void rank_causes(struct survey *survey)
 
 int survey_digest(struct survey *survey)
 {
-    int code = find_best(survey);
+    int code = find_least_lost_work(survey);
 
     count_points(survey);
     find_seeds(survey);

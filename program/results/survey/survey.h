@@ -280,7 +280,9 @@ struct survey {
     const char *builds;   // compilers and libraries
     const char *started;  // first and last start of a run, UTC; ""
     const char *ended;
-    uint32_t best;  // first by survey_ranks_before and mean lost work; SURVEY_NONE without runs
+    // The point with the least lost work among those with the fewest bad runs, or SURVEY_NONE. It
+    // is a reference for the charts, and recommends nothing.
+    uint32_t best;
     uint32_t worst; // most lost work
     enum survey_metric cost; // of bytes, requests and price the one in which the points differ most
     uint32_t n_crashes;
@@ -369,10 +371,6 @@ uint64_t survey_heap_need_bytes(const struct survey_point *point);
 // Whether the runs of a point miss a statistical bound.
 bool survey_misses_bound(const struct survey_point *point);
 
-// Returns whether point a ranks before point b: by bad outcomes, then unflagged before flagged,
-// then by the given costs, then by bytes written.
-bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
-                         double cost_b);
 // Appends a point's bad outcomes and mean costs, as results_summary_describe does.
 void survey_describe(const struct survey_point *point, const struct results_style *style,
                      struct results_text *text);

@@ -57,6 +57,11 @@ struct results_comparison advise_compare(struct advise_job *job,
                                          const struct advise_trial *baseline,
                                          const struct advise_trial *candidate);
 
+// Returns the first failure type under which the candidate clearly adds delay or lost work, or
+// SCENARIO_FAILURE_COUNT.
+enum scenario_failure_type advise_find_harm(struct advise_job *job,
+                                            const struct advise_trials *baseline,
+                                            const struct advise_trials *candidate);
 // The largest share by which a trial without a failure is slower than another for any job. It is
 // infinite if runs no longer end.
 double advise_slowdown(struct advise_job *job, const struct advise_trial *baseline,

@@ -185,6 +185,30 @@ struct results_comparison advise_compare(struct advise_job *job,
     return comparison;
 }
 
+static bool clearly_rises(const struct results_comparison *change, enum results_cost cost)
+{
+    return change->costs[cost].clear &&
+           change->costs[cost].mean >
+               results_negligible_ns(change->costs[RESULTS_COST_FAULTLESS].baseline_mean);
+}
+
+enum scenario_failure_type advise_find_harm(struct advise_job *job,
+                                            const struct advise_trials *baseline,
+                                            const struct advise_trials *candidate)
+{
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_comparison change =
+            advise_compare(job, baseline->of[type], candidate->of[type]);
+
+        if (type != SCENARIO_FAILURE_NONE &&
+            (clearly_rises(&change, RESULTS_COST_LOST_WORK) ||
+             clearly_rises(&change, RESULTS_COST_EFFECTIVE_DELAY))) {
+            return type;
+        }
+    }
+    return SCENARIO_FAILURE_COUNT;
+}
+
 double advise_slowdown(struct advise_job *job, const struct advise_trial *baseline,
                        const struct advise_trial *candidate)
 {

@@ -11,6 +11,8 @@
 #define SAME_COST 0.05    // relative
 #define SLOWDOWN_MAX 0.05 // likewise
 #define ROUNDING 1e-9     // a share that equals its limit is within it
+// The cells share their seeds, so their mean varies more than that of independent ones.
+#define CLOSE_ERRORS 3
 
 void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has_wrong_output,
                   bool lacks_rows, bool accepts_duplicates)
@@ -189,6 +191,34 @@ uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint
         prefer_sound(&table);
     }
     return take_cheap(&table);
+}
+
+// The standard error of the mean share of runs that finish with wrong output.
+static double silent_error(const struct choice_cell *cells, uint32_t n_cells)
+{
+    double variance = 0;
+    uint32_t n = 0;
+
+    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
+        const double share = choice_share(cell, cell->silent);
+
+        variance += cell->runs > 0 ? share * (1 - share) / cell->runs : 0;
+        n += cell->runs > 0;
+    }
+    return n > 0 ? sqrt(variance) / n : 0;
+}
+
+bool choice_is_close(const struct choice_row *rows, uint32_t n_rows, uint32_t n_cells,
+                     uint32_t current)
+{
+    for (uint32_t i = 0; is_sound(&rows[current], n_cells) && i < n_rows; i++) {
+        if (rows[i].is_candidate && rows[i].slowdown <= SLOWDOWN_MAX &&
+            fabs(mean_of(rows[i].cells, n_cells, SILENT) - SILENT_MAX) <
+                CLOSE_ERRORS * silent_error(rows[i].cells, n_cells)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool choice_needs_owner(struct choice_shares chosen, struct choice_shares accepting)

@@ -66,6 +66,9 @@ struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cel
 // Returns the row to take, or CHOICE_NONE if no candidate passes the first step. The rows are in
 // the order of preference, and have `n_cells` each. `current` may be CHOICE_NONE.
 uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint32_t current);
+// Whether chance may have decided the first step for a candidate, so that more runs are needed.
+bool choice_is_close(const struct choice_row *rows, uint32_t n_rows, uint32_t n_cells,
+                     uint32_t current);
 // Whether a choice that accepts duplicates prevents so many failures that the owner must decide.
 bool choice_needs_owner(struct choice_shares chosen, struct choice_shares accepting);
 

@@ -45,7 +45,8 @@ static struct results_tally tally_point(const struct survey_point *point)
     return tally;
 }
 
-static int judge_point(struct study *study, const struct survey_point *point)
+static int judge_point(struct study *study, const struct survey_point *point,
+                       struct results_judgement *judgement)
 {
     struct results_findings findings;
     struct scenario expected = {0};
@@ -60,8 +61,7 @@ static int judge_point(struct study *study, const struct survey_point *point)
         char *occasion = util_format("with %s", point->label);
 
         tally.occasion = occasion;
-        results_judge(&expected, &findings, &tally, 1, &study->result);
-        study->result.wrong = NULL;
+        results_judge(&expected, &findings, &tally, 1, judgement);
         free(occasion);
     }
     scenario_release(&expected);
@@ -69,10 +69,31 @@ static int judge_point(struct study *study, const struct survey_point *point)
     return code;
 }
 
-// One row that fails settles the verdict, and a screen has no room for the reasons of all.
-static bool goes_on(const struct study *study, int code)
+// One row that fails settles the verdict, and a screen has no room for the reasons of all. But
+// every condition's best row is judged, because it is recommended only if it does not fail.
+static int judge_condition(struct study *study, uint32_t condition)
 {
-    return code == SQLITE_OK && study->is_judged && study->result.reasons.size == 0;
+    struct tradeoff *t = &study->tradeoffs[condition];
+    int code = SQLITE_OK;
+
+    for (uint32_t i = 0; code == SQLITE_OK && study->is_judged && i < t->survey->n_points; i++) {
+        const bool is_settled = study->result.reasons.size > 0;
+        struct results_judgement judgement = {0};
+
+        if (study_judges(study, condition, i) && (!is_settled || i == t->best)) {
+            code = judge_point(study, &t->survey->points[i], &judgement);
+        }
+        if (i == t->best && judgement.reasons.size > 0) {
+            t->fails_sweep = true;
+            t->recommended = SURVEY_NONE;
+            t->status = TRADEOFF_NONE;
+        }
+        if (!is_settled) {
+            results_judgement_add(&study->result, &judgement);
+        }
+        results_judgement_release(&judgement);
+    }
+    return code;
 }
 
 int study_judge(struct study *study)
@@ -95,12 +116,8 @@ int study_judge(struct study *study)
     if (has_advice(study, study->shown)) {
         results_judgement_add(&study->result, &study->advice.judgement);
     }
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        const struct survey *part = study->tradeoffs[c].survey;
-
-        for (uint32_t i = 0; goes_on(study, code) && i < part->n_points; i++) {
-            code = study_judges(study, c, i) ? judge_point(study, &part->points[i]) : code;
-        }
+    for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
+        code = judge_condition(study, c);
     }
     return code;
 }

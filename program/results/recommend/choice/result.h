@@ -9,8 +9,9 @@
 
 // Whether the stored runs of a point in a condition's survey are judged.
 bool study_judges(const struct study *study, uint32_t condition, uint32_t point);
-// Sets `result` and `is_judged`, if the study is of a whole sweep. It stays unjudged if the
-// database lacks the findings of such a point. Returns a SQLite code.
+// Sets `result` and `is_judged`, if the study is of a whole sweep, and withdraws the recommendation
+// of a best row that fails. It stays unjudged if the database lacks the findings of such a point.
+// Returns a SQLite code.
 int study_judge(struct study *study);
 
 #endif

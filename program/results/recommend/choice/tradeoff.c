@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/database/definition.h"
 #include "results/survey/review.h"
 #include "util/allocate.h"
 #include "util/sort.h"
@@ -16,32 +17,25 @@
 
 // --- points as rows ------------------------------------------------------------------------------
 
-static struct choice_cell count_runs(const struct survey_point *point, bool accepts_duplicates)
+static void count_run(struct choice_cell *cell, const struct survey_run *run,
+                      bool accepts_duplicates)
+{
+    choice_count(cell, run->outcome, run->has_wrong_output, run->lacks_rows, accepts_duplicates);
+}
+
+// Most starts in a history meet no failure, and would make every risk look small.
+static struct choice_cell count_for_choice(const struct survey *survey,
+                                           const struct survey_point *point)
 {
     struct choice_cell cell = {0};
 
     for (const struct survey_run *run = point->runs; run < point->runs + point->n_runs; run++) {
-        choice_count(&cell, run->outcome, run->has_wrong_output, run->lacks_rows,
-                     accepts_duplicates);
+        if (point->faults.hits.runs == 0 || run->is_hit || run->failovers > 0 ||
+            run->outcome != MODEL_OUTCOME_FINISHED) {
+            count_run(&cell, run, survey->accepts_duplicates);
+        }
     }
     return cell;
-}
-
-struct choice_cell tradeoff_count(const struct survey_point *point)
-{
-    struct choice_cell sum =
-        point->n_members > 0 ? (struct choice_cell){0} : count_runs(point, false);
-
-    for (uint32_t m = 0; m < point->n_members; m++) {
-        const struct choice_cell cell = count_runs(point->members[m], false);
-
-        sum.runs += cell.runs;
-        sum.failed += cell.failed;
-        sum.wrong += cell.wrong;
-        sum.silent += cell.silent;
-        sum.bad += cell.bad;
-    }
-    return sum;
 }
 
 // A pooled point has a part for each condition. Any other point is its only part.
@@ -53,6 +47,18 @@ static uint32_t count_parts(const struct survey_point *point)
 static const struct survey_point *part_of(const struct survey_point *point, uint32_t index)
 {
     return point->n_members > 0 ? point->members[index] : point;
+}
+
+struct choice_cell tradeoff_count(const struct survey_point *point)
+{
+    struct choice_cell cell = {0};
+
+    for (uint32_t m = 0; m < count_parts(point); m++) {
+        for (uint32_t i = 0; i < part_of(point, m)->n_runs; i++) {
+            count_run(&cell, &part_of(point, m)->runs[i], false);
+        }
+    }
+    return cell;
 }
 
 static double mean_of(const struct survey_point *point, enum survey_metric metric)
@@ -113,7 +119,7 @@ static void fill_row(struct table *table, uint32_t index, uint32_t current, doub
 
     *row = (struct choice_row){.cells = cells, .cost = cost};
     for (uint32_t m = 0; m < table->n_cells; m++) {
-        cells[m] = count_runs(part_of(point, m), survey->accepts_duplicates);
+        cells[m] = count_for_choice(survey, part_of(point, m));
         if (current != SURVEY_NONE) {
             row->slowdown =
                 fmax(row->slowdown,
@@ -250,8 +256,8 @@ static double cost_of(const struct survey_point *point, enum survey_metric metri
     return exp(sum / count_parts(point));
 }
 
-// Chooses among the points of one step or, with SURVEY_NONE, among all.
-static int choose_along(struct tradeoff *t, uint32_t axis, uint32_t current)
+// Returns the costs by point, for the points of one step or, with SURVEY_NONE, for all.
+static double *list_costs(const struct tradeoff *t, uint32_t axis)
 {
     const struct survey *survey = t->survey;
     const enum survey_metric metric =
@@ -267,20 +273,32 @@ static int choose_along(struct tradeoff *t, uint32_t axis, uint32_t current)
 
         costs[i] = is_row ? cost_of(point, metric, least_bytes, least_requests) : (double)NAN;
     }
-    int code = tradeoff_choose(survey, current, costs, t->rows, &t->best);
+    return costs;
+}
+
+static int choose_along(struct tradeoff *t, uint32_t axis, uint32_t current)
+{
+    double *costs = list_costs(t, axis);
+    int code = tradeoff_choose(t->survey, current, costs, t->rows, &t->best);
 
     free(costs);
     return code;
 }
 
-int tradeoff_follow_steps(struct tradeoff *t)
+int tradeoff_follow_steps(struct tradeoff *t, uint32_t n_steps)
 {
     const struct survey *survey = t->survey;
     uint32_t center = survey->fixed;
+    uint32_t last = SURVEY_NONE;
     int code = SQLITE_OK;
 
+    for (uint32_t axis = 0; axis < survey->n_axes; axis++) {
+        last = results_axis_is_tuned_last(survey->axes[axis].path) ? axis : last;
+    }
     t->best = center;
-    for (uint32_t axis = survey->n_axes; axis-- > 0;) {
+    for (uint32_t step = 0; step < n_steps; step++) {
+        const uint32_t axis = results_step_axis(step, survey->n_axes, last);
+
         t->centers[axis] = center;
         if (code == SQLITE_OK && center != SURVEY_NONE && tradeoff_is_varied(&survey->axes[axis])) {
             code = choose_along(t, axis, center);
@@ -288,6 +306,42 @@ int tradeoff_follow_steps(struct tradeoff *t)
         }
     }
     return code;
+}
+
+// Whether a point has every value in which another differs from the survey's `fixed` point.
+static bool has_changes_of(const struct survey *survey, uint32_t point, uint32_t other)
+{
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const uint32_t value = survey->points[other].values[a];
+
+        if (survey->points[point].values[a] != value &&
+            (survey->fixed == SURVEY_NONE || survey->points[survey->fixed].values[a] != value)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+uint32_t tradeoff_rank(const struct tradeoff *t, uint32_t *points, uint32_t n_max)
+{
+    const struct survey *survey = t->survey;
+    struct tradeoff_row *rows = util_calloc((size_t)survey->n_points + 1, sizeof(*rows));
+    double *costs = list_costs(t, SURVEY_NONE);
+    uint32_t next = t->best;
+    uint32_t n = 0;
+
+    while (next != SURVEY_NONE && next != survey->fixed && n < n_max) {
+        points[n++] = next;
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            costs[i] = has_changes_of(survey, i, next) ? (double)NAN : costs[i];
+        }
+        if (n == n_max || tradeoff_choose(survey, survey->fixed, costs, rows, &next) != SQLITE_OK) {
+            break;
+        }
+    }
+    free(costs);
+    free(rows);
+    return n;
 }
 
 // --- the decision --------------------------------------------------------------------------------
@@ -348,7 +402,8 @@ int tradeoff_decide(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
-    int code = has_steps ? tradeoff_follow_steps(t) : choose_along(t, SURVEY_NONE, survey->fixed);
+    int code = has_steps ? tradeoff_follow_steps(t, survey->n_axes)
+                         : choose_along(t, SURVEY_NONE, survey->fixed);
 
     t->gap = check_runs(t);
     // Such runs compare nothing. What a rule says of a value still holds.

@@ -36,6 +36,7 @@ struct tradeoff {
     enum tradeoff_gap gap;
     uint32_t best;                     // that the rule has chosen; or SURVEY_NONE
     uint32_t recommended;              // has exactly the advised values; or SURVEY_NONE
+    bool fails_sweep;                  // the best point does, so none is recommended
     uint32_t center;                   // the best point, or else one that stands for the condition
     uint32_t centers[SURVEY_AXES_MAX]; // by axis: the point around which it was varied
     struct survey_setup setup;         // of `center`
@@ -46,9 +47,12 @@ struct tradeoff {
 int tradeoff_decide(struct tradeoff *tradeoff);
 // Completes a trade-off whose `best` and `gap` the caller has set. Returns a SQLite code.
 int tradeoff_conclude(struct tradeoff *tradeoff);
-// Makes the choices of a stepwise sweep with the points that have runs, and sets only `rows`,
-// `centers` and `best`. Returns a SQLite code.
-int tradeoff_follow_steps(struct tradeoff *tradeoff);
+// Makes the first choices of a stepwise sweep with the points that have runs, and sets only `rows`,
+// `centers` and `best`. It has a step for each axis. Returns a SQLite code.
+int tradeoff_follow_steps(struct tradeoff *tradeoff, uint32_t n_steps);
+// Lists the best point, and then each that would be best without the changes of those before it, as
+// long as they are better than the survey's `fixed` point. Returns their number.
+uint32_t tradeoff_rank(const struct tradeoff *tradeoff, uint32_t *points, uint32_t n_max);
 // Chooses among some points by the caller's costs. `costs` and `rows` are by point, and a point
 // whose cost is NAN keeps its row. `best` may become SURVEY_NONE. Returns a SQLite code.
 int tradeoff_choose(const struct survey *survey, uint32_t current, const double *costs,

@@ -43,7 +43,8 @@ static const struct sweep_key rows[] = {
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
         "With `tune`: in each condition, varies one setting at a time, from the last to the first, "
-        "and keeps the value that it chose. Other combinations do not run."),
+        "and keeps the value that it chose. The flush interval comes last. Other combinations do "
+        "not run."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_FIXES, NONE, false,
           "`advised` applies the fixes of `recoup advise` at every point, and adds the current "
           "value to each axis. A map lists your own fixes, and needs `tune`. In each condition, "
