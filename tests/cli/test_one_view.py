@@ -113,12 +113,13 @@ class Scripts(Job):
         return self.json('advise', '--jobs=jobs', '--config=other.yaml')
 
     def test_a_fleet_keeps_it_and_one_job_accepts_only_for_itself(self):
-        self.configure(OPTIONS | {'restart-strategy.type': 'none'}, 'other.yaml')
+        self.configure({'execution.runtime-mode': 'batch'}, 'other.yaml')
         comment = f'# {ALLOW}\n'
-        for comments, verdict in (('', comment), 'wrong-output'), ((comment,) * 2, 'recommended'):
-            row, = (each for each in self.fleet(*comments)['choices'] if each['row'] == 'all-fixes')
-            self.assertGreater(row['wrong_output_ppm'], 0)
-            self.assertEqual(row['verdict'], verdict)
+        for comments, choices in ((('', comment), ['current', 'all-fixes']),
+                                  ((comment,) * 2, ['all-fixes'] * 2)):
+            jobs = sorted(self.fleet(*comments)['jobs'], key=lambda job: job['job'])
+            self.assertEqual([job['choice'] for job in jobs], choices)
+            self.assertGreater(jobs[1]['crash_with_lines']['wrong_output'], 0)
 
 
 class UnknownSinks(Job):

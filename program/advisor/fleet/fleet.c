@@ -175,6 +175,12 @@ static const struct advise_trial *crashes_of(struct advice *advice, uint32_t con
         .of[SCENARIO_FAILURE_KILLED];
 }
 
+// Flink can reject the job without one of its fixes, and it then has no duration and no delay.
+static int64_t mean_of(const struct results_summary *summary, enum results_cost cost)
+{
+    return summary->costs[cost].n > 0 ? advise_whole(summary->costs[cost].mean) : 0;
+}
+
 static struct fleet_case summarize(struct advise_job *job, const struct advise_trial *trial,
                                    const struct advise_trial *recommended, uint32_t index)
 {
@@ -182,18 +188,14 @@ static struct fleet_case summarize(struct advise_job *job, const struct advise_t
     struct results_difference later =
         advise_compare_job(recommended, trial, index).costs[RESULTS_COST_EFFECTIVE_DELAY];
     uint32_t wrong = summary.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
-    if (later.n == 0) {
-        return (struct fleet_case){.runs = 0};
-    }
-    return (struct fleet_case){
-        .runs = summary.outcomes.runs,
-        .unfinished = summary.outcomes.bad - wrong,
-        .wrong_output = wrong,
-        .faultless_ns = advise_whole(summary.costs[RESULTS_COST_FAULTLESS].mean),
-        .delay_ns = advise_whole(summary.costs[RESULTS_COST_EFFECTIVE_DELAY].mean),
-        .lost_ns = advise_whole(summary.costs[RESULTS_COST_LOST_WORK].mean),
-        .later_ns = advise_whole(later.mean),
-        .later_sd_ns = later.n > 1 ? advise_whole(later.sd) : 0};
+    return (struct fleet_case){.runs = summary.outcomes.runs,
+                               .unfinished = summary.outcomes.bad - wrong,
+                               .wrong_output = wrong,
+                               .faultless_ns = mean_of(&summary, RESULTS_COST_FAULTLESS),
+                               .delay_ns = mean_of(&summary, RESULTS_COST_EFFECTIVE_DELAY),
+                               .lost_ns = mean_of(&summary, RESULTS_COST_LOST_WORK),
+                               .later_ns = later.n > 0 ? advise_whole(later.mean) : 0,
+                               .later_sd_ns = later.n > 1 ? advise_whole(later.sd) : 0};
 }
 
 static void measure_crashes(struct campaign_fleet *fleet, uint32_t n_cases)
