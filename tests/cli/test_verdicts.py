@@ -195,6 +195,7 @@ expect: {allow: [failed, hung, wrong-output, known-issues]}
             self.job(FAILURE_AFTER_ROWS, alone + 'expect: {allow: [failed, hung]}', sink, commit,
                      options)
             self.assertGreater(self.json('run', 'job.yaml')['job']['leftover_writers'], 0)
+            self.assertIn('a resubmission repeats', self.recoup('explain', 'job.yaml'))
             self.assertIn('resubmission', self.json('run', 'job.yaml', '--runs', 9)['risks'][0])
             (self.folder / 'baselines' / 'job.yaml').unlink(missing_ok=True)
             self.assert_all_exit_with(0)

@@ -401,6 +401,11 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
         put_count(&text, result->tasks_duplicated, "subtask");
         results_text_char(&text, '.');
     }
+    if (result->leaves_rows) {
+        results_text_add(&text, " It leaves the rows of ");
+        put_count(&text, result->leftover_writers, "writer subtask");
+        results_text_add(&text, ", which a resubmission repeats.");
+    }
     results_diagnosis_describe(&e->scenario->config, &result->diagnosis, &text);
     results_describe_failure(e->scenario, &text);
     results_text_add(&text, result->history.has_start ? " " : "");

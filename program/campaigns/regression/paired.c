@@ -193,24 +193,20 @@ static double allowance(const struct campaign_paired *paired,
            fabs(difference->baseline_mean);
 }
 
-// A shorter job meets fewer failures, so each may do so much more harm without any loss.
-static double exposure_allowance(const struct campaign_paired_type *type, double baseline)
-{
-    return fabs(baseline) * (1 / type->exposure - 1);
-}
-
-// Returns a shift without the added runs that this allowance covers.
+// A shorter job meets fewer failures. Returns the shift that is left if it escapes that share of
+// its bad runs.
 static struct results_shift discount(const struct campaign_paired_type *type,
                                      const struct results_shift *shift)
 {
+    const double escaped = 1 - type->exposure;
+    const uint32_t of_added = (uint32_t)round(escaped * shift->added);
+    const uint32_t of_kept = (uint32_t)round(escaped * (shift->after - shift->added));
     struct results_shift rest = *shift;
 
-    if (shift->added > shift->removed) {
-        const uint32_t covered = (uint32_t)fmin(round(exposure_allowance(type, shift->before)),
-                                                shift->added - shift->removed);
-
-        rest.added -= covered;
-        rest.share.mean -= (double)covered / shift->n_after;
+    if (of_added + of_kept > 0) {
+        rest.added -= of_added;
+        rest.removed += of_kept;
+        rest.share.mean -= (double)(of_added + of_kept) / shift->n_after;
     }
     return rest;
 }
@@ -220,6 +216,11 @@ static bool is_suspect(const struct campaign_paired_type *type, const struct res
     const struct results_shift rest = discount(type, shift);
 
     return campaign_rise_is_suspect(&rest);
+}
+
+bool campaign_paired_is_suspect(const struct campaign_paired_type *type)
+{
+    return is_suspect(type, campaign_paired_shift(type, type->outcome));
 }
 
 struct shift_context {
@@ -236,8 +237,7 @@ static bool exceeds_tolerance(const struct shift_context *context,
 
     return rest.added > rest.removed &&
            (shift == &context->comparison->wrong ||
-            rest.share.mean > allowance(context->paired, &rest.share, SCENARIO_MEASURE_OUTCOME) /
-                                  context->type->exposure);
+            rest.share.mean > allowance(context->paired, &rest.share, SCENARIO_MEASURE_OUTCOME));
 }
 
 static enum results_preference test_shift(const struct results_shift *shift, const void *data)
@@ -473,8 +473,11 @@ static enum campaign_rating rate_cost(const struct campaign_paired *paired,
     const struct results_difference *cost = campaign_paired_cost(type, measure);
     double allowed = allowance(paired, cost, measure);
 
-    if (measure == SCENARIO_MEASURE_DELAY || measure == SCENARIO_MEASURE_LOST_WORK) {
-        allowed = allowed / type->exposure + exposure_allowance(type, cost->baseline_mean);
+    // Each failure of a shorter job may cost so much more without any loss.
+    if (type->exposure < 1 &&
+        (measure == SCENARIO_MEASURE_DELAY || measure == SCENARIO_MEASURE_LOST_WORK)) {
+        allowed =
+            (fabs(cost->baseline_mean) + allowed) / type->exposure - fabs(cost->baseline_mean);
     }
     if (cost->mean <= allowed) {
         // A job that fails early or logs nothing is cheaper, which is no improvement.
@@ -578,8 +581,7 @@ static int64_t count_quoted(const struct campaign_paired_type *type)
 static bool is_quotable(const struct campaign_paired_type *type, enum scenario_measure measure)
 {
     return measure != SCENARIO_MEASURE_OUTCOME ||
-           type->ratings[measure] != CAMPAIGN_RATING_UNCERTAIN ||
-           is_suspect(type, campaign_paired_shift(type, type->outcome));
+           type->ratings[measure] != CAMPAIGN_RATING_UNCERTAIN || campaign_paired_is_suspect(type);
 }
 
 // Selects the most serious measure with this rating, and the failure type with the largest change

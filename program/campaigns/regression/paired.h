@@ -97,6 +97,8 @@ uint32_t campaign_paired_count(const struct campaign_paired_type *type, enum mod
                                bool is_now);
 // Returns by how many the runs with exactly this bad outcome rose; negative if they fell.
 int64_t campaign_paired_rise(const struct campaign_paired_type *type, enum model_outcome outcome);
+// Whether the rise in the type's `outcome` is suspect, after the allowance for a shorter job.
+bool campaign_paired_is_suspect(const struct campaign_paired_type *type);
 // Returns the rating of a failure type as a whole.
 enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type);
 // Whether a change since the baseline has brought in a known issue.

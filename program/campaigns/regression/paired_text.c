@@ -251,6 +251,18 @@ static void put_wrong_output(const struct campaign_paired *paired, struct result
     }
 }
 
+static void put_exposure(const struct campaign_paired *paired, struct results_text *text)
+{
+    const double escaped = 1 - paired->types[SCENARIO_FAILURE_KILLED].exposure;
+
+    if (escaped >= RESULTS_CLEAR_SHARE) {
+        results_text_format(text,
+                            "note: the job is %.0f%% shorter and meets fewer failures, which the "
+                            "ratings allow for\n",
+                            100 * escaped);
+    }
+}
+
 void campaign_paired_text(const struct campaign_paired *paired, struct results_text *text)
 {
     bool has_same_pause = paired->baseline->pause_ns == paired->sample->request.pause_ns;
@@ -269,6 +281,7 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
         results_text_add(text, "the scenario is unchanged, so the baseline was edited or comes "
                                "from a different build\n");
     }
+    put_exposure(paired, text);
     put_causes(paired, text);
     put_wrong_output(paired, text);
     put_new_issues(paired, text);
@@ -280,7 +293,7 @@ static void warn_of_small_rise(const struct campaign_paired *paired, struct resu
         const struct campaign_paired_type *type = &paired->types[i];
 
         if (type->ratings[SCENARIO_MEASURE_OUTCOME] == CAMPAIGN_RATING_UNCERTAIN &&
-            !campaign_rise_is_suspect(campaign_paired_shift(type, type->outcome))) {
+            !campaign_paired_is_suspect(type)) {
             results_text_add(text, "warning: ");
             put_movement(type, SCENARIO_MEASURE_OUTCOME, text);
             results_text_add(text, "; so small a rise can be chance\n");
