@@ -124,7 +124,10 @@ static void make_screen(struct overview *overview)
 
     study_describe_staleness(overview->survey, &stale);
     document_add(screen, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &stale);
-    overview->n_leading = screen->n_blocks + overview->study.advice.n_leading;
+    overview->n_leading = screen->n_blocks;
+    if (!study_opens_with_rows(&overview->study)) {
+        overview->n_leading += overview->study.advice.n_leading;
+    }
     study_document(&overview->study, screen);
     while (overview->n_leading < screen->n_blocks &&
            (screen->blocks[overview->n_leading].kind == DOCUMENT_ANSWER ||

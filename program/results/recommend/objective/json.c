@@ -300,6 +300,7 @@ void recommend_json(const struct recommendation *r, struct results_text *text)
     results_json_put_string(&w.json, "command",
                             command.size > 0 ? results_text_string(&command) : NULL);
     results_text_release(&command);
+    study_own_options_json(&r->study, &w.json);
     put_conditions(&w);
     study_validity_json(r->survey, &w.json);
     results_json_end_object(&w.json);

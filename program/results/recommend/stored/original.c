@@ -66,6 +66,11 @@ static int read_origin(const struct survey *survey, const char *path, struct haz
     return results_statement_release(&s);
 }
 
+int original_read_fixes(const struct survey *survey, struct hazard_overrides *fixes)
+{
+    return read_origin(survey, "$.origin.fixes", fixes);
+}
+
 // Leaves `scenario` zeroed if the files cannot be loaded.
 static int load(const struct survey *survey, struct scenario *scenario, bool *has_changed)
 {

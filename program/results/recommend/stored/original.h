@@ -11,5 +11,7 @@
 void original_describe_change(const struct survey *survey, struct results_text *text);
 // Appends the command `recoup NAME` for the job of one condition, with its overrides.
 void original_command(const struct survey *survey, const char *name, struct results_text *text);
+// Appends the overrides under the sweep's key `fixes`. Returns a SQLite code.
+int original_read_fixes(const struct survey *survey, struct hazard_overrides *fixes);
 
 #endif

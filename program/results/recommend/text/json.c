@@ -156,7 +156,7 @@ static void put_advice(struct results_json *json, const struct study *study)
         results_text_bytes(json->text, members->data + 1, size - 2);
         return;
     }
-    results_json_put_strings(json, "lines", NULL, 0);
+    study_own_options_json(study, json);
     results_json_put_strings(json, "choices", NULL, 0);
 }
 

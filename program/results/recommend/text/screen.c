@@ -64,26 +64,6 @@ void study_describe_untuned(const struct study *study, struct results_text *text
     results_text_char(text, '.');
 }
 
-static void describe_best(const struct study *study, struct results_text *text)
-{
-    const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const struct survey *survey = t->survey;
-
-    if (t->best == survey->fixed) {
-        results_text_add(text, survey->fixed == survey->current
-                                   ? "The current values are best"
-                                   : "With the fixes, the current values are best");
-    } else {
-        results_text_add(text, "The best row has ");
-        tradeoff_describe_values(survey, &survey->points[t->best], NULL, " ", text);
-    }
-    if (study->survey->n_conditions > 1) {
-        results_text_add(text, " for ");
-        results_shown(text, study->survey->conditions[study->shown].label);
-    }
-    results_text_char(text, '.');
-}
-
 static const struct document_block *find_answer(const struct document *document)
 {
     for (uint32_t i = 0; i < document->n_blocks; i++) {
@@ -92,6 +72,22 @@ static const struct document_block *find_answer(const struct document *document)
         }
     }
     return NULL;
+}
+
+// A sweep file without fixes can only choose between rows that all have the job's known issues.
+static bool has_failing_best(const struct study *study)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+
+    return study->advice.screen.n_blocks == 0 && study->is_judged && !t->survey->has_fixes &&
+           results_judgement_verdict(&study->result) == UTIL_FAIL && t->best != SURVEY_NONE &&
+           t->survey->points[t->best].outcomes.bad > 0;
+}
+
+bool study_opens_with_rows(const struct study *study)
+{
+    return study->advice.screen.n_blocks == 0 ||
+           (!study->survey->is_stepwise && study->tradeoffs[study->shown].gap == TRADEOFF_NO_GAP);
 }
 
 void study_describe_answer(const struct study *study, struct results_text *text)
@@ -104,6 +100,12 @@ void study_describe_answer(const struct study *study, struct results_text *text)
 
         results_text_bytes(text, advised->text,
                            end != NULL ? (size_t)(end + 1 - advised->text) : strlen(advised->text));
+    } else if (has_failing_best(study)) {
+        results_text_add(text, "Fix the failures before you tune: in the best row, ");
+        results_outcomes_explain(&t->survey->points[t->best].outcomes, text);
+        results_text_char(text, '.');
+    } else if (t->gap == TRADEOFF_NO_SETTINGS && study_describe_conditions(study, text)) {
+        results_text_add(text, " The sweep varies no setting, so it recommends none.");
     } else if (t->gap != TRADEOFF_NO_GAP && (t->survey->is_sweep || t->survey->n_points > 1)) {
         results_text_add(text, "No recommendation, because ");
         describe_gap(t, text);
@@ -111,7 +113,7 @@ void study_describe_answer(const struct study *study, struct results_text *text)
     } else if (t->survey->n_points == 1) {
         survey_describe(t->survey->points, NULL, text);
     } else {
-        describe_best(study, text);
+        study_describe_best(study, text);
     }
 }
 
@@ -127,28 +129,6 @@ void study_describe_advised_effect(const struct study *study, struct results_tex
         results_text_bytes(text, start, end != NULL ? (size_t)(end + 1 - start) : strlen(start));
         results_text_char(text, '\n');
     }
-}
-
-static void describe_gain(const struct tradeoff *t, struct results_text *text)
-{
-    static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
-    static const char *const names[] = {"lost work", "delay", "bytes written"};
-    const struct survey *survey = t->survey;
-    const char *lead = survey->fixed == survey->current ? " Against the current values: "
-                                                        : " Against the unchanged row: ";
-
-    if (survey->fixed == SURVEY_NONE || t->best == survey->fixed) {
-        return;
-    }
-    for (size_t i = 0; i < sizeof(metrics) / sizeof(metrics[0]); i++) {
-        const struct claim change =
-            tradeoff_compare(&survey->points[survey->fixed], &survey->points[t->best], metrics[i]);
-
-        results_text_format(text, "%s%s ", lead, names[i]);
-        tradeoff_describe_change(&change, true, text);
-        lead = ", ";
-    }
-    results_text_char(text, '.');
 }
 
 // No condition is a choice, so the one that ends badly most often stands for all.
@@ -183,8 +163,13 @@ static void add_answer(const struct study *study, struct document *document)
     struct results_text text = {0};
 
     study_describe_answer(study, &text);
+    if (has_failing_best(study)) {
+        document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+        study_add_command(study, document);
+        return;
+    }
     if (t->gap == TRADEOFF_NO_GAP) {
-        describe_gain(t, &text);
+        study_describe_best_gain(study, &text);
     } else if (t->gap == TRADEOFF_EARLIER_RULE && t->best != SURVEY_NONE) {
         results_text_add(&text, " The row that it chose is marked as best.");
     }
@@ -204,9 +189,26 @@ static void add_answer(const struct study *study, struct document *document)
     }
 }
 
+static void add_varied_answer(const struct study *study, struct document *document)
+{
+    const struct tradeoff *t = &study->tradeoffs[study->shown];
+    struct results_text text = {0};
+
+    study_describe_best(study, &text);
+    study_describe_best_gain(study, &text);
+    if (t->recommended != t->best && t->recommended != t->survey->current) {
+        results_text_add(&text, " The advice below tries every failure type, and has other "
+                                "options than that row.");
+    } else if (t->recommended != t->best) {
+        results_text_add(&text, " The advice below does not use that row.");
+    }
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+}
+
 // --- the command ---------------------------------------------------------------------------------
 
-static void add_vary(const char *path, const char *values, struct results_text *text)
+static void add_argument(const char *option, const char *path, const char *values,
+                         struct results_text *text)
 {
     struct results_text word = {0};
     const char *name = scenario_option_short_name(path);
@@ -214,7 +216,7 @@ static void add_vary(const char *path, const char *values, struct results_text *
     results_shown(&word, name != NULL ? name : path);
     results_text_char(&word, '=');
     results_shown(&word, values);
-    results_text_add(text, " --vary ");
+    results_text_format(text, " --%s ", option);
     results_shell_word(text, results_text_string(&word));
     results_text_release(&word);
 }
@@ -227,8 +229,9 @@ static void add_failure(const struct tradeoff *t, struct results_text *text)
     }
 }
 
-// Lists the settings of the sweep again, or those of its best row.
-static void add_settings(const struct tradeoff *t, bool has_all, struct results_text *text)
+// Lists the settings of the sweep again, or those of its best row, each behind `option`.
+static void add_settings(const struct tradeoff *t, const char *option, bool has_all,
+                         struct results_text *text)
 {
     const struct survey *survey = t->survey;
 
@@ -249,9 +252,10 @@ static void add_settings(const struct tradeoff *t, bool has_all, struct results_
                                     survey_stored_value(survey, a, v));
             }
         }
-        add_vary(axis->path, results_text_string(&values), text);
+        add_argument(option, axis->path, results_text_string(&values), text);
         for (uint32_t k = 0; k < center->settings[a].n_with; k++) {
-            add_vary(center->settings[a].with[k].path, center->settings[a].with[k].text, text);
+            add_argument(option, center->settings[a].with[k].path, center->settings[a].with[k].text,
+                         text);
         }
         results_text_release(&values);
     }
@@ -268,14 +272,18 @@ void study_describe_command(const struct study *study, struct results_text *text
     if (t->gap == TRADEOFF_EARLIER_RULE) {
         original_command(survey, "sweep", text);
         if (!survey->is_stepwise) {
-            add_settings(t, true, text);
+            add_settings(t, "vary", true, text);
         }
         add_failure(t, text);
-    } else if (t->gap == TRADEOFF_NO_GAP && t->best == survey->fixed) {
+    } else if (study_has_own_options(study)) {
+        original_command(survey, "advise", text);
+        add_settings(t, "set", false, text);
+        results_text_add(text, " --no-tune");
+    } else if (has_failing_best(study) || (t->gap == TRADEOFF_NO_GAP && t->best == survey->fixed)) {
         original_command(survey, "advise", text);
     } else if (t->gap == TRADEOFF_NO_GAP) {
         original_command(survey, "sweep", text);
-        add_settings(t, false, text);
+        add_settings(t, "vary", false, text);
         add_failure(t, text);
     }
 }
@@ -284,11 +292,16 @@ void study_add_command(const struct study *study, struct document *document)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
     struct results_text command = {0};
-    const char *lead = t->gap == TRADEOFF_EARLIER_RULE
-                           ? "For today's advice, sweep again:"
+    const char *lead = t->gap == TRADEOFF_EARLIER_RULE ? "For today's advice, sweep again:"
+                       : study_has_own_options(study)
+                           ? "They have met only the sweep's failures. Once they are set, this "
+                             "command tries the other types, and prints any further fixes:"
+                       : has_failing_best(study)
+                           ? "This command prints the fixes:"
                            : "This command also tries the other failure types and the fixes of "
                              "known issues, and prints the options to paste:";
 
+    study_add_own_options(study, document);
     study_describe_command(study, &command);
     if (t->gap == TRADEOFF_INCOMPLETE && t->survey->resume_command[0] != '\0') {
         lead = "To resume the sweep, run:";
@@ -380,6 +393,7 @@ static void add_notes(const struct study *study, struct document *document)
     const struct survey_point *center = &t->survey->points[t->center];
     struct results_text text = {0};
 
+    study_add_linked(study, document);
     add_common(study, document);
     loss_describe_groups(center, &text);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_FULL, "Lost", &text);
@@ -393,6 +407,8 @@ static void add_notes(const struct study *study, struct document *document)
     document_add(document, DOCUMENT_NOTE,
                  results_backlog_matters(&center->backlog) ? DOCUMENT_SHORTEST : DOCUMENT_FULL,
                  "Storage", &text);
+    study_describe_object_store(study, &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Storage", &text);
     study_describe_unused_options(study->survey, &text);
     study_describe_bounds(study, &text);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Note", &text);
@@ -443,26 +459,34 @@ static void add_result(const struct study *study, struct document *document)
 void study_document(const struct study *study, struct document *document)
 {
     const struct sweep_advice *advice = &study->advice;
+    const uint32_t n_leading = study_opens_with_rows(study) ? 0 : advice->n_leading;
 
-    if (advice->screen.n_blocks > 0) {
-        document_append(document, &advice->screen, 0, advice->n_leading);
-    } else {
+    if (advice->screen.n_blocks == 0) {
         add_answer(study, document);
+    } else if (study_opens_with_rows(study)) {
+        add_varied_answer(study, document);
+    } else {
+        document_append(document, &advice->screen, 0, n_leading);
     }
     study_add_warnings(study, document);
     study_add_tables(study, document);
     add_notes(study, document);
     study_add_timeouts(study, document);
     if (advice->screen.n_blocks > 0) {
-        document_append(document, &advice->screen, advice->n_leading, advice->screen.n_blocks);
+        document_append(document, &advice->screen, n_leading, advice->screen.n_blocks);
     }
-    study_add_command(study, document);
+    if (!has_failing_best(study)) {
+        study_add_command(study, document);
+    }
     add_result(study, document);
 }
 
-// A user who has listed the values expects a row for each.
+// A user who has listed a few values expects a row for each.
 void study_print(const struct study *study, const struct document *document,
                  struct results_page *page)
 {
-    document_print(document, study->survey->is_stepwise ? DOCUMENT_SCREEN_LINES : UINT32_MAX, page);
+    const bool is_shortened = study->survey->is_stepwise ||
+                              (study->n_with_runs == 1 && sweep_has_sections(study->survey));
+
+    document_print(document, is_shortened ? DOCUMENT_SCREEN_LINES : UINT32_MAX, page);
 }

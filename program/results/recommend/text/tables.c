@@ -16,6 +16,7 @@
 #define VERBOSE_ROWS_MAX 400u
 #define SAMPLE_ROWS 12u
 #define FEW_CONDITIONS 4u
+#define HEADING_COLUMNS_MAX 27u
 #define OBJECTIONS_MAX 4u
 #define TAB DOCUMENT_CELL
 #define UNIT DOCUMENT_UNIT
@@ -326,14 +327,36 @@ static uint32_t add_lines(struct table *table, enum document_length length)
 
 // --- one table -----------------------------------------------------------------------------------
 
+bool sweep_has_sections(const struct survey *survey)
+{
+    return !survey->has_earlier_rule &&
+           (survey->is_stepwise || survey->n_points > GRID_ROWS_MAX + 1);
+}
+
+// The names of several axes would make the first column too wide, so they get a line of their own.
+static void add_long_heading(struct table *table, enum document_length from,
+                             struct document *document)
+{
+    const char *all = results_text_string(&table->text);
+    const size_t size = strcspn(all, TAB);
+    struct results_text shortened = {0};
+
+    if (size > HEADING_COLUMNS_MAX && memchr(all, ',', size) != NULL) {
+        document_format(document, DOCUMENT_LEAD, from, "The values are those of %.*s.", (int)size,
+                        all);
+        results_text_format(&shortened, "Values%s", all + size);
+        results_text_release(&table->text);
+        table->text = shortened;
+    }
+}
+
 static void add_table(struct table *table, enum document_length from, enum document_length to,
                       struct document *document)
 {
     const struct survey *survey = table->survey;
     const uint32_t first = document->n_blocks;
-    const bool has_sections =
-        table->t != NULL && !survey->has_earlier_rule &&
-        (survey->is_stepwise || (survey->n_points > GRID_ROWS_MAX + 1 && from < DOCUMENT_VERBOSE));
+    const bool has_sections = table->t != NULL && sweep_has_sections(survey) &&
+                              (survey->is_stepwise || from < DOCUMENT_VERBOSE);
     uint32_t n_omitted = 0;
     char alignment[16] = "l";
 
@@ -348,6 +371,7 @@ static void add_table(struct table *table, enum document_length from, enum docum
         results_text_add(&table->text, "No fixes,");
         add_results(table, survey->current);
     }
+    add_long_heading(table, from, document);
     size_t n = 1;
 
     for (const char *at = table->text.data; *at != '\n'; at++) {

@@ -28,8 +28,34 @@ void study_describe_staleness(const struct survey *survey, struct results_text *
 // Appends the command that gives the options for the shown condition, unless the sweep has them.
 void study_describe_command(const struct study *study, struct results_text *text);
 
-// Appends the same with a lead, or the command that resumes the sweep.
+// Appends the same with a lead, or the command that resumes the sweep. The options of an objective
+// or of --across precede it.
 void study_add_command(const struct study *study, struct document *document);
+// Whether the result of the sweep's rows comes first, and not that of its advice.
+bool study_opens_with_rows(const struct study *study);
+
+// --- the varied axes (varied.c) ------------------------------------------------------------------
+
+// Appends a sentence with the values of the best row, which must exist.
+void study_describe_best(const struct study *study, struct results_text *text);
+// Appends a space and a sentence on what that row gains, unless it is the unchanged one.
+void study_describe_best_gain(const struct study *study, struct results_text *text);
+// Appends sentences on the conditions with the least and the most lost work. Returns false, and
+// appends nothing, if fewer than two have runs.
+bool study_describe_conditions(const struct study *study, struct results_text *text);
+// Appends a note for each option that changes together with a varied setting.
+void study_add_linked(const struct study *study, struct document *document);
+// Appends the reason and the remedy if an object store leaves the log's settings little to save.
+void study_describe_object_store(const struct study *study, struct results_text *text);
+
+// --- the options of an objective or of --across (options.c) --------------------------------------
+
+// Whether such a question has selected a row other than the current one.
+bool study_has_own_options(const struct study *study);
+// Appends the options of that row, if there is one.
+void study_add_own_options(const struct study *study, struct document *document);
+// Writes them as the member "lines", which is otherwise empty.
+void study_own_options_json(const struct study *study, struct results_json *json);
 
 // --- rows (rows.c) -------------------------------------------------------------------------------
 
@@ -63,6 +89,8 @@ struct util_unit sweep_find_unit(const struct survey *survey, enum survey_metric
 // Appends a cell with the mean of the delay or the lost work in such a unit.
 void table_add_mean(const struct survey_point *point, enum survey_metric metric,
                     struct util_unit unit, struct results_text *text);
+// Whether the table shows one setting at a time, so that it has shorter forms.
+bool sweep_has_sections(const struct survey *survey);
 // Appends the tables of the settings.
 void study_add_tables(const struct study *study, struct document *document);
 // Appends those of the sensitivity sweeps, which vary the timeouts.
